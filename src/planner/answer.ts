@@ -7,7 +7,7 @@ import { StatusDraft } from '../core/policy/inject/status-draft.ts';
 import type { Decision, Environment, Facts, Resource, Step } from '../core/policy/model.ts';
 import { decide } from '../core/policy/simulate.ts';
 import { fenceActionOf } from '../core/policy/steps/fencing.ts';
-import { withHandsOff } from './by-hand.ts';
+import { withHandsOff, withoutRemoved } from './by-hand.ts';
 import { withNodes } from './named-nodes.ts';
 import { noticesOf, notifyOf } from './notices.ts';
 import { nameOf, primitivesById, withStatus } from './situation.ts';
@@ -57,7 +57,8 @@ export class Adviser {
     const environment = { ...this.#environment, nowS };
     const configured = question.canFence ? withFenceDevice(this.#cib) : this.#cib;
     const byHand = new Set(question.nodes.flatMap(({ unmanaged = [] }) => unmanaged.map(nameOf)));
-    const cib = this.withStatus(withHandsOff(configured, byHand), question, nowS, false);
+    const told = withoutRemoved(question, configured, byHand);
+    const cib = this.withStatus(withHandsOff(configured, byHand), told, nowS, false);
     const decision = decide(cib, environment);
     const { recheckAtS } = decision.facts;
     const notices = noticesOf(decision);

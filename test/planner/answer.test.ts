@@ -26,6 +26,18 @@ describe('a plan', () => {
     expect(plan).toMatchObject({ tasks: [], idle: [] });
   });
 
+  it('stops what the configuration does not name any more, but not while somebody works on it by hand', () => {
+    const planFor = (more = {}): string[] => {
+      const nodes = [
+        node('node1', { vip: 'running', old: 'running' }, more),
+        node('node2', { vip: 'stopped' }),
+      ] as const;
+      return inWords(new Adviser(cibOf(dummy('vip')), environment).answer(ask(...nodes), nowS));
+    };
+    expect(planFor()).toEqual(['stop old node1']);
+    expect(planFor({ unmanaged: ['old'] })).toEqual([]);
+  });
+
   it('restarts nothing where the configuration does not name the nodes yet', () => {
     const { configuration, ...cib } = cibOf(group);
     const unnamed = { ...cib, configuration: { ...configuration, nodes: [] } };

@@ -206,6 +206,14 @@ describe('the other node', () => {
     expect(node.changes).toEqual(['start a#0', 'stop a#0']);
   });
 
+  it('does not stop what somebody has taken in hand while the order was on its way', () => {
+    const node = settled('node2').says({ a: 'o' }, word(node1));
+    node.command({ verb: 'unmanage', group: 'a', at: 'now' }).says({ a: '-' }, word(node1, { stops: ['a'] }));
+    expect(node.changes).toEqual(['start a#0']);
+    node.give({ type: 'stopRequested' });
+    expect(node.changes).toEqual(['start a#0', 'stop a#0']);
+  });
+
   it('starts nothing that is offered by another configuration', () => {
     const node = settled('node2').says({ a: 'o' }, word(node1, { configuration: 'fedcba9876543210' }));
     expect(node.changes).toEqual([]);
