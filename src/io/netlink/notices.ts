@@ -1,11 +1,11 @@
 /**
- * Word from the kernel that devices, addresses or routes have changed, through the event loop. Node watches UDP sockets
- * and no others; so a netlink socket takes the place of one before the loop has looked at it, and the loop never knows.
+ * Word from the kernel that devices, addresses or routes have changed, through the event loop.
  * What the messages say is not read: whoever is told looks for himself, and so a message that was lost loses nothing.
  */
-import { createSocket } from 'node:dgram';
+
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { type Libc, linux, littleEndian } from '../system/libc.ts';
+import { watchSocket } from '../system/watch-socket.ts';
 import { encodeDumpBody, encodeRequest, messageType, requestFlag } from './messages.ts';
 
 export interface Notices {
@@ -63,26 +63,13 @@ function openGroups(
 ): Result<Notices & { readonly fd: number }> {
   const opened = openSocket(system, protocol, wanted);
   if (!opened.ok) return opened;
-  const netlink = opened.value;
-  const place = system.socket(linux.AF_INET, linux.SOCK_DGRAM | socketFlags, 0);
-  if (place < 0) {
-    const reason = system.lastError();
-    system.close(netlink);
-    return failure('netlink-unavailable', { reason });
-  }
-  const watcher = createSocket('udp4');
+  const watched = watchSocket(system, opened.value);
+  system.close(opened.value);
+  if (!watched.ok) return failure('netlink-unavailable', { reason: String(watched.problem.fields['error']) });
+  const { watcher, place } = watched.value;
   watcher.on('message', notice);
   // ENOBUFS: there was more than the socket holds. Every other error is a reason to look as well.
   watcher.on('error', notice);
-  watcher.bind({ fd: place, exclusive: true });
-  const taken = system.dup3(netlink, place, linux.SOCK_CLOEXEC);
-  const reason = system.lastError();
-  system.close(netlink);
-  watcher.unref();
-  if (taken < 0) {
-    watcher.close();
-    return failure('netlink-unavailable', { reason });
-  }
   return success({ fd: place, close: () => void watcher.close() });
 }
 

@@ -3,32 +3,37 @@
  * privilege and shows us nothing but our own answers); else a raw one, with a filter so that the kernel drops everything
  * but echo replies that carry our identifier.
  */
+
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { intBytes, type Libc, linux } from '../system/libc.ts';
+import { watchSocket } from '../system/watch-socket.ts';
 import { attachProgram, type Instruction } from '../udp/bpf.ts';
 import { options, setOption } from '../udp/socket-options.ts';
 import { decodeReply, type Echo, encodeRequest, type Family, replyType } from './echo.ts';
-import { decodeSource, encodeTarget, type TargetAddress } from './target-address.ts';
+import { decodeSource, encodeTarget, type TargetAddress, targetAddress } from './target-address.ts';
 
 export interface EchoSocket {
   /** False: the kernel would not send it (no route, no address on the device). */
   send(address: TargetAddress, sequence: number, payload: Uint8Array): boolean;
-  /** What has arrived, without waiting, at most `limit`; from whom, as address bytes. */
-  read(limit: number): readonly { readonly source: Uint8Array; readonly echo: Echo }[];
+  /** Tells at once of what has arrived and the event loop has not come to yet, at most of `limit`. */
+  read(limit: number): void;
   close(): void;
 }
+
+/** `source`: address bytes. */
+export type EchoHeard = (source: Uint8Array, echo: Echo) => void;
 
 const IPPROTO_ICMP = 1;
 const IPPROTO_ICMPV6 = 58;
 const receiveBufferBytes = 65_536;
 const largestReply = 2048;
 
-export function openEchoSocket(native: Libc, family: Family, identifier: number): Result<EchoSocket> {
+export function openEchoSocket(native: Libc, family: Family, identifier: number, heard: EchoHeard): Result<EchoSocket> {
   const domain = family === 4 ? linux.AF_INET : linux.AF_INET6;
   const protocol = family === 4 ? IPPROTO_ICMP : IPPROTO_ICMPV6;
   const flags = linux.SOCK_NONBLOCK | linux.SOCK_CLOEXEC;
   const ping = native.socket(domain, linux.SOCK_DGRAM | flags, protocol);
-  if (ping >= 0) return success(echoSocket(native, ping, family, identifier, 'ping'));
+  if (ping >= 0) return success(echoSocket(native, ping, family, identifier, 'ping', heard));
   const raw = native.socket(domain, linux.SOCK_RAW | flags, protocol);
   if (raw < 0) return failure('ping-socket-failed', { error: native.lastError() });
   if (!attachProgram(native, raw, replyFilter(family, identifier))) {
@@ -36,13 +41,32 @@ export function openEchoSocket(native: Libc, family: Family, identifier: number)
     native.close(raw);
     return failure('ping-socket-failed', { error });
   }
-  return success(echoSocket(native, raw, family, identifier, 'raw'));
+  return success(echoSocket(native, raw, family, identifier, 'raw', heard));
 }
 
-function echoSocket(native: Libc, fd: number, family: Family, identifier: number, kind: 'ping' | 'raw'): EchoSocket {
+function echoSocket(
+  native: Libc,
+  fd: number,
+  family: Family,
+  identifier: number,
+  kind: 'ping' | 'raw',
+  heard: EchoHeard,
+): EchoSocket {
   setOption(native, fd, options.receiveBuffer(receiveBufferBytes));
   const buffer = new Uint8Array(largestReply);
   const from = new Uint8Array(28);
+  const take = (bytes: Uint8Array, source: Uint8Array | undefined): void => {
+    const echo = decodeReply(family, bytes, kind === 'raw' && family === 4);
+    // A ping socket has an identifier that the kernel chose, and sees no other.
+    if (echo === undefined || source === undefined || (kind === 'raw' && echo.identifier !== identifier)) return;
+    heard(source, echo);
+  };
+  // Where it cannot be watched, answers are read with the next question.
+  const watched = watchSocket(native, fd);
+  const watcher = watched.ok ? watched.value.watcher : undefined;
+  watcher?.on('message', (bytes, { address }) => take(bytes, targetAddress(address.replace(/%.*/, ''))?.bytes));
+  // An error is no answer.
+  watcher?.on('error', () => undefined);
   return {
     send(address, sequence, payload) {
       const bytes = encodeRequest(family, { identifier, sequence, payload });
@@ -50,18 +74,16 @@ function echoSocket(native: Libc, fd: number, family: Family, identifier: number
       return native.sendto(fd, bytes, bytes.length, linux.MSG_DONTWAIT, to, to.length) === bytes.length;
     },
     read(limit) {
-      const found: { source: Uint8Array; echo: Echo }[] = [];
       for (let count = 0; count < limit; count++) {
         const length = native.recvfrom(fd, buffer, buffer.length, linux.MSG_DONTWAIT, from, intBytes(from.length));
-        if (length < 0) break;
-        const echo = decodeReply(family, buffer.subarray(0, length), kind === 'raw' && family === 4);
-        // A ping socket has an identifier that the kernel chose, and sees no other.
-        if (echo === undefined || (kind === 'raw' && echo.identifier !== identifier)) continue;
-        found.push({ source: decodeSource(family, from), echo });
+        if (length < 0) return;
+        take(buffer.subarray(0, length), decodeSource(family, from));
       }
-      return found;
     },
-    close: () => void native.close(fd),
+    close() {
+      watcher?.close();
+      native.close(fd);
+    },
   };
 }
 

@@ -1,9 +1,6 @@
 /**
  * The ping port: echo requests without a process for each. Every question carries a random token, and only an answer
  * with that token, from the address that was asked, counts: nobody who does not see the question can answer it.
- *
- * Node cannot watch such a socket, so it is looked at: before each round of questions and a few times after it, with
- * growing pauses, until all have been answered. A ping node is dead after seconds; a millisecond is nothing to it.
  */
 import { randomBytes, randomInt } from 'node:crypto';
 import type { Problem } from '../../core/base/result.ts';
@@ -11,7 +8,7 @@ import type { PingTarget } from '../../core/config/configuration.ts';
 import type { Ping, PingHandlers } from '../../ports/ping.ts';
 import { equalBytes } from '../raw-socket/frames.ts';
 import { type Libc, libc } from '../system/libc.ts';
-import type { Family } from './echo.ts';
+import type { Echo, Family } from './echo.ts';
 import { type EchoSocket, openEchoSocket } from './echo-socket.ts';
 import { createPingCommand, type PingCommand } from './ping-command.ts';
 import { type TargetAddress, targetAddress } from './target-address.ts';
@@ -32,7 +29,6 @@ const tokenBytes = 16;
 const questionsMax = 1024;
 /** More than can be waiting for as many questions. */
 const readsMax = 2048;
-const lookAfterMs = [1, 5, 20, 80, 300, 1000] as const;
 
 export function createPing(options: PingOptions = {}): Ping {
   const native = 'native' in options ? options.native : libc();
@@ -43,30 +39,15 @@ export function createPing(options: PingOptions = {}): Ping {
   const questions = new Map<number, Question>();
   let handlers: PingHandlers | undefined;
   let sequence = 0;
-  let timer: NodeJS.Timeout | undefined;
   let closed = false;
 
-  function look(): void {
-    for (const [family, socket] of sockets) {
-      for (const { source, echo } of socket?.read(readsMax) ?? []) {
-        const question = questions.get(echo.sequence);
-        if (question === undefined || question.address.family !== family) continue;
-        if (!equalBytes(question.token, echo.payload) || !equalBytes(question.address.bytes, source)) continue;
-        questions.delete(echo.sequence);
-        if (!closed) handlers?.answered(question.text);
-      }
-    }
-  }
-
-  function lookAgain(turn: number): void {
-    clearTimeout(timer);
-    const afterMs = lookAfterMs[turn];
-    if (afterMs === undefined || questions.size === 0 || closed) return;
-    timer = setTimeout(() => {
-      look();
-      lookAgain(turn + 1);
-    }, afterMs);
-    timer.unref();
+  function heard(source: Uint8Array, echo: Echo): void {
+    const question = questions.get(echo.sequence);
+    // Addresses of the two families differ in length.
+    if (question === undefined || !equalBytes(question.address.bytes, source)) return;
+    if (!equalBytes(question.token, echo.payload)) return;
+    questions.delete(echo.sequence);
+    if (!closed) handlers?.answered(question.text);
   }
 
   function put(target: PingTarget, address: TargetAddress, socket: EchoSocket): void {
@@ -81,7 +62,7 @@ export function createPing(options: PingOptions = {}): Ping {
   /** Once for each family, when the first address of it is known. */
   function openFor(family: Family): Problem | undefined {
     if (sockets.has(family)) return undefined;
-    const opened = native === undefined ? undefined : openEchoSocket(native, family, identifier);
+    const opened = native === undefined ? undefined : openEchoSocket(native, family, identifier, heard);
     sockets.set(family, opened?.ok ? opened.value : undefined);
     if (opened?.ok) return undefined;
     const error = opened === undefined ? 'no native calls' : String(opened.problem.fields['error']);
@@ -95,7 +76,7 @@ export function createPing(options: PingOptions = {}): Ping {
     },
     ask(targets) {
       if (closed || handlers === undefined) return;
-      look();
+      for (const socket of sockets.values()) socket?.read(readsMax);
       for (const target of targets) {
         const address = targetAddress(target.address);
         if (address === undefined) continue;
@@ -106,11 +87,9 @@ export function createPing(options: PingOptions = {}): Ping {
         if (socket !== undefined) put(target, address, socket);
         else command.ask(target, () => handlers?.answered(target.address));
       }
-      lookAgain(0);
     },
     close() {
       closed = true;
-      clearTimeout(timer);
       command.close();
       for (const socket of sockets.values()) socket?.close();
       sockets.clear();

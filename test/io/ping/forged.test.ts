@@ -1,5 +1,5 @@
 /** Answers that no question of ours brought do not count, whoever sends them. */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { createPing } from '../../../src/io/ping/ping.ts';
 import { intBytes, type Libc, linux } from '../../../src/io/system/libc.ts';
 import type { Ping } from '../../../src/ports/ping.ts';
@@ -113,6 +113,15 @@ describe('an echo reply', () => {
     look();
     expect(answers).toEqual([]);
     ping.close();
+  });
+
+  it('is waited for without a timer', () => {
+    vi.useFakeTimers();
+    const { ping } = asked();
+    const timers = vi.getTimerCount();
+    vi.useRealTimers();
+    ping.close();
+    expect(timers).toBe(0);
   });
 
   it('uses a new token for every question', () => {
