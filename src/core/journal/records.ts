@@ -52,7 +52,9 @@ export interface StepRecord {
   readonly step: number;
   readonly event: unknown;
   readonly effects?: readonly unknown[];
-  /** Of the effects and of what the node says of itself after the step; absent: the daemon ended within the step. */
+  /** What the node says of itself after the step. Without it or a digest the daemon has ended within the step. */
+  readonly said?: string;
+  /** In journals of earlier releases: of that and the effects. */
   readonly digest?: string;
 }
 

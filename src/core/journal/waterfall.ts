@@ -32,7 +32,7 @@ export interface FailoverReport {
 export const phaseNames = ['detect', 'decide', 'fence', 'stop', 'start', 'announce'] as const;
 export type PhaseName = (typeof phaseNames)[number];
 
-/** One failover while its records come in. Immutable: `observe` returns the next one. */
+/** One failover while its records come in. `observe` returns the next one, which takes its `starts` along. */
 export interface Episode {
   readonly kind: FailoverReport['kind'];
   readonly from: string;
@@ -42,7 +42,7 @@ export interface Episode {
   readonly releasedUs?: Microseconds;
   readonly firstStartUs?: Microseconds;
   /** Of every start in it, by `group/index`; finished ones have their times. */
-  readonly starts: Readonly<Record<string, Start>>;
+  readonly starts: Map<string, Start>;
   readonly unprotected: boolean;
   readonly lastUs: Microseconds;
   /** A start of the node that had nothing to start: what came with a later configuration has kept nobody waiting. */
@@ -91,7 +91,7 @@ function happened(episode: Episode): boolean {
 
 function openedBy(record: FailoverRecord, current: Episode | undefined): Episode | undefined {
   const self = current?.self === undefined ? {} : { self: current.self };
-  const opened = { starts: {}, unprotected: false, lastUs: record.us, ...self };
+  const opened = { starts: new Map<string, Start>(), unprotected: false, lastUs: record.us, ...self };
   switch (record.kind) {
     case 'boot':
       return { ...opened, kind: 'start', from: record.node, zeroUs: record.us, self: record.node };
@@ -129,11 +129,9 @@ function isPartOf(episode: Episode, { us, evidence }: Extract<FailoverRecord, { 
   if (episode.isOver === true) return false;
   const isHandover = episode.kind === 'standby' || episode.kind === 'stop';
   if (isHandover && episode.from === episode.self) return false;
-  const starts = Object.values(episode.starts);
-  const isSettled =
-    starts.length > 0 && starts.every(({ finishedUs, failed }) => finishedUs !== undefined || failed === true);
   const isOffered = isHandover && evidence.kind === 'peerConfirmedStopped' && evidence.letter === 'o';
-  return !isSettled || isOffered || us - episode.lastUs < pauseUs;
+  if (isOffered || us - episode.lastUs < pauseUs || episode.starts.size === 0) return true;
+  return [...episode.starts.values()].some(({ finishedUs, failed }) => finishedUs === undefined && failed !== true);
 }
 
 function continuedBy(episode: Episode, record: FailoverRecord): Episode {
@@ -152,9 +150,9 @@ function continuedBy(episode: Episode, record: FailoverRecord): Episode {
     case 'start': {
       // A restart in place is no failover.
       if (record.evidence.kind === 'heldHere' || !isPartOf(episode, record)) return episode;
-      const starts = { ...episode.starts, [key(record)]: { group: record.group } };
+      episode.starts.set(key(record), { group: record.group });
       const unprotected = episode.unprotected || record.evidence.kind === 'unprotected';
-      return { ...touched, firstStartUs: episode.firstStartUs ?? record.us, starts, unprotected };
+      return { ...touched, firstStartUs: episode.firstStartUs ?? record.us, unprotected };
     }
     case 'operationResult':
       return withResult(episode, touched, record);
@@ -168,7 +166,7 @@ function withResult(
   touched: Episode,
   record: Extract<FailoverRecord, { kind: 'operationResult' }>,
 ): Episode {
-  const start = episode.starts[key(record)];
+  const start = episode.starts.get(key(record));
   if (record.action !== 'start' || start === undefined) return episode;
   // The result of a restart in place, which was not counted as a start: what this failover took is known already.
   if (start.finishedUs !== undefined || start.failed === true) return episode;
@@ -177,11 +175,12 @@ function withResult(
     record.outcome === 'done'
       ? { ...start, finishedUs, ...(announcedUs === undefined ? {} : { announcedUs }) }
       : { ...start, failed: true };
-  return { ...touched, starts: { ...episode.starts, [key(record)]: finished } };
+  episode.starts.set(key(record), finished);
+  return touched;
 }
 
 function report(episode: Episode, nowUs: Microseconds): FailoverReport {
-  const starts = Object.values(episode.starts);
+  const starts = [...episode.starts.values()];
   const ends = phaseEnds(episode, starts);
   const millisecondsAt = (us: Microseconds): number => (us - episode.zeroUs) / 1000;
   const phases = phaseNames.map((name, position) => ({

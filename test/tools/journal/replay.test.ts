@@ -3,7 +3,6 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { stepDigest } from '../../../src/core/journal/recording/step-writer.ts';
 import type { JournalRecord, StepRecord } from '../../../src/core/journal/records.ts';
 import type { NodeEffect } from '../../../src/core/node/effects.ts';
 import { encodeLine } from '../../../src/io/journal/line.ts';
@@ -55,7 +54,7 @@ const changed = (found: (effect: NodeEffect) => boolean): JournalRecord[] => {
     if (done || record.kind !== 'event' || !(effects as NodeEffect[] | undefined)?.some(found)) return record;
     done = true;
     const others = (effects as NodeEffect[]).filter((effect) => !found(effect));
-    return { ...record, effects: others, digest: stepDigest(others, 'another') } as JournalRecord;
+    return { ...record, effects: others } as JournalRecord;
   });
 };
 

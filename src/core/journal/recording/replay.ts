@@ -15,7 +15,7 @@ import { digestOfCheckpoint, digestOfNode, restoreNode } from './checkpoint.ts';
 import { digestOf } from './digest.ts';
 import { areQuiet, type LastStatus, noteStatus, unpackQuiet } from './quiet-steps.ts';
 import { unpackReconfigure } from './shared-groups.ts';
-import { sayingOf, stepDigest } from './step-writer.ts';
+import { sayingOf } from './step-writer.ts';
 
 export interface ReplayOptions {
   /** The core under test; another one only in tests of the replay itself. */
@@ -188,12 +188,12 @@ export function createReplay(options: ReplayOptions = {}): Replay {
     if (record.step !== made + 1) return gap('lost', record.us, Math.max(1, record.step - made - 1));
     const plain = record.event as NodeEvent;
     const event = plain.type === 'reconfigure' ? unpackReconfigure(state, plain) : plain;
-    const unfinished = record.digest === undefined;
+    const unfinished = record.said === undefined && record.digest === undefined;
     const effects = make(event, record.effects, unfinished);
     noteStatus(last, event);
     if (unfinished) state = undefined;
     if (effects === undefined) return;
-    if (stepDigest(effects, sayingOf(state!)) !== record.digest)
+    if (digestOf([effects, sayingOf(state!)]) !== (record.digest ?? digestOf([record.effects, record.said])))
       return diverge({
         step: made,
         us: record.us,

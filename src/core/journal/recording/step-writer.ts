@@ -115,7 +115,7 @@ export function createStepWriter(sink: StepSink): StepWriter {
         step,
         event: packed,
         effects,
-        digest: stepDigest(effects, now),
+        said: now,
       });
     },
     settled(state, nowUs) {
@@ -152,10 +152,6 @@ const decisive: ReadonlySet<NodeEffect['type']> = new Set([
   'exit',
   'rejoin',
 ]);
-
-export function stepDigest(effects: readonly NodeEffect[], said: string): string {
-  return digestOf([effects, said]);
-}
 
 /** What a node would say of itself, short: any decision shows here or in the effects. */
 export function sayingOf(state: NodeState): string {
