@@ -108,6 +108,9 @@ export function isUrgent(engine: Engine, deadlineUs: Microseconds): boolean {
   return deadlineUs < engine.transport.nextKeepaliveUs && deadlineUs !== pingDeadline(engine.node.reach.nodes);
 }
 
+export const isKeepaliveDue = ({ transport }: Engine, nowUs: Microseconds): boolean =>
+  nowUs >= transport.nextKeepaliveUs && transport.started && !transport.paused;
+
 /** Time has come: the transport first, since it may have to say that this node slept. */
 export function stepTimers(engine: Engine, nowUs: Microseconds): EngineEffect[] {
   const effects: EngineEffect[] = [];

@@ -254,7 +254,8 @@ export class RunningNode {
     const { host, clock, configuration } = this.#parts;
     const tell = (event: NodeEvent): void => this.#driver.feed({ to: 'node', event });
     const handlers: AgentHostHandlers = {
-      result: (result) => tell({ type: 'operationResult', nowUs: clock.nowUs(), result }),
+      result: (result, isFollowed) =>
+        tell({ type: 'operationResult', nowUs: clock.nowUs(), result, ...(isFollowed === true ? { isFollowed } : {}) }),
       lost: (reason) => tell({ type: 'hostLost', nowUs: clock.nowUs(), reason }),
       ready: (hello) => {
         this.#hostPid = hello.hostPid;

@@ -168,7 +168,8 @@ export interface AgentHost {
 }
 
 export interface AgentHostHandlers {
-  result(result: OperationResult): void;
+  /** `isFollowed`: another one has come with it. */
+  result(result: OperationResult, isFollowed?: boolean): void;
   /** The host died or was killed for hanging; operations in flight have been answered `unknown`. A new one is being started. */
   lost(reason: string): void;
   ready(hello: HostHello): void;

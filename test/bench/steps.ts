@@ -2,17 +2,22 @@
  * `npm run bench:steps`: how long the daemon is busy with one event when it has many groups, recorder included. Meanwhile it neither
  * hears nor speaks. Two nodes in one process, without sockets and disks, with the flags of V8 that the daemon has.
  */
+
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { fileURLToPath } from 'node:url';
 import { Command } from 'commander';
 import { parseConfiguration } from '../../src/core/config/parse-configuration.ts';
 import { type EngineEffect, type EngineEvent, engineDeadline, runEngine, runTimers } from '../../src/core/engine.ts';
+import type { NetworkOutlook } from '../../src/core/network/outlook.ts';
 import type { NodeEvent } from '../../src/core/node/events.ts';
 import { createEngine } from '../../src/daemon/engine-factory.ts';
 import { createFlightRecorder } from '../../src/daemon/flight-recorder.ts';
 import { answerTo } from '../../src/daemon/rehearsal.ts';
+import { resultsTogetherMax } from '../../src/io/agent-host/host-line.ts';
+import { encodeLine } from '../../src/io/journal/line.ts';
 import { realtimeNodeFlags } from '../../src/io/system/replace-process.ts';
+import type { Operation } from '../../src/ports/agents.ts';
 import { formatTable, summarize } from './statistics.ts';
 
 interface Options {
@@ -45,22 +50,27 @@ function measure({ groups, rounds }: Options): void {
   const world = { nowUs: 1_000_000_000, pair, steps };
   for (const one of pair) {
     const hello = { hostPid: 1, adopted: false, inventory: [], guardianActed: false, lastBeatUs: 0 };
-    tell(one, { type: 'boot', nowUs: world.nowUs, generation: 1, hello, stickyStopFailures: [] });
+    const cables = one.engine.node.groups.map(({ key }) => ({ key, device: 'eth0', cable: 'connected', missing: [] }));
+    const network = { groups: cables, cutOff: [] } as NetworkOutlook;
+    tell(one, { type: 'boot', nowUs: world.nowUs, generation: 1, hello, stickyStopFailures: [], network });
     one.inbox.push({ to: 'transport', event: { type: 'start', nowUs: world.nowUs } });
   }
-  run(world, 'start', 20_000);
+  run(world, 'start', 3000);
+  expectAllOn(pair[0]);
   for (let round = 0; round < Number(rounds); round++) {
     for (const verb of ['standby', 'takeover'] as const) {
       tell(pair[0], {
         ...{ type: 'command', nowUs: world.nowUs, requestId: round, who: 'bench' },
         command: { verb, scope: 'all' },
       });
-      run(world, verb, 5000);
+      run(world, verb, 1000);
+      expectAllOn(pair[verb === 'standby' ? 1 : 0]);
     }
     run(world, 'rest', 25_000);
   }
   pair[0].alive = false;
-  run(world, 'crash of the other', 10_000);
+  run(world, 'crash of the other', 3000);
+  expectAllOn(pair[1]);
   const rows = [...new Set(steps.map(({ during }) => during))].map((during) => {
     const own = steps.filter((step) => step.during === during);
     const longest = own.reduce((most, step) => (step.ms > most.ms ? step : most));
@@ -70,10 +80,18 @@ function measure({ groups, rounds }: Options): void {
   console.log(formatTable(['during', 'steps', 'median ms', 'longest ms', 'with'], rows, 1));
 }
 
+function expectAllOn({ engine: { node } }: Daemon): void {
+  const missing = node.groups.filter(({ letter }) => letter !== 'r').length;
+  if (missing > 0) throw new Error(`${missing} groups do not run on ${node.options.self}: nothing was measured`);
+}
+
 interface Daemon {
   readonly engine: ReturnType<typeof engineOf>;
   readonly recorder: ReturnType<typeof createFlightRecorder>;
   readonly inbox: EngineEvent[];
+  readonly running: Set<string>;
+  /** Answers of agents that were taken together so far. */
+  inARow: number;
   alive: boolean;
 }
 
@@ -88,11 +106,11 @@ function daemon(node: string, groups: number): Daemon {
   const recorder = createFlightRecorder({
     self: engine.node.options.self,
     engine,
-    sink: { append: (record) => void JSON.stringify(record), isSegmentDue: () => false, beginSegment: () => undefined },
+    sink: { append: (record) => void encodeLine(record), isSegmentDue: () => false, beginSegment: () => undefined },
     describeLine: () => '',
   });
   engine.witness = recorder.witness;
-  return { engine, recorder, inbox: [], alive: true };
+  return { engine, recorder, inbox: [], running: new Set(), inARow: 0, alive: true };
 }
 
 function engineOf(node: string, groups: number) {
@@ -119,13 +137,20 @@ function tell({ inbox }: Daemon, event: NodeEvent): void {
   inbox.push({ to: 'node', event });
 }
 
+function isResult({ event }: EngineEvent): boolean {
+  return event.type === 'operationResult';
+}
+
 function run(world: World, during: string, forMs: number): void {
   const endUs = world.nowUs + forMs * 1000;
   while (world.nowUs < endUs) {
     const one = world.pair.find(({ alive, inbox }) => alive && inbox.length > 0);
     if (one !== undefined) {
       const first = one.inbox.shift()!;
-      const event = { ...first, event: { ...first.event, nowUs: world.nowUs } } as EngineEvent;
+      const next = one.inbox[0];
+      one.inARow = isResult(first) && next !== undefined && isResult(next) ? (one.inARow + 1) % resultsTogetherMax : 0;
+      const together = one.inARow > 0 ? { isFollowed: true } : {};
+      const event = { ...first, event: { ...first.event, nowUs: world.nowUs, ...together } } as EngineEvent;
       timed(world, one, during, event.event.type, (effects) => {
         one.recorder.event(world.nowUs, event);
         runEngine(one.engine, event, world.nowUs, effects);
@@ -165,6 +190,16 @@ function deliver(effect: EngineEffect, self: Daemon, peer: Daemon, nowUs: number
     const { link, bytes } = effect;
     peer.inbox.push({ to: 'transport', event: { type: 'datagram', nowUs, link, bytes, source: 'bench' } });
   }
-  const answer = answerTo(effect, nowUs);
+  const answer = effect.type === 'operation' ? resultOf(effect.operation, self, nowUs) : answerTo(effect, nowUs);
   if (answer !== undefined) self.inbox.push(answer);
+}
+
+function resultOf({ id, action, group }: Operation, { running }: Daemon, nowUs: number): EngineEvent {
+  if (action === 'start') running.add(group);
+  if (action === 'stop') running.delete(group);
+  const outcome = action !== 'status' ? 'done' : running.has(group) ? 'running' : 'not-running';
+  return {
+    to: 'node',
+    event: { type: 'operationResult', nowUs, result: { id, outcome, startedUs: nowUs, finishedUs: nowUs } },
+  };
 }

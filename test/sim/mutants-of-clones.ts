@@ -39,9 +39,9 @@ export const mutantsOfClones: readonly Mutant[] = [
   },
   {
     name: 'a database that ended with its demotion has failed',
-    file: 'src/core/node/groups/monitor.ts',
-    find: 'isLeftAlone !== true;',
-    replace: 'isLeftAlone !== true || true;',
+    file: 'src/core/node/groups/checks.ts',
+    find: ' && group.isLeftAlone !== true',
+    replace: '',
     test: 'test/core/node/crm/clones.test.ts',
   },
   {

@@ -3,7 +3,9 @@
  * functions: a snapshot is data (`value` and `context`), an event gives the next snapshot and a list of actions that
  * are nothing but names with parameters. No actor ever runs, no timer, no promise: the core stays pure.
  */
+
 import { type AnyStateMachine, createActor, type EventFromLogic, type SnapshotFrom } from 'xstate';
+import { derived } from './derived.ts';
 
 /** What is kept in the core's state and in checkpoints. */
 export interface StoredSnapshot<Context> {
@@ -31,6 +33,27 @@ export function begin<Context, Machine extends AnyStateMachine>(
 
 /** Events that the present state does not know change nothing and give no action. */
 export function advance<Context, Machine extends AnyStateMachine>(
+  machine: Machine,
+  stored: StoredSnapshot<Context>,
+  event: EventFromLogic<Machine>,
+): Advance<Context> {
+  const known = advancesOf(machine);
+  const question = `${textOf(stored)} ${JSON.stringify(event)}`;
+  const answer = (known.get(question) as Advance<Context> | undefined) ?? transit(machine, stored, event);
+  if (known.size >= advancesMax) known.clear();
+  known.set(question, answer);
+  return answer;
+}
+
+/**
+ * A transition depends on nothing but snapshot and event, and neither it nor they ever change. Hundreds of groups make the same
+ * few, and a move makes those that were rehearsed.
+ */
+const advancesOf = derived((_: AnyStateMachine) => new Map<string, Advance<unknown>>());
+const advancesMax = 512;
+const textOf = derived((snapshot: StoredSnapshot<unknown>) => JSON.stringify(snapshot));
+
+function transit<Context, Machine extends AnyStateMachine>(
   machine: Machine,
   stored: StoredSnapshot<Context>,
   event: EventFromLogic<Machine>,

@@ -20,3 +20,6 @@ export const usPerSecond = 1_000_000;
 export function compareText(left: string, right: string): number {
   return left < right ? -1 : left > right ? 1 : 0;
 }
+
+/** While it is being put together: where there are hundreds, a spread for each optional field takes most of the time. */
+export type Unfinished<Whole> = { -readonly [Name in keyof Whole]: Whole[Name] };

@@ -1,17 +1,19 @@
 /**
  * An idle pair hears the same again and again, ten or a hundred times a second. When the last step drew all consequences
  * and there were none, an event that changes nothing but a time has none either; then only that time is noted. Such
- * events are the keepalive that says what the last one said, the answer of a ping node that answered before, and the
- * moment to ask ping nodes again.
+ * events are the keepalive that says what the last one said, the answer of a ping node that answered before, that of a
+ * resource that ran before, and the moment to ask one of them again.
  *
  * It rests on one rule for everybody who writes rules: what a rule does because of the time alone, a timer wakes it for.
  * `test/sim/at-rest.test.ts` takes every such step of simulated runs in full as well, and both must agree.
  */
 
-import { earliest } from '../base/timers.ts';
 import type { Field, Message } from '../transport/message.ts';
 import { textOf } from '../transport/message.ts';
 import type { NodeEvent } from './events.ts';
+import { askWhatIsDue, isWellAgain, monitorTimer } from './groups/checks.ts';
+import { checkResult } from './groups/monitor.ts';
+import { managerOf } from './managers.ts';
 import { askPingNodes } from './ping/reach.ts';
 import type { Rest } from './state.ts';
 import { type NodeState, stageOf } from './state.ts';
@@ -25,8 +27,13 @@ const stampedNames: ReadonlySet<string> = new Set(['seq', 'ts', 'ld', 'auth']);
 export function changesNothing(state: NodeState, event: NodeEvent): boolean {
   const { rest } = state;
   if (rest === undefined || rest.options !== state.options) return false;
-  const due = earliest(state.timers);
-  if (due !== undefined && due <= state.nowUs) return false;
+  let isAsking = false;
+  for (const [name, atUs] of state.timers.armed) {
+    if (atUs > state.nowUs) continue;
+    if (name !== monitorTimer) return false;
+    isAsking = true;
+  }
+  if (isPingNodeSilent(state)) return false;
   switch (event.type) {
     case 'message':
       if (!isSameAgain(rest, event)) return false;
@@ -36,13 +43,18 @@ export function changesNothing(state: NodeState, event: NodeEvent): boolean {
     case 'pingAnswer':
       if (!answersAgain(state, event.address)) return false;
       break;
+    case 'operationResult':
+      if (!isWellAgain(state, event.result)) return false;
+      checkResult(state, event.result, managerOf(state));
+      isAsking = true;
+      break;
     case 'timer':
       break;
     default:
       return false;
   }
-  if (isPingNodeSilent(state)) return false;
   askPingNodes(state);
+  if (isAsking) askWhatIsDue(state);
   return true;
 }
 

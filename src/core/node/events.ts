@@ -60,7 +60,13 @@ export type NodeEvent =
       readonly addresses: readonly string[];
     }
   // --- from the agent host ---
-  | { readonly type: 'operationResult'; readonly nowUs: Microseconds; readonly result: OperationResult }
+  /** `isFollowed`: another answer has come with it, and is the next event. */
+  | {
+      readonly type: 'operationResult';
+      readonly nowUs: Microseconds;
+      readonly result: OperationResult;
+      readonly isFollowed?: true;
+    }
   | { readonly type: 'hostLost'; readonly nowUs: Microseconds; readonly reason: string }
   | { readonly type: 'hostReady'; readonly nowUs: Microseconds; readonly hello: HostHello }
   | { readonly type: 'guardianActed'; readonly nowUs: Microseconds; readonly inventory: readonly InventoryEntry[] }

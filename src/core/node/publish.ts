@@ -3,6 +3,7 @@
  * says it again. The classic `resource` message goes out beside it whenever the class of what is held changes.
  */
 
+import type { Unfinished } from '../base/types.ts';
 import type { NodeStatus } from '../transport/events.ts';
 import { type Field, messageOf } from '../transport/message.ts';
 import { attributeFields, attributesChanged, attributeText } from './attributes.ts';
@@ -15,7 +16,7 @@ import { claimOf, heldClass } from './haresources/claim.ts';
 import { isSameCrmWord } from './holdings/crm-word.ts';
 import { unpublished } from './holdings/holding.ts';
 import { encodeReport, reportContent } from './holdings/report.ts';
-import type { CrmWord, FoundWord, Report } from './holdings/report-state.ts';
+import type { CrmWord, GroupStatement, Report } from './holdings/report-state.ts';
 import type { Manager } from './manager.ts';
 import { digestDigits } from './membership/configuration-difference.ts';
 import { addressesToTell } from './own-addresses.ts';
@@ -137,26 +138,23 @@ function buildReport(state: NodeState, word: CrmWord | undefined): Report {
     ack: 0,
     ackGeneration: state.peer.generation,
     stage: stageOf(state),
-    groups: state.groups.map((group, at) => ({
-      key: group.configuration.key,
-      letter: group.letter,
-      marked: group.marked,
-      ...(group.unmanaged === undefined ? {} : { unmanaged: true }),
-      ...servedReport(servedHere(state, group)),
-      ...foundReport(foundWord(group)),
-      owner: group.configuration.owner,
-      ...(lists?.[at] === undefined ? {} : { resources: lists[at] }),
-    })),
+    groups: state.groups.map((group, at) => statementFor(state, group, lists?.[at])),
     lists: digest,
     ...(word === undefined ? {} : { crm: word }),
   };
 }
 
-const foundReport = (found: FoundWord | undefined): { readonly found?: FoundWord } =>
-  found === undefined ? {} : { found };
-
-const servedReport = (served: boolean | undefined): { readonly served?: boolean } =>
-  served === undefined ? {} : { served };
+function statementFor(state: NodeState, group: GroupState, resources: GroupStatement['resources']): GroupStatement {
+  const { configuration, letter, marked } = group;
+  const statement: Unfinished<GroupStatement> = { key: configuration.key, letter, marked, owner: configuration.owner };
+  const served = servedHere(state, group);
+  const found = foundWord(group);
+  if (group.unmanaged !== undefined) statement.unmanaged = true;
+  if (served !== undefined) statement.served = served;
+  if (found !== undefined) statement.found = found;
+  if (resources !== undefined) statement.resources = resources;
+  return statement;
+}
 
 function takeNewVersion(state: NodeState, content: string, lists: string | undefined): void {
   state.reportVersion++;

@@ -75,6 +75,7 @@ import {
 import { refusedHere, refusedPeer, settleRefusal } from './membership/refused-life.ts';
 import { noteNodeList } from './node-list-messages.ts';
 import { noteOwnAddresses } from './own-addresses.ts';
+import { goingOn, goOnWithin, mayWaitUs } from './pace.ts';
 import { networkChanged } from './ping/carrier-view.ts';
 import { ipfailMessage, sayIpfailCount } from './ping/ipfail-messages.ts';
 import { pingDeadline } from './ping/ping-nodes.ts';
@@ -93,12 +94,19 @@ export function stepNode(state: NodeState, event: NodeEvent): NodeEffect[] {
   assert(event.nowUs >= state.nowUs, `time runs forward: ${event.nowUs} after ${state.nowUs}`);
   state.nowUs = event.nowUs;
   state.effects = [];
-  return changesNothing(state, event) ? state.effects : stepInFull(state, event);
+  if (changesNothing(state, event)) return state.effects;
+  const waitUs = mayWaitUs(state, event);
+  if (waitUs === undefined) return stepInFull(state, event);
+  take(state, event, managerOf(state));
+  state.rest = undefined;
+  goOnWithin(state, waitUs);
+  return state.effects;
 }
 
 /** The step whose consequences nobody knows yet. */
 export function stepInFull(state: NodeState, event: NodeEvent): NodeEffect[] {
   const manager = managerOf(state);
+  goingOn(state);
   take(state, event, manager);
   askPingNodes(state);
   if (stageOf(state) !== 'left') settle(state, manager);
@@ -289,7 +297,7 @@ function timer(state: NodeState): void {
       const group = groupNamed(state, name.slice('retry '.length));
       if (group !== undefined) sendToGroup(state, group, { type: 'retry' });
     }
-    // `wait`, `guardian`, `found`, `fencing`, `takeover limit`, `monitor`, `ipfail`, `carrier`, `attribute ...`, `tell attributes`: their
+    // `wait`, `guardian`, `found`, `fencing`, `takeover limit`, `monitor`, `ipfail`, `carrier`, `attribute ...`, `tell attributes`, `go on`: their
     // meaning is in `settle`, which reads the time itself.
   }
 }

@@ -15,7 +15,6 @@ import type { Microseconds } from '../base/types.ts';
 import { count, refuse } from './accounts.ts';
 import { bytesFromHex, parseHexNumber } from './bytes.ts';
 import type { GuardianHold, GuardianVoice } from './guardian-state.ts';
-import { incarnationOf } from './guardian-state.ts';
 import { type Field, type Message, textOf } from './message.ts';
 import type { VerifiedPacket } from './packet-header.ts';
 import { declareSilent } from './silence.ts';
@@ -53,7 +52,7 @@ export function giveVoice(turn: Turn): void {
     node: options.localNode,
     uuid: options.localUuid,
     generation,
-    incarnation: incarnationOf(state),
+    incarnation: state.incarnation,
     keepaliveMs: options.timing.keepaliveMs,
     addresses,
     ...(hears ? { listener: { node: peer.name, generation: listening } } : {}),
@@ -190,7 +189,7 @@ function readWord(message: Message): Word | undefined {
 }
 
 /** For keepalives. */
-export const incarnationField = (state: TransportState): Field => ({ name: 'pbinc', value: incarnationOf(state) });
+export const incarnationField = (state: TransportState): Field => ({ name: 'pbinc', value: state.incarnation });
 
 /** A word that has not been repeated for so long is not the present state of anything. */
 export function wordHoldsUntilUs(heardUs: Microseconds, deadtimeMs: number): Microseconds {

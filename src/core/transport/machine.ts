@@ -20,7 +20,7 @@ import { nextRequestUs, requestMissing } from './retransmission.ts';
 import { beginSealing } from './sealed.ts';
 import { sendDueKeepalive, sendKeepalive, sendMessage } from './send.ts';
 import { askForDrain, judgeAfterDrain, silenceDeadline } from './silence.ts';
-import { historyLength, lifeOf, type TransportState, type Turn } from './state.ts';
+import { historyLength, namesOf, type TransportState, type Turn } from './state.ts';
 
 export type { TransportOptions, TransportSettings } from './settings.ts';
 export { createTransport, type TransportState } from './state.ts';
@@ -140,7 +140,7 @@ function start(turn: Turn): void {
 function rejoin(turn: Turn, generation: number): void {
   const { state, nowUs } = turn;
   state.generation = generation;
-  state.life = lifeOf(state);
+  Object.assign(state, namesOf(state));
   state.accounts.refusal = undefined;
   state.paused = false;
   state.sequence = 0;

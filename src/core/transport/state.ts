@@ -33,6 +33,8 @@ export interface TransportState {
   generation: number;
   readonly firstGeneration: number;
   /** Random, another one for each incarnation: two machines with one state directory have the same generation. */
+  incarnation: string;
+  /** Its beginning. */
   life: string;
   started: boolean;
   /** After an own pause, until `rejoin`: silent and deaf. */
@@ -187,7 +189,7 @@ export function createTransport(options: TransportOptions): TransportState {
     keysSaid: undefined,
     generation: options.generation,
     firstGeneration: options.generation,
-    life: lifeOf({ options, generation: options.generation }),
+    ...namesOf({ options, generation: options.generation }),
     started: false,
     paused: false,
     nowUs: 0,
@@ -222,8 +224,9 @@ export function createTransport(options: TransportOptions): TransportState {
 }
 
 /** The beginning of its name is enough to tell two lives with one generation apart. */
-export function lifeOf(node: Parameters<typeof incarnationOf>[0]): string {
-  return incarnationOf(node).slice(0, 8);
+export function namesOf(node: Parameters<typeof incarnationOf>[0]): Pick<TransportState, 'incarnation' | 'life'> {
+  const incarnation = incarnationOf(node);
+  return { incarnation, life: incarnation.slice(0, 8) };
 }
 
 function createPeer(options: TransportOptions, name: NodeName, persisted: ReadonlyMap<string, number>): PeerState {

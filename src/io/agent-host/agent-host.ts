@@ -76,7 +76,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     log: (level, message) => options.log.write(level, message),
     conflict: () => undefined,
   });
-  const pending = createPending(clock, (result) => connected?.handlers.result(result));
+  const pending = createPending(clock, (result, isFollowed) => connected?.handlers.result(result, isFollowed));
   let connected: { readonly terms: GuardianTerms; readonly handlers: AgentHostHandlers } | undefined;
   let line: HostLine | undefined;
   /** The one that `line` led to last: another that is recorded now obeys another daemon. */

@@ -32,7 +32,7 @@ import {
 } from './host-messages.ts';
 
 export interface HostLineHandlers {
-  result(result: OperationResult): void;
+  result(result: OperationResult, isFollowed: boolean): void;
   guardianActed(inventory: readonly InventoryEntry[]): void;
   conflict(conflict: AddressConflict): void;
   outdated(id: number, exitCode: number | undefined): void;
@@ -63,6 +63,8 @@ export interface HostLine {
 
 const helloPatienceMs = 1000;
 const drainTurns = 3;
+/** What the daemon says of them at once the other node may have to start in one step. */
+export const resultsTogetherMax = 16;
 
 export function openHostLine(
   socket: Socket,
@@ -101,7 +103,8 @@ export function openHostLine(
   };
   const patience = setTimeout(() => give('no answer'), helloPatienceMs);
 
-  const read = lineReader<FromHost>((message) => {
+  let inARow = 0;
+  const read = lineReader<FromHost>((message, isFollowed) => {
     switch (message.type) {
       case 'hello':
         if (message.version !== hostProtocolVersion) return give('the agent host speaks another version');
@@ -121,7 +124,8 @@ export function openHostLine(
       case 'hookEnded':
         return handlers.hookEnded(message.number);
       case 'result':
-        return handlers.result(message.result);
+        inARow = isFollowed ? (inARow + 1) % resultsTogetherMax : 0;
+        return handlers.result(message.result, inARow > 0);
       case 'guardianActed':
         return handlers.guardianActed(message.inventory);
       case 'outdated':

@@ -134,9 +134,11 @@ export function encodeLine(message: ToHost | FromHost): string {
 
 /**
  * Cuts a byte stream into messages. `false` when the other side broke the rules (no JSON, line too long): the caller
- * closes the connection.
+ * closes the connection. `isFollowed`: more has come with it.
  */
-export function lineReader<Message>(handle: (message: Message) => void): (chunk: string) => boolean {
+export function lineReader<Message>(
+  handle: (message: Message, isFollowed: boolean) => void,
+): (chunk: string) => boolean {
   let rest = '';
   return (chunk) => {
     rest += chunk;
@@ -145,7 +147,7 @@ export function lineReader<Message>(handle: (message: Message) => void): (chunk:
       rest = rest.slice(end + 1);
       const message = parse(line);
       if (message === undefined) return false;
-      handle(message as Message);
+      handle(message as Message, rest !== '');
     }
     return rest.length <= maximumLineBytes;
   };

@@ -7,16 +7,16 @@ export interface Pending {
   add(operation: Operation): void;
   has(operation: Operation): boolean;
   /** Answers nobody waits for (any more) are dropped. */
-  answer(result: OperationResult): void;
+  answer(result: OperationResult, isFollowed?: boolean): void;
   answerOne(operation: Operation, outcome: OperationOutcome, reason: string): void;
   answerAll(outcome: OperationOutcome, reason: string): void;
 }
 
-export function createPending(clock: Clock, deliver: (result: OperationResult) => void): Pending {
+export function createPending(clock: Clock, deliver: Pending['answer']): Pending {
   const waiting = new Map<number, { readonly startedUs: number }>();
 
-  const answer = (result: OperationResult): void => {
-    if (waiting.delete(result.id)) deliver(result);
+  const answer = (result: OperationResult, isFollowed = false): void => {
+    if (waiting.delete(result.id)) deliver(result, isFollowed);
   };
   const answerId = (id: number, outcome: OperationOutcome, reason: string): void => {
     const nowUs = clock.nowUs();

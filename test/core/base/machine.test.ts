@@ -62,6 +62,11 @@ describe('a life cycle as plain functions', () => {
     expect(push(begin(gate, { turns: 2 })).snapshot.value).toBe('worn');
   });
 
+  it('answers the same again, and something else in the same state with another context', () => {
+    const values = [1, 2, 1, 2].map((turns) => push(begin(gate, { turns })).snapshot.value);
+    expect(values).toEqual(['open', 'worn', 'open', 'worn']);
+  });
+
   it('goes on from a snapshot that was stored as text, without touching the stored one', () => {
     const stored = JSON.parse(JSON.stringify(begin(gate, { turns: 0 }))) as StoredSnapshot<Turns>;
     expect(push(stored).snapshot.context.turns).toBe(1);

@@ -1,5 +1,6 @@
 /** The rules of crm mode, applied after every event: who coordinates, what is asked, what is carried out, what is obeyed. */
 
+import { setOf } from '../../base/derived.ts';
 import { arm, disarm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
 import type { CrmPlan } from '../crm-plan.ts';
@@ -11,6 +12,7 @@ import { digestDigits, failuresMax } from '../holdings/crm-word.ts';
 import { statementOf } from '../holdings/facts.ts';
 import type { CrmWord } from '../holdings/report-state.ts';
 import { answer, type Manager } from '../manager.ts';
+import { isStepFull } from '../pace.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { isFit, peerWord, settleCoordinator } from './coordinator.ts';
 import type { CrmState } from './crm-state.ts';
@@ -230,13 +232,16 @@ function follow(state: NodeState, crm: CrmState): void {
   if (word === undefined || word.coordinator !== crm.coordinator || !mayAsk(state)) return;
   tellGroups(state, word.notices);
   followCalls(state, crm, word);
+  const [stops, starts, moves] = [setOf(word.stops), setOf(word.starts), setOf(word.moves)];
   for (const group of state.groups) {
-    const letter = group.letter;
-    if (letter === 'r' && word.stops.includes(group.configuration.key)) stopRoleFirst(state, group, 'stopped');
-    if (letter === 'r' && word.moves.includes(group.configuration.key)) sendToGroup(state, group, { type: 'migrate' });
-    const offered = group.isShared
-      ? word.starts.includes(group.configuration.key)
-      : statementOf(state, group)?.letter === 'o';
+    // Orders are said until they are answered.
+    if (isStepFull(state)) return;
+    const { key, letter } = group;
+    // S21. The coordinator has not read yet that somebody has taken it in hand; when it has, it plans anew.
+    const mayEnd = letter === 'r' && (group.unmanaged === undefined || stageOf(state) === 'leaving');
+    if (mayEnd && stops.has(key)) stopRoleFirst(state, group, 'stopped');
+    if (mayEnd && moves.has(key)) sendToGroup(state, group, { type: 'migrate' });
+    const offered = group.isShared ? starts.has(key) : statementOf(state, group)?.letter === 'o';
     // Whoever coordinates has read that the start failed, and offers it no longer.
     if (!offered && (letter === 'x' || letter === 'o')) takeBack(state, group);
     if (offered) startIfPermitted(state, group);

@@ -13,6 +13,7 @@ import { hasItsInstance, stopRoleFirst } from '../groups/roles.ts';
 import { factsFor, statementOf } from '../holdings/facts.ts';
 import { evidenceFor } from '../holdings/gate.ts';
 import { isHeld, isMigrating, isOffered } from '../holdings/letters.ts';
+import { isStepFull } from '../pace.ts';
 import { isTooCutOffFor } from '../ping/carrier-view.ts';
 import type { NodeState } from '../state.ts';
 import type { CrmState, RunningPlan } from './crm-state.ts';
@@ -30,7 +31,7 @@ export function carryOut(state: NodeState, crm: CrmState, plan: RunningPlan): vo
     else if (isNotice && !wasBegun) {
       plan.begun.add(at);
       beginCall(state, crm, plan, at);
-    } else if (!isNotice && begin(state, task)) plan.begun.add(at);
+    } else if (!isNotice && !isStepFull(state) && begin(state, task)) plan.begun.add(at);
   }
   if (plan.done.size === plan.tasks.length) crm.plan = undefined;
 }

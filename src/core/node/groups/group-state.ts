@@ -94,6 +94,8 @@ export interface Handover {
   readonly keys: readonly string[];
   readonly requestId: number | undefined;
   readonly startedUs: Microseconds;
+  /** As giver: there were more than one step stops. */
+  yetToStop?: readonly string[] | undefined;
   /** As taker: the giver has begun to stop what it gives. */
   moving: boolean;
   /** As taker from a real Heartbeat: it says again that nothing moves, without having said `done`. */

@@ -1,4 +1,5 @@
 /** Where the handover stands that is under way, for the rules that go by it. */
+import { setOf } from '../../base/derived.ts';
 import type { NodeState } from '../state.ts';
 import type { GroupState } from './group-state.ts';
 
@@ -8,5 +9,8 @@ export const isHandingOver = (state: NodeState): boolean => state.handoverPhase.
 export function isGiving(state: NodeState, group: GroupState): boolean {
   const phase = state.handoverPhase.value;
   const giving = phase === 'releasing' || phase === 'handing';
-  return giving && state.handover?.keys.includes(group.configuration.key) === true;
+  return giving && isInHandover(state, group.key);
 }
+
+export const isInHandover = ({ handover }: NodeState, key: string): boolean =>
+  handover !== undefined && setOf(handover.keys).has(key);

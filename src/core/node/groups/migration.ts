@@ -10,6 +10,7 @@
  * Where it does not come to its end both stop it, and it is started anew by somebody whom the gate permits that. Until that is
  * settled the target treats it as its own: it keeps the parameters that it runs with, and does not leave.
  */
+import { derived } from '../../base/derived.ts';
 import { factsFor, statementOf } from '../holdings/facts.ts';
 import { evidenceForArrival } from '../holdings/gate.ts';
 import { type GroupLetter, isHeld, isMigrating } from '../holdings/letters.ts';
@@ -25,15 +26,10 @@ export const mayRunHere = ({ letter, isComing }: GroupState): boolean => isHeld(
 export const isMoving = ({ letter, isAway, isComing }: GroupState): boolean =>
   letter === 'm' || letter === 'a' || isAway === true || isComing === true;
 
-export function isPeerMoving({ peer: { report } }: NodeState): boolean {
-  if (report === undefined) return false;
-  const known = moves.get(report) ?? report.groups.some(({ letter }) => isMigrating(letter));
-  moves.set(report, known);
-  return known;
-}
+export const isPeerMoving = ({ peer: { report } }: NodeState): boolean =>
+  report !== undefined && anyMoves(report.groups);
 
-/** By report, which never changes. */
-const moves = new WeakMap<Report, boolean>();
+const anyMoves = derived((groups: Report['groups']) => groups.some(({ letter }) => isMigrating(letter)));
 
 export function settleMigration(state: NodeState, group: GroupState): void {
   const { peer } = state;

@@ -13,7 +13,6 @@
  * - An unmanaged group is not asked, and nothing is done to it.
  */
 
-import { arm, disarm } from '../../base/timers.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import { crmResource } from '../../config/crm-configuration.ts';
 import { isDegraded, type OperationOutcome, type OperationResult } from '../agents.ts';
@@ -22,15 +21,14 @@ import { mayRunAtPeer, statementOf } from '../holdings/facts.ts';
 import { isHeld } from '../holdings/letters.ts';
 import type { Manager } from '../manager.ts';
 import { isMissing } from '../ping/carrier-view.ts';
-import { type NodeState, stageOf } from '../state.ts';
+import type { NodeState } from '../state.ts';
+import { askWhatIsDue } from './checks.ts';
 import type { GroupState } from './group-state.ts';
-import { changeGroup, operationFor, stopGroup } from './groups.ts';
+import { changeGroup, stopGroup } from './groups.ts';
 import { isGiving } from './handover-phase.ts';
 import { roleBeside } from './roles.ts';
-import { type Asking, followResources, intervalOf, turnOf, type Watch, type WatchState } from './watch.ts';
+import { type Asking, followResources, intervalOf, type Watch, type WatchState } from './watch.ts';
 
-/** Status calls in flight at a time, on the whole node: half of the processes that the agent host runs at once. */
-const checksMax = 4;
 /** How soon a "stopped" that came right after a start is asked about again, where the interval is longer. */
 const secondLookUs = usPerSecond;
 
@@ -40,8 +38,7 @@ export function settleMonitoring(state: NodeState): void {
     watchOrNot(state, group);
     sayNowhere(state, group);
   }
-  beginChecks(state);
-  armNext(state);
+  askWhatIsDue(state);
 }
 
 /** False: not the answer to a check. Answers to checks that no longer matter are dropped by their id. */
@@ -168,63 +165,6 @@ function watchAnew(state: NodeState, group: GroupState): void {
 function shareOf(group: GroupState, index: number, intervalMs: number): Microseconds {
   const percent = 10 + (((group.configuration.index * 7 + index) * 61) % 91);
   return Math.round((intervalMs * usPerMs * percent) / 100);
-}
-
-const mayCheck = (state: NodeState): boolean =>
-  stageOf(state) === 'member' && state.hostReady && state.probes.size === 0;
-
-function beginChecks(state: NodeState): void {
-  if (!mayCheck(state) || !isAnyDue(state)) return;
-  const free = checksMax - checksInFlight(state);
-  if (free <= 0) return;
-  const due = state.groups
-    .filter(isAsked)
-    .flatMap((group) =>
-      group.monitor.watches.flatMap((watch, index) =>
-        watch.dueUs === undefined || watch.dueUs > state.nowUs ? [] : [{ group, watch, index, dueUs: watch.dueUs }],
-      ),
-    );
-  // Who has waited longest: slow ones at the head of the list must not keep the others from their turn.
-  due.sort((left, right) => left.dueUs - right.dueUs);
-  for (const { group, watch, index } of due.slice(0, free)) {
-    const intervalMs = intervalOf(state.options.monitoring, group.configuration, index);
-    const turn = turnOf(crmResource(state.options.crm, group.key)?.monitors, watch, group.startedUs, state.nowUs);
-    const times = turn ?? { intervalMs };
-    const operation = { ...operationFor(state, group, index, 'status'), ...(intervalMs > 0 ? timesOf(times) : {}) };
-    if (turn !== undefined) watch.turns = { ...watch.turns, [turn.intervalMs]: state.nowUs };
-    Object.assign(watch, { check: operation, askedUs: state.nowUs, dueUs: undefined });
-    state.effects.push({ type: 'operation', operation });
-  }
-}
-
-function timesOf({ intervalMs, timeoutMs }: { readonly intervalMs: number; readonly timeoutMs?: number }) {
-  return { intervalMs, ...(timeoutMs === undefined ? {} : { timeoutMs }) };
-}
-
-function isAnyDue({ groups, nowUs }: NodeState): boolean {
-  for (const group of groups)
-    for (const { dueUs } of group.monitor.watches)
-      if (dueUs !== undefined && dueUs <= nowUs && isAsked(group)) return true;
-  return false;
-}
-
-const isAsked = ({ isLeftAlone }: GroupState): boolean => isLeftAlone !== true;
-
-function checksInFlight({ groups }: NodeState): number {
-  let count = 0;
-  for (const { monitor } of groups) for (const { check } of monitor.watches) if (check !== undefined) count++;
-  return count;
-}
-
-/** What is overdue waits for an answer, a host or membership: those are events, and no timer is needed for them. */
-function armNext(state: NodeState): void {
-  let nextUs: Microseconds | undefined;
-  for (const { monitor } of state.groups) {
-    for (const { dueUs } of monitor.watches)
-      if (dueUs !== undefined && dueUs > state.nowUs && dueUs < (nextUs ?? Number.POSITIVE_INFINITY)) nextUs = dueUs;
-  }
-  if (nextUs === undefined) disarm(state.timers, 'monitor');
-  else arm(state.timers, 'monitor', nextUs);
 }
 
 function answered(state: NodeState, group: GroupState, index: number, result: OperationResult, manager: Manager): void {

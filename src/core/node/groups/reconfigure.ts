@@ -20,7 +20,7 @@ import type { GroupConfiguration, ResourceConfiguration } from '../../config/con
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import { mayRunAtPeer } from '../holdings/facts.ts';
 import { unpublished } from '../holdings/holding.ts';
-import { isHeld } from '../holdings/letters.ts';
+import { type GroupLetter, isHeld } from '../holdings/letters.ts';
 import { ownMeaningChanged } from '../membership/configuration-difference.ts';
 import { changePingNodes } from '../ping/reach.ts';
 import type { NodeSettings } from '../settings.ts';
@@ -43,7 +43,7 @@ import { heedFormerNames, noteFormerNames } from './former-names.ts';
 import { lookOnce } from './found.ts';
 import { changeOwner, changeSharing, createGroup, type GroupState } from './group-state.ts';
 import { changeGroup } from './groups.ts';
-import { isHandingOver } from './handover-phase.ts';
+import { isHandingOver, isInHandover } from './handover-phase.ts';
 import { settleLeftOut } from './left-out.ts';
 import { nameStuck } from './marks.ts';
 import { mayRunHere } from './migration.ts';
@@ -96,8 +96,7 @@ export function settleResources(state: NodeState): void {
       settleList(look, group, wanted);
     }
     settleLeftOut(state, group);
-    const isSame = group.letter === letter && group.leftOut === leftOut;
-    if (!isSame || !saysTheSame(group, configuration.resources)) look = undefined;
+    if (group.leftOut !== leftOut || !saysTheSame(group, letter, configuration.resources)) look = undefined;
   }
   // What is offered under its former name is there until the other node has read the offer.
   const isOnOffer = ({ letter }: GroupState): boolean => letter === 'o' && state.crm === undefined;
@@ -106,11 +105,14 @@ export function settleResources(state: NodeState): void {
   if (!state.groups.every(stays)) state.groups = state.groups.filter((group) => stays(group) || forget(state, group));
 }
 
-/** What was claimed may have come into force since: neither the other node nor another group here learns anything from that. */
-function saysTheSame(group: GroupState, before: readonly ResourceConfiguration[]): boolean {
+/**
+ * What was claimed may have come into force since, and be looked for: neither the other node nor another group here learns anything
+ * from that.
+ */
+function saysTheSame(group: GroupState, letterBefore: GroupLetter, before: readonly ResourceConfiguration[]): boolean {
   const { letter, configuration, wanted } = group;
-  if (configuration.resources === before) return true;
-  if (isHeld(letter) || configuration.resources !== wanted?.resources) return false;
+  if (configuration.resources === before && letter === letterBefore) return true;
+  if (isHeld(letterBefore) || configuration.resources !== wanted?.resources) return false;
   return before.every((resource) => inForce(group, resource) !== undefined);
 }
 
@@ -189,7 +191,7 @@ function settleList(look: Look, group: GroupState, wanted: GroupConfiguration): 
     return;
   }
   if (plan.starts.length > 0 && (stageOf(state) !== 'member' || mayRunAtPeer(state, group))) return;
-  if (isHandingOver(state) && state.handover?.keys.includes(group.configuration.key)) return;
+  if (isHandingOver(state) && isInHandover(state, group.key)) return;
   if (!state.hostReady) return;
   const { merged, ...change } = plan;
   if (change.starts.length > 0 && !isFoundRunning(state, group, staysBefore(group, plan))) return;

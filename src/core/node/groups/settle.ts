@@ -52,9 +52,10 @@ export function announceAnew(state: NodeState): void {
 
 /** It has left or fallen silent. A node that failed to start a group tries once more when it is the only one left. */
 export function peerGone(state: NodeState): void {
+  const withRole = new Set(state.groups.map(({ configuration }) => configuration.roleOf));
   for (const group of state.groups) {
     // The monitor of a database says whether it may take the place of the lost one: nobody waits for its next turn.
-    if (state.groups.some(({ configuration }) => configuration.roleOf === group.key)) lookAgain(state, group, 0);
+    if (withRole.has(group.configuration.key)) lookAgain(state, group, 0);
     group.disputedSinceUs = undefined;
     if (group.letter === 'x') sendToGroup(state, group, { type: 'cleanup' });
   }

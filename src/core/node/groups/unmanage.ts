@@ -10,7 +10,7 @@ import { statementOf } from '../holdings/facts.ts';
 import { isHeld } from '../holdings/letters.ts';
 import type { NodeState } from '../state.ts';
 import { groupNamed } from './group-named.ts';
-import { isHandingOver } from './handover-phase.ts';
+import { isHandingOver, isInHandover } from './handover-phase.ts';
 import { probeGroup } from './monitor.ts';
 import { noSuchGroup } from './no-such-group.ts';
 import type { Unmanaged, UnmanagedGroup } from './vocabulary.ts';
@@ -27,8 +27,7 @@ export function unmanage(state: NodeState, key: string, by: Unmanaged): Problem 
     return { code: there ? 'unmanage-at-peer' : 'unmanage-not-running', fields };
   }
   // The peer has been asked to take it, and may agree at any moment.
-  if (isHandingOver(state) && state.handover?.keys.includes(key) === true)
-    return { code: 'transition-in-progress', fields };
+  if (isHandingOver(state) && isInHandover(state, key)) return { code: 'transition-in-progress', fields };
   group.unmanaged = by;
   log(state, 'group-unmanaged', { group: key, who: by.who });
   return undefined;

@@ -11,7 +11,7 @@ import type { GroupState } from '../groups/group-state.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';
 import { statementOf } from '../holdings/facts.ts';
 import { lostForUs } from '../ping/carrier-state.ts';
-import { isCutOff, servedHere } from '../ping/carrier-view.ts';
+import { isCutOff, outlookFor, servedHere } from '../ping/carrier-view.ts';
 import { livePingNodes } from '../ping/ping-nodes.ts';
 import { peerReach } from '../ping/reach.ts';
 import { isClassic, type NodeState, stageOf } from '../state.ts';
@@ -109,7 +109,7 @@ function give(state: NodeState, groups: readonly GroupState[]): void {
   askStandby(state, 'all', 'carrier', undefined, keys);
   if (!isHandingOver(state)) return;
   state.carrier.askAgainUs = state.nowUs + askAgainUs;
-  const { device } = state.carrier.outlook!.groups.find(({ key }) => key === keys[0])!;
+  const { device } = outlookFor(state, keys[0]!)!;
   const fields = { groups: keys.join(' '), device, peer: state.options.peer };
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'carrier-gives', fields } });
 }
@@ -127,7 +127,7 @@ function sayUnreachable(state: NodeState, group: GroupState, isLost: boolean): v
   const dueUs = dueUsOf(state, group);
   if (state.nowUs < dueUs && dueUs <= state.nowUs + lostForUs) return;
   if (hasAlarm(state, 'address-unreachable', key)) return;
-  const { device } = state.carrier.outlook!.groups.find((one) => one.key === key)!;
+  const { device } = outlookFor(state, key)!;
   const problem = { code: 'address-unreachable', fields: { group: key, device, peer: state.options.peer } };
   raiseAlarm(state, problem, key);
   state.effects.push({ type: 'log', level: 'critical', message: problem });

@@ -2,6 +2,7 @@
  * ipfail and the way home: to which node auto_failback may give groups, and how long a better view must have lasted.
  */
 
+import { setOf } from '../../base/derived.ts';
 import { arm } from '../../base/timers.ts';
 import { type Microseconds, usPerMs } from '../../base/types.ts';
 import { statementOf } from '../holdings/facts.ts';
@@ -39,7 +40,7 @@ export function mayFailBack(state: NodeState): boolean {
 export function noteFetched(state: NodeState, keys: readonly string[]): void {
   const theirs = peerReach(state);
   const isLess = state.options.reach.ipfail && theirs !== undefined && theirs < livePingNodes(state.reach.nodes);
-  const given = state.groups.filter((group) => keys.includes(group.configuration.key));
+  const given = state.groups.filter((group) => setOf(keys).has(group.key));
   const isOutOfReach = given.some((group) => statementOf(state, group)?.served === false);
   if (isLess) state.reach.fetched = true;
   if (isOutOfReach) state.carrier.fetched = true;

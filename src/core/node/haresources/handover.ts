@@ -11,12 +11,14 @@ import { compareText, type NodeName, usPerMs, usPerSecond } from '../../base/typ
 import { messageOf, textOf } from '../../transport/message.ts';
 import { tellGiving } from '../cluster-events.ts';
 import type { NodeEvent } from '../events.ts';
+import { groupNamed } from '../groups/group-named.ts';
 import type { GroupState, Handover } from '../groups/group-state.ts';
 import { stopGroup } from '../groups/groups.ts';
-import { isHandingOver } from '../groups/handover-phase.ts';
+import { isHandingOver, isInHandover } from '../groups/handover-phase.ts';
 import type { StandbyScope } from '../groups/vocabulary.ts';
 import { statementOf } from '../holdings/facts.ts';
 import { type GroupLetter, isOffered } from '../holdings/letters.ts';
+import { isStepFull } from '../pace.ts';
 import { isClassic, type NodeState, stageOf } from '../state.ts';
 import { holdsEmptyClass } from './claim.ts';
 import { mayFailBack, noteFetched } from './going-home.ts';
@@ -128,7 +130,7 @@ export function settleHandover(state: NodeState): void {
     finish(state, { type: 'peerGone' }, { code: 'peer-gone', fields: { peer: state.options.peer } });
     return;
   }
-  const groups = state.groups.filter((group) => handover.keys.includes(group.configuration.key));
+  const groups = state.groups.filter((group) => isInHandover(state, group.key));
   if (state.handoverPhase.value === 'releasing') settleReleasing(state, groups);
   if (state.handoverPhase.value === 'handing') settleHanding(state, groups);
   if (state.handoverPhase.value === 'taking') settleTaking(state, groups);
@@ -217,14 +219,29 @@ function peerAgrees(state: NodeState): void {
   step(state, { type: 'agreed' });
   disarm(state.timers, 'handover again');
   arm(state.timers, 'handover limit', state.nowUs + handingGiveUpUs);
-  for (const group of state.groups) {
-    if (state.handover?.keys.includes(group.configuration.key) !== true || group.letter !== 'r') continue;
-    tellGiving(state, group.configuration.key);
+  stopToGive(
+    state,
+    state.groups.flatMap(({ key }) => (isInHandover(state, key) ? [key] : [])),
+  );
+}
+
+/** As many as a step holds. Each once: what the peer could not start may run here again before the last one has stopped. */
+function stopToGive(state: NodeState, keys: readonly string[]): void {
+  let at = 0;
+  // With nothing on its way the peer would take the handover for given up.
+  const mayWait = (): boolean => isStepFull(state) && state.groups.some(({ letter }) => letter === 'p');
+  for (; at < keys.length && !mayWait(); at++) {
+    const group = groupNamed(state, keys[at]);
+    if (group?.letter !== 'r') continue;
+    tellGiving(state, group.key);
     stopGroup(state, group, 'offered');
   }
+  if (state.handover !== undefined) state.handover.yetToStop = at < keys.length ? keys.slice(at) : undefined;
 }
 
 function settleReleasing(state: NodeState, groups: readonly GroupState[]): void {
+  if (state.handover?.yetToStop !== undefined) stopToGive(state, state.handover.yetToStop);
+  if (state.handover?.yetToStop !== undefined) return;
   if (groups.some((group) => group.letter === 'p' || group.letter === 'u')) return;
   const stuck = groups.find((group) => group.letter === 'f');
   if (stuck !== undefined) {

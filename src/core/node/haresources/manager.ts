@@ -4,9 +4,11 @@ import type { GroupState } from '../groups/group-state.ts';
 import { sendToGroup, startGroup, stopGroup } from '../groups/groups.ts';
 import { isGiving, isHandingOver } from '../groups/handover-phase.ts';
 import { isReadyToStart } from '../groups/reconfigure.ts';
-import { factsFor } from '../holdings/facts.ts';
+import { factsFor, statementOf } from '../holdings/facts.ts';
 import { evidenceFor } from '../holdings/gate.ts';
+import { isOffered } from '../holdings/letters.ts';
 import type { Manager } from '../manager.ts';
+import { isStepFull } from '../pace.ts';
 import { isTooCutOffFor } from '../ping/carrier-view.ts';
 import { isClassic, type NodeState, stageOf } from '../state.ts';
 import { settleCarrier } from './carrier.ts';
@@ -32,7 +34,8 @@ export const haresources: Manager = {
     if (group.letter === 'o') settleOffer(state, group);
     if (group.letter !== '-' || !isReadyToStart(state, group)) return;
     const evidence = evidenceFor(factsFor(state, group, isPromised(state, group)));
-    if (evidence.ok && !isTooCutOffFor(state, evidence.value)) startGroup(state, group, evidence.value);
+    if (!evidence.ok || isTooCutOffFor(state, evidence.value)) return;
+    if (isNowOrNever(state, group) || !isStepFull(state)) startGroup(state, group, evidence.value);
   },
   outline: (state) => String(isHandingOver(state)),
   result: () => {},
@@ -44,7 +47,7 @@ export const haresources: Manager = {
   leave(state) {
     for (const group of state.groups) {
       const { letter } = group;
-      if (letter === 'r' || letter === 's') stopGroup(state, group, 'offered');
+      if ((letter === 'r' || letter === 's') && !isStepFull(state)) stopGroup(state, group, 'offered');
       if (letter === '-') sendToGroup(state, group, { type: 'offer' });
     }
   },
@@ -55,6 +58,12 @@ export const haresources: Manager = {
   forget: () => {},
   word: () => undefined,
 };
+
+/** An offer ends when it has been read, an operator's word with the next report, and a real Heartbeat counts by classes. */
+function isNowOrNever(state: NodeState, group: GroupState): boolean {
+  if (isClassic(state) || group.operatorWord !== undefined) return true;
+  return state.peer.presence === 'up' && isOffered(statementOf(state, group)?.letter ?? '-');
+}
 
 /** What is on its way to a real Heartbeat is not started again here while it is: its permission is our `done`. */
 const isPromised = (state: NodeState, group: GroupState): boolean => isClassic(state) && isGiving(state, group);

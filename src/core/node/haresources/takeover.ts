@@ -1,5 +1,6 @@
 /** An operator asks the other node for its groups (`hb_takeover`): it is asked to give them, and answered when they run here. */
 
+import { setOf } from '../../base/derived.ts';
 import type { Problem } from '../../base/result.ts';
 import { arm, disarm } from '../../base/timers.ts';
 import { usPerSecond } from '../../base/types.ts';
@@ -23,7 +24,7 @@ export function settleTakeoverRequest(state: NodeState): void {
   const pending = state.pendingTakeover;
   if (pending === undefined) return;
   const { peer } = state.options;
-  const groups = state.groups.filter((group) => pending.keys.includes(group.configuration.key));
+  const groups = state.groups.filter((group) => setOf(pending.keys).has(group.key));
   const stuck = groups.find((group) => statementOf(state, group)?.letter === 'f');
   if (groups.every((group) => group.letter === 'r')) answerTakeover(state, undefined);
   else if (groups.some((group) => group.letter === 'x'))

@@ -1,5 +1,6 @@
 /** Lays out for the ownership gate what is known about one group. Derived anew for every question, never kept. */
 
+import { byKey, derived } from '../../base/derived.ts';
 import { usPerMs } from '../../base/types.ts';
 import { createClassicPeer } from '../heartbeat3-state.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
@@ -8,7 +9,7 @@ import type { OwnershipFacts } from './gate.ts';
 import { forgetGuardian, guardianLetter } from './guardian-said.ts';
 import type { Holding } from './holding.ts';
 import { isHeld } from './letters.ts';
-import type { GroupStatement, Report } from './report-state.ts';
+import type { GroupStatement } from './report-state.ts';
 
 /** `isPromised`: on its way to the peer, which may start it on our word alone. */
 export function factsFor(state: NodeState, holding: Holding, isPromised = false): OwnershipFacts {
@@ -54,19 +55,11 @@ export function mayRunAtPeer(state: NodeState, holding: Holding): boolean {
 
 /** What the peer last said of it, in its present generation. */
 export function statementOf({ peer }: NodeState, { key }: Pick<Holding, 'key'>): GroupStatement | undefined {
-  return peer.report === undefined ? undefined : statementsIn(peer.report).get(key);
+  return peer.report === undefined ? undefined : statementsIn(peer.report.groups).get(key);
 }
 
 /** What a report says never changes, and is asked for each holding in every round. */
-const indexes = new WeakMap<Report['groups'], ReadonlyMap<string, GroupStatement>>();
-
-function statementsIn({ groups }: Report): ReadonlyMap<string, GroupStatement> {
-  const known = indexes.get(groups);
-  if (known !== undefined) return known;
-  const index = new Map(groups.toReversed().map((statement) => [statement.key, statement]));
-  indexes.set(groups, index);
-  return index;
-}
+const statementsIn = derived(byKey<GroupStatement>);
 
 /** Somebody who is refused has shown that he lives, or we are refused by a peer that does. */
 export function livesUnbelieved({ peer, nowUs }: NodeState): boolean {

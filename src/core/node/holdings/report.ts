@@ -4,6 +4,7 @@
  * version that this node has acted upon, which is what makes withdrawing an offer safe.
  */
 
+import type { Unfinished } from '../../base/types.ts';
 import type { Field, Message } from '../../transport/message.ts';
 import { textOf, textOfFields } from '../../transport/message.ts';
 import { decodeCrmWord, encodeCrmWord } from './crm-word.ts';
@@ -106,13 +107,13 @@ function decodeGroups([body = '', lists = '', served = '', found = '']: readonly
   if (resources === undefined) return undefined;
   if (found !== '' && (found.length !== words.length || !/^[?as.-]+$/.test(found))) return undefined;
   const groups: GroupStatement[] = [];
-  for (const [at, word] of words.entries()) {
-    const statement = decodeStatement(word);
+  for (let at = 0; at < words.length; at++) {
+    const statement = decodeStatement(words[at]!);
     if (statement === undefined) return undefined;
-    const isServed = served[at] === 'y' || served[at] === 'n' ? { served: served[at] === 'y' } : {};
-    const consists = resources[at] === undefined ? {} : { resources: resources[at] };
-    const wasFound = found === '' || found[at] === '.' ? {} : { found: found[at] as FoundWord };
-    groups.push({ ...statement, ...isServed, ...consists, ...wasFound });
+    if (served[at] === 'y' || served[at] === 'n') statement.served = served[at] === 'y';
+    if (resources.length > 0) statement.resources = resources[at]!;
+    if (found !== '' && found[at] !== '.') statement.found = found[at] as FoundWord;
+    groups.push(statement);
   }
   return groups;
 }
@@ -136,14 +137,14 @@ function decodeLists(text: string | undefined, groups: number): readonly (readon
   return lists.every((list) => list !== undefined) ? lists : undefined;
 }
 
-function decodeStatement(word: string): GroupStatement | undefined {
+function decodeStatement(word: string): Unfinished<GroupStatement> | undefined {
   const letter = word.slice(0, 1);
   const sign = word.slice(1, 2);
   const colon = word.indexOf(':', 2);
   if (!isLetter(letter) || !'.*=#'.includes(sign) || colon < 3) return undefined;
-  const unmanaged = sign === '=' || sign === '#' ? { unmanaged: true } : {};
   const marked = sign === '*' || sign === '#';
-  return { letter, marked, ...unmanaged, owner: word.slice(2, colon), key: word.slice(colon + 1) };
+  const statement = { letter, marked, owner: word.slice(2, colon), key: word.slice(colon + 1) };
+  return sign === '=' || sign === '#' ? { ...statement, unmanaged: true } : statement;
 }
 
 /** One sign behind the letter: `*` marked, `=` unmanaged, `#` both, `.` neither. */

@@ -1,7 +1,8 @@
 /** What the carriers of this node mean for its groups now. */
 
+import { byKey, derived } from '../../base/derived.ts';
 import { usPerMs } from '../../base/types.ts';
-import type { NetworkOutlook } from '../../network/outlook.ts';
+import type { GroupOutlook, NetworkOutlook } from '../../network/outlook.ts';
 import type { StartEvidence } from '../evidence.ts';
 import type { Holding } from '../holdings/holding.ts';
 import type { NodeState } from '../state.ts';
@@ -13,8 +14,8 @@ export function networkChanged(state: NodeState, outlook: NetworkOutlook): void 
 }
 
 /** For the report: could clients reach the group here? `undefined`: it has no address, or nobody knows. */
-export function servedHere({ carrier }: NodeState, { key }: Pick<Holding, 'key'>): boolean | undefined {
-  const cable = carrier.outlook?.groups.find((group) => group.key === key)?.cable;
+export function servedHere(state: NodeState, { key }: Pick<Holding, 'key'>): boolean | undefined {
+  const cable = outlookFor(state, key)?.cable;
   return cable === undefined || cable === 'unknown' ? undefined : cable !== 'lost';
 }
 
@@ -22,10 +23,15 @@ export function servedHere({ carrier }: NodeState, { key }: Pick<Holding, 'key'>
 export const isCutOff = ({ carrier }: NodeState): boolean => (carrier.outlook?.cutOff.length ?? 0) > 0;
 
 /** The address is configured nowhere on this machine, by what the kernel said last. */
-export function isMissing({ carrier }: NodeState, { key }: Pick<Holding, 'key'>, index: number): boolean {
-  const outlook = carrier.outlook?.groups.find((group) => group.key === key);
-  return outlook?.missing.includes(index) === true;
+export function isMissing(state: NodeState, { key }: Pick<Holding, 'key'>, index: number): boolean {
+  return outlookFor(state, key)?.missing.includes(index) === true;
 }
+
+export function outlookFor({ carrier: { outlook } }: NodeState, key: string): GroupOutlook | undefined {
+  return outlook === undefined ? undefined : outlooksIn(outlook.groups).get(key);
+}
+
+const outlooksIn = derived(byKey<GroupOutlook>);
 
 /**
  * Silence heard by a node without a carrier says nothing of the peer, nor does a fence device that it may reach all the

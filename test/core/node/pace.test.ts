@@ -1,0 +1,102 @@
+import { describe, expect, it } from 'vitest';
+import { groupKey } from '../../../src/core/base/types.ts';
+import type { Operation } from '../../../src/core/node/agents.ts';
+import { textOf } from '../../../src/core/transport/message.ts';
+import { LoneNode, node1, resourceOf } from './lone-node.ts';
+import { TwoNodes } from './two-nodes.ts';
+
+const count = 100;
+const groups = Array.from({ length: count }, (_, index) => ({
+  key: groupKey(`g${index}`),
+  index,
+  owner: node1,
+  resources: [resourceOf(`10.0.0.${index + 1}`)],
+}));
+const all = (letter: string): string => letter.repeat(count);
+const saying = <Letter extends string>(letter: Letter) => Object.fromEntries(groups.map(({ key }) => [key, letter]));
+
+/** Nothing that it begins from now on ends by itself. */
+function atRest(self: 'node1' | 'node2'): LoneNode {
+  const node = LoneNode.settled({ groups }, self).pass(100).forget();
+  node.answer = () => 'hold';
+  return node;
+}
+
+describe('a step with a hundred groups', () => {
+  it('begins some of them at a takeover, and the next steps the rest without any time passing', () => {
+    const node = atRest('node2').silent();
+    expect(node.held.length).toBeGreaterThan(0);
+    expect(node.held.length).toBeLessThan(20);
+    expect(node.pass(0).letters).toBe(all('s'));
+  });
+
+  it('stops some of them when the node leaves', () => {
+    const node = atRest('node1');
+    node.give({ type: 'stopRequested' });
+    expect(node.held.length).toBeLessThan(40);
+    expect(node.pass(0).letters).toBe(all('p'));
+  });
+
+  it('stops some of them in a handover, and says done after the last', () => {
+    const node = atRest('node1').command({ verb: 'standby', scope: 'all' });
+    node.asks('other', groups.map(({ key }) => key).join(' '));
+    expect(node.held.length).toBeLessThan(20);
+    const isDone = (): boolean => node.ofType('send').some(({ message }) => textOf(message, 'info') === 'done');
+    while (node.held.length > 0) {
+      expect(isDone()).toBe(false);
+      node.result(node.held[0]!, 'done');
+      node.pass(0);
+    }
+    expect(node.letters).toBe(all('o'));
+    expect(isDone()).toBe(true);
+  });
+
+  it('begins all that is offered: the offer ends when the report has been acknowledged', () => {
+    expect(atRest('node2').says(saying('o')).letters).toBe(all('s'));
+  });
+});
+
+describe('answers of agents', () => {
+  const answer = (node: LoneNode, { id }: Operation, more = {}, outcome: 'done' | 'failed' = 'done'): string[] => {
+    const result = { id, outcome, startedUs: node.nowUs, finishedUs: node.nowUs };
+    return node.give({ type: 'operationResult', result, ...more }).map(({ type }) => type);
+  };
+  const starting = (): LoneNode => atRest('node2').silent().pass(0).forget();
+
+  it('are said together a moment later while many are to come, and the last ones at once', () => {
+    const node = starting();
+    const operations = [...node.held];
+    for (const operation of operations.slice(0, 50)) expect(answer(node, operation)).not.toContain('advertise');
+    expect(node.pass(25).ofType('advertise')).toHaveLength(1);
+    for (const operation of operations.slice(50, -1)) answer(node, operation);
+    expect(answer(node, operations.at(-1)!)).toContain('advertise');
+  });
+
+  it('have their consequences at once when something has failed', () => {
+    const node = starting();
+    expect(answer(node, node.held[0]!, { isFollowed: true }, 'failed')).toContain('advertise');
+  });
+
+  it('that wait for the next one have their consequences also when that never comes', () => {
+    const node = LoneNode.settled();
+    node.answer = () => 'hold';
+    node.says({ web: 'o' });
+    expect(answer(node, node.held[0]!, { isFollowed: true })).not.toContain('advertise');
+    expect(node.forget().pass(0).ofType('advertise')).toHaveLength(1);
+  });
+});
+
+describe('a pair with a hundred groups', () => {
+  it('gives all of them away, takes them back, and over after a crash; none runs twice', () => {
+    const pair = TwoNodes.settled({ groups });
+    expect(pair.letters).toBe(`${all('r')} ${all('-')}`);
+    expect(pair.command('node1', { verb: 'standby', scope: 'all' }).run(300).letters).toBe(`${all('-')} ${all('r')}`);
+    expect(pair.command('node1', { verb: 'takeover', scope: 'all' }, 2).run(300).letters).toBe(
+      `${all('r')} ${all('-')}`,
+    );
+    expect(pair.members.node1.replies).toEqual(['1 ok', '1 ok final', '2 ok', '2 ok final']);
+    pair.crash('node1').run(500);
+    expect(pair.members.node2.running.size).toBe(count);
+    expect([...pair.ranTwice]).toEqual([]);
+  });
+});
