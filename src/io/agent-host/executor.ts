@@ -9,7 +9,7 @@ import { saysGone } from '../../core/node/agents.ts';
 import type { Operation, OperationResult } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { HostSettings } from './host-messages.ts';
-import { type Inventory, inventoryKey } from './inventory.ts';
+import type { Inventory } from './inventory.ts';
 import { normalOutOfMemoryScore } from './oom-score.ts';
 import { isStandIn } from './own-agents.ts';
 import type { OwnResult, OwnRunner } from './own-runner.ts';
@@ -95,8 +95,7 @@ export function createExecutor(system: ExecutorSystem): Executor {
 
   const perform = async (lane: Lane, { operation, answer }: Waiting): Promise<void> => {
     const heldBefore = system.inventory.holds(operation);
-    const key = inventoryKey(operation);
-    const wasFound = system.inventory.entries().some((entry) => entry.found === true && inventoryKey(entry) === key);
+    const wasFound = system.inventory.entryOf(operation)?.found === true;
     const current: Current = { operation, heldBefore, wasFound, superseded: false, cancelled: undefined };
     lane.current = current;
     const startedUs = system.clock.nowUs();
@@ -126,8 +125,7 @@ export function createExecutor(system: ExecutorSystem): Executor {
 
   /** `undefined`: nobody knows with which parameters it runs. */
   const changedSinceStart = (operation: Operation): readonly string[] | undefined => {
-    const key = inventoryKey(operation);
-    const held = system.inventory.entries().find((entry) => inventoryKey(entry) === key);
+    const held = system.inventory.entryOf(operation);
     const { calls = {} } = system.settings();
     const former = calls[held?.resource.args[0] ?? ''];
     const next = calls[operation.resource.args[0] ?? ''];

@@ -24,6 +24,7 @@ export interface InventoryRecord {
 
 export interface Inventory {
   entries(): InventoryEntry[];
+  entryOf(operation: Pick<Operation, 'group' | 'resource'>): InventoryEntry | undefined;
   holds(operation: Pick<Operation, 'group' | 'resource'>): boolean;
   /** Its status has told the truth once: "running" of what runs. */
   statusSeenRunning(operation: Pick<Operation, 'group' | 'resource'>): boolean;
@@ -61,6 +62,7 @@ export function createInventory(
 
   return {
     entries: () => [...entries.values()],
+    entryOf: (operation) => entries.get(inventoryKey(operation)),
     holds: (operation) => entries.has(inventoryKey(operation)),
     statusSeenRunning: (operation) => entries.get(inventoryKey(operation))?.statusSeenRunning === true,
     isEmpty: () => entries.size === 0,

@@ -245,9 +245,15 @@ function contextFor(
   shared: Shared,
   urgent: boolean,
 ): AgentContext {
+  // An address needs neither, and a client waits for it.
+  let machine: MachineTools | undefined;
+  let filter: PacketFilter | undefined;
   return {
     parameters,
-    machine: machineWhileWanted(machineFor(operation, system), attempt),
+    get machine() {
+      machine ??= machineWhileWanted(machineFor(operation, system), attempt);
+      return machine;
+    },
     // After the answer: starting a command takes this process some milliseconds.
     aside: async (task) => void setImmediate(() => void runLater(attempt, () => told(task, system), system)),
     careful: operation.careful === true,
@@ -265,7 +271,10 @@ function contextFor(
       else shared.lastTasks.set(name, task);
     },
     net: refusingWhenCancelled(system.net, attempt),
-    filter: filterWhileWanted(system.filter ?? createPacketFilter(), attempt),
+    get filter() {
+      filter ??= filterWhileWanted(system.filter ?? createPacketFilter(), attempt);
+      return filter;
+    },
     exclusive: shared.exclusive,
     inTurn: shared.inTurn,
     nowUs: system.nowUs,

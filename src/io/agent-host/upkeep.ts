@@ -3,6 +3,7 @@
  * that have a `refresh` look again. At once where nothing has changed for a moment, else no more often than the looking
  * costs little. Nothing is listened to while no such resource runs.
  */
+import { derived } from '../../core/base/derived.ts';
 import type { HostVoice, InventoryEntry } from '../../ports/agents.ts';
 import type { Inventory } from './inventory.ts';
 import type { OwnRunner } from './own-runner.ts';
@@ -37,8 +38,9 @@ export function createUpkeep(system: UpkeepSystem): Upkeep {
   let again = false;
   let looked = { atMs: Number.NEGATIVE_INFINITY, tookMs: 0 };
 
-  const concerned = (): InventoryEntry[] =>
-    system.inventory.entries().filter((entry) => isRunning(entry) && system.own.wantsRefresh(entry));
+  /** Asked of all that is held with each change of one. */
+  const isConcern = derived((entry: InventoryEntry) => isRunning(entry) && system.own.wantsRefresh(entry));
+  const concerned = (): InventoryEntry[] => system.inventory.entries().filter(isConcern);
 
   const look = async (): Promise<void> => {
     pending = undefined;

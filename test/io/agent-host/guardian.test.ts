@@ -42,6 +42,7 @@ beforeEach(() => {
     inventory: {
       entries: () => entries,
       isEmpty: () => entries.length === 0,
+      entryOf: () => undefined,
       holds: () => false,
       statusSeenRunning: () => false,
       reorder: () => undefined,
