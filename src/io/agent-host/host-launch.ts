@@ -13,10 +13,14 @@ import { hurry } from '../system/start-priority.ts';
 import { type HostFiles, hostFiles } from './host-files.ts';
 import { isStill, type ProcessIdentity, signal } from './process-identity.ts';
 
+/** As the daemon's (replace-process.ts), with a heap that is kept as small as can be: its size is the price of every fork. */
 const nodeFlags = [
   '--single-threaded',
   '--no-opt',
   '--max-semi-space-size=1',
+  '--no-flush-bytecode',
+  '--optimize-for-size',
+  '--initial-old-space-size=8',
   '--max-old-space-size=128',
   '--v8-pool-size=1',
   '--no-memory-reducer',

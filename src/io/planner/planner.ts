@@ -29,7 +29,14 @@ const shortLifeMs = 10_000;
 /** A plan of the largest configuration has about 1 MB. */
 const lineBytesMax = 64 << 20;
 /** It answers now and then: what the optimizing compiler takes, in time and memory, it would hardly ever give back. */
-const nodeFlags = ['--single-threaded', '--no-opt', '--max-semi-space-size=2', '--no-warnings'];
+const nodeFlags = [
+  '--single-threaded',
+  '--no-opt',
+  '--max-semi-space-size=2',
+  '--initial-old-space-size=12',
+  '--heap-growing-percent=25',
+  '--no-warnings',
+];
 
 export function createPlanner(options: PlannerOptions): Planner {
   const { answerTimeoutMs = usualAnswerTimeoutMs, againAfterMs = usualAgainAfterMs } = options;

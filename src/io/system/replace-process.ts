@@ -10,7 +10,8 @@ import { loadKoffi } from './koffi.ts';
 /**
  * V8 flags of every real-time process of ours: everything on the own thread, a small young generation for short pauses, and
  * what was compiled once is kept, however long ago it ran: a takeover comes once a year. Nor does the collector go through all of a
- * resting process again and again to save a few megabytes: that is most of what an idle node would cost.
+ * resting process again and again to save a few megabytes: that is most of what an idle node would cost. Instead the heap
+ * may grow by a quarter between two collections, and not to four times its size.
  */
 export const realtimeNodeFlags: readonly string[] = [
   '--single-threaded',
@@ -18,6 +19,8 @@ export const realtimeNodeFlags: readonly string[] = [
   '--no-flush-bytecode',
   '--no-memory-reducer',
   '--max-semi-space-size=2',
+  '--initial-old-space-size=16',
+  '--heap-growing-percent=25',
 ];
 
 /** F_SETFD of fcntl(2). */
