@@ -8,7 +8,15 @@
 
 import { type Result, success } from '../core/base/result.ts';
 import type { EngineEffect, EngineEvent } from '../core/engine.ts';
-import { type Engine, engineDeadline, isUrgent, type Outlet, runEngine, runTimers } from '../core/engine.ts';
+import {
+  type Engine,
+  engineDeadline,
+  isKeepaliveDue,
+  isUrgent,
+  type Outlet,
+  runEngine,
+  runTimers,
+} from '../core/engine.ts';
 import type { NetworkOutlook } from '../core/network/outlook.ts';
 import type { AttributeWish } from '../core/node/attributes-state.ts';
 import type { OwnFailure } from '../core/node/crm/crm-state.ts';
@@ -27,7 +35,9 @@ import type { Log } from '../ports/log.ts';
 import type { Network } from '../ports/network.ts';
 import type { Ping } from '../ports/ping.ts';
 import { askHost } from './ask-host.ts';
+import { canWait, LaterEffects } from './later-effects.ts';
 import { type CommandProgress, Requests } from './requests.ts';
+import { cancel, type WakeUp } from './wake-up.ts';
 
 export interface DriverPorts {
   readonly clock: Clock;
@@ -98,16 +108,8 @@ export interface Driver {
   close(): void;
 }
 
-interface WakeUp {
-  readonly timeout?: NodeJS.Timeout;
-  readonly immediate?: NodeJS.Immediate;
-}
-
-/** Nobody waits for these, and the next event may be what the other node waits for. */
-const canWait: ReadonlySet<EngineEffect['type']> = new Set(['log', 'clusterEvent', 'ping']);
-
-/** Beyond this many the oldest are done at once. */
-const usualLaterMax = 256;
+/** Wall clock and load, as messages tell them, are read with the next timer: also with keepalives of a second, each time. */
+const environmentEveryUs = 900_000;
 
 const turnByTurnMs = 2;
 /** Node cannot wait longer than 2^31 ms. */
@@ -120,21 +122,17 @@ export function createDriver(engine: Engine, ports: DriverPorts): Driver {
   let closed = false;
   let stepping = false;
   const steps: (() => void)[] = [];
-  /** What can wait is done once nothing else is, one in each turn of the event loop. */
-  const later: EngineEffect[] = [];
-  let laterMax = usualLaterMax;
-  let nextLater: NodeJS.Immediate | undefined;
+  const later = new LaterEffects(ports.clock, (effect) => take(() => carryOut(effect)));
   const effects: Outlet = {
     push(effect) {
       if (closed) return;
       if (!canWait.has(effect.type)) return carryOut(effect);
       // Alerts keep the order in which things happened.
       if (effect.type !== 'ping') record(effect);
-      later.push(effect);
+      later.add(effect);
     },
   };
-  const environment = setInterval(sayEnvironment, 1000);
-  environment.unref();
+  let environmentUs = 0;
 
   /** One step at a time: what a port answers while effects are carried out waits until all of them are. */
   function take(step: () => void): void {
@@ -143,13 +141,18 @@ export function createDriver(engine: Engine, ports: DriverPorts): Driver {
     if (stepping) return;
     stepping = true;
     try {
+      let nowUs = 0;
       for (let next = steps.shift(); next !== undefined && !closed; next = steps.shift()) {
         next();
-        while (later.length > laterMax) carryOut(later.shift()!);
+        nowUs = ports.clock.nowUs();
+        // Node takes up to 32 datagrams, or all that the host has written, before it looks at a timer.
+        if (!closed && isKeepaliveDue(engine, nowUs))
+          runEngine(engine, { to: 'transport', event: { type: 'timer', nowUs } }, nowUs, effects);
+        for (let effect = later.overdue(); effect !== undefined; effect = later.overdue()) carryOut(effect);
       }
-      if (later.length > 0 && !closed) nextLater ??= setImmediate(doNextLater);
+      if (!closed) later.goOn();
       arm();
-      ports.journal.settled(ports.clock.nowUs());
+      ports.journal.settled(nowUs);
     } catch (error) {
       fail(error);
     } finally {
@@ -167,21 +170,11 @@ export function createDriver(engine: Engine, ports: DriverPorts): Driver {
     }
   }
 
-  function doNextLater(): void {
-    nextLater = undefined;
-    take(() => {
-      const effect = later.shift();
-      if (effect !== undefined) carryOut(effect);
-    });
-  }
-
   function close(): void {
     closed = true;
     disarm();
-    clearInterval(environment);
-    clearImmediate(nextLater);
     // The log says what led to the end.
-    for (const effect of later.splice(0)) if (effect.type !== 'ping') carryOut(effect);
+    for (const effect of later.close()) if (effect.type !== 'ping') carryOut(effect);
   }
 
   function feed(event: EngineEvent): void {
@@ -195,7 +188,11 @@ export function createDriver(engine: Engine, ports: DriverPorts): Driver {
   function onTimer(): void {
     armedForUs = undefined;
     timer = undefined;
-    take(() => runTimers(engine, ports.clock.nowUs(), effects));
+    take(() => {
+      const nowUs = ports.clock.nowUs();
+      if (nowUs - environmentUs >= environmentEveryUs) sayEnvironment(nowUs);
+      runTimers(engine, nowUs, effects);
+    });
   }
 
   function arm(): void {
@@ -220,8 +217,7 @@ export function createDriver(engine: Engine, ports: DriverPorts): Driver {
   }
 
   function disarm(): void {
-    clearTimeout(timer?.timeout);
-    clearImmediate(timer?.immediate);
+    cancel(timer);
     timer = undefined;
   }
 
@@ -266,6 +262,7 @@ export function createDriver(engine: Engine, ports: DriverPorts): Driver {
       case 'log':
         return ports.log.write(effect.level, effect.message);
       case 'record':
+        later.movingSince(effect.record.us);
         return ports.journal.milestone(effect.record);
       case 'clusterEvent':
         return ports.clusterEvent(effect.event);
@@ -274,7 +271,7 @@ export function createDriver(engine: Engine, ports: DriverPorts): Driver {
       case 'exit':
         record(effect);
         // There may be no later: hooks are run by the host, which is about to be let go.
-        laterMax = 0;
+        later.waitNoLonger();
         return ports.exit(effect.code, effect.keepHost);
       default:
         record(effect);
@@ -321,10 +318,11 @@ export function createDriver(engine: Engine, ports: DriverPorts): Driver {
     ports.journal.effect(ports.clock.nowUs(), effect);
   }
 
-  function sayEnvironment(): void {
+  function sayEnvironment(nowUs: number): void {
+    environmentUs = nowUs;
     const wallSeconds = ports.clock.wallSeconds();
     const event = { type: 'environment', wallSeconds, loadAverage: ports.loadAverage() } as const;
-    take(() => runEngine(engine, { to: 'transport', event }, ports.clock.nowUs(), effects));
+    runEngine(engine, { to: 'transport', event }, nowUs, effects);
   }
 
   function command(wanted: NodeCommand, who: string): CommandProgress {
@@ -337,7 +335,7 @@ export function createDriver(engine: Engine, ports: DriverPorts): Driver {
     boot(hello, left, network) {
       const { stickyStopFailures, takenOnSilence, splitGroups, stuckAtPeer, unmanaged, fencedPeer } = left;
       // The first keepalive already says what this node holds: the node machine is heard before the transport starts.
-      sayEnvironment();
+      take(() => sayEnvironment(ports.clock.nowUs()));
       feed({
         to: 'node',
         event: {

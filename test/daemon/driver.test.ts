@@ -60,7 +60,8 @@ describe('the driver', () => {
     const waiting = types.filter(canWait);
     for (const event of events) daemon.driver.feed(event);
     expect(daemon.carriedOut.slice(0, pressing.length)).toEqual(pressing);
-    await pass(1);
+    // A stop is a move, and has the processors first.
+    await pass(20);
     expect(daemon.carriedOut.filter(canWait).slice(0, waiting.length)).toEqual(waiting);
     expect(new Set(pressing).size).toBeGreaterThan(3);
     expect(waiting.length).toBeGreaterThan(3);
@@ -125,6 +126,19 @@ describe('the driver', () => {
     expect(daemon.carriedOut.filter((type) => type === 'keepaliveSent').length).toBeGreaterThan(1);
   });
 
+  it('sends a keepalive that is due between two events, for which Node would let it wait', async () => {
+    let aheadUs = 0;
+    const daemon = await alone({
+      ports: ({ clock }) => ({ clock: { ...clock, nowUs: () => clock.nowUs() + aheadUs } }),
+    });
+    await pass(20);
+    const keepalives = (): number => daemon.carriedOut.filter((type) => type === 'keepaliveSent').length;
+    const before = keepalives();
+    aheadUs = 100_000;
+    daemon.driver.feed({ to: 'node', event: { type: 'timer', nowUs: daemon.clock.nowUs() + aheadUs } });
+    expect(keepalives()).toBe(before + 1);
+  });
+
   it('does nothing any more once it is closed', async () => {
     const loadAverage = vi.fn(() => '');
     const daemon = await alone({ ports: () => ({ loadAverage }) });
@@ -132,8 +146,8 @@ describe('the driver', () => {
     expect(loadAverage.mock.calls.length).toBeGreaterThan(1);
     const timers = vi.getTimerCount();
     daemon.kill();
-    // One for the next deadline, one for the `environment` of each second.
-    expect(vi.getTimerCount()).toBe(timers - 2);
+    // The one for the next deadline.
+    expect(vi.getTimerCount()).toBe(timers - 1);
     loadAverage.mockClear();
     const before = daemon.carriedOut.length;
     daemon.driver.requestStop();

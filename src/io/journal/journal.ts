@@ -52,6 +52,8 @@ export const defaultFlushIntervalMs = 200;
 
 /** Each takes up to a few tenths of a millisecond. */
 const recordsInTurn = 4;
+/** More than a move of some groups brings; a small segment is not outgrown by them. */
+const unwrittenMaxOf = (maxBytes: number): number => Math.min(64, Math.ceil(maxBytes / 4096));
 
 /** A disk that takes some records and gives up others must not fill the journal with checkpoints. */
 const gapPauseUs = 5_000_000;
@@ -74,18 +76,8 @@ export function createJournal(options: JournalOptions): Journal {
 
   /** Taken, and not yet put into words: that takes longer than a step of the core, which may be bringing up an address. */
   const unwritten: JournalRecord[] = [];
-  let writing = false;
   const writeSome = (count: number): void => {
     for (const record of unwritten.splice(0, Math.max(0, count))) write(record);
-  };
-  const writeSoon = (): void => {
-    if (writing || closed) return;
-    writing = true;
-    setImmediate(() => {
-      writing = false;
-      writeSome(recordsInTurn);
-      if (unwritten.length > 0) writeSoon();
-    });
   };
 
   const put = (record: JournalRecord): void => {
@@ -116,8 +108,13 @@ export function createJournal(options: JournalOptions): Journal {
     lost = 0;
     put({ kind: 'lost', us, records });
   };
-  const flush = (): void => {
+  /** `left`: records that have waited; whatever comes meanwhile must not put the disk off for ever. */
+  const flush = (left = unwritten.length): void => {
+    if (closed) return;
+    writeSome(recordsInTurn);
+    if (left > recordsInTurn) return void setImmediate(flush, left - recordsInTurn);
     timer = undefined;
+    if (unwritten.length > 0) flushLater();
     writer.flush(() => {
       // What could not be written waits for the next try; an idle journal has no timer.
       if (writer.waiting && !closed) flushLater();
@@ -140,7 +137,6 @@ export function createJournal(options: JournalOptions): Journal {
     if (segmentBytes >= 2 * options.maxBytes) rotate(false);
     tellLost(record.us);
     put(record);
-    flushLater();
   };
 
   return {
@@ -150,13 +146,13 @@ export function createJournal(options: JournalOptions): Journal {
       // With the state as it is before what this record tells of.
       if (segmentBytes === 0 && !writer.full) begin(true);
       unwritten.push(record);
-      writeSoon();
+      flushLater();
     },
     checkpoint(provider) {
       checkpoint = provider;
     },
     isSegmentDue() {
-      writeSome(unwritten.length - recordsInTurn);
+      writeSome(unwritten.length - unwrittenMaxOf(options.maxBytes));
       if (closed || writer.full) return false;
       return segmentBytes === 0 || segmentBytes >= options.maxBytes || (gap && nowUs() - begunUs >= gapPauseUs);
     },

@@ -1,7 +1,7 @@
 /**
- * The port of network events. A notice of the kernel makes this look at everything again, at once where nothing has
- * changed for a moment, else no more often than the looking costs little: a host whose containers come and go by the
- * second is no reason to be busy. Without notices it looks every second.
+ * The port of network events. A notice of the kernel makes this look at everything again: a moment later, since the
+ * change may be an address that is being moved, and no more often than the looking costs little. A host whose containers come
+ * and go by the second is no reason to be busy. Without notices it looks every second.
  */
 import { textOfAddress } from '../../../resource-agents/ipaddr/address-text.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -66,7 +66,7 @@ export function createNetworkWatch(options: NetworkWatchOptions = {}): NetworkWa
     clearInterval(interval);
     if (pending !== undefined || tell === undefined) return;
     const pauseMs = Math.max(leastPauseMs, looked.tookMs / shareOfTime);
-    pending = setTimeout(lookAndTell, Math.max(0, looked.atMs + pauseMs - performance.now()));
+    pending = setTimeout(lookAndTell, Math.max(leastPauseMs, looked.atMs + pauseMs - performance.now()));
     pending.unref();
   }
 
