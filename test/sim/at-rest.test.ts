@@ -2,16 +2,18 @@
  * What the core leaves out because nothing can come of it is done here all the same: every step of simulated runs is
  * taken twice, as it is and in full with everything forgotten that was kept to save work. Effects and state must agree.
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import { expect, it, vi } from 'vitest';
 import type { NodeEvent } from '../../src/core/node/events.ts';
 import type { NodeState } from '../../src/core/node/state.ts';
+import { crmPlan, runCrm } from './crm-lives.ts';
 import { runPlan } from './run-seed.ts';
 import { drawPlan } from './swarm.ts';
 
 type NodeModule = typeof import('../../src/core/node/step.ts');
 
-const seen = { steps: 0, atRest: 0, different: [] as string[] };
+const seen = { steps: 0, atRest: 0, answers: 0, different: [] as string[] };
 
 vi.mock('../../src/core/node/step.ts', async (importOriginal) => {
   const original = await importOriginal<NodeModule>();
@@ -22,7 +24,9 @@ vi.mock('../../src/core/node/step.ts', async (importOriginal) => {
     const effects = original.stepNode(state, event);
     compare(state, effects, twin.state, original.stepInFull(forgetful(twin), twin.event), event);
     seen.steps++;
-    if (restBefore !== undefined && state.rest === restBefore) seen.atRest++;
+    const isAtRest = restBefore !== undefined && state.rest === restBefore;
+    if (isAtRest) seen.atRest++;
+    if (isAtRest && event.type === 'operationResult') seen.answers++;
     return effects;
   };
   return { ...original, stepNode };
@@ -59,3 +63,24 @@ it.each([1, 3, 7])(
   },
   120_000,
 );
+
+const monitoring = { intervalMs: 500, intervalsMs: {}, failuresMax: 2, failureWindowMs: 10_000 };
+
+it.each([
+  ['haresources', 3, drawPlan, runPlan],
+  ['a chain in crm mode', 2, crmPlan, runCrm],
+  ['a promotable clone', 9, crmPlan, runCrm],
+] as const)('%s: nor would what is left out after a resource has said again that it runs', (_, seed, draw, run) => {
+  Object.assign(seen, { steps: 0, atRest: 0, answers: 0, different: [] });
+  const plan = draw(seed);
+  const setup = { ...plan.setup, monitoring, keepaliveMs: 100, versions: ['present', 'present'] } as const;
+  const deaths = [6000, 9000, 12_000].flatMap((atMs) =>
+    plan.faults
+      .filter(({ kind }) => kind === 'death')
+      .slice(0, 1)
+      .map((fault) => ({ ...fault, atMs })),
+  );
+  expect(run({ ...plan, setup, faults: [...plan.faults, ...deaths], faultsForMs: 20_000 }).violation).toBeUndefined();
+  expect(seen.different.slice(0, 5)).toEqual([]);
+  expect(seen.answers).toBeGreaterThan(5);
+});

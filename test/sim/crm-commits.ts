@@ -4,14 +4,16 @@
  *
  *   node dist/test/sim/crm-commits.js [SEEDS] [FIRST]
  */
+
 import { argv } from 'node:process';
 import { pathToFileURL } from 'node:url';
 import type { Adviser } from '../../src/planner/answer.ts';
+import { phases } from '../../src/simulator/phase.ts';
 import type { Plan } from '../../src/simulator/plan.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
 import { nodeNames } from '../../src/simulator/world/setup.ts';
 import type { CrmScene } from './crm-configurations.ts';
-import { adviserFor, crmPlan, runLives, sceneOf } from './crm-lives.ts';
+import { adviserFor, crmPlan, everyFaultFrom, runLives, sceneOf } from './crm-lives.ts';
 import { editedChain } from './crm-reloads.ts';
 import { type Outcome, type RunOptions, runPlan } from './run-seed.ts';
 import { StoredConfigurations } from './stored-configurations.ts';
@@ -19,6 +21,7 @@ import { StoredConfigurations } from './stored-configurations.ts';
 /** Alone, several in a second, or on both nodes at once. */
 function drawCommits({ seed, faultsForMs }: Plan): Plan['faults'] {
   const draw = new Draw(seed, 'commits to the store');
+  const moments = new Draw(seed, 'moments of commits');
   return Array.from({ length: draw.between(5, 25) }, () => {
     const atMs = draw.between(3000, faultsForMs);
     const count = draw.chance(0.3) ? draw.between(2, 8) : 1;
@@ -28,6 +31,7 @@ function drawCommits({ seed, faultsForMs }: Plan): Plan['faults'] {
       change: draw.uint32(),
       first: draw.pick(nodeNames),
       secondMs: 0,
+      ...(seed >= everyFaultFrom && moments.chance(0.2) ? { when: moments.pick(phases) } : {}),
     }));
   }).flat();
 }

@@ -18,8 +18,17 @@ import { digestOf, laterScenes, withVersions } from './crm-reloads.ts';
 import { type Outcome, type RunOptions, runPlan } from './run-seed.ts';
 import { drawPlan } from './swarm.ts';
 
-/** They change what haresources says, or are about a node of the release before. */
-const notHere: readonly FaultName[] = ['reload', 'upgrade', 'workByHand', 'operator', 'stateRestored'];
+/** The release before has no crm mode. */
+export const notInCrmMode: readonly FaultName[] = ['upgrade'];
+/** From this seed on a life meets all other faults. Those below it stay as they are: tests name them for what they once found. */
+export const everyFaultFrom = 200_000;
+
+/** A reload changes what haresources says; commits take its place. */
+const leftOut = (seed: number): readonly FaultName[] => [
+  ...notInCrmMode,
+  'reload',
+  ...(seed < everyFaultFrom ? (['workByHand', 'operator', 'stateRestored'] as const) : []),
+];
 
 /** Every fourth pair has a promotable clone, every fifth something that migrates. */
 export function sceneOf(seed: number): CrmScene {
@@ -74,9 +83,16 @@ export function crmPlan(seed: number): Plan {
   const more = isReplicated(seed) ? [] : isMovable(seed) ? drawStops(plain) : commits();
   return {
     ...plain,
-    setup: { ...drawn.setup, ...filesOf(scene), crm: true, ipfail: false, versions: ['present', 'present'] },
+    setup: {
+      ...drawn.setup,
+      ...filesOf(scene),
+      crm: true,
+      ipfail: false,
+      versions: ['present', 'present'],
+      ...(seed >= everyFaultFrom && seed % 7 < 3 ? { answersTogether: true } : {}),
+    },
     mute: [],
-    faults: [...drawn.faults.filter(({ kind }) => !notHere.includes(kind as FaultName)), ...more],
+    faults: [...drawn.faults.filter(({ kind }) => !leftOut(seed).includes(kind as FaultName)), ...more],
   };
 }
 

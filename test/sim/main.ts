@@ -6,13 +6,16 @@
  *   npm run sim -- --seed S   [--trace | --trace-all] [--hashes] [--faults FILE|JSON] [--shrink]
  *   npm run sim -- --merge FILE FILE ...            the sum of what --save has written
  *
+ * With --crm each of them is about pairs in crm mode.
  * Every seed is a run of its own and the same every time. Ends with status 1 when a checker objected, or when the
  * standard run (or one of at least as many seeds) did not get to where it should.
  */
+
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { nodeHashes as realHashes } from '../../src/io/system/hashes.ts';
-import { type Extent, mergeFiles, runMany } from './many.ts';
+import { lives } from './lives.ts';
+import { type Extent, type ManyOptions, mergeFiles, runMany } from './many.ts';
 import { runOne } from './one.ts';
 import { jsonReport, textReport } from './report.ts';
 import type { Totals } from './totals.ts';
@@ -22,7 +25,8 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     seeds: { type: 'string' },
-    first: { type: 'string', default: '1' },
+    first: { type: 'string' },
+    crm: { type: 'boolean', default: false },
     minutes: { type: 'string' },
     hours: { type: 'string' },
     jobs: { type: 'string', default: String(availableParallelism()) },
@@ -41,8 +45,10 @@ const { values, positionals } = parseArgs({
   },
 });
 
+const manager = values.crm ? 'crm' : 'haresources';
+
 async function main(): Promise<number> {
-  if (values.seed !== undefined) return runOne(Number(values.seed), oneOptions());
+  if (values.seed !== undefined) return runOne(Number(values.seed), lives[manager], oneOptions());
   const totals = values.merge ? mergeFiles(positionals) : await runMany(manyOptions());
   return report(totals);
 }
@@ -53,10 +59,11 @@ function oneOptions() {
   return { trace: trace || traceAll, traceAll, listHashes: hashes, faults, shrink, ...hashesOption() };
 }
 
-function manyOptions() {
+function manyOptions(): ManyOptions {
   const { jobs, stop, save, resume } = values;
   const realMac = values['real-mac'];
-  return { first: Number(values.first), extent: extent(), jobs: Number(jobs), stop, save, resume, realMac };
+  const first = Number(values.first ?? lives[manager].firstSeed);
+  return { first, manager, extent: extent(), jobs: Number(jobs), stop, save, resume, realMac };
 }
 
 function extent(): Extent {
@@ -72,7 +79,8 @@ function hashesOption() {
 
 /** Each thing that must hold counts as a test. */
 function report(totals: Totals): number {
-  const checks = checksOf(totals, totals.seeds >= standard.seeds ? standard : undefined);
+  const asked = values.crm ? { ...standard, spared: lives.crm.spared, wantsEveryState: false } : standard;
+  const checks = checksOf(totals, totals.seeds >= standard.seeds ? asked : undefined);
   if (!values.json) for (const line of textReport(totals)) console.log(line);
   for (const { problems } of checks) for (const line of problems) console.log(line);
   const failed = checks.filter(({ ok }) => !ok);

@@ -1,5 +1,7 @@
 /** Many seeds: so many, for so many minutes, or until so many simulated hours are reached. */
+
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import type { ManagerName } from './lives.ts';
 import { runPool } from './pool.ts';
 import { progressLine } from './report.ts';
 import { addResult, mergeTotals, noTotals, type Result, type Totals } from './totals.ts';
@@ -9,6 +11,7 @@ export type Extent = { readonly seeds: number } | { readonly minutes: number } |
 
 export interface ManyOptions {
   readonly first: number;
+  readonly manager: ManagerName;
   readonly extent: Extent;
   readonly jobs: number;
   /** At the first violation. */
@@ -39,6 +42,7 @@ export async function runMany(options: ManyOptions): Promise<Totals> {
   const outcome = await runPool({
     jobs: options.jobs,
     first: totals.nextSeed,
+    manager: options.manager,
     realMac: options.realMac,
     repeatEvery,
     goesOn: (seed) => goesOn(options, seed, totals, performance.now() - startedMs),

@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import type { Hashes } from '../../src/core/transport/mac.ts';
 import { byKind } from '../../src/simulator/matrix.ts';
 import { describePlan, editedPlan, type Plan, writtenPlan } from '../../src/simulator/plan.ts';
-import { type Outcome, runPlan } from './run-seed.ts';
+import type { Lives } from './lives.ts';
+import type { Outcome } from './run-seed.ts';
 import { shrink } from './shrink.ts';
-import { drawPlan } from './swarm.ts';
 
 export interface OneOptions {
   readonly trace: boolean;
@@ -17,10 +17,10 @@ export interface OneOptions {
   readonly hashes?: Hashes;
 }
 
-export function runOne(seed: number, options: OneOptions): number {
-  const plan = planFor(seed, options.faults);
-  if (options.shrink) return shrinkOne(plan);
-  const outcome = runPlan(plan, {
+export function runOne(seed: number, lives: Lives, options: OneOptions): number {
+  const plan = planFor(lives.plan(seed), options.faults);
+  if (options.shrink) return shrinkOne(plan, lives);
+  const outcome = lives.run(plan, {
     ...(options.hashes === undefined ? {} : { hashes: options.hashes }),
     traceAll: options.traceAll,
     ...(options.trace ? { onTrace: (line: string) => console.log(line) } : {}),
@@ -31,8 +31,7 @@ export function runOne(seed: number, options: OneOptions): number {
 }
 
 /** What the seed stands for, or what is made of it. */
-function planFor(seed: number, faults: string | undefined): Plan {
-  const drawn = drawPlan(seed);
+function planFor(drawn: Plan, faults: string | undefined): Plan {
   if (faults === undefined) return drawn;
   return editedPlan(drawn, /^\s*[[{]/.test(faults) ? faults : readFileSync(faults, 'utf8'));
 }
@@ -49,8 +48,8 @@ function describeOutcome({ seed, simulatedUs, steps, faults, matrix, hash, endin
     : [...lines, `VIOLATION ${violation.checker} at ${violation.atUs / 1e6} s: ${violation.text}`];
 }
 
-function shrinkOne(plan: Plan): number {
-  const shrunk = shrink(plan, (line) => console.error(line));
+function shrinkOne(plan: Plan, { run }: Lives): number {
+  const shrunk = shrink(plan, (line) => console.error(line), run);
   if (shrunk === undefined) {
     console.log(`seed ${plan.seed}: no checker objects, there is nothing to shrink`);
     return 0;
@@ -62,7 +61,9 @@ function shrinkOne(plan: Plan): number {
       `${shrunk.plan.faultsForMs / 1000} s, in ${runs} runs`,
   );
   console.log(`VIOLATION ${violation.checker} at ${violation.atUs / 1e6} s: ${violation.text}`);
-  console.log(`as a file for npm run sim -- --seed ${plan.seed} --trace --faults FILE:`);
+  console.log(
+    `as a file for npm run sim -- ${plan.setup.crm === true ? '--crm ' : ''}--seed ${plan.seed} --trace --faults FILE:`,
+  );
   console.log(writtenPlan(shrunk.plan));
   return 1;
 }

@@ -2,8 +2,10 @@
  * Runs seeds in several processes and gives the results in the order of the seeds, so that what comes of them does not
  * depend on which process was faster. Some seeds are run twice, the second time in another process.
  */
+
 import { type ChildProcess, fork } from 'node:child_process';
 import { extname, join } from 'node:path';
+import type { ManagerName } from './lives.ts';
 import { brokenRun, type Result } from './totals.ts';
 import type { Done, Job } from './worker.ts';
 
@@ -13,6 +15,8 @@ const stuckMs = 300_000;
 export interface PoolOptions {
   readonly jobs: number;
   readonly first: number;
+  /** Haresources, where nothing is said. */
+  readonly manager?: ManagerName;
   readonly realMac: boolean;
   readonly repeatEvery: number;
   /** Asked before every seed. */
@@ -58,7 +62,8 @@ class Pool {
 
   constructor(options: PoolOptions) {
     this.#options = options;
-    this.#workers = Array.from({ length: Math.max(2, options.jobs) }, () => new Worker(options.realMac));
+    const { manager = 'haresources', realMac } = options;
+    this.#workers = Array.from({ length: Math.max(2, options.jobs) }, () => new Worker({ manager, realMac }));
     this.#next = options.first;
     this.#nextTaken = options.first;
   }
@@ -117,13 +122,13 @@ class Pool {
 
 /** One process; another one after it had to be ended. */
 class Worker {
-  readonly #realMac: boolean;
+  readonly #how: Omit<Job, 'seed'>;
   #child: ChildProcess | undefined = startWorker();
   #ofFormerS = 0;
   #ofChildS = 0;
 
-  constructor(realMac: boolean) {
-    this.#realMac = realMac;
+  constructor(how: Omit<Job, 'seed'>) {
+    this.#how = how;
   }
 
   run(seed: number): Promise<Result> {
@@ -152,7 +157,7 @@ class Worker {
         settle(result);
       });
       child.on('exit', (code, signal) => fail(`the simulator's own process ended (${signal ?? code})`));
-      const job: Job = { seed, realMac: this.#realMac };
+      const job: Job = { seed, ...this.#how };
       child.send(job);
     });
   }

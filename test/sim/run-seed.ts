@@ -122,6 +122,11 @@ function isLeaving({ daemon }: Machine): boolean {
   return daemon !== undefined && stageOf(daemon.engine.node) === 'leaving';
 }
 
+/** In crm mode that lasts until somebody ends it. */
+function isInStandby({ daemon }: Machine): boolean {
+  return daemon?.engine.node.crm !== undefined && daemon.engine.node.attributes.own.get('standby') === 'on';
+}
+
 const stepUs = 250_000;
 /** Once recovered, it must stay so. */
 const steadyUs = 1_500_000;
@@ -135,6 +140,7 @@ function converge(world: World, exceptFailed: boolean): void {
     for (const machine of world.machines) {
       if (isLeaving(machine)) cleanUp(world, machine, undefined);
       machine.startDaemon();
+      if (isInStandby(machine)) machine.daemon?.command({ verb: 'takeover', scope: 'all' });
       for (const { unmanaged, configuration } of machine.daemon?.engine.node.groups ?? [])
         if (unmanaged !== undefined) machine.daemon?.command({ verb: 'manage', group: configuration.key });
     }

@@ -19,16 +19,17 @@ export interface Shrunk {
 const runsMax = 800;
 
 /** `undefined`: no checker objects to it. */
-export function shrink(plan: Plan, tell: (line: string) => void = () => {}): Shrunk | undefined {
-  const { violation } = runPlan(plan);
+export function shrink(plan: Plan, tell: (line: string) => void = () => {}, run = runPlan): Shrunk | undefined {
+  const { violation } = run(plan);
   if (violation === undefined) return undefined;
-  const search = new Search(plan, violation, tell);
+  const search = new Search(plan, violation, tell, run);
   let size: number;
   do {
     size = search.size;
     search.cutShort();
     search.dropFaults();
-    search.simplifyPair();
+    // In crm mode the pair is that of its CIB.
+    if (plan.setup.crm !== true) search.simplifyPair();
     search.simplifyFaults();
   } while (search.size < size);
   search.roundTimes();
@@ -39,9 +40,11 @@ class Search {
   #plan: Plan;
   #violation: Violation;
   #runs = 1;
+  readonly #run: typeof runPlan;
   readonly #tell: (line: string) => void;
 
-  constructor(plan: Plan, violation: Violation, tell: (line: string) => void) {
+  constructor(plan: Plan, violation: Violation, tell: (line: string) => void, run: typeof runPlan) {
+    this.#run = run;
     this.#plan = plan;
     this.#violation = violation;
     this.#tell = tell;
@@ -141,7 +144,7 @@ class Search {
   #try(plan: Plan): boolean {
     if (this.#runs >= runsMax) return false;
     this.#runs++;
-    const { violation } = runPlan(plan);
+    const { violation } = this.#run(plan);
     if (violation?.checker !== this.#violation.checker) return false;
     const fewer = plan.faults.length < this.#plan.faults.length;
     this.#plan = plan;

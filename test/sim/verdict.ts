@@ -10,9 +10,13 @@ export interface Standard {
   readonly seeds: number;
   readonly hoursMin: number;
   readonly faultsMin: number;
+  /** Faults that these pairs cannot meet. */
+  readonly spared?: readonly string[];
+  /** False: most of the named states are those of haresources. */
+  readonly wantsEveryState?: boolean;
 }
 
-/** The share of `npm test`. */
+/** The share of `.ci/run`. */
 export const standard: Standard = { seeds: 900, hoursMin: 100, faultsMin: 5000 };
 
 /** One in so many seeds is run twice. */
@@ -40,16 +44,19 @@ export function checksOf(totals: Totals, asked: Standard | undefined): Check[] {
   return asked === undefined ? always : [...always, ...coverage(totals, asked)];
 }
 
-function coverage(totals: Totals, { hoursMin, faultsMin }: Standard): Check[] {
+function coverage(totals: Totals, { hoursMin, faultsMin, spared = [], wantsEveryState = true }: Standard): Check[] {
   const never = sometimesNames.filter((name) => !(totals.sometimes[name]! > 0));
-  const empty = emptyCells(totals.matrix);
+  const empty = emptyCells(
+    Object.fromEntries(Object.entries(totals.matrix).filter(([kind]) => !spared.includes(kind))),
+  );
   const hours = totals.simulatedUs / 3.6e9;
+  const states = check(
+    `${never.length} of ${sometimesNames.length} states never reached`,
+    never.length === 0,
+    never.map((name) => `NEVER REACHED ${name}`),
+  );
   return [
-    check(
-      `${never.length} of ${sometimesNames.length} states never reached`,
-      never.length === 0,
-      never.map((name) => `NEVER REACHED ${name}`),
-    ),
+    ...(wantsEveryState ? [states] : []),
     check(
       `${empty.length} kinds of faults never struck in some phase`,
       empty.length === 0,

@@ -1,10 +1,11 @@
 /** A process that runs seeds for the pool, one after the other, and says what came of each. */
 import { nodeHashes as realHashes } from '../../src/io/system/hashes.ts';
-import { runSeed } from './run-seed.ts';
+import { type Lives, lives, type ManagerName } from './lives.ts';
 import { brokenRun, type Result } from './totals.ts';
 
 export interface Job {
   readonly seed: number;
+  readonly manager: ManagerName;
   readonly realMac: boolean;
 }
 
@@ -15,8 +16,8 @@ export interface Done {
   readonly processorS: number;
 }
 
-process.on('message', ({ seed, realMac }: Job) => {
-  const result = run(seed, realMac);
+process.on('message', ({ seed, manager, realMac }: Job) => {
+  const result = resultOf(seed, lives[manager], realMac);
   const { user, system } = process.cpuUsage();
   const done: Done = { seed, result, processorS: (user + system) / 1e6 };
   process.send!(done, (error: Error | null) => {
@@ -26,9 +27,9 @@ process.on('message', ({ seed, realMac }: Job) => {
 });
 
 /** A mistake of the simulator itself counts as much as one of the nodes. */
-function run(seed: number, realMac: boolean): Result {
+function resultOf(seed: number, { plan, run }: Lives, realMac: boolean): Result {
   try {
-    const { sometimes, ending: _, ...rest } = runSeed(seed, realMac ? { hashes: realHashes } : {});
+    const { sometimes, ending: _, ...rest } = run(plan(seed), realMac ? { hashes: realHashes } : {});
     return { ...rest, sometimes: Object.fromEntries(sometimes.counts) };
   } catch (error) {
     return brokenRun(seed, 'simulator', error instanceof Error ? (error.stack ?? error.message) : String(error));

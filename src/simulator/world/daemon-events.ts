@@ -3,7 +3,7 @@
 import { isAddressResource } from '../../core/network/view.ts';
 import type { CrmPlan } from '../../core/node/crm-plan.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
-import type { HostHello } from '../../ports/agents.ts';
+import type { HostHello, OperationResult } from '../../ports/agents.ts';
 import type { Daemon } from './daemon.ts';
 import type { Machine } from './machine.ts';
 
@@ -63,4 +63,9 @@ export function planAnswered(daemon: Daemon, plan: CrmPlan | undefined): void {
       plan === undefined ? { type: 'plannerLost' as const, nowUs } : { type: 'planned' as const, nowUs, plan };
     daemon.feed({ to: 'node', event });
   });
+}
+
+export function resultEvent(machine: Machine, result: OperationResult): NodeEvent {
+  const isFollowed = machine.world.setup.answersTogether === true && result.id % 3 === 0;
+  return { type: 'operationResult', nowUs: machine.clock(), result, ...(isFollowed ? { isFollowed } : {}) };
 }

@@ -12,7 +12,7 @@ import { expectRelease } from '../checkers/own-pause.ts';
 import type { ReferenceModel } from '../checkers/reference-model.ts';
 import { expectNoEffect } from '../checkers/s15-no-effect.ts';
 import { modelOf } from '../checkers/second-opinion.ts';
-import { bootEvent, cableEvent, describeBoot, planAnswered, wouldBeALie } from './daemon-events.ts';
+import { bootEvent, cableEvent, describeBoot, planAnswered, resultEvent, wouldBeALie } from './daemon-events.ts';
 import { createEngine, settingsOf, transportSettings } from './engine.ts';
 import type { Machine } from './machine.ts';
 import type { Planned } from './queue.ts';
@@ -199,7 +199,7 @@ export class Daemon {
   }
 
   operationResult(result: OperationResult): void {
-    this.feed({ to: 'node', event: { type: 'operationResult', nowUs: this.machine.clock(), result } });
+    this.feed({ to: 'node', event: resultEvent(this.machine, result) });
   }
 
   hostLost(reason: string): void {

@@ -52,6 +52,8 @@ export interface Setup {
   readonly latencyJitterUs: number;
   /** Timers of a real event loop fire a little late. */
   readonly timerJitterUs: number;
+  /** Every third answer of an agent comes together with another one. */
+  readonly answersTogether?: boolean;
   /** How long a start or stop takes while nothing is wrong. */
   readonly addressActionUs: readonly [number, number];
   readonly serviceActionUs: readonly [number, number];

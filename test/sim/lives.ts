@@ -1,0 +1,30 @@
+/** What a seed stands for, by the manager of its pair. */
+import type { FaultName } from '../../src/simulator/faults/kinds.ts';
+import type { Plan } from '../../src/simulator/plan.ts';
+import { commitsPlan, runCommits } from './crm-commits.ts';
+import { crmPlan, everyFaultFrom, notInCrmMode, runCrm } from './crm-lives.ts';
+import { type Outcome, type RunOptions, runPlan } from './run-seed.ts';
+import { drawPlan } from './swarm.ts';
+
+export interface Lives {
+  readonly firstSeed: number;
+  readonly plan: (seed: number) => Plan;
+  readonly run: (plan: Plan, options?: RunOptions) => Outcome;
+  /** Faults that such a pair cannot meet. */
+  readonly spared: readonly FaultName[];
+}
+
+/** The real configuration stores take twice the time of a world that knows what each node has read. */
+const hasStores = (seed: number): boolean => seed % 11 === 0;
+
+export const lives = {
+  haresources: { firstSeed: 1, plan: drawPlan, run: runPlan, spared: [] },
+  crm: {
+    firstSeed: everyFaultFrom,
+    plan: (seed) => (hasStores(seed) ? commitsPlan(seed) : crmPlan(seed)),
+    run: (plan, options) => (hasStores(plan.seed) ? runCommits(plan, options) : runCrm(plan, options)),
+    spared: notInCrmMode,
+  },
+} satisfies Record<string, Lives>;
+
+export type ManagerName = keyof typeof lives;
