@@ -1,6 +1,6 @@
 /**
  * `npm test`: everything that decides whether a change is good, on a fresh clone, with nothing but Node.js and npm.
- * Of the lab it runs the short form, so that it ends within minutes; with LAB=required, as in `.ci/run`, all of it.
+ * Of simulator and lab it runs the short form, so that it ends within minutes; with LAB=required, as in `.ci/run`, all of both.
  * Each part prints what it does; the last line adds up what the runners themselves counted. A part that ends without
  * a count, or with an error that no test explains, counts as one failure: silence is never success.
  */
@@ -74,7 +74,7 @@ function countVitest(file) {
 /** The lab mostly waits. What it prints comes after the simulator's. */
 async function simulatorAndLab() {
   const lab = countingScript('test:lab', ['--short'], () => undefined);
-  const count = await countingScript('sim');
+  const count = await countingScript('sim', ['--seeds', '300']);
   const { output, ...ofLab } = await lab;
   process.stdout.write(output);
   return add(count, ofLab);
