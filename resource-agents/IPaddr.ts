@@ -177,7 +177,9 @@ async function findPlacement(context: AgentContext): Promise<Result<Found>> {
     const placement = { link: heldLink, address: held[0] };
     return success({ request: request.value, placement, held, links: links.value });
   }
-  const routes = await context.net.routes(request.value.family);
+  // Routes only fill in what was not written, and the kernel lists them anew after every address that is added.
+  const isAllWritten = request.value.nic !== undefined && request.value.prefixLength !== undefined;
+  const routes = isAllWritten ? success([]) : await context.net.routes(request.value.family);
   if (!routes.ok) return routes;
   const placement = place(request.value, links.value, routes.value);
   if (!placement.ok) return placement;
