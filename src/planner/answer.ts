@@ -7,10 +7,10 @@ import { StatusDraft } from '../core/policy/inject/status-draft.ts';
 import type { Decision, Environment, Facts, Resource, Step } from '../core/policy/model.ts';
 import { decide } from '../core/policy/simulate.ts';
 import { fenceActionOf } from '../core/policy/steps/fencing.ts';
-import { withHandsOff, withoutRemoved } from './by-hand.ts';
+import { primitiveOf, withHandsOff, withoutRemoved } from './by-hand.ts';
 import { withNodes } from './named-nodes.ts';
 import { noticesOf, notifyOf } from './notices.ts';
-import { nameOf, primitivesById, withStatus } from './situation.ts';
+import { primitivesById, withStatus } from './situation.ts';
 import { keyOf, primitiveFor, roleKey } from './things.ts';
 
 /** To promote is to start the role, to demote to stop it. */
@@ -56,7 +56,7 @@ export class Adviser {
   answer(question: CrmQuestion, nowS: number): CrmPlan {
     const environment = { ...this.#environment, nowS };
     const configured = question.canFence ? withFenceDevice(this.#cib) : this.#cib;
-    const byHand = new Set(question.nodes.flatMap(({ unmanaged = [] }) => unmanaged.map(nameOf)));
+    const byHand = new Set(question.nodes.flatMap(({ unmanaged = [] }) => unmanaged.map(primitiveOf)));
     const told = withoutRemoved(question, configured, byHand);
     const cib = this.withStatus(withHandsOff(configured, byHand), told, nowS, false);
     const decision = decide(cib, environment);

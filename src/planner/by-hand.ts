@@ -1,10 +1,14 @@
 /** What somebody works on with his own hands (`pairbeat unmanage`) is for the policy as if the configuration said is-managed=false. */
 
 import type { Cib, NvSet, Primitive, ResourceDefinition } from '../core/cib/model.ts';
+import { instanceOf } from '../core/config/crm-configuration.ts';
 import type { CrmQuestion } from '../core/node/crm-plan.ts';
 import { nameOf, primitivesById } from './situation.ts';
 
 const handsOff: NvSet = { id: 'by-hand', pairs: [{ id: 'by-hand-managed', name: 'is-managed', value: 'false' }] };
+
+/** The name in the configuration of an instance or its role. */
+export const primitiveOf = (key: string): string => nameOf(instanceOf(key));
 
 export function withHandsOff(cib: Cib, names: ReadonlySet<string>): Cib {
   if (names.size === 0) return cib;
@@ -22,7 +26,8 @@ export function withHandsOff(cib: Cib, names: ReadonlySet<string>): Cib {
 export function withoutRemoved(question: CrmQuestion, cib: Cib, names: ReadonlySet<string>): CrmQuestion {
   if (names.size === 0) return question;
   const configured = primitivesById(cib);
-  const isTold = ([key]: readonly [string, unknown]): boolean => !names.has(nameOf(key)) || configured.has(nameOf(key));
+  const isTold = ([key]: readonly [string, unknown]): boolean =>
+    !names.has(primitiveOf(key)) || configured.has(primitiveOf(key));
   const nodes = question.nodes.map((node) => ({
     ...node,
     resources: Object.fromEntries(Object.entries(node.resources).filter(isTold)),

@@ -425,4 +425,10 @@ export const ledger: readonly LedgerEntry[] = [
     named: 'waits whatever a daemon before it had proven, if that was longer ago than its deadtime',
     mutant: 'what an earlier daemon has proven lets a node that starts alone fence',
   },
+  {
+    what: 'a promoted instance was demoted while somebody worked on it by hand',
+    found: 'simulator',
+    test: 'test/core/node/crm/changed-clones.test.ts',
+    named: 'keeps instance and role until it is given back',
+  },
 ];

@@ -3,6 +3,7 @@
  * node, or something that S1 demands: an own pause, a guardian that has acted, a lost host, a split in which it yields.
  * The release before let an operator take the hands off a group whose handover was under way, and went on with it.
  */
+import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { EngineEvent } from '../../core/engine.ts';
 import { stageOf } from '../../core/node/state.ts';
 import type { Daemon } from '../world/daemon.ts';
@@ -29,7 +30,7 @@ export function createHandsOff(): Checker {
         if (effect.type !== 'operation' || effect.operation.action === 'announce') continue;
         const { group, action } = effect.operation;
         const yields = effects.some((each) => isLog(each, 'split-yielded') && each.message.fields['group'] === group);
-        if (!held.includes(group) || yields) continue;
+        if (!held.some((key) => instanceOf(key) === instanceOf(group)) || yields) continue;
         world.violate('S21', `${daemon.machine.name}: ${action} of ${group}, which is unmanaged`);
       }
     },

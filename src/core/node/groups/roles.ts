@@ -24,9 +24,12 @@ export function stopRoleFirst(state: NodeState, group: GroupState, after: AfterS
   else if (role.letter === 'r') stopGroup(state, role, 'stopped');
 }
 
-/** Not a role, or the instance that is to have it runs. */
+/** Not a role, or the instance that is to have it runs, and nobody works on that by hand (S21). */
 export function hasItsInstance({ groups }: NodeState, { configuration: { roleOf } }: GroupState): boolean {
-  return roleOf === undefined || groups.some(({ key, letter }) => key === roleOf && letter === 'r');
+  return (
+    roleOf === undefined ||
+    groups.some(({ key, letter, unmanaged }) => key === roleOf && letter === 'r' && unmanaged === undefined)
+  );
 }
 
 /** As it should be, or degraded. */

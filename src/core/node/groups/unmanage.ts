@@ -10,6 +10,7 @@ import { statementOf } from '../holdings/facts.ts';
 import { isHeld } from '../holdings/letters.ts';
 import type { NodeState } from '../state.ts';
 import { groupNamed } from './group-named.ts';
+import type { GroupState } from './group-state.ts';
 import { isHandingOver, isInHandover } from './handover-phase.ts';
 import { probeGroup } from './monitor.ts';
 import { noSuchGroup } from './no-such-group.ts';
@@ -28,7 +29,9 @@ export function unmanage(state: NodeState, key: string, by: Unmanaged): Problem 
   }
   // The peer has been asked to take it, and may agree at any moment.
   if (isHandingOver(state) && isInHandover(state, key)) return { code: 'transition-in-progress', fields };
-  group.unmanaged = by;
+  const service = serviceOf(state, group);
+  if (service.some((part) => part.letter !== 'r')) return { code: 'transition-in-progress', fields };
+  for (const part of service) part.unmanaged = by;
   log(state, 'group-unmanaged', { group: key, who: by.who });
   return undefined;
 }
@@ -40,10 +43,21 @@ export function manage(state: NodeState, key: string, who: string): Problem | un
     const there = statementOf(state, group)?.unmanaged === true;
     return { code: there ? 'manage-at-peer' : 'not-unmanaged', fields: { group: key, peer: state.options.peer } };
   }
-  group.unmanaged = undefined;
-  probeGroup(state, group);
+  for (const part of serviceOf(state, group)) {
+    if (part.unmanaged === undefined) continue;
+    part.unmanaged = undefined;
+    probeGroup(state, part);
+  }
   log(state, 'group-managed', { group: key, who });
   return undefined;
+}
+
+/** An instance and its Promoted role are one service to whoever works on it. */
+function serviceOf({ groups }: NodeState, group: GroupState): GroupState[] {
+  const instance = group.configuration.roleOf ?? group.key;
+  return groups.filter(
+    ({ key, letter, configuration }) => (configuration.roleOf ?? key) === instance && isHeld(letter),
+  );
 }
 
 /** After a restart of the daemon: only what it has adopted is still what somebody took its hands off, whatever it is called now. */
@@ -54,7 +68,8 @@ export function adoptUnmanaged(
 ): void {
   for (const { group: key, who, at } of entries) {
     const group = groupNamed(state, nameNow(key));
-    if (group !== undefined && group.letter === 'r') group.unmanaged = { who, at };
+    if (group?.letter !== 'r') continue;
+    for (const part of serviceOf(state, group)) if (part.letter === 'r') part.unmanaged = { who, at };
   }
   state.unmanagedRecorded = recordOf(entries);
 }

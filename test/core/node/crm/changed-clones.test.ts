@@ -61,6 +61,17 @@ describe.each(['node1', 'node2'] as const)('a clone that is promoted on %s', (ho
     },
   );
 
+  it.each(['db', role])('and taken in hand as %s keeps instance and role until it is given back', (group) => {
+    const pair = promotedOn(home);
+    const node = pair.nodes[home].forget();
+    node.command({ verb: 'unmanage', group, at: 'now' });
+    pair.rounds(14).reload('node1', withBeside('')).reload('node2', withBeside('')).rounds(60);
+    expect(node.changes).toEqual([]);
+    node.command({ verb: 'manage', group });
+    pair.rounds(60);
+    expect(node.changes).toEqual([`stop ${role}#0`, 'stop db#0']);
+  });
+
   it('is restarted with other parameters there too', () => {
     const pair = promotedOn(home);
     const cib = clone(promotable, dummy('db', state));
