@@ -52,6 +52,7 @@ export class PeerStore {
     if (word.peerLife === before.peerLife && word.isStrong === before.isStrong) return;
     if (this.#hasMet) this.#store.handle({ type: 'peer', isMember: false, leads: this.#leads });
     this.#hasMet = false;
+    this.#endGreeting?.();
     this.#endMeeting();
     if (word.peerLife === '' || !word.isStrong) return;
     this.#endWait = this.#later(meetingMs, () => this.#endMeeting());
@@ -65,6 +66,7 @@ export class PeerStore {
     if (message === undefined) return;
     if (!this.#hasMet) {
       this.#hasMet = true;
+      this.#endGreeting?.();
       this.#store.handle({ type: 'peer', isMember: true, leads: this.#leads });
       this.#endMeeting();
     }
@@ -93,7 +95,6 @@ export class PeerStore {
   }
 
   #endMeeting(): void {
-    if (this.#hasMet || this.#word.peerLife === '') this.#endGreeting?.();
     this.#endWait?.();
     this.#endWait = undefined;
     for (const run of this.#waiting.splice(0)) run();

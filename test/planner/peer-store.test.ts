@@ -1,0 +1,40 @@
+import { describe, expect, it } from 'vitest';
+import { PeerStore } from '../../src/planner/peer-store.ts';
+
+function besideSilentPeer() {
+  const timers = new Set<() => void>();
+  const greetings: Uint8Array[] = [];
+  const store = { state: { apart: { fenced: false, quorum: false, held: 0 } }, handle: () => undefined };
+  const later = (_: number, run: () => void) => {
+    timers.add(run);
+    return () => void timers.delete(run);
+  };
+  const peer = new PeerStore(store as never, true, (body) => greetings.push(body), later);
+  const sees = (peerLife: string, isStrong = true) => peer.look({ peerLife, isStrong, hasFenced: false, held: 0 });
+  const greetsAgain = (): number => {
+    const before = greetings.length;
+    for (const run of [...timers]) if (timers.delete(run)) run();
+    return greetings.length - before;
+  };
+  return { peer, sees, greetsAgain, greetings };
+}
+
+describe('the store of the other node', () => {
+  it('is greeted until it answers, and no more often for having started again meanwhile', () => {
+    const { peer, sees, greetsAgain, greetings } = besideSilentPeer();
+    for (const life of ['1', '2', '3']) sees(life);
+    expect([greetsAgain(), greetsAgain()]).toEqual([1, 1]);
+    peer.hear(greetings[0]!);
+    expect(greetsAgain()).toBe(0);
+  });
+
+  it.each([
+    ['has gone', '', true],
+    ['has a weak key', '1', false],
+  ])('is not greeted any more when its node %s', (_, life, isStrong) => {
+    const { sees, greetsAgain } = besideSilentPeer();
+    sees('1');
+    sees(life, isStrong);
+    expect(greetsAgain()).toBe(0);
+  });
+});
