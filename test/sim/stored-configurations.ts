@@ -183,6 +183,12 @@ export class StoredConfigurations implements Configurations, StoreWorld {
     if (place.link !== undefined && place.daemon === daemon) return place.link;
     const { machine, node } = place;
     place.daemon = daemon;
+    // The world draws the order of what is due at one instant; a pipe keeps it.
+    const inPipe: (() => void)[] = [];
+    const throughPipe = (arrive: () => void): void => {
+      inPipe.push(arrive);
+      this.plan(pipeUs, () => inPipe.shift()!(), node);
+    };
     place.link = new StoreLink({
       engine: daemon.engine,
       hashes: this.#world.hashes,
@@ -192,9 +198,9 @@ export class StoredConfigurations implements Configurations, StoreWorld {
       planner: {
         pair: (word) => {
           place.word = word;
-          this.plan(pipeUs, () => place.peer?.look(word), node);
+          throughPipe(() => place.peer?.look(word));
         },
-        fromPeer: (body) => this.plan(pipeUs, () => place.peer?.hear(body), node),
+        fromPeer: (body) => throughPipe(() => place.peer?.hear(body)),
       },
     });
     return place.link;

@@ -30,7 +30,9 @@ export function createHandsOff(): Checker {
         if (effect.type !== 'operation' || effect.operation.action === 'announce') continue;
         const { group, action } = effect.operation;
         const yields = effects.some((each) => isLog(each, 'split-yielded') && each.message.fields['group'] === group);
-        if (!held.some((key) => instanceOf(key) === instanceOf(group)) || yields) continue;
+        // A role that has yielded is given up beside an instance that stays in hand; none is taken up there.
+        const isHeld = held.includes(group) || (action === 'start' && held.includes(instanceOf(group)));
+        if (!isHeld || yields) continue;
         world.violate('S21', `${daemon.machine.name}: ${action} of ${group}, which is unmanaged`);
       }
     },
