@@ -431,4 +431,10 @@ export const ledger: readonly LedgerEntry[] = [
     test: 'test/core/node/crm/changed-clones.test.ts',
     named: 'keeps instance and role until it is given back',
   },
+  {
+    what: 'a renamed resource went on beside a node that did not hear and had started it under its former name',
+    found: 'simulator',
+    test: 'test/core/node/crm/new-names.test.ts',
+    named: 'renamed beside a node that was started again and does not hear it',
+  },
 ];

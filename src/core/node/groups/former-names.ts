@@ -82,7 +82,7 @@ export function heedFormerNames(state: NodeState, before: readonly GroupConfigur
 }
 
 /** The names under which the peer has resources of this group, by what it said last or by a configuration that both had. */
-function namesAtPeer(state: NodeState, { key, configuration, wanted }: GroupState): readonly string[] {
+export function namesAtPeer(state: NodeState, { key, configuration, wanted }: GroupState): readonly string[] {
   const ids = new Set([...configuration.resources, ...(wanted?.resources ?? [])].map(resourceId));
   const isFormer = (former: FormerGroup): boolean =>
     former.key !== key && former.ids.some((id) => ids.has(id) && !areTwins(state, id, key, former.key));

@@ -1,6 +1,9 @@
 /** What has another name in the configuration, and is otherwise the same, goes on; what is gone stops in the order that it had. */
+
 import { describe, expect, it } from 'vitest';
 import type { InventoryEntry, Operation } from '../../../../src/core/node/agents.ts';
+import { encodeReport } from '../../../../src/core/node/holdings/report.ts';
+import { messageOf } from '../../../../src/core/transport/message.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { LoneNode } from '../lone-node.ts';
 import { type Name, other, Pair } from './pair.ts';
@@ -264,6 +267,27 @@ it('goes on without a stop where it was before a split in which the other node s
   pair.reload(home, renamed).rounds(30);
   expect(pair.held).toEqual({ [home]: ['present'], [other(home)]: [] });
   expect(pair.nodes[home].changes.filter((each) => each.startsWith('stop'))).toEqual([]);
+});
+
+it.each([
+  ['gives way to it under the name that it had', 'former', []],
+  ['goes on beside something else', 'other', ['present']],
+])('renamed beside a node that was started again and does not hear it, a resource %s', (_, key, held) => {
+  const pair = new Pair(cibOf(service('former')));
+  const home = homeOf(pair, 'former');
+  const node = pair.nodes[home];
+  pair
+    .cutPower(other(home))
+    .reload(home, cibOf(service('present')))
+    .rounds(20);
+  expect(pair.held[home]).toEqual(['present']);
+  node.peerGeneration += 1;
+  node.heard(true);
+  const groups = [{ key, letter: 'r', marked: true, owner: home }] as const;
+  const report = encodeReport({ version: 3, ack: 0, ackGeneration: 0, stage: 'member', groups });
+  const { fields } = messageOf('status', { st: 'active', dt: '12c', pbver: '1', pbsees: 'init' });
+  for (let count = 0; count < 10; count += 1) node.pass(100).message({ fields: [...fields, ...report] });
+  expect(pair.held[home]).toEqual(held);
 });
 
 describe('what the configuration does not name any more', () => {
