@@ -43,14 +43,20 @@ export function saidLists(state: NodeState): {
   const settled = isAllInForce(state);
   // Asked for in every step, and hardly ever another answer.
   const known = settled ? knownDigest(state) : undefined;
-  if (known !== undefined && (theirs === undefined || theirs === known)) return { digest: known, lists: undefined };
+  const isUnasked = theirs === undefined && !hasRenamedAlone(state);
+  if (known !== undefined && (isUnasked || theirs === known)) return { digest: known, lists: undefined };
   const look = lookAround(state);
   const said = state.groups.map((group) => saidOf(group, claimsOf(look, group)));
   const digest = digestOfLists(state.groups.map(({ configuration: { key } }, at) => ({ key, said: said[at]! })));
   const present = state.groups.map(({ configuration }) => configuration.resources);
   state.listsMemo = settled ? { present, digest } : undefined;
   // As long as something is not in force the other node goes by where it is, also where both say the same.
-  return { digest, lists: theirs === undefined || (settled && theirs === digest) ? undefined : said };
+  return { digest, lists: isUnasked || (settled && theirs === digest) ? undefined : said };
+}
+
+/** A peer that is not heard may hear us all the same, and know what runs here by another name: it has to give way (split.ts). */
+function hasRenamedAlone({ peer, formerGroups }: NodeState): boolean {
+  return peer.presence !== 'up' && formerGroups?.some(({ name }) => name !== undefined) === true;
 }
 
 function isAllInForce({ groups }: NodeState): boolean {

@@ -82,7 +82,7 @@ export function heedFormerNames(state: NodeState, before: readonly GroupConfigur
 }
 
 /** The names under which the peer has resources of this group, by what it said last or by a configuration that both had. */
-export function namesAtPeer(state: NodeState, { key, configuration, wanted }: GroupState): readonly string[] {
+function namesAtPeer(state: NodeState, { key, configuration, wanted }: GroupState): readonly string[] {
   const ids = new Set([...configuration.resources, ...(wanted?.resources ?? [])].map(resourceId));
   const isFormer = (former: FormerGroup): boolean =>
     former.key !== key && former.ids.some((id) => ids.has(id) && !areTwins(state, id, key, former.key));
@@ -138,4 +138,16 @@ export function claimByOtherName(state: NodeState, group: GroupState): GroupStat
   const place = places.find(({ letter, claimed }) => !claimed && isHeld(letter));
   const statement = place === undefined ? undefined : statementOf(state, place);
   return statement?.marked === true || group.marked ? statement : undefined;
+}
+
+/** The same for what a peer says that does not hear us: by a name that this node has given up, or by one that it has never read of. */
+export function isOverheardAs(state: NodeState, group: GroupState, theirs: GroupStatement): boolean {
+  const [resource] = group.configuration.resources;
+  if (state.crm === undefined || resource === undefined || !(theirs.marked || group.marked)) return false;
+  if (groupNamed(state, theirs.key)?.wanted !== undefined) return false;
+  const id = resourceId(resource);
+  const ids =
+    theirs.resources?.flatMap((said) => (said.claimed ? [] : [said.id])) ??
+    state.formerGroups?.find(({ key }) => key === theirs.key)?.ids;
+  return ids?.includes(id) === true && !areTwins(state, id, group.key, theirs.key);
 }

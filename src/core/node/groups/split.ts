@@ -17,7 +17,7 @@ import { betterReach, freezeReach, thawReach } from '../ping/reach.ts';
 import type { NodeState } from '../state.ts';
 import { isClassic } from '../state.ts';
 import { announce, isAddress, releaseAddresses } from './addresses.ts';
-import { claimByOtherName, namesAtPeer } from './former-names.ts';
+import { claimByOtherName, isOverheardAs } from './former-names.ts';
 import type { GroupState } from './group-state.ts';
 import { sendToGroup, stopGroup } from './groups.ts';
 
@@ -98,13 +98,11 @@ function claimedUnheard(state: NodeState, group: GroupState): boolean {
   if (peer.presence !== 'up' || peer.fresh || peer.deafSinceUs === undefined) return false;
   const ours = group.letter;
   if ((ours !== 's' && ours !== 'r') || !insistsOnNotHearing(state, peer.deafSinceUs)) return false;
-  const running = peer.overheard?.groups.filter(({ letter }) => letter === 's' || letter === 'r') ?? [];
   const { key: own, rivals = [] } = group.configuration;
-  const former = state.crm === undefined ? [] : namesAtPeer(state, group);
-  // As in `claimByOtherName`, the mark tells a former name from another resource of the same kind.
-  return running.some(
-    ({ key, marked }) =>
-      key === own || rivals.some((rival) => rival === key) || (former.includes(key) && (marked || group.marked)),
+  return (peer.overheard?.groups ?? []).some(
+    (theirs) =>
+      (theirs.letter === 's' || theirs.letter === 'r') &&
+      (theirs.key === own || rivals.some((rival) => rival === theirs.key) || isOverheardAs(state, group, theirs)),
   );
 }
 

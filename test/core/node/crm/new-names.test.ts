@@ -290,6 +290,22 @@ it.each([
   expect(pair.held[home]).toEqual(held);
 });
 
+it.each(['dead', 'init'])('gives way to a node that has renamed it alone, and says that this one is %s', (pbsees) => {
+  const pair = new Pair(cibOf(service('former')));
+  const home = homeOf(pair, 'former');
+  const [hears, deaf] = [pair.nodes[home], pair.nodes[other(home)]];
+  pair.off.add('neither' as Name);
+  for (const node of [hears, deaf]) node.pass(300).silent();
+  pair.reload(other(home), cibOf(service('present'))).rounds(20);
+  expect(pair.held).toEqual({ [home]: ['former'], [other(home)]: ['present'] });
+  hears.heard(true);
+  const pbto = pbsees === 'dead' ? (100).toString(16) : '0';
+  const status = messageOf('status', { st: 'active', dt: '12c', pbver: '1', pbsees, pbto });
+  const fields = [...status.fields, ...deaf.ofType('advertise').at(-1)!.fields];
+  for (let count = 0; count < 10; count += 1) hears.pass(100).message({ fields });
+  expect(pair.held).toEqual({ [home]: [], [other(home)]: ['present'] });
+});
+
 describe('what the configuration does not name any more', () => {
   const chain = `<group id="all">${dummy('disk')}${dummy('database')}${dummy('website')}</group>`;
 
