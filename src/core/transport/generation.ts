@@ -48,7 +48,10 @@ function holdNewGeneration(turn: Turn, peer: PeerState, packet: VerifiedPacket):
     askAgain(turn, peer, pending);
     return;
   }
-  if (pending !== undefined && packet.generation <= pending.generation) return;
+  // One that was never believed and has fallen silent must not keep out the peer that has come back from a backup since.
+  const isStillHeard =
+    pending !== undefined && turn.nowUs - pending.heardUs < turn.state.advertised.deadtimeMs * usPerMs;
+  if (isStillHeard && packet.generation <= pending.generation) return;
   const requestId = ++turn.state.lastRequestId;
   const { uuid, generation } = packet;
   const refused = { sequence: packet.sequence, atUs: turn.nowUs };

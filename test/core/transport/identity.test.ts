@@ -38,6 +38,19 @@ function receive(state: ReturnType<typeof started>, bytes: Uint8Array, nowUs = m
 
 const own = { src: 'node1', srcuuid: new Uint8Array(16).fill(0x11) };
 
+describe('a generation that could not be written down', () => {
+  const asked = (effects: ReturnType<typeof receive>) =>
+    effects.flatMap((effect) => (effect.type === 'persistPeerGeneration' ? [effect.generation] : []));
+
+  it('keeps an older one out while it is heard, and no longer: the peer may be back from a backup', () => {
+    const state = started('node1');
+    agreeOnDeadtime(state, 10_000);
+    expect(asked(receive(state, status({ hg: '64' })))).toEqual([100]);
+    expect(asked(receive(state, status({ hg: '5a' }), ms(1200)))).toEqual([]);
+    expect(asked(receive(state, status({ hg: '5a', seq: '2' }), ms(1700)))).toEqual([90]);
+  });
+});
+
 describe('whose packet it is', () => {
   it('ignores its own packets that come back, also those from before a rejoin', () => {
     const state = started('node1');
