@@ -30,7 +30,9 @@ export function createWaitsForAll(): Checker {
         `${machine.name}: ${isStart ? 'starts' : 'fences'} although nobody has released it since it was started (${stageOf(engine.node)})`,
       );
     },
-    stepped(_world, daemon, event) {
+    stepped(world, daemon, event) {
+      // It may have nothing to start until the peer has its power back.
+      if (daemon.engine.node.fencing.proof !== undefined && world.fences.saidOff(daemon.machine)) mayStart.add(daemon);
       const { presence } = daemon.engine.node.peer;
       const what = event?.to === 'node' ? event.event : undefined;
       const isWord = what?.type === 'command' && what.command.verb === 'confirmOff';
