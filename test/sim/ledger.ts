@@ -437,4 +437,16 @@ export const ledger: readonly LedgerEntry[] = [
     test: 'test/core/node/crm/new-names.test.ts',
     named: 'renamed beside a node that was started again and does not hear it',
   },
+  {
+    what: 'a generation that a failing disk had not taken kept out the peer for good when that came back from a backup',
+    found: 'simulator',
+    test: 'test/core/transport/identity.test.ts',
+    named: 'keeps an older one out while it is heard, and no longer',
+  },
+  {
+    what: 'a daemon that had no configuration yet stopped a resource under another one, since a host had died long before',
+    found: 'simulator',
+    test: 'test/core/node/crm/manager.test.ts',
+    named: 'what has run since before an earlier host died',
+  },
 ];

@@ -101,19 +101,20 @@ function isFirstStart(state: NodeState, { firstStart, peerNeverHeard, hello }: E
  */
 function isOpen(state: NodeState, group: NodeState['groups'][number], hello: HostHello): boolean {
   const { configuration, wanted } = group;
-  if (
-    state.options.unmanaged === true ||
-    wanted === undefined ||
-    configuration.resources !== wanted.resources ||
-    configuration.resources.length === 0
-  )
+  // Without a configuration nobody knows what rests on it: what ran before an earlier host died is asked, and not simply stopped.
+  if (state.options.unmanaged === true)
+    return group.letter === 'u' && wasGuarded(state, hello) && hasRun(entriesOf(group, hello));
+  if (wanted === undefined || configuration.resources !== wanted.resources || configuration.resources.length === 0)
     return false;
   const entries = entriesOf(group, hello);
   if (entries.length === 0) return group.letter === '-' && !hello.inventory.some((entry) => isCalled(entry, group.key));
   if (hello.guardianActed || group.letter === 'f') return false;
   if (group.letter === 'r' && wasGuarded(state, hello)) return false;
-  return entries.every((entry) => entry.state === 'running' || entry.wasRunning === true);
+  return hasRun(entries);
 }
+
+const hasRun = (entries: readonly InventoryEntry[]): boolean =>
+  entries.every((entry) => entry.state === 'running' || entry.wasRunning === true);
 
 /** Another resource, started by a name that is this one's by now: its agent would answer for that one. */
 const isCalled = ({ group, resource }: InventoryEntry, key: string): boolean =>

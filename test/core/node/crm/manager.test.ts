@@ -183,6 +183,16 @@ describe('without a configuration', () => {
     expect(node.changes).toEqual([]);
   });
 
+  it('asks, and does not stop, what has run since before an earlier host died (S10)', () => {
+    const node = new LoneNode({ groups: [], unmanaged: true });
+    node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
+    const [ground, above] = groups.flatMap((group) => inventoryOf(group));
+    const inventory = [{ ...ground!, state: 'unknown', wasRunning: true }, above!] as const;
+    node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs }).heard().says({}).says({});
+    expect(node.changes).not.toContain('stop a#0');
+    expect(node.state.groups.map(({ letter }) => letter)).toEqual(['r', 'r']);
+  });
+
   it('remembers what the other node could not stop (S9)', () => {
     const node = new LoneNode({ groups: [], unmanaged: true }).boot({}, { stuckAtPeer: ['a'] }).pass(1000);
     expect(node.ofType('persist').filter(({ name }) => name === 'stuck-at-peer.json')).toEqual([]);
