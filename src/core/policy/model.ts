@@ -211,6 +211,8 @@ export interface OperationSetting {
   readonly onFail: Remedy;
   /** The word that somebody wrote; `onFail` is another one where that is not possible for the operation. */
   readonly writtenOnFail?: string;
+  /** The operation itself says on-fail=block, not a default: its counted failures are for a person to release. */
+  readonly lasting?: boolean;
 }
 
 /** What a failure asks for, from the mildest to the strongest. */
@@ -252,6 +254,8 @@ export interface Failures {
 
 /** What a node remembers of a resource. */
 export interface NodeRecord {
+  /** What the record is called: old ones of anonymous instances have numbers. */
+  readonly id?: string;
   /** Recurring operations that run there, `name` and `intervalMs`; `stale`: with parameters that are no longer valid. */
   readonly recurring: readonly { readonly name: string; readonly intervalMs: number; readonly stale: boolean }[];
   /** Whether it runs with the parameters as they are configured; if not, what makes it so. `unseen`: nobody knows how it runs. */

@@ -35,6 +35,8 @@ export interface Order {
   readonly first: readonly Resource[];
   /** Any of `first` is enough (require-all=false), or so many instances of a clone (clone-min). */
   readonly anyOne: boolean;
+  /** The clone-min that counts, if any. */
+  readonly least?: number;
   readonly firstAction: OrderedAction;
   readonly then: Resource;
   readonly thenAction: OrderedAction;

@@ -25,7 +25,7 @@ export function activitiesOf(
   const expectations = new Expectations(subject, reading);
   const records = new Map<NodeDraft, NodeRecord>();
   const found = new Map<NodeDraft, Findings>();
-  const seen = new Map<NodeDraft, { readonly findings: Findings; readonly isReplaced: boolean }>();
+  const seen = new Map<NodeDraft, { readonly findings: Findings; readonly history: Trace['history'] }>();
   const failures = new Map<NodeDraft, Failures>();
   for (const node of nodes) {
     const found = expectations.failuresOn(node);
@@ -38,17 +38,20 @@ export function activitiesOf(
     const findings = readHistory(trace, expectations);
     if (trace.bystander) delete findings.underWay;
     const counted = failures.get(node);
-    if (findings.outdated && counted !== undefined) failures.set(node, { ...counted, failCount: 0, expired: true });
+    const failCount = subject.isCloned && !subject.isUnique ? (counted?.failCount ?? 0) : 0;
+    if (findings.outdated && counted !== undefined) failures.set(node, { ...counted, failCount, expired: true });
     const known = found.get(node);
     // An anonymous clone can have several records on a node; one that runs says more.
     if (known !== undefined && known.rung >= findings.rung && known.known) continue;
     if (trace.bystander !== true || findings.rung === stopped) found.set(node, findings);
-    seen.set(node, { findings, isReplaced: isOfAnotherAgent(history, subject.agent) });
+    seen.set(node, { findings, history });
   }
   const migrations = followMigrations(found, nodes, subject.options);
-  for (const [node, { findings, isReplaced }] of seen) {
+  for (const [node, { findings, history }] of seen) {
+    const isReplaced = isOfAnotherAgent(history, subject.agent);
     if (!findings.known && !isReplaced && !subject.removed) continue;
     records.set(node, {
+      id: history.id,
       recurring: findings.recurring,
       definition: isReplaced && findings.rung > stopped ? 'restart' : findings.definition,
       forget: (subject.removed && cluster.stopRemovedResources) || isReplaced,
@@ -60,8 +63,7 @@ export function activitiesOf(
   return {
     records,
     failures,
-    digestOf: ((node, intervalMs, operation) =>
-      expectations.digestOf(node, intervalMs, operation)) satisfies Primitive['digestOf'],
+    digestOf: expectations.digestOf.bind(expectations),
     failureIgnored: all.some(([, { ignored }]) => ignored === true),
     probeFailures: new Map(
       all.flatMap(([node, { probeFailure }]) => (probeFailure === undefined ? [] : [[node, probeFailure]])),
@@ -108,6 +110,9 @@ function followMigrations(
       there.rung = Math.max(rung, there.rung, started) as Rung;
       // Nobody has seen it there: it cannot go on from what it may be doing.
       if (migration.failed || rung === stopped) there.definition = 'unseen';
+    } else if (!end.failed && migration.isWatched) {
+      delete source.migration;
+      continue;
     }
     // Only what may migrate can go on with it; anything else runs on both nodes.
     if (rung > stopped && !migration.failed && end?.failed !== true && (allowMigrate || end !== undefined))

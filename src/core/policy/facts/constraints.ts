@@ -219,10 +219,12 @@ class ConstraintReader {
     if (constraint.sets.length === 0) {
       const firstAction = actionOf(constraint.firstAction) ?? 'start';
       const thenAction = actionOf(constraint.thenAction) ?? firstAction;
-      const firsts = this.#named(constraint.first);
-      const anyOne = parseBoolean(constraint.requireAll) === false && firsts.every(({ kind }) => kind === 'clone');
       for (const then of this.#named(constraint.then))
-        for (const first of firsts) this.#sequence({ ...about, anyOne }, [first], firstAction, then, thenAction);
+        for (const first of this.#named(constraint.first)) {
+          const least = first.kind === 'clone' ? first.min : 0;
+          const anyOne = least > 0 || (first.kind === 'clone' && parseBoolean(constraint.requireAll) === false);
+          this.#sequence({ ...about, anyOne, least }, [first], firstAction, then, thenAction);
+        }
       return;
     }
     const sets = constraint.sets.map((set) => this.#set(set));
@@ -236,37 +238,34 @@ class ConstraintReader {
       const before = sets[index - 1];
       if (before === undefined) continue;
       const earlierAction = actionOf(before.action) ?? 'start';
-      const firsts = ends(before, 'last');
       const anyOne = parseBoolean(before.requireAll) === false;
-      for (const then of ends(set, 'first'))
+      const firsts = !anyOne && parseBoolean(before.sequential) ? before.resources.slice(-1) : before.resources;
+      for (const then of !anyOne && parseBoolean(set.sequential) ? set.resources.slice(0, 1) : set.resources)
         for (const first of anyOne ? [firsts] : firsts.map((each) => [each]))
           this.#sequence({ ...about, anyOne }, first, earlierAction, then, action);
     }
   }
 
   #sequence(
-    { symmetrical, ...about }: Pick<Order, 'id' | 'kind' | 'anyOne'> & { readonly symmetrical: boolean },
+    { symmetrical, ...about }: Pick<Order, 'id' | 'kind' | 'anyOne' | 'least'> & { readonly symmetrical: boolean },
     first: readonly Resource[],
     firstAction: OrderedAction,
     then: Resource,
     thenAction: OrderedAction,
   ): void {
     // Where so many are enough they must be there, whatever else the order says; only a group always is enough.
-    const isMany = (each: Resource): boolean =>
-      each.kind === 'clone' ? about.anyOne || each.min > 0 : about.anyOne && isGroup(each);
-    const anyOne = first.length > 1 || first.some(isMany);
     const bound = first.some(isGroup) ? 'optional' : 'mandatory';
-    const kind = anyOne && firstAction === 'start' ? bound : about.kind;
-    this.rows.orders.push({ id: about.id, kind, anyOne, first, firstAction, then, thenAction, reverse: false });
+    const kind = about.anyOne && firstAction === 'start' ? bound : about.kind;
+    this.rows.orders.push({ ...about, kind, first, firstAction, then, thenAction, reverse: false });
     if (!symmetrical) return;
     for (const each of first)
       this.rows.orders.push({
-        ...about,
+        id: about.id,
         first: [then],
         firstAction: opposite[thenAction],
         then: each,
         thenAction: opposite[firstAction],
-        kind: about.anyOne ? 'optional' : about.kind,
+        kind: about.anyOne && !about.least ? 'optional' : about.kind,
         anyOne: false,
         reverse: true,
       });

@@ -22,8 +22,6 @@ export interface Subject {
 
 /** What the configuration says about the resource whose history is read. */
 export class Expectations {
-  readonly nowS: number;
-  readonly failureTimeoutMs: number;
   /** Nobody but the monitor knows whether it runs. */
   readonly isUnmanaged: boolean;
   readonly #subject: Subject;
@@ -32,8 +30,6 @@ export class Expectations {
   readonly #digests = new Map<string, string>();
 
   constructor(subject: Subject, reading: Reading) {
-    this.nowS = reading.environment.nowS;
-    this.failureTimeoutMs = subject.options.failureTimeoutMs;
     this.isUnmanaged = subject.options.unmanaged !== undefined;
     this.#subject = subject;
     this.#reading = reading;
@@ -63,16 +59,17 @@ export class Expectations {
     if (tallies === undefined) return undefined;
     const count = tallies.reduce((sum, tally) => addScores(sum, tally.count), 0);
     const lastS = Math.max(0, ...tallies.map((tally) => tally.lastS));
-    const heals = tallies.every(({ operation, intervalMs }) => this.isForgettable(operation, intervalMs, started));
-    const isOld = this.failureTimeoutMs > 0 && lastS > 0 && lastS + this.failureTimeoutMs / 1000 < this.nowS;
-    const expired = heals && count > 0 && isOld;
+    const heals = tallies.every(
+      ({ operation, intervalMs }) => !this.#settingOf(operation, intervalMs, started)?.lasting,
+    );
+    const expired = heals && count > 0 && this.overdueS(lastS) > 0;
     return { failCount: expired ? 0 : count, expired, ...(lastS > 0 ? { lastFailureS: lastS } : {}) };
   }
 
-  /** Whether time heals that failure; what on-fail=block holds is for a person to release. */
-  isForgettable(operation: string, intervalMs: number, rung: Rung): boolean {
-    const setting = this.#settingOf(operation, intervalMs, rung);
-    return setting?.writtenOnFail === undefined || setting.onFail !== 'block';
+  /** For how long the failure-timeout of something that happened then has been over; negative while it is not. */
+  overdueS(atS: number): number {
+    const { failureTimeoutMs } = this.#subject.options;
+    return failureTimeoutMs > 0 && atS > 0 ? this.#reading.environment.nowS - atS - failureTimeoutMs / 1000 : -1;
   }
 
   #settingOf(operation: string, intervalMs: number, rung: Rung): OperationSetting | undefined {

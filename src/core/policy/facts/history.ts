@@ -29,6 +29,8 @@ export interface Findings {
     readonly target: string;
     readonly failed: boolean;
     readonly endedS: number;
+    /** A monitor has looked at it there since. */
+    isWatched?: true;
   };
   refused?: NonNullable<NodeRecord['refused']>;
   definition: NodeRecord['definition'];
@@ -62,11 +64,11 @@ const isRung = { stopped, started, promoted } as const;
 /** Operations in the order in which they happened, each one changing what is known. */
 export function readHistory({ node, history }: Trace, expectations: Expectations): Findings {
   const found: Findings = { rung: stopped, definition: 'current', recurring: [], known: false };
-  for (const recorded of inOrder(history.operations)) {
-    const { attributes } = recorded;
+  for (const { attributes } of inOrder(history.operations)) {
     const operation = attributes['operation'] ?? '';
     const intervalMs = parseInteger(attributes['interval']) ?? 0;
     const code = parseInteger(attributes['rc-code']) ?? 0;
+    const endedS = parseInteger(attributes['last-rc-change']) ?? 0;
     const probe = operation === 'monitor' && intervalMs === 0;
     const meaning = meaningOf(code, parseInteger(attributes['op-status']) ?? 0, probe);
     if (meaning === 'cancelled') continue;
@@ -87,16 +89,13 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
       continue;
     }
     const remedy = isExpected ? 'ignore' : expectations.remedyOf(operation, intervalMs, found.rung);
-    const heals = expectations.isForgettable(operation, intervalMs, found.rung);
-    // A monitor that has told what is so has not failed for its parameters.
-    const isPlain = operation === 'start' || (operation === 'monitor' && meaning.is === undefined);
-    if (!isExpected && isPlain && attributes['op-digest'] !== undefined)
+    if (!isExpected && (operation === 'start' || operation === 'monitor') && attributes['op-digest'] !== undefined)
       found.outdated ||= !expectations.isCurrent(attributes, node, intervalMs, operation);
-    // Without fencing a stop that nobody could carry out stays open.
+    // A stop that nobody could carry out stays open.
     const isOpen = operation === 'stop' && code === 5 && remedy === 'block';
     // As long as failures there are counted the last of them is not over, however old its record is.
-    const isOver = isForgotten(attributes, expectations) && !expectations.failuresOn(node)?.failCount;
-    if (!isExpected && heals && !isOpen && isOver) {
+    const isOver = expectations.overdueS(endedS) >= 0 && !expectations.failuresOn(node)?.failCount;
+    if (!isExpected && !isOpen && isOver) {
       // The failure is forgotten, but not the role that it has told of.
       if (meaning.is === 'promoted') Object.assign(found, { rung: promoted, known: true });
       continue;
@@ -106,14 +105,13 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
     delete found.underWay;
     if (!isExpected && remedy === 'ignore') found.ignored = true;
     if (!isExpected && outcome.probe) found.probeFailure = code;
-    const endedS = parseInteger(attributes['last-rc-change']) ?? 0;
     if (operation !== 'monitor' || meaning.is === 'stopped') found.sinceS = endedS;
     // An agent that does not know how to monitor is no reason to leave the node.
     const refusal = operation === 'monitor' && !probe && code === 3 ? undefined : meaning.refuses;
     const isAbsent = probe && (code === 2 || code === 5);
     if (refusal !== undefined && (isAbsent || (remedy !== 'ignore' && (probe || remedy !== 'restart-container'))))
       found.refused = { where: refusal, why: reason('refused', history.id, { node: node.name, operation, code }) };
-    if (isExpected || remedy === 'ignore') noteSuccess(found, outcome, recorded, node, expectations);
+    if (isExpected || remedy === 'ignore') noteSuccess(found, outcome, attributes, node, expectations);
     else noteFailure(found, outcome, node, remedy, history.id);
     if (operation.startsWith('migrate_'))
       found.migration = {
@@ -124,6 +122,7 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
         endedS,
       };
     else if (operation === 'start') delete found.migration;
+    else if (operation === 'monitor' && found.migration !== undefined) found.migration.isWatched = true;
   }
   return found;
 }
@@ -153,11 +152,6 @@ function sameState(meaning: Meaning, asked: number): boolean {
   return meaning.is !== undefined && typeof wanted === 'object' && wanted.is === meaning.is;
 }
 
-function isForgotten(attributes: Attributes, { nowS, failureTimeoutMs }: Expectations): boolean {
-  const sinceS = parseInteger(attributes['last-rc-change']) ?? 0;
-  return failureTimeoutMs > 0 && sinceS > 0 && sinceS + failureTimeoutMs / 1000 <= nowS;
-}
-
 interface Outcome {
   readonly operation: string;
   readonly intervalMs: number;
@@ -170,7 +164,7 @@ interface Outcome {
 function noteSuccess(
   found: Findings,
   { operation, intervalMs, meaning, probe, isExpected }: Outcome,
-  { attributes }: RecordedOperation,
+  attributes: Attributes,
   node: NodeDraft,
   expectations: Expectations,
 ): void {
@@ -202,7 +196,7 @@ function noteFailure(
 ): void {
   // Not installed: it cannot run there, and so it does not.
   if (probe && meaning.refuses === 'here' && code !== 3 && code !== 4) return;
-  if (operation === 'demote' && remedy !== 'block') found.rung = started;
+  if (operation === 'demote') found.rung = remedy === 'block' ? promoted : started;
   else if (meaning.is === 'promoted' || operation === 'promote') found.rung = promoted;
   else if (found.rung === stopped) found.rung = started;
   if (operation !== 'monitor') found.plain = false;

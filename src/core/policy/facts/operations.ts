@@ -31,6 +31,7 @@ export function readOperations(
       ...(rung === undefined ? {} : { role: rung }),
       onFail: remedyOf(given.given('on-fail'), operation.name, rung, fencing),
       ...(given.given('on-fail') === undefined ? {} : { writtenOnFail: given.given('on-fail') as string }),
+      lasting: operation.attributes['on-fail'] === 'block',
     };
   });
 }

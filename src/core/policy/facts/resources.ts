@@ -88,7 +88,7 @@ export class TreeReader {
   }
 
   #known<Kind extends Resource>(resource: Kind): Kind {
-    this.#byId.set(resource.id, resource);
+    if (!this.#byId.has(resource.id)) this.#byId.set(resource.id, resource);
     return resource;
   }
 
@@ -282,7 +282,7 @@ export class TreeReader {
     const cluster = this.#reading.options;
     const role = parseRole(given.given('target-role'));
     const maintenance = cluster.maintenance || given.flag('maintenance');
-    const isKept = around.removed === true && !cluster.stopRemovedResources;
+    const isKept = removedIn(around) && !cluster.stopRemovedResources;
     const unmanaged = isKept ? reason('removed') : unmanagedBecause(cluster, given);
     const requires = given.given('requires') as ResourceOptions['requires'] | undefined;
     const usual = cluster.fencing && agent?.class !== 'stonith' ? 'fencing' : 'quorum';

@@ -120,13 +120,6 @@ export class StatusDraft {
     this.#histories(node).delete(resource);
   }
 
-  /** The same of its numbered instances. */
-  forgetNumbered(node: string, resource: string): void {
-    const histories = this.#histories(node);
-    for (const id of histories.keys())
-      if (id.startsWith(`${resource}:`) && /^\d+$/.test(id.slice(resource.length + 1))) histories.delete(id);
-  }
-
   finish(): Cib {
     const nodes = [...this.#nodes.values()].map(({ state, histories }) => {
       if (histories === undefined) return state;

@@ -1,6 +1,6 @@
 /** Where one must be with another, it does not start while the other is held back, and stops when the other has to. */
 import { infinity } from '../../cib/values.ts';
-import { type Colocation, promoted, type Resource, type Rung } from '../model.ts';
+import { type Colocation, promoted, type Rung, topOf } from '../model.ts';
 import { bind, type Draft, leavesOf } from '../steps/draft.ts';
 import { beginOf, endOf, undoOf } from '../steps/ends.ts';
 
@@ -10,20 +10,19 @@ export function addColocations(draft: Draft): void {
 
 function addRows(draft: Draft, { id, dependent, primary, primaryRung, dependentRung }: Colocation): void {
   // Of a group only the place counts; its members have rows of their own.
-  if (leavesOf(primary).some(({ parent }) => parent?.kind === 'group')) return;
+  if (topOf(primary).kind === 'group') return;
   const why = { rule: 'colocation', by: id };
   const action = actionFor(dependentRung);
-  // One instance of a clone is enough. What has no place at all has had its say when places were given.
-  const parts = (primary.kind === 'clone' ? primary.instances : [primary]).filter((part) => isPlaced(draft, part));
+  // Without a place it has had its say when places were given. Of a clone the first member of one instance is enough.
+  if (primary.kind === 'primitive' && draft.ladders.get(primary)?.seat.node === undefined) return;
+  const instances = primary.kind === 'clone' ? primary.instances : [primary];
+  const parts = instances.flatMap((part) => leavesOf(part).slice(0, 1));
   // With one that runs and may not be touched others can be.
-  if (parts.some((part) => leavesOf(part).every(({ blocked, options }) => blocked ?? options.unmanaged))) return;
+  if (parts.some(({ blocked, options }) => blocked ?? options.unmanaged)) return;
   const bases = parts.flatMap((part) => endOf(draft, part, actionFor(primaryRung)));
   if (bases.length === 0) return;
   for (const step of beginOf(draft, dependent, action)) bind(draft, step, 'given', bases, why);
   for (const step of undoOf(draft, dependent, action)) bind(draft, step, 'instead', bases, why);
 }
-
-const isPlaced = (draft: Draft, part: Resource): boolean =>
-  leavesOf(part).every((leaf) => draft.ladders.get(leaf)?.seat.node !== undefined);
 
 const actionFor = (rung: Rung | undefined): 'start' | 'promote' => (rung === promoted ? 'promote' : 'start');

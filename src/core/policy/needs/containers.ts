@@ -1,6 +1,7 @@
 /** A resource inside a container starts after it and stops before it; where its failure says so, the container restarts. */
-import type { Primitive } from '../model.ts';
+import type { Activity } from '../model.ts';
 import { bind, bindAll, type Draft, type Ladder } from '../steps/draft.ts';
+import { addDown } from '../steps/ladder.ts';
 
 export function addContainers(draft: Draft): void {
   for (const inner of draft.ladders.values()) {
@@ -13,14 +14,19 @@ export function addContainers(draft: Draft): void {
 function contain(draft: Draft, outer: Ladder, inner: Ladder): void {
   const why = { rule: 'container', by: outer.primitive.id };
   bind(draft, inner.start, 'only-if', [outer.start], why);
+  const failed = inner.primitive.active.find(mustRestart);
+  if (failed !== undefined && outer.stops.length === 0 && outer.start.impossible === undefined) {
+    // Something has failed inside it, so it may be there after all.
+    outer.stops.push(addDown(draft, outer.primitive, failed.node, 'stop', why));
+    bind(draft, outer.start, 'only-if', outer.stops, why);
+  }
   for (const stop of inner.stops) {
     bind(draft, stop, 'together', [outer.start], why);
-    if (mustRestart(inner.primitive)) for (const other of outer.stops) bind(draft, other, 'together', [stop], why);
+    if (failed !== undefined) for (const other of outer.stops) bind(draft, other, 'together', [stop], why);
   }
   const bond = inner.primitive.options.unmanaged === undefined ? 'only-if' : 'after';
   for (const stop of outer.stops) bindAll(draft, stop, bond, inner.stops, why);
 }
 
 /** That is what `restart` means inside a container. */
-const mustRestart = ({ active }: Primitive): boolean =>
-  active.some(({ failure }) => failure?.remedy === 'restart-container' || failure?.remedy === 'restart');
+const mustRestart = ({ failure }: Activity): boolean => failure?.remedy.startsWith('restart') === true;

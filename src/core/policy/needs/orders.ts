@@ -40,18 +40,21 @@ const reasonOf = ({ id }: Order): Reason => ({ rule: 'order', by: id });
 function relate(draft: Draft, order: Order, firsts: readonly Resource[], then: Resource, binds: boolean): void {
   const { kind, firstAction, thenAction, reverse } = order;
   const why = reasonOf(order);
-  const ends = firsts.flatMap((first) => endOf(draft, first, firstAction));
+  const least = firstAction === 'start' ? order.least || 1 : 1;
+  const parts = least > 1 ? firsts.flatMap((first) => instancesOf(first)?.instances ?? []) : firsts;
+  const ends = parts.flatMap((first) => endOf(draft, first, firstAction));
   // What one resource has to do it has to do everywhere. Nothing comes after the promotion of what has no such role.
-  const demands = firsts.length === 1 && firstAction !== 'promote' ? ends.map((end) => [end]) : [ends];
+  const demands = firsts.length === 1 && least === 1 && firstAction !== 'promote' ? ends.map((end) => [end]) : [ends];
   // A stop waits for one that is held back only if that is the stop of a single resource, and ours to do.
   const isLoose = reverse && (firstAction === 'start' || !firsts.every(isOurs));
   const bond = kind === 'mandatory' && !isLoose ? 'only-if' : 'after';
-  for (const begin of beginOf(draft, then, thenAction)) for (const any of demands) bind(draft, begin, bond, any, why);
+  for (const begin of beginOf(draft, then, thenAction))
+    for (const any of demands) bind(draft, begin, bond, any, why, least);
   if (!binds) return;
   const [first] = firsts;
   for (const undo of undoOf(draft, then, thenAction)) {
     if (thenAction === 'start' || thenAction === 'promote')
-      for (const any of demands) bind(draft, undo, 'instead', any, why);
+      for (const any of demands) bind(draft, undo, 'instead', any, why, least);
     if (first === undefined || order.anyOne) continue;
     bind(draft, undo, 'together', causesFor(draft, first, firstAction, undo, then), why);
   }
@@ -79,8 +82,9 @@ function seatOf(draft: Draft, resource: Resource): Node | undefined {
   return undefined;
 }
 
-const placeOf = (draft: Draft, resource: Resource): Node | undefined =>
-  seatOf(draft, resource) ?? leavesOf(resource).find(({ active }) => active.length > 0)?.active[0]?.node;
+const homeOf = (resource: Resource): Node | undefined => leavesOf(resource).flatMap(({ active }) => active)[0]?.node;
+
+const placeOf = (draft: Draft, resource: Resource): Node | undefined => seatOf(draft, resource) ?? homeOf(resource);
 
 /**
  * The steps of `first` that make `then` begin anew. A clone as a whole concerns another clone; anything else cares only
@@ -91,6 +95,7 @@ function causesFor(draft: Draft, first: Resource, action: OrderedAction, undo: S
   if (first.kind !== 'clone' || then.kind === 'clone' || cloneOf(then) !== undefined)
     return endOf(draft, first, action);
   const node = undo.node ?? placeOf(draft, then);
-  const beside = first.instances.filter((each) => seatOf(draft, each) === node);
+  const nodeOf = (each: Resource): Node | undefined => (action === 'stop' ? homeOf(each) : seatOf(draft, each));
+  const beside = first.instances.filter((each) => nodeOf(each) === node);
   return beside.flatMap((each) => endOf(draft, each, action)).filter(({ impossible }) => impossible === undefined);
 }

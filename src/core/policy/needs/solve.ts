@@ -87,6 +87,7 @@ function hear(news: readonly News[], round: number): News[] {
 function causeKey(cause: Cause): string {
   if (cause === undefined) return '';
   if ('rule' in cause) return `0 ${cause.rule} ${cause.by ?? ''}`;
+  if (cause.others.length === 0) return `- ${cause.why.by ?? ''}`;
   return `1 ${cause.others.map(({ key }) => key).join(' ')} ${cause.bond} ${cause.why.rule} ${cause.why.by ?? ''}`;
 }
 

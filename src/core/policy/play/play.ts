@@ -2,7 +2,7 @@
 import type { Cib } from '../../cib/model.ts';
 import type { OperationSpec } from '../inject/operation-spec.ts';
 import { StatusDraft } from '../inject/status-draft.ts';
-import { type Decision, type Node, type Primitive, promoted, type Step } from '../model.ts';
+import { type Decision, type Primitive, promoted, type Step } from '../model.ts';
 import { fenceActionOf } from '../steps/fencing.ts';
 import { knownName } from '../tables.ts';
 
@@ -35,7 +35,7 @@ function isMeant({ resource, task, intervalMs, node }: OperationSpec, step: Step
 }
 
 function carryOut(status: StatusDraft, decision: Decision, step: Step, rc: number | undefined): void {
-  const { task, resource, node, implied } = step;
+  const { task, resource, node, intervalMs, implied } = step;
   // What a monitor has seen stays true when it ends.
   if (node === undefined || task === 'mark' || task === 'notify' || task === 'cancel') return;
   if (task === 'fence') {
@@ -43,24 +43,18 @@ function carryOut(status: StatusDraft, decision: Decision, step: Step, rc: numbe
     return;
   }
   if (resource?.kind !== 'primitive') return;
-  const name = knownName(resource);
+  const runs = resource.active.some((activity) => activity.node === node);
+  const name = (runs ? resource.records.get(node)?.id : undefined) ?? knownName(resource);
   if (task === 'delete') status.forget(node.name, name);
   else if (task === 'clear_failcount') status.clearFailures(node.name, name);
   // What fencing has stopped is gone with the records of its node; a migration has started what it brought.
-  else if (!implied) record(status, decision, { ...step, resource, node }, name, rc);
-}
-
-type OwnStep = Step & { readonly resource: Primitive; readonly node: Node };
-
-function record(status: StatusDraft, decision: Decision, step: OwnStep, name: string, rc: number | undefined): void {
-  const { task, intervalMs, resource, node } = step;
-  const event = { node: node.name, resource: name, task, intervalMs };
-  const expected = expectedOf(decision, step, resource);
-  // Records from the days when they had numbers are out of date now.
-  if (name !== resource.id) status.forgetNumbered(node.name, name);
-  const more = { 'op-digest': resource.digestOf(node, intervalMs, task) };
-  status.record({ ...event, agent: resource, rc: rc ?? expected, expected, more });
-  if (rc !== undefined && rc !== expected) status.countFailure(event);
+  else if (!implied) {
+    const event = { node: node.name, resource: name, task, intervalMs };
+    const expected = expectedOf(decision, step, resource);
+    const more = { 'op-digest': resource.digestOf(node, intervalMs, task) };
+    status.record({ ...event, agent: resource, rc: rc ?? expected, expected, more });
+    if (rc !== undefined && rc !== expected) status.countFailure(event);
+  }
 }
 
 function expectedOf({ placement }: Decision, { task, intervalMs, node }: Step, resource: Primitive): number {

@@ -6,7 +6,7 @@ export interface Ladder {
   readonly primitive: Primitive;
   readonly seat: Seat;
   /** Where it runs now, one for each node. */
-  readonly stops: readonly Step[];
+  readonly stops: Step[];
   readonly demotes: readonly Step[];
   /** Without a seat it is wanted and impossible: what builds on this primitive falls with it. */
   readonly start: Step;

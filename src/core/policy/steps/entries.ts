@@ -73,17 +73,13 @@ function entriesOf(decision: Decision, primitive: Primitive, steps: readonly Ste
 
 function begin(name: Names, primitive: Primitive, seat: Seat, outcome: OutcomeOf): ActionEntry[] {
   if (seat.node === undefined || outcome('start') === 'unneeded') return [];
+  const to = seat.node.name;
+  if (outcome('stop') === 'done' && outcome('start') === 'done') return [{ action: 'restart', ...name, from: to, to }];
   const rises = seat.rung === promoted && cloneOf(primitive)?.promotable === true;
-  return [
-    {
-      action: rises ? 'promote' : 'start',
-      ...name,
-      from: null,
-      to: seat.node.name,
-      ...(rises ? { fromRole: 'Stopped', toRole: 'Promoted' } : {}),
-      ...(outcome(rises ? 'promote' : 'start') === 'held' ? { blocked: true } : {}),
-    },
-  ];
+  const blocked = outcome(rises ? 'promote' : 'start') === 'held' ? { blocked: true } : {};
+  const path = { ...name, from: null, to };
+  if (!rises) return [{ action: 'start', ...path, ...blocked }];
+  return [{ action: 'promote', ...path, fromRole: 'Stopped', toRole: 'Promoted', ...blocked }];
 }
 
 function stay(name: Names, primitive: Primitive, at: Activity, seat: Seat, outcome: OutcomeOf): ActionEntry[] {

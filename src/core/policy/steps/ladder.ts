@@ -2,7 +2,8 @@
  * The ladder of one primitive: from where it runs down to stopped, and from stopped up to where it is wanted. A step that
  * is not wanted for its own sake is there all the same, for what others may ask of it.
  */
-import { type Activity, type Primitive, promoted, type Reason, type Seat, type Step, type Verdict } from '../model.ts';
+import type { Activity, Node, Primitive, Reason, Seat, Step, Verdict } from '../model.ts';
+import { promoted } from '../model.ts';
 import { hasLeft } from '../tables.ts';
 import { addStep, bind, bindAll, cloneOf, type Draft, type Ladder } from './draft.ts';
 import { afterFencing, stopByFencing } from './fencing.ts';
@@ -12,21 +13,19 @@ const ladderRule: Reason = { rule: 'ladder' };
 
 export function addLadder(draft: Draft, primitive: Primitive): Ladder {
   const seat = draft.placement.seats.get(primitive) ?? { rung: 0 };
-  const stuck = primitive.blocked;
-  const handsOff = stuck ?? primitive.options.unmanaged;
   const lost = quorumLost(draft, primitive);
   const stops = (seat.node === undefined ? primitive.active : runningOn(primitive)).map((activity) => {
-    const why = reasonToStop(primitive, activity, seat, stuck) ?? (lost?.keeps === false ? lost.why : undefined);
-    return addDown(draft, primitive, activity, 'stop', why, handsOff);
+    const why = reasonToStop(primitive, activity, seat) ?? (lost?.keeps === false ? lost.why : undefined);
+    return addDown(draft, primitive, activity.node, 'stop', why);
   });
   const demotes = primitive.active
     .filter(({ rung }) => rung === promoted)
-    .map((activity) => addDown(draft, primitive, activity, 'demote', reasonToDemote(activity, seat), handsOff));
-  // Where everything is frozen another definition is something new where it is.
-  const isNew = isOther(seat.node && primitive.records.get(seat.node)?.definition);
+    .map((activity) => addDown(draft, primitive, activity.node, 'demote', reasonToDemote(activity, seat)));
+  // Where everything is frozen another definition is something new, unless its node has to be left anyway.
+  const isNew = primitive.active.some(({ node }) => !node.closed && isOther(primitive.records.get(node)?.definition));
   const isBarred = lost?.keeps === false || (isNew && draft.facts.options.noQuorumPolicy === 'freeze');
-  const start = addStart(draft, primitive, seat, stops, handsOff ?? (isBarred ? lost?.why : undefined));
-  const promote = addPromote(draft, primitive, seat, handsOff);
+  const start = addStart(draft, primitive, seat, stops, isBarred ? lost?.why : undefined);
+  const promote = addPromote(draft, primitive, seat);
   const ladder: Ladder = { primitive, seat, stops, demotes, start, promote };
   draft.ladders.set(primitive, ladder);
   linkRungs(draft, ladder);
@@ -34,33 +33,26 @@ export function addLadder(draft: Draft, primitive: Primitive): Ladder {
   return ladder;
 }
 
-function addDown(
-  draft: Draft,
-  resource: Primitive,
-  { node }: Activity,
-  task: 'stop' | 'demote',
-  why: Reason | undefined,
-  handsOff: Reason | undefined,
-): Step {
+/** Why nothing may be done with it. */
+const handsOff = ({ blocked, options }: Primitive): Reason | undefined => blocked ?? options.unmanaged;
+
+export function addDown(draft: Draft, resource: Primitive, node: Node, task: 'stop' | 'demote', why?: Reason): Step {
   // What runs on a node that is fenced is stopped by that.
   const implied = draft.fences.has(node);
   const answers = implied || (node.online && !node.pending);
-  const impossible = handsOff ?? (answers ? undefined : { rule: 'offline', by: node.name });
+  const impossible = handsOff(resource) ?? (answers ? undefined : { rule: 'offline', by: node.name });
   const step = addStep(draft, { task, resource, node, wanted: why !== undefined, implied, impossible, why });
   if (implied) stopByFencing(draft, step, resource, node);
   return step;
 }
 
 /** It leaves a node when it is wanted elsewhere or nowhere, has failed there, or its definition has changed too much. */
-function reasonToStop(
-  primitive: Primitive,
-  { node, rung, failure }: Activity,
-  seat: Seat,
-  stuck: Reason | undefined,
-): Reason | undefined {
+function reasonToStop(primitive: Primitive, activity: Activity, seat: Seat): Reason | undefined {
+  const { node, rung, failure, migrating } = activity;
+  const stuck = primitive.blocked;
   if (stuck !== undefined) return failure === undefined || stuck.rule === 'multiple-active' ? undefined : stuck;
   if (primitive.options.unmanaged !== undefined) return undefined;
-  if (seat.node !== node) return seat.why ?? { rule: 'placement' };
+  if (seat.node !== node || migrating?.arrived) return seat.why ?? { rule: 'placement' };
   if (rung > seat.rung && cloneOf(primitive)?.promotable !== true) return { rule: 'placement' };
   if (failure !== undefined && failure.remedy !== 'demote') return { rule: 'failure', by: failure.operation };
   if (isSpread(primitive) && primitive.options.multipleActive !== 'stop_unexpected') return { rule: 'multiple-active' };
@@ -98,35 +90,29 @@ function reasonToDemote({ node, failure }: Activity, seat: Seat): Reason | undef
   return seat.node === node && seat.rung < promoted ? (seat.why ?? { rule: 'placement' }) : undefined;
 }
 
-function addStart(
-  draft: Draft,
-  resource: Primitive,
-  seat: Seat,
-  stops: readonly Step[],
-  handsOff: Reason | undefined,
-): Step {
+function addStart(draft: Draft, resource: Primitive, seat: Seat, stops: readonly Step[], noQuorum?: Reason): Step {
+  const barred = handsOff(resource) ?? noQuorum;
   const { node } = seat;
   if (node === undefined) {
-    const impossible = handsOff ?? seat.why ?? { rule: 'no-node' };
+    const impossible = barred ?? seat.why ?? { rule: 'no-node' };
     return addStep(draft, { task: 'start', resource, wanted: true, impossible });
   }
   const runs = node.online && !node.pending && resource.active.some((activity) => activity.node === node);
-  const spread = isSpread(resource);
   // What has failed for good, or is frozen without its ticket, is no ground to stand on.
   const isStuck = resource.blocked !== undefined || resource.options.unmanaged?.rule === 'ticket';
-  const wanted = !runs || isStuck || (spread && (resource.options.unmanaged ?? resource.blocked) === undefined);
-  const step = addStep(draft, { task: 'start', resource, node, wanted, impossible: handsOff });
+  const wanted = !runs || isStuck || (isSpread(resource) && handsOff(resource) === undefined);
+  const step = addStep(draft, { task: 'start', resource, node, wanted, impossible: barred });
   afterFencing(draft, step, resource);
   if (resource.active.some((activity) => activity.node === node && activity.pending === 'start')) {
     // Whoever asked for it may be gone: it is asked for once more, and is nothing new for others.
     const again = addStep(draft, { task: 'start', resource, node, wanted: true, key: `${step.key} again` });
     bind(draft, again, 'unless', [step, ...stops], ladderRule);
-    if (handsOff !== undefined) bind(draft, again, 'only-if', [], ladderRule);
+    if (barred !== undefined) bind(draft, again, 'only-if', [], ladderRule);
   }
   return step;
 }
 
-function addPromote(draft: Draft, resource: Primitive, seat: Seat, handsOff: Reason | undefined): Step | undefined {
+function addPromote(draft: Draft, resource: Primitive, seat: Seat): Step | undefined {
   if (cloneOf(resource)?.promotable !== true) return undefined;
   const { node } = seat;
   if (node === undefined || seat.rung < promoted) {
@@ -134,7 +120,7 @@ function addPromote(draft: Draft, resource: Primitive, seat: Seat, handsOff: Rea
     return addStep(draft, { task: 'promote', resource, node, impossible });
   }
   const wanted = !resource.active.some((activity) => activity.node === node && activity.rung === promoted);
-  const step = addStep(draft, { task: 'promote', resource, node, wanted, impossible: handsOff });
+  const step = addStep(draft, { task: 'promote', resource, node, wanted, impossible: handsOff(resource) });
   afterFencing(draft, step, resource);
   return step;
 }
@@ -177,7 +163,7 @@ function addReload(draft: Draft, { primitive, seat, stops, demotes }: Ladder): v
   if (node === undefined || stop === undefined || primitive.records.get(node)?.definition !== 'reload') return;
   if (demotes.some((step) => step.node === node && step.wanted)) return;
   const why: Reason = { rule: 'definition' };
-  const impossible = primitive.blocked ?? primitive.options.unmanaged;
+  const impossible = handsOff(primitive);
   const reload = addStep(draft, { task: 'reload', resource: primitive, node, wanted: true, impossible, why });
   bind(draft, reload, 'unless', [stop], why);
 }

@@ -18,7 +18,7 @@ interface Part {
   readonly end: readonly Step[];
 }
 
-/** A group has done something when all members have, a clone when enough of those instances have that are to do it. */
+/** A group has done something when all members have, a clone when one of those instances has that are to do it. */
 export function addMarks(draft: Draft, resource: Group | Clone): Marks {
   const isGroup = resource.kind === 'group';
   const why: Reason = { rule: resource.kind, by: resource.id };
@@ -30,14 +30,14 @@ export function addMarks(draft: Draft, resource: Group | Clone): Marks {
   const starts = parts('start', isGroup ? 0 : 1);
   const up = bracket(draft, resource, 'start', 'running', starts, why, isGroup);
   const down = bracket(draft, resource, 'stop', 'stopped', parts('stop'), why);
-  if (!isGroup) enough(draft, resource, up.end, starts, Math.max(1, resource.min));
+  if (!isGroup) enough(draft, resource, up.end, starts);
   bind(draft, up.begin, 'after', [down.end], why);
   let marks: Marks = { start: up.begin, running: up.end, stop: down.begin, stopped: down.end };
   if (withParents(resource).some((each) => each.kind === 'clone' && each.promotable)) {
     const promotions = parts('promote', promoted);
     const raised = bracket(draft, resource, 'promote', 'promoted', promotions, why, isGroup);
     const lowered = bracket(draft, resource, 'demote', 'demoted', parts('demote'), why);
-    if (!isGroup) enough(draft, resource, raised.end, promotions, 1);
+    if (!isGroup) enough(draft, resource, raised.end, promotions);
     marks = { ...marks, promote: raised.begin, promoted: raised.end, demote: lowered.begin, demoted: lowered.end };
     chain(draft, marks, why);
   }
@@ -88,10 +88,10 @@ function bracket(
   return { begin, end };
 }
 
-/** A clone counts as running, or as promoted, when enough of its instances are. Without any its mark is out of reach. */
-function enough(draft: Draft, clone: Clone, mark: Step, parts: readonly Part[], count: number): void {
+/** A clone counts as running, or as promoted, when one of its instances is. Without any its mark is out of reach. */
+function enough(draft: Draft, clone: Clone, mark: Step, parts: readonly Part[]): void {
   const why: Reason = { rule: 'clone', by: clone.id };
   const ends = parts.flatMap(({ end }) => end.slice(-1));
-  bind(draft, mark, 'only-if', ends, why, count);
-  bind(draft, mark, 'instead', ends, why, count);
+  bind(draft, mark, 'only-if', ends, why);
+  bind(draft, mark, 'instead', ends, why);
 }

@@ -35,14 +35,19 @@ describe('what a recorded answer means', () => {
     expect([...records.values()][0]?.refused?.where).toBe('here');
   });
 
-  it('forgets failures after failure-timeout, except those that on-fail=block holds', () => {
+  it('forgets failures after failure-timeout, except counted ones that on-fail=block of the operation holds', () => {
     const old = `start=0 monitor/10000=1@${nowS - 100}`;
     const timeout = meta('web', { 'failure-timeout': '60s' });
     const operations = (onFail: string) =>
       `${timeout}<operations><op id="m" name="monitor" interval="10s" on-fail="${onFail}"/></operations>`;
     expect(web(old, timeout).active[0]?.failure).toBeUndefined();
     expect(web(old, operations('restart')).active[0]?.failure).toBeUndefined();
-    expect(web(old, operations('block')).blocked).toBeDefined();
+    const attributes = { 'fail-count-web#monitor_10000': '1', 'last-failure-web#monitor_10000': `${nowS - 100}` };
+    const one = { did: { web: old }, attributes };
+    const defaults = `<op_defaults>${meta('ops', { 'on-fail': 'block' })}</op_defaults>`;
+    expect(web(old, operations('block'), { one }).blocked).toBeDefined();
+    expect(web(old, operations('block')).blocked).toBeUndefined();
+    expect(web(old, timeout, { one, defaults }).blocked).toBeUndefined();
   });
 
   it('believes what a forgotten failure has told of a promoted role', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { actionsOf, clone, dummy, factsOf, primitiveOf, seatsOf } from '../cluster.ts';
+import { actionsOf, clone, dummy, factsOf, location, primitiveOf, seatsOf } from '../cluster.ts';
 
 const operations = (...written: string[]): string =>
   `<operations>${written.map((more, index) => `<op id="op-${index}" ${more}/>`).join('')}</operations>`;
@@ -66,4 +66,30 @@ test('what nobody manages is stopped when its monitor says so, even where failur
   const one = { did: { a: 'start=0 monitor/10000=7' } };
   const facts = factsOf({ resources: dummy('a', watched), one, options: { 'maintenance-mode': 'true' } });
   expect(primitiveOf(facts, 'a').active).toEqual([]);
+});
+
+test('with other parameters a monitor that found nothing does not count either, but an anonymous clone stays away', () => {
+  const parameters = '<instance_attributes id="p"><nvpair id="p-x" name="x" value="new"/></instance_attributes>';
+  const one = { did: { a: 'start=0 monitor/10000=7' }, attributes: { 'fail-count-a#monitor_10000': 'INFINITY' } };
+  const single = dummy('a', parameters);
+  expect(seatsOf({ resources: single, one })).toEqual({ a: 'one' });
+  expect(seatsOf({ resources: clone('c', single, { 'clone-max': '1' }), one })).toEqual({ 'a:0': 'two' });
+});
+
+test('what is blocked by a failed demote is still promoted', () => {
+  const inside = dummy('a', operations('name="demote" interval="0" on-fail="block"'));
+  const facts = factsOf({ resources: clone('c', inside, { promotable: 'true' }), one: { did: { a: 'demote=1' } } });
+  expect(primitiveOf(facts, 'a:0').active[0]?.rung).toBe(2);
+});
+
+test('with stop-orphan-resources=false a unique instance beyond clone-max is left running', () => {
+  const resources = clone('c', dummy('a'), { 'globally-unique': 'true', 'clone-max': '1' });
+  const cluster = { resources, one: { did: { 'a:0': 'start=0' } }, two: { did: { 'a:1': 'start=0' } } };
+  expect(actionsOf(cluster)).toBe('stop a:1 two');
+  expect(actionsOf({ ...cluster, options: { 'stop-orphan-resources': 'false' } })).toBe('');
+});
+
+test('a constraint means the clone, not the primitive of its name that a node remembers', () => {
+  const cluster = { resources: clone('c', dummy('a')), constraints: location('c', 'two', '-INFINITY') };
+  expect(actionsOf({ ...cluster, one: { did: { c: 'stop=0' } } })).toBe('start a:0 one');
 });

@@ -70,7 +70,7 @@ test('what runs promoted on several nodes is said to stop on each of them', () =
   expect(actionsOf({ ...cluster, one: runs('a'), two: runs('a') })).toBe('stop a one');
 });
 
-test('without quorum freeze lets what was redefined move, but not start again where it is', () => {
+test('without quorum freeze stops what was redefined, unless its node is closed', () => {
   const resources = dummy(
     'a',
     '<instance_attributes id="i"><nvpair id="n" name="x" value="new"/></instance_attributes>',
@@ -83,7 +83,8 @@ test('without quorum freeze lets what was redefined move, but not start again wh
     two: idle('a'),
   };
   expect(actionsOf(frozen)).toBe('stop a one');
-  expect(actionsOf({ ...frozen, constraints: location('a', 'one', '-INFINITY') })).toBe('move a one two');
+  expect(actionsOf({ ...frozen, constraints: location('a', 'one', '-INFINITY') })).toBe('stop a one');
+  expect(actionsOf({ ...frozen, one: { ...runs('a'), attributes: { standby: 'on' } } })).toBe('move a one two');
 });
 
 test('an order before a stop stops nothing that may run', () => {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { actionsOf, clone, dummy, location, meta, nowS } from '../cluster.ts';
+import { simulate } from '../../../../src/core/policy/simulate.ts';
+import { actionsOf, clone, dummy, factsOf, location, md5, meta, nowS } from '../cluster.ts';
 
 const at = (secondsAgo: number): string => `@${nowS - secondsAgo}`;
 
@@ -47,4 +48,21 @@ test('what runs promoted, or is still starting, does not migrate', () => {
     });
   expect(actions('start=0')).toBe('migrate a:0 one two');
   for (const did of ['promote=0', 'start=-1']) expect(actions(did)).toBe('move a:0 one two');
+});
+
+const arrived = (source: string, wanted: string) => ({
+  resources: dummy('a', meta('a', { 'allow-migrate': 'true' })),
+  constraints: location('a', wanted, 'INFINITY'),
+  one: { did: { a: source } },
+  two: { did: { a: 'migrate_from=0' } },
+});
+
+test('what has arrived, and was monitored on the source since, runs twice', () => {
+  expect(actionsOf(arrived('migrate_to=0', 'two'))).toBe('');
+  expect(actionsOf(arrived('migrate_to=0 monitor/10000=0', 'two'))).toBe('move a one two');
+});
+
+test('what has arrived and is wanted back is stopped on both nodes and started', () => {
+  const { answer } = simulate(factsOf(arrived('migrate_to=0', 'one')).cib, { nowS, md5 });
+  expect(answer.revised.resources).toEqual({ a: { one: 'Started' } });
 });

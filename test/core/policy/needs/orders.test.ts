@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { actionsOf, clone, dummy, meta, order, together } from '../cluster.ts';
+import { actionsOf, clone, dummy, location, meta, order, together } from '../cluster.ts';
 
 const stopped = { 'target-role': 'Stopped' };
 const runs = { did: { a: 'start=0', b: 'start=0' } };
@@ -103,4 +103,59 @@ test('where so many are enough nothing runs without them, whatever else the orde
     expect(stop({}, `require-all="false" ${more}`)).toBe('stop b one');
     expect(stop({ 'clone-min': '1' }, more, `<group id="g">${dummy('a')}</group>`)).toBe('');
   }
+});
+
+const set = (members: string, more = ''): string =>
+  `<resource_set id="set-${members}" ${more}>${[...members].map((id) => `<resource_ref id="${id}"/>`).join('')}</resource_set>`;
+
+test('clone-min counts in an order of two resources, not in sets', () => {
+  const actions = (constraints: string): string =>
+    actionsOf({
+      resources: clone('c', dummy('a'), { 'clone-min': '2' }) + dummy('b'),
+      constraints: location('c', 'two', '-INFINITY') + constraints,
+      one: runs,
+    });
+  expect(actions(order('c', 'b') + location('b', 'one', 1))).toBe('stop b one');
+  expect(actions(`<rsc_order id="o">${set('cb')}</rsc_order>${location('b', 'one', 1)}`)).toBe('');
+});
+
+test('all members of a set come before the next set, only the last one where it says sequential=true', () => {
+  const actions = (more: string): string =>
+    actionsOf({
+      resources: dummy('a', meta('a', stopped)) + dummy('b') + dummy('c'),
+      constraints: `<rsc_order id="o" symmetrical="false">${set('ab', more)}${set('c')}</rsc_order>`,
+      nodes: ['one'],
+      one: { did: { b: 'start=0' } },
+    });
+  expect(actions('')).toBe('start c one blocked');
+  expect(actions('sequential="true"')).toBe('start c one');
+});
+
+test('what comes after the stop of a clone begins anew when the instance on its node stops', () => {
+  const resources = clone('c', dummy('a'), stopped) + dummy('b');
+  const constraints = order('c', 'b', 'first-action="stop" then-action="start"');
+  expect(actionsOf({ resources, constraints, nodes: ['one'], one: runs })).toBe('stop a:0 one, restart b one');
+});
+
+test('an interleaved instance with none beside it is not missed, whatever else holds it back', () => {
+  const resources = clone('c', dummy('a'), stopped) + clone('d', dummy('b'), { interleave: 'true' });
+  expect(actionsOf({ resources, constraints: order('c', 'd'), quorum: false })).toBe('');
+});
+
+test('what must be with a cloned group that is held back is held back too', () => {
+  const resources = dummy('z', meta('z', stopped)) + clone('c', `<group id="g">${dummy('a')}</group>`) + dummy('b');
+  const constraints = order('z', 'c') + together('b', 'c');
+  expect(actionsOf({ resources, constraints, nodes: ['one'] })).toBe('start a:0 one blocked, start b one blocked');
+});
+
+test('what must be with a clone that has no place is held back, although it was seated first', () => {
+  const resources = clone('c', dummy('a'), stopped) + dummy('b');
+  const constraints = together('b', 'c') + together('c', 'b', 100);
+  expect(actionsOf({ resources, constraints, nodes: ['one'] })).toBe('start b one blocked');
+});
+
+test('a container is stopped first when something has failed inside it, also where it is not known to run', () => {
+  const resources = dummy('a', meta('a', { container: 'b' })) + dummy('b');
+  const one = { did: { a: 'start=1', b: 'monitor=7' } };
+  expect(actionsOf({ resources, nodes: ['one'], one })).toBe('recover a one, restart b one');
 });

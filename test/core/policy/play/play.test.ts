@@ -61,3 +61,10 @@ test('an instance that starts where a probe has not answered yet is known to run
   const clusters = { one: { did: { web: 'monitor=-1' } }, two: { did: { web: 'monitor=7' } } };
   expect(afterwards({ resources, ...clusters })).toEqual({ web: { one: 'Started', two: 'Started' } });
 });
+
+test('the stop of one numbered instance leaves the record of another on the same node', () => {
+  const did = { 'web:0': 'start=0', 'web:1': 'start=0' };
+  expect(afterwards({ resources: clone('c', dummy('web')), nodes: ['one'], one: { did } })).toEqual({
+    web: { one: 'Started' },
+  });
+});
