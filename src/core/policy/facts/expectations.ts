@@ -38,10 +38,9 @@ export class Expectations {
 
   /** What is to happen when that operation fails there. */
   remedyOf(operation: string, intervalMs: number, rung: Rung): Remedy {
-    const remedy =
-      this.#settingOf(operation, intervalMs, rung)?.onFail ??
-      this.#remedyOfDemote(operation) ??
-      usualRemedy(operation, this.#reading.options.fencing);
+    const setting = this.#settingOf(operation, intervalMs, rung);
+    const said = setting?.writtenOnFail === undefined ? this.#remedyOfDemote(operation) : setting.onFail;
+    const remedy = said ?? usualRemedy(operation, this.#reading.options.fencing);
     // Whatever does not stop inside a container stops with it.
     const isContained = operation === 'stop' && this.#subject.options.meta.has('container');
     return isContained && (remedy === 'block' || remedy === 'fence') ? 'restart-container' : remedy;

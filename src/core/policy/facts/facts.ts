@@ -61,8 +61,8 @@ function surplusOf(resource: Resource): readonly Primitive[] {
   if (resource.kind !== 'clone' || (resource.unique && resource.max > 0)) return [];
   const trouble = (instance: Resource): number => {
     const active = primitivesOf(instance).flatMap((each) => each.active);
-    const isFailed = active.some(({ node, failure }) => node.unclean || failure !== undefined);
-    return 2 * Number(active.some(({ node }) => node.closed !== undefined)) + Number(isFailed);
+    if (active.some(({ node }) => node.closed !== undefined || node.health < 0)) return 2;
+    return Number(active.some(({ failure }) => failure !== undefined));
   };
   (resource.instances as (Primitive | Group)[]).sort((one, other) => trouble(one) - trouble(other));
   return resource.instances.slice(resource.max).flatMap(primitivesOf);

@@ -83,19 +83,17 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
     const isExpected =
       !meaning.complains && (code === asked || sameState(meaning, asked) || (probe && meaning.is !== undefined));
     const outcome: Outcome = { operation, intervalMs, code, meaning, probe, isExpected };
-    // Whoever looks after it may have stopped it.
-    if (!isExpected && meaning.is === 'stopped' && expectations.isUnmanaged) {
-      Object.assign(found, { rung: stopped, known: true });
-      continue;
-    }
-    const remedy = isExpected ? 'ignore' : expectations.remedyOf(operation, intervalMs, found.rung);
+    const said = isExpected ? 'ignore' : expectations.remedyOf(operation, intervalMs, found.rung);
+    // A stop that nobody could carry out stays open, unless fencing or a container ends it.
+    const isOpen = operation === 'stop' && code === 5 && (said === 'block' || said === 'stop');
+    const remedy = isOpen ? 'block' : said;
     if (!isExpected && (operation === 'start' || operation === 'monitor') && attributes['op-digest'] !== undefined)
       found.outdated ||= !expectations.isCurrent(attributes, node, intervalMs, operation);
-    // A stop that nobody could carry out stays open.
-    const isOpen = operation === 'stop' && code === 5 && remedy === 'block';
+    // Whoever looks after it may have stopped it.
+    const wasStopped = !isExpected && meaning.is === 'stopped' && expectations.isUnmanaged;
     // As long as failures there are counted the last of them is not over, however old its record is.
     const isOver = expectations.overdueS(endedS) >= 0 && !expectations.failuresOn(node)?.failCount;
-    if (!isExpected && !isOpen && isOver) {
+    if (!isExpected && !isOpen && !wasStopped && isOver) {
       // The failure is forgotten, but not the role that it has told of.
       if (meaning.is === 'promoted') Object.assign(found, { rung: promoted, known: true });
       continue;
@@ -111,7 +109,8 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
     const isAbsent = probe && (code === 2 || code === 5);
     if (refusal !== undefined && (isAbsent || (remedy !== 'ignore' && (probe || remedy !== 'restart-container'))))
       found.refused = { where: refusal, why: reason('refused', history.id, { node: node.name, operation, code }) };
-    if (isExpected || remedy === 'ignore') noteSuccess(found, outcome, attributes, node, expectations);
+    if (wasStopped) found.rung = stopped;
+    else if (isExpected || remedy === 'ignore') noteSuccess(found, outcome, attributes, node, expectations);
     else noteFailure(found, outcome, node, remedy, history.id);
     if (operation.startsWith('migrate_'))
       found.migration = {

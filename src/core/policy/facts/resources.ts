@@ -276,8 +276,10 @@ export class TreeReader {
 
   #options(meta: ReadonlyMap<string, string>, agent: Subject['agent'] | undefined, around: Around): ResourceOptions {
     const defaults = this.#reading.cib.configuration.resourceDefaults;
-    const all =
-      defaults.length === 0 ? meta : this.#reading.pairs(defaults, agent === undefined ? {} : { agent }, new Map(meta));
+    // A group or clone has no agent; what holds for it holds inside it, after what is said of the agent there.
+    const agents = agent === undefined ? [{}] : around.parent === undefined ? [agent] : [agent, {}];
+    const all = new Map(meta);
+    for (const each of agents) this.#reading.pairs(defaults, { agent: each }, all);
     const given = new OptionReader('resource', all);
     const cluster = this.#reading.options;
     const role = parseRole(given.given('target-role'));

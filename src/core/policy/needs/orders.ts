@@ -9,9 +9,9 @@ export function addOrders(draft: Draft): void {
   const symmetrical = new Set(orders.filter(({ reverse }) => reverse).map(({ id }) => id));
   const settled = new Set<string>();
   for (const order of orders) {
-    // Whatever was said first of the same two actions holds.
+    // Whatever was said first of the same two actions holds; that some of several are enough is another matter.
     const subject = [...order.first, order.then].map(({ id }) => id).join(' ');
-    const pair = `${subject} ${order.firstAction} ${order.thenAction}`;
+    const pair = `${subject} ${order.firstAction} ${order.thenAction} ${order.anyOne}`;
     if (settled.has(pair)) continue;
     settled.add(pair);
     const isBothWays = symmetrical.has(order.id) || (order.anyOne && order.firstAction === 'start');

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { actionsOf, clone, dummy, factsOf, location, primitiveOf, seatsOf } from '../cluster.ts';
+import { actionsOf, clone, dummy, factsOf, location, meta, primitiveOf, seatsOf } from '../cluster.ts';
 
 const operations = (...written: string[]): string =>
   `<operations>${written.map((more, index) => `<op id="op-${index}" ${more}/>`).join('')}</operations>`;
@@ -92,4 +92,37 @@ test('with stop-orphan-resources=false a unique instance beyond clone-max is lef
 test('a constraint means the clone, not the primitive of its name that a node remembers', () => {
   const cluster = { resources: clone('c', dummy('a')), constraints: location('c', 'two', '-INFINITY') };
   expect(actionsOf({ ...cluster, one: { did: { c: 'stop=0' } } })).toBe('start a:0 one');
+});
+
+test('defaults of operations that say nothing of on-fail leave a failed demote to the monitor', () => {
+  const inside = dummy('a', operations('name="monitor" interval="9" role="Promoted" on-fail="block"'));
+  const defaults = `<op_defaults>${meta('ops', { timeout: '30s' })}</op_defaults>`;
+  const resources = clone('c', inside, { promotable: 'true' });
+  expect(primitiveOf(factsOf({ resources, defaults, one: { did: { a: 'demote=1' } } }), 'a:0').blocked).toBeDefined();
+});
+
+test('a stop that finds nothing installed blocks where it asks for fencing and there is none', () => {
+  const resources = dummy('a', operations('name="stop" interval="0" on-fail="fence"'));
+  expect(actionsOf({ resources, one: { did: { a: 'start=0 stop=1' } } })).toBe('stop a one');
+  expect(actionsOf({ resources, one: { did: { a: 'start=0 stop=5' } } })).toBe('');
+});
+
+test('what is not managed and was found stopped on the target of a migration does not run there', () => {
+  const resources = dummy('a', meta('a', { 'is-managed': 'false' }));
+  const facts = factsOf({ resources, one: { did: { a: 'migrate_to=0' } }, two: { did: { a: 'migrate_from=7' } } });
+  expect(primitiveOf(facts, 'a').active.map(({ node }) => node.name)).toEqual(['one']);
+});
+
+test('defaults for what has no provider hold for a group or clone, and so inside it', () => {
+  const defaults = `<rsc_defaults><meta_attributes id="d"><rule id="r" score="0"><rsc_expression id="e"/></rule>
+    <nvpair id="n" name="target-role" value="Stopped"/></meta_attributes></rsc_defaults>`;
+  const resources = dummy('a') + clone('c', dummy('b'));
+  expect(actionsOf({ resources, defaults, nodes: ['one'] })).toBe('start a one');
+});
+
+test('without a fence device the instance on an unhealthy node is the one too many', () => {
+  const options = { 'stonith-enabled': 'true', 'node-health-strategy': 'migrate-on-red' };
+  const one = { did: { a: 'start=0' }, attributes: { '#health-disk': 'red' } };
+  const resources = clone('c', dummy('a'), { 'clone-max': '1' });
+  expect(actionsOf({ resources, options, one, two: { did: { a: 'start=0' } } })).toBe('stop a:0 one');
 });

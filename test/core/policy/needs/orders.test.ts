@@ -159,3 +159,10 @@ test('a container is stopped first when something has failed inside it, also whe
   const one = { did: { a: 'start=1', b: 'monitor=7' } };
   expect(actionsOf({ resources, nodes: ['one'], one })).toBe('recover a one, restart b one');
 });
+
+test('a set of which one is enough counts beside an earlier order of the same two', () => {
+  const any = set('a', 'sequential="false" require-all="false"');
+  const constraints = `${order('a', 'b', 'symmetrical="false"')}<rsc_order id="o">${any}${set('b')}</rsc_order>`;
+  const resources = dummy('a', meta('a', stopped)) + dummy('b');
+  expect(actionsOf({ resources, constraints, nodes: ['one'], one: { did: { b: 'start=0' } } })).toBe('stop b one');
+});
