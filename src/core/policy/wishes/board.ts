@@ -48,6 +48,11 @@ export class Board {
     return this.#bans.get(who);
   }
 
+  /** Closed nodes are taken away only when seats are chosen: until then the sums say what a resource would like. */
+  open(points: Points): Points {
+    return points.map((each, place) => (this.nodes[place]!.closed === undefined ? each : -infinity));
+  }
+
   of(who: Resource): Points {
     let sums = this.#sums.get(who);
     if (sums === undefined) {
@@ -59,6 +64,13 @@ export class Board {
 }
 
 export const isUsable = (points: number): boolean => points >= 0;
+
+/** Sorted by several measures: the first that differs decides, the lower first. Equals stay in their order. */
+export function ranked<Item>(items: readonly Item[], measures: (item: Item) => readonly (number | boolean)[]): Item[] {
+  const rows = items.map((item) => ({ item, rank: measures(item).map(Number) }));
+  rows.sort((one, other) => one.rank.reduce((found, each, index) => found || each - other.rank[index]!, 0));
+  return rows.map(({ item }) => item);
+}
 
 export function added(left: Points, right: readonly number[]): Points {
   return left.map((points, place) => addScores(points, right[place]!));

@@ -2,7 +2,7 @@
 import { infinity } from '../../cib/values.ts';
 import type { Facts, Primitive } from '../model.ts';
 import { isUsable, type Points } from './board.ts';
-import { inTurn, type Parties } from './parties.ts';
+import type { Parties } from './parties.ts';
 
 type Amounts = ReadonlyMap<string, number>;
 
@@ -22,35 +22,30 @@ export class Capacity {
     const demand = new Map<string, number>();
     for (const member of party)
       for (const [what, amount] of member.demand) demand.set(what, (demand.get(what) ?? 0) + amount);
-    return [...demand].every(([what, amount]) => amount <= (this.#free[place]!.get(what) ?? 0));
+    return [...demand].every(([what, amount]) => amount <= Math.max(0, this.#free[place]!.get(what) ?? 0));
   }
 
   /**
-   * Places without room for a resource and all that must be with it. Where no place has room for all, the least important
-   * are not counted.
+   * The places without room for a resource and all that must be with it. Where none has room for all, those without room for
+   * itself, and the place with the most capacity is its first choice.
    */
-  full(party: readonly Primitive[], points: Points): readonly number[] {
+  offer(party: readonly Primitive[], points: Points): { full: readonly number[]; first?: number | undefined } {
     const places = [...points.keys()].filter((place) => isUsable(points[place]!));
-    const kept = [...party];
-    let full = places.filter((place) => !this.#fits(place, kept));
-    while (full.length === places.length && kept.length > 1) {
-      kept.pop();
-      full = places.filter((place) => !this.#fits(place, kept));
-    }
-    return full;
+    const full = places.filter((place) => !this.#fits(place, party));
+    if (full.length < places.length) return { full };
+    const [first] = [...places].sort(this.roomiestFirst);
+    return { full: places.filter((place) => !this.#fits(place, party.slice(0, 1))), first };
   }
 
-  /** Above 0: more of what is free on the first place is more than on the other. */
-  compare(one: number, other: number): number {
+  /** For sorting places: first the one that has more left of more kinds. */
+  readonly roomiestFirst = (one: number, other: number): number => {
     const [left, right] = [this.#free[one]!, this.#free[other]!];
-    let balance = 0;
-    for (const what of new Set([...left.keys(), ...right.keys()]))
-      balance += Math.sign((left.get(what) ?? 0) - (right.get(what) ?? 0));
-    return balance;
-  }
+    const kinds = [...new Set([...left.keys(), ...right.keys()])];
+    return kinds.reduce((balance, what) => balance + Math.sign((right.get(what) ?? 0) - (left.get(what) ?? 0)), 0);
+  };
 }
 
-/** A resource and those that must be where it is and have no seat yet, the most important first. */
+/** A resource and those that must be where it is and have no seat yet. */
 export function partyOf(leader: Primitive, parties: Parties, isSeated: (primitive: Primitive) => boolean): Primitive[] {
   const party = new Set<Primitive>([leader]);
   for (const member of party)
@@ -58,6 +53,5 @@ export function partyOf(leader: Primitive, parties: Parties, isSeated: (primitiv
       const isBeside = points >= infinity && dependentRung === undefined && attribute === '#uname';
       if (dependent.kind === 'primitive' && isBeside && !isSeated(dependent)) party.add(dependent);
     }
-  const [, ...others] = party;
-  return [leader, ...others.sort(inTurn)];
+  return [...party];
 }

@@ -2,10 +2,11 @@
  * Who must be, would rather be, or must not be together. A resource sits down with its party: what the others of it want
  * counts as if it wanted that itself, as far as the constraint between them is strong.
  */
+import { compareText } from '../../base/types.ts';
 import { infinity } from '../../cib/values.ts';
 import { append } from '../facts/sets.ts';
 import { type Colocation, type Facts, type Group, primitivesOf, type Resource, started } from '../model.ts';
-import { added, type Board, isUsable, type Points } from './board.ts';
+import { added, type Board, isUsable, type Points, ranked } from './board.ts';
 
 /** Ties are colocations between what is really seated: members instead of their group. */
 export class Parties {
@@ -16,12 +17,11 @@ export class Parties {
   constructor(facts: Facts, board: Board) {
     this.#board = board;
     for (const resource of facts.resources) this.#groupTies(resource);
-    for (const colocation of [...facts.colocations].reverse()) this.#tie(ends(colocation));
-    for (const ties of this.#followers.values()) ties.sort((one, other) => byRank(one.dependent, other.dependent));
-    for (const ties of this.#leaders.values()) ties.sort((one, other) => byRank(one.primary, other.primary));
+    for (const tie of inTurn(facts.colocations, 'dependent')) append(this.#followers, tie.primary, tie);
+    for (const tie of inTurn(facts.colocations, 'primary')) append(this.#leaders, tie.dependent, tie);
   }
 
-  /** A group is a row of resources, each of which must be where the one before it is. */
+  /** A group is a row of resources, each of which must be where the one before it is. These ties come first. */
   #groupTies(resource: Resource): void {
     if (resource.kind === 'clone') for (const instance of resource.instances) this.#groupTies(instance);
     if (resource.kind !== 'group' || !resource.collocated) return;
@@ -29,13 +29,10 @@ export class Parties {
       const primary = resource.members[index - 1];
       if (primary === undefined) continue;
       const influence = dependent.options.critical;
-      this.#tie({ id: resource.id, dependent, primary, points: infinity, attribute: '#uname', influence });
+      const tie = { id: resource.id, dependent, primary, points: infinity, attribute: '#uname', influence };
+      this.#followers.set(primary, [tie]);
+      this.#leaders.set(dependent, [tie]);
     }
-  }
-
-  #tie(tie: Colocation): void {
-    append(this.#followers, tie.primary, tie);
-    append(this.#leaders, tie.dependent, tie);
   }
 
   /** Those whose place depends on where this one is. */
@@ -68,7 +65,8 @@ export class Parties {
   /** What it wants together with those that follow it and those that it follows; a group begins with its last member. */
   attachment(resource: Resource): Points {
     const end = (resource.kind === 'group' ? resource.members.at(-1) : undefined) ?? resource;
-    return this.leadersOf(end).reduce((sum, tie) => this.heard(tie, sum, [end], 1, true), this.wanted(end));
+    const ties = this.leadersOf(end);
+    return ties.reduce((sum, tie) => this.#board.open(this.heard(tie, sum, [end], 1, true)), this.wanted(end));
   }
 
   /**
@@ -85,12 +83,12 @@ export class Parties {
     const isEverywhere = listener.kind === 'clone' && listener.max >= sum.filter(isUsable).length;
     const counted = isEverywhere ? wishes.map((wish) => Math.max(0, wish)) : wishes;
     const changed = added(sum, counted);
-    // Whoever leaves the others no place is not heard.
-    const result = changed.some(isUsable) || !sum.some(isUsable) ? changed : sum;
+    // Whoever leaves the others no place is not heard, nor are those behind it.
+    if (!this.#board.open(changed).some(isUsable)) return sum;
     const further = [...asked, speaker];
     return (isUp ? this.leadersOf(speaker) : this.followersOf(speaker)).reduce(
       (so, next) => this.heard(next, so, further, Math.sign(points), isUp),
-      result,
+      changed,
     );
   }
 
@@ -115,22 +113,19 @@ export class Parties {
 
 const none: readonly Colocation[] = [];
 
-/** The most important first, then as configured. */
-export function inTurn(one: Resource, other: Resource): number {
-  return other.options.priority - one.options.priority || one.index - other.index;
-}
-
 /** In this order sit down those that a resource depends on, and in this order those are heard that depend on it. */
-function byRank(one: Resource, other: Resource): number {
-  const [rank, otherRank] = [one, other].map((each) =>
-    ['clone', 'group', 'primitive'].indexOf((each.parent ?? each).kind),
-  );
-  return other.options.priority - one.options.priority || rank! - otherRank! || (one.id < other.id ? -1 : 1);
+function inTurn(colocations: readonly Colocation[], end: 'primary' | 'dependent'): Colocation[] {
+  const byName = [...colocations].reverse().sort(({ [end]: one }, { [end]: other }) => compareText(one.id, other.id));
+  return ranked(byName, ({ [end]: each }) => [
+    -each.options.priority,
+    !(each.kind === 'clone' && each.promotable),
+    ['clone', 'group', 'primitive'].indexOf(each.kind),
+  ]).map(ends);
 }
 
 /** It says which instance is to be promoted, not where instances are; but who may not even be unpromoted there is not there. */
-export function isAboutPromotion({ dependent, dependentRung, points }: Colocation): boolean {
-  const isBan = dependentRung === started && points <= -infinity;
+export function isAboutPromotion({ dependent, dependentRung, primary, points }: Colocation): boolean {
+  const isBan = dependentRung === started && (points <= -infinity || (points >= infinity && primary.kind === 'clone'));
   return dependentRung !== undefined && !isBan && dependent.kind === 'clone' && dependent.promotable;
 }
 

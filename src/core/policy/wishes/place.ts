@@ -3,11 +3,11 @@ import { addScores, infinity } from '../../cib/values.ts';
 import type { Clone, Colocation, Facts, Group, Node, Placement, Primitive, Reason, Resource, Seat } from '../model.ts';
 import { homeOf, primitivesOf, started, stopped, topOf } from '../model.ts';
 import { cloneAround } from '../tables.ts';
-import { added, type Board, isUsable, type Points } from './board.ts';
+import { added, type Board, isUsable, type Points, ranked } from './board.ts';
 import { Capacity, partyOf } from './capacity.ts';
-import { inTurn, isAboutPromotion, Parties } from './parties.ts';
-import { promote } from './promotion.ts';
-import { collectWishes, forbidden, hasNotStopped, ruled, type TicketRulings, ticketRulings } from './wishes.ts';
+import { isAboutPromotion, Parties } from './parties.ts';
+import { fitnessOf, hasFailed, promote, promotionRank } from './promotion.ts';
+import { collectWishes, forbidden, ruled, type TicketRulings, ticketRulings } from './wishes.ts';
 
 export function place(facts: Facts): Placement {
   const table = new Table(facts);
@@ -48,21 +48,12 @@ export class Table {
    * those that want most to be on the first node, on the second and so on.
    */
   inTurn(): readonly Resource[] {
-    const { resources } = this.facts;
-    const capacity = this.#capacity;
-    if (capacity === undefined) return [...resources].sort(inTurn);
     const places = [...this.facts.nodes.keys()];
-    if (this.facts.options.placementStrategy === 'balanced') places.sort((one, other) => capacity.compare(other, one));
-    const wants = new Map(
-      resources.map((resource) => {
-        const points = this.parties.attachment(resource);
-        return [resource, [points[this.#here(resource)] ?? -infinity, ...places.map((place) => points[place]!)]];
-      }),
-    );
-    return [...resources].sort((one, other) => {
-      const [left, right] = [wants.get(one)!, wants.get(other)!];
-      const first = left.findIndex((points, index) => points !== right[index]);
-      return other.options.priority - one.options.priority || (right[first] ?? 0) - (left[first] ?? 0);
+    if (this.facts.options.placementStrategy === 'balanced') places.sort(this.#capacity!.roomiestFirst);
+    return ranked(this.facts.resources, (resource) => {
+      const points = this.#capacity && this.parties.attachment(resource);
+      const wants = points ? [this.#here(resource), ...places].map((place) => -(points[place] ?? -infinity)) : [];
+      return [-resource.options.priority, ...wants];
     });
   }
 
@@ -105,32 +96,26 @@ export class Table {
     const sit = (instance: Primitive | Group, isTaken = offer.isTaken): boolean => {
       const left = { ...offer, isTaken };
       const place = instance.kind === 'group' ? this.#seatGroup(instance, left) : this.#seatPrimitive(instance, left);
-      // Beside one that cannot be stopped there is room for another.
-      const isStuck = primitivesOf(instance).some(({ active }) => active.some(hasNotStopped));
-      if (place !== undefined && !isStuck) taken[place]! += 1;
+      if (place !== undefined) taken[place]! += 1;
       return place !== undefined;
     };
-    const prospects = clone.instances.slice(0, clone.max).map((instance) => {
-      const [first] = primitivesOf(instance);
-      const { points } = this.#view(first!, offer);
+    // Who may not be where it runs is last; of the others the fittest for promotion is first, then who runs, and well.
+    const queue = ranked(clone.instances.slice(0, clone.max), (instance) => {
       const here = this.#here(instance);
-      const failed = primitivesOf(instance).some(({ active }) => active.some(({ failure }) => failure !== undefined));
-      // Of equal prospects those that run already and well come first, and last who may not be where it is.
-      const isClosed = this.facts.nodes[here]?.closed !== undefined;
-      const isBanned = here >= 0 && !isUsable(added(this.parties.own(first!), offer.shared)[here]!) && !isClosed;
-      const state = [failed, isBanned, here < 0, isClosed].map(Number).join('');
-      return { instance, first: first!, here, state, best: Math.max(...points) };
+      const isBanned = here >= 0 && ![own, this.parties.own(instance)].every((points) => isUsable(points[here]!));
+      const fit = Math.max(0, ...this.facts.nodes.map((node) => (node.closed ? 0 : (fitnessOf(instance, node) ?? 0))));
+      return [isBanned, -fit, here < 0, this.facts.nodes[here]?.closed !== undefined, hasFailed(instance)];
     });
-    prospects.sort((one, other) => other.best - one.best || Number(one.state) - Number(other.state));
     const share = Math.max(1, Math.floor(clone.max / Math.max(1, usable)));
     // Whoever runs in a place that is as good as any other keeps it, as long as its node has no more than its share.
-    const later = prospects.filter(({ instance, first, here }) => {
-      const { points } = this.#view(first, offer);
+    const later = queue.filter((instance) => {
+      const here = this.#here(instance);
+      const { points } = this.#view(primitivesOf(instance)[0]!, offer);
       const isBest = here >= 0 && isUsable(points[here]!) && points[here] === Math.max(...points);
       const stays = isBest && taken[here]! < share;
       return !stays || !sit(instance, (place) => offer.isTaken(place) || place !== here);
     });
-    for (const { instance } of later) sit(instance);
+    for (const instance of later) sit(instance);
     for (const instance of clone.instances.slice(clone.max)) sit(instance, () => true);
     if (clone.promotable) promote(clone, wanted, this);
   }
@@ -140,7 +125,7 @@ export class Table {
    * left to it: so that they meet where it can be with all of them.
    */
   #seatLeaders(resource: Resource): void {
-    const prospect = [...this.parties.own(resource)];
+    const prospect = this.board.open(this.parties.own(resource));
     for (const tie of this.parties.leadersOf(resource)) {
       this.seat(topOf(tie.primary));
       // A clone may have an instance beside each of them.
@@ -168,6 +153,7 @@ export class Table {
   }
 
   #seatPrimitive(primitive: Primitive, offer?: Offer): number | undefined {
+    for (const [place, { closed }] of this.facts.nodes.entries()) if (closed) this.board.ban(primitive, place, closed);
     this.#seatLeaders(primitive);
     const { points, rows } = this.#view(primitive, offer);
     for (const { place, amount, why } of rows)
@@ -175,11 +161,12 @@ export class Table {
       else this.board.add(primitive, place, amount, why);
     this.#record(primitive, points);
     const party = (): Primitive[] => partyOf(primitive, this.parties, (each) => this.seats.has(each));
-    for (const place of this.#capacity?.full(party(), points) ?? []) {
+    const { full = [], first } = this.#capacity?.offer(party(), points) ?? {};
+    for (const place of full) {
       points[place] = -infinity;
       this.board.ban(primitive, place, { rule: 'capacity', by: this.facts.nodes[place]!.name });
     }
-    const place = this.#settle(primitive, points, offer);
+    const place = this.#settle(primitive, points, offer, first);
     if (place !== undefined && !primitive.removed && offer?.isTaken(place) !== true) {
       this.#guests[place]! += 1;
       this.#capacity?.take(place, primitive.demand);
@@ -189,7 +176,7 @@ export class Table {
 
   /** How the places look to a resource that is about to sit down: where others are counts before what those want that follow it. */
   #view(primitive: Primitive, offer?: Offer): View {
-    const own = this.parties.own(primitive);
+    const own = this.board.open(this.parties.own(primitive));
     const points = (offer === undefined ? own : added(own, offer.shared)).map((each, place) =>
       offer?.isTaken(place) === true ? -infinity : each,
     );
@@ -221,7 +208,7 @@ export class Table {
     });
   }
 
-  #settle(primitive: Primitive, points: Points, offer: Offer | undefined): number | undefined {
+  #settle(primitive: Primitive, points: Points, offer: Offer | undefined, first?: number): number | undefined {
     const { options, blocked } = primitive;
     const present = homeOf(primitive);
     const untouched = options.unmanaged ?? blocked;
@@ -231,7 +218,7 @@ export class Table {
       return present === undefined ? undefined : this.facts.nodes.indexOf(present.node);
     }
     const never = forbidden(primitive, this.facts) ?? ruled(this.tickets.stopped, primitive) ?? failureStops(primitive);
-    const place = never === undefined ? this.#best(points, present?.node, offer !== undefined) : undefined;
+    const place = never === undefined ? this.#best(points, present?.node, offer !== undefined, first) : undefined;
     if (place === undefined) {
       const full = offer === undefined ? { rule: 'no-node' } : { rule: 'clone-node-max', by: offer.clone.id };
       this.seats.set(primitive, { rung: stopped, why: never ?? this.board.lastBan(primitive) ?? full });
@@ -245,27 +232,27 @@ export class Table {
    * The highest score; of equal ones where it runs, if anything speaks for that, else where fewer have been seated. Instances
    * that are to keep their node have been asked before.
    */
-  #best(points: Points, present: Node | undefined, isInstance: boolean): number | undefined {
+  #best(points: Points, present: Node | undefined, isInstance: boolean, first?: number): number | undefined {
     const best = Math.max(...points);
     if (!isUsable(best)) return undefined;
     const equal = points.flatMap((each, place) => (each === best ? [place] : []));
+    if (equal.includes(first ?? -1)) return first;
     const here = equal.find((place) => this.facts.nodes[place] === present);
     if (here !== undefined && best > 0 && !isInstance) return here;
     const strategy = this.facts.options.placementStrategy;
-    const load = (place: number): number => (strategy === 'minimal' ? 0 : this.#guests[place]!);
-    const room = (one: number, other: number): number =>
-      strategy === 'balanced' ? (this.#capacity?.compare(other, one) ?? 0) : 0;
-    const isHere = (place: number): number => Number(place === here && strategy !== 'minimal');
-    return equal.sort((one, other) => room(one, other) || load(one) - load(other) || isHere(other) - isHere(one))[0];
+    if (strategy === 'minimal') return equal[0];
+    const byLoad = ranked(equal, (place) => [this.#guests[place]!, place !== here]);
+    return (strategy === 'balanced' ? byLoad.sort(this.#capacity!.roomiestFirst) : byLoad)[0];
   }
 
   #record(resource: Resource, points: Points): void {
     this.#scores.set(resource, new Map(this.facts.nodes.map((node, place) => [node, points[place]!])));
   }
 
-  /** The places that count as that of the primary, for each of its instances. */
+  /** The places that count as that of the primary, for each of its instances: the best to be promoted first. */
   placesOf({ primary, primaryRung, attribute, points }: Colocation): number[][] {
-    return endsOf(primary).map((primitive) => {
+    const ends = ranked(endsOf(primary), (each) => promotionRank(each, this.promotionScores.get(each)));
+    return ends.map((primitive) => {
       // A clone has others to rely on than one that is blocked.
       if (primary.kind === 'clone' && points >= infinity && primitive.blocked !== undefined) return [];
       const { node, rung } = this.seats.get(primitive) ?? {};

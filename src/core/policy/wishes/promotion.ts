@@ -3,7 +3,7 @@ import { addScores, infinity } from '../../cib/values.ts';
 import { optional } from '../facts/reading.ts';
 import type { Clone, Group, Node, Primitive, Reason, Resource, Seat } from '../model.ts';
 import { primitivesOf, promoted, started } from '../model.ts';
-import type { Points } from './board.ts';
+import { type Points, ranked } from './board.ts';
 import { isAboutPromotion } from './parties.ts';
 import type { Table } from './place.ts';
 import { fitness, ruled } from './wishes.ts';
@@ -14,17 +14,20 @@ interface Candidate {
   readonly score: number;
 }
 
-/** The highest promotion score first, then whoever is promoted already; nobody whose score is negative. */
+/** The highest promotion score first, then whoever is promoted already, then who has not failed. */
+export const promotionRank = (instance: Resource, score?: number): number[] =>
+  score === undefined ? [0, 0, 0] : [-score, -rungOf(instance), Number(hasFailed(instance))];
+
+/** As many as may be, by their rank; nobody whose score is negative. */
 export function promote(clone: Clone, wanted: Points, table: Table): void {
   const candidates = clone.instances.flatMap((instance): Candidate[] => {
     const node = table.seats.get(primitivesOf(instance)[0]!)?.node;
     return node === undefined ? [] : [{ instance, node, score: scoreOf(clone, instance, node, wanted, table) }];
   });
-  candidates.sort((one, other) => other.score - one.score || rungOf(other.instance) - rungOf(one.instance));
   const byNode = new Map<Node, number>();
   // Those that nobody may touch are promoted already.
   let count = candidates.filter(({ instance }) => isUntouched(instance) && rungOf(instance) === promoted).length;
-  for (const candidate of candidates) {
+  for (const candidate of ranked(candidates, ({ instance, score }) => promotionRank(instance, score))) {
     const { instance, node, score } = candidate;
     for (const primitive of primitivesOf(instance)) table.promotionScores.set(primitive, score);
     if (isUntouched(instance)) continue;
@@ -61,6 +64,9 @@ function reasonAgainst(clone: Clone, { instance, score }: Candidate, count: numb
 
 const isUntouched = (instance: Resource): boolean =>
   primitivesOf(instance).some(({ options, blocked }) => options.unmanaged !== undefined || blocked !== undefined);
+
+export const hasFailed = (instance: Resource): boolean =>
+  primitivesOf(instance).some(({ active }) => active.some(({ failure }) => failure !== undefined));
 
 const rungOf = (instance: Resource): number =>
   Math.max(0, ...primitivesOf(instance).map(({ active }) => active[0]?.rung ?? 0));
@@ -104,7 +110,7 @@ function scoreOf(clone: Clone, instance: Primitive | Group, node: Node, wanted: 
 }
 
 /** Of a group the members' scores are added up, as plain numbers. */
-function fitnessOf(instance: Resource, node: Node): number | undefined {
+export function fitnessOf(instance: Resource, node: Node): number | undefined {
   const scores = primitivesOf(instance).flatMap((primitive) => fitness(primitive, node) ?? []);
   return scores.length === 0 ? undefined : scores.reduce((sum, score) => sum + score);
 }

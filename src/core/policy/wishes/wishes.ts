@@ -1,7 +1,7 @@
 /** What speaks for and against each node before anybody is seated: one rule after the other, each leaving its rows. */
 import { addScores, infinity, parseScore } from '../../cib/values.ts';
 import { append } from '../facts/sets.ts';
-import type { Activity, Facts, Node, Primitive, Reason, Resource } from '../model.ts';
+import type { Facts, Node, Primitive, Reason, Resource } from '../model.ts';
 import { primitivesOf, promoted, stopped, topOf, withParents } from '../model.ts';
 import { cloneAround } from '../tables.ts';
 import { Board } from './board.ts';
@@ -18,7 +18,6 @@ export function collectWishes(facts: Facts): Board {
     for (const [place, node] of facts.nodes.entries()) {
       if (lockedTo !== undefined && lockedTo !== node)
         board.ban(primitive, place, { rule: 'shutdown-lock', by: lockedTo.name });
-      if (node.closed !== undefined) board.ban(primitive, place, node.closed);
       // Points for health open a node as well.
       if (!facts.options.symmetric && healthFor(topOf(primitive), node) === 0 && !isOpen(open, primitive, node))
         board.ban(primitive, place, { rule: 'opt-in' });
@@ -74,9 +73,6 @@ function stickiness(primitive: Primitive, board: Board): void {
     board.add(primitive, board.places.get(settled[0]!.node)!, Math.max(0, options.stickiness), { rule: 'stickiness' });
 }
 
-export const hasNotStopped = ({ failure }: Activity): boolean =>
-  failure?.operation === 'stop' && failure.remedy === 'block';
-
 /** Where its agent has found it fit for promotion it would like to be. Of groups this counts only for the promotion itself. */
 function promotionWishes(primitive: Primitive, board: Board): void {
   if (primitive.parent?.kind !== 'clone') return;
@@ -88,8 +84,8 @@ function promotionWishes(primitive: Primitive, board: Board): void {
 }
 
 /**
- * What its agent has said about a member of a promotable clone. Of an instance that runs elsewhere it counts only where the
- * resource is known and no other instance runs.
+ * What its agent has said about a member of a promotable clone. Of an instance that runs elsewhere, or a unique one that is
+ * known anywhere, it counts only where the resource is known and no other instance runs.
  */
 export function fitness(primitive: Primitive, node: Node): number | undefined {
   const clone = cloneAround(primitive);
@@ -97,9 +93,8 @@ export function fitness(primitive: Primitive, node: Node): number | undefined {
   const runsHere = ({ active }: Primitive): boolean => active.some((each) => each.node === node);
   const others = clone.unique ? [primitive] : primitivesOf(clone).filter(({ name }) => name === primitive.name);
   const isKnown = primitive.records.has(node) && !others.some(runsHere);
-  return primitive.active.length === 0 || runsHere(primitive) || isKnown
-    ? promotionAttribute(primitive, node)
-    : undefined;
+  const isFree = clone.unique ? primitive.records.size === 0 : primitive.active.length === 0;
+  return isFree || isKnown || runsHere(primitive) ? promotionAttribute(primitive, node) : undefined;
 }
 
 /** The agent says how fit it is with `crm_master`; of an anonymous instance old ones name any number. */

@@ -8,6 +8,7 @@ const clone = (id: string, child: string, options: Record<string, string> = {}) 
 const group = `<group id="g">${both}</group>`;
 const runsOnOne = { one: { did: { a: 'start=0' } } };
 const running = { a: 'start=0', b: 'start=0' };
+const promotable = { promotable: 'true' };
 
 describe('where a resource is seated', () => {
   const table: [string, Cluster, Record<string, string>][] = [
@@ -348,7 +349,6 @@ describe('clones', () => {
     expect(promotable('-1', '-1')).toEqual({ 'a:0': 'one', 'a:1': 'two' });
   });
 
-  const promotable = { promotable: 'true' };
   const everywhere = { one: { did: running }, two: { did: running } };
 
   it('keep an instance where it would rather not be, if there is no other place', () => {
@@ -483,6 +483,117 @@ describe('clones', () => {
     const resources = clone('c', dummy('a'), { promotable: 'true' }) + dummy('b');
     const constraints = together('b', 'c', 'INFINITY', 'with-rsc-role="Promoted"');
     expect(seatsOf({ resources, constraints, two: { attributes: { 'master-a': '5' } } })['b']).toBe('two');
+  });
+});
+
+describe('the order of instances', () => {
+  const standby = { standby: 'on' };
+
+  it('one that runs goes first, also when it has failed, but not where its clone may not be', () => {
+    const resources = clone('c', dummy('a'));
+    const failed = { did: { a: 'start=0 monitor/1000=1' }, attributes: standby };
+    expect(seatsOf({ resources, one: failed })).toEqual({ 'a:0': 'two', 'a:1': '-' });
+    const one = { ...runsOnOne.one, attributes: standby };
+    expect(seatsOf({ resources, one, constraints: location('c', 'one', -1) })).toEqual({ 'a:0': '-', 'a:1': 'two' });
+  });
+
+  it('the fittest for promotion on an open node goes before one that runs', () => {
+    const one = { ...runsOnOne.one, attributes: { ...standby, 'master-a': '100' } };
+    const two = { attributes: { 'master-a': '5' } };
+    expect(seatsOf({ resources: clone('c', dummy('a'), promotable), one, two })).toEqual({ 'a:0': '-', 'a:1': 'two+' });
+  });
+
+  it('a cloned group whose first member could not be stopped keeps its node', () => {
+    const seats = seatsOf({ resources: clone('c', group), one: { did: { a: 'start=0 stop=1' } } });
+    expect(seats).toMatchObject({ 'a:0': 'one', 'a:1': 'two', 'b:1': 'two' });
+  });
+
+  it('of equals one that has failed is promoted last', () => {
+    const attributes = { 'master-a': '5' };
+    const one = { did: { a: 'start=0 monitor/1000=1' }, attributes };
+    const cluster = { resources: clone('c', dummy('a'), promotable), one, two: { did: { a: 'start=0' }, attributes } };
+    expect(seatsOf(cluster)).toEqual({ 'a:0': 'one', 'a:1': 'two+' });
+  });
+
+  it('who would avoid them all avoids the best to be promoted', () => {
+    const resources = clone('c', dummy('a'), promotable) + dummy('b');
+    const two = { did: { a: 'start=0 promote=0' }, attributes: { 'master-a': '5' } };
+    expect(seatsOf({ resources, constraints: together('b', 'c', -5), ...runsOnOne, two })['b']).toBe('one');
+  });
+});
+
+it('hears the agent of a unique instance only where that is known, once it is known anywhere', () => {
+  const resources = clone('c', dummy('a'), { ...promotable, 'globally-unique': 'true', 'clone-max': '1' });
+  const two = { attributes: { 'master-a:0': '5' } };
+  expect(seatsOf({ resources, two })).toEqual({ 'a:0': 'two+' });
+  expect(seatsOf({ resources, two, one: { did: { 'a:0': 'monitor=7' } } })).toEqual({ 'a:0': 'one' });
+});
+
+it('has instances only beside a clone that their unpromoted role must be with, and promotes them there', () => {
+  const resources = clone('c', dummy('a'), promotable) + clone('d', dummy('b'));
+  const constraints = together('c', 'd', 'INFINITY', 'rsc-role="Unpromoted"') + location('d', 'one', '-INFINITY');
+  const seats = seatsOf({ resources, constraints, two: { attributes: { 'master-a': '5' } } });
+  expect(seats).toMatchObject({ 'a:0': 'two+', 'a:1': '-' });
+});
+
+describe('who is heard', () => {
+  it('not a follower that would leave only closed nodes to a clone', () => {
+    const resources = clone('c', dummy('a'), { 'clone-max': '1' }) + dummy('b');
+    const constraints = together('b', 'c', '-INFINITY') + location('b', 'two', 30);
+    expect(seatsOf({ resources, constraints, one: { attributes: { standby: 'on' } } })).toEqual({
+      'a:0': 'two',
+      b: '-',
+    });
+  });
+
+  it('not those behind a follower that would leave no place', () => {
+    const nowhere = location('b', 'one', -1) + location('b', 'two', -1);
+    const constraints = together('b', 'a') + together('c', 'b') + nowhere + location('c', 'two', 5);
+    expect(seatsOf({ resources: both + dummy('c'), constraints })['a']).toBe('one');
+  });
+
+  it('the members of a group before other followers', () => {
+    const constraints = together('A', 'g', '-INFINITY') + location('A', 'two', 3) + location('b', 'one', '-INFINITY');
+    const resources = group + dummy('A', meta('A', { priority: '1' }));
+    expect(seatsOf({ resources, constraints })).toEqual({ a: 'two', b: 'two', A: 'one' });
+  });
+
+  it('a promotable clone before another clone, and a member of a group like any primitive', () => {
+    const single = { 'clone-max': '1' };
+    const clones = clone('c', dummy('a'), single) + clone('d', dummy('b'), { ...single, ...promotable });
+    const avoids = (...others: string[]) => others.map((other) => together('e', other, -5)).join('');
+    const apart = location('c', 'one', 9) + location('d', 'two', 9);
+    expect(seatsOf({ resources: clones + dummy('e'), constraints: apart + avoids('c', 'd') })['e']).toBe('one');
+    const resources = `${dummy('a')}<group id="g">${dummy('b')}</group>${dummy('e')}`;
+    const constraints = location('a', 'one', 9) + location('b', 'two', 9) + avoids('a', 'b');
+    expect(seatsOf({ resources, constraints })['e']).toBe('two');
+  });
+});
+
+describe('capacities', () => {
+  const needing = (id: string, cpu: number, more = '') =>
+    dummy(id, `${more}<utilization id="u-${id}"><nvpair id="u-${id}-c" name="cpu" value="${cpu}"/></utilization>`);
+  const seatsWith = (cpus: number[], cluster: Cluster) => {
+    const facts = factsOf({ ...cluster, options: { 'placement-strategy': 'utilization' } });
+    for (const [index, node] of facts.nodes.entries())
+      Object.assign(node, { capacity: new Map([['cpu', cpus[index]]]) });
+    return seatsIn(facts, place(facts));
+  };
+
+  it('a group that fits nowhere as a whole begins where there is most room', () => {
+    const resources = `<group id="g">${needing('a', 1)}${needing('b', 5)}</group>`;
+    expect(seatsWith([2, 3], { resources })).toEqual({ a: 'two', b: '-' });
+  });
+
+  it('what needs nothing fits on a node that is overfull', () => {
+    const resources = needing('a', 2, meta('a', { 'is-managed': 'false' })) + needing('b', 0);
+    expect(seatsWith([1], { resources, nodes: ['one'], ...runsOnOne })).toEqual({ a: 'one', b: 'one' });
+  });
+
+  it('what runs on a closed node has its turn like what may stay', () => {
+    const one = { ...runsOnOne.one, attributes: { standby: 'on' } };
+    const cluster = { resources: needing('a', 2) + needing('b', 2), one, two: { did: { b: 'start=0' } } };
+    expect(seatsWith([3, 3], cluster)).toEqual({ a: 'two', b: '-' });
   });
 });
 
