@@ -1,6 +1,6 @@
 /** What nodes have room for, where the placement strategy asks for that. */
 import { infinity } from '../../cib/values.ts';
-import type { Facts, Primitive } from '../model.ts';
+import { type Facts, type Primitive, primitivesOf } from '../model.ts';
 import { isUsable, type Points } from './board.ts';
 import type { Parties } from './parties.ts';
 
@@ -51,7 +51,9 @@ export function partyOf(leader: Primitive, parties: Parties, isSeated: (primitiv
   for (const member of party)
     for (const { dependent, points, dependentRung, attribute } of parties.followersOf(member)) {
       const isBeside = points >= infinity && dependentRung === undefined && attribute === '#uname';
-      if (dependent.kind === 'primitive' && isBeside && !isSeated(dependent)) party.add(dependent);
+      // Of a clone one instance comes along.
+      const [first] = primitivesOf(dependent);
+      if (first !== undefined && isBeside && !isSeated(first)) party.add(first);
     }
   return [...party];
 }

@@ -38,7 +38,8 @@ export class Table {
     this.parties = new Parties(facts, this.board);
     this.tickets = ticketRulings(facts);
     for (const [resource, why] of this.tickets.stopped)
-      for (const place of facts.nodes.keys()) this.board.ban(resource, place, why);
+      for (const each of resource.kind === 'clone' ? resource.instances : [resource])
+        for (const place of facts.nodes.keys()) this.board.ban(each, place, why);
     this.#capacity = facts.options.placementStrategy === 'default' ? undefined : new Capacity(facts);
     this.#guests = facts.nodes.map(() => 0);
   }
@@ -112,7 +113,7 @@ export class Table {
       const here = this.#here(instance);
       const { points } = this.#view(primitivesOf(instance)[0]!, offer);
       const isBest = here >= 0 && isUsable(points[here]!) && points[here] === Math.max(...points);
-      const stays = isBest && taken[here]! < share;
+      const stays = isBest && (points[here]! > 0 || !hasFailed(instance)) && taken[here]! < share;
       return !stays || !sit(instance, (place) => offer.isTaken(place) || place !== here);
     });
     for (const instance of later) sit(instance);
@@ -136,9 +137,10 @@ export class Table {
     this.parties.prospects.delete(resource);
   }
 
-  /** Whether it is known what a colocation means for the place of its dependent. */
+  /** Whether it is known what a colocation means for the place of its dependent; what one role dislikes, all do. */
   #isSettled(tie: Colocation): boolean {
-    return !isAboutPromotion(tie) && endsOf(tie.primary).every((each) => this.seats.has(each));
+    const isDislike = tie.points < 0 && tie.points > -infinity;
+    return (isDislike || !isAboutPromotion(tie)) && endsOf(tie.primary).every((each) => this.seats.has(each));
   }
 
   /** @returns the place of its first member. */

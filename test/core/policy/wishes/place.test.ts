@@ -508,6 +508,12 @@ describe('the order of instances', () => {
     expect(seats).toMatchObject({ 'a:0': 'one', 'a:1': 'two', 'b:1': 'two' });
   });
 
+  it('one that has failed keeps its node only if anything speaks for that', () => {
+    const resources = dummy('b') + clone('c', dummy('a'), { 'clone-max': '1', 'resource-stickiness': '0' });
+    const having = (did: string) => seatsOf({ resources, one: { did: { a: did } } })['a:0'];
+    expect([having('start=0'), having('start=0 monitor/1000=1')]).toEqual(['one', 'two']);
+  });
+
   it('of equals one that has failed is promoted last', () => {
     const attributes = { 'master-a': '5' };
     const one = { did: { a: 'start=0 monitor/1000=1' }, attributes };
@@ -536,7 +542,19 @@ it('has instances only beside a clone that their unpromoted role must be with, a
   expect(seats).toMatchObject({ 'a:0': 'two+', 'a:1': '-' });
 });
 
+it('seats instances away from what one of their roles would rather avoid', () => {
+  const resources = dummy('b') + clone('c', dummy('a'), { ...promotable, 'clone-max': '1' });
+  const constraints = together('c', 'b', -5, 'rsc-role="Promoted"') + location('c', 'one', 2) + location('b', 'one', 9);
+  expect(seatsOf({ resources, constraints })).toEqual({ 'a:0': 'two', b: 'one' });
+});
+
 describe('who is heard', () => {
+  it('a clone without its ticket all the same', () => {
+    const ticket = '<rsc_ticket id="t" rsc="c" ticket="T"/>';
+    const constraints = ticket + together('c', 'b', 20) + location('c', 'two', 5);
+    expect(seatsOf({ resources: dummy('b') + clone('c', dummy('a')), constraints })['b']).toBe('two');
+  });
+
   it('not a follower that would leave only closed nodes to a clone', () => {
     const resources = clone('c', dummy('a'), { 'clone-max': '1' }) + dummy('b');
     const constraints = together('b', 'c', '-INFINITY') + location('b', 'two', 30);
@@ -583,6 +601,11 @@ describe('capacities', () => {
   it('a group that fits nowhere as a whole begins where there is most room', () => {
     const resources = `<group id="g">${needing('a', 1)}${needing('b', 5)}</group>`;
     expect(seatsWith([2, 3], { resources })).toEqual({ a: 'two', b: '-' });
+  });
+
+  it('leaves room for an instance of a clone that must come along', () => {
+    const resources = dummy('b') + clone('c', needing('a', 2));
+    expect(seatsWith([1, 2], { resources, constraints: together('c', 'b') })).toMatchObject({ b: 'two', 'a:0': 'two' });
   });
 
   it('what needs nothing fits on a node that is overfull', () => {
