@@ -15,7 +15,6 @@ import { type PreparedSimulation, prepare, type SimulationRequest } from '../sim
 import type { Terminal } from '../terminal.ts';
 import { capacityLines, type ScoreLine, scoreLines } from './details.ts';
 import { graphDot, graphXml } from './graph-files.ts';
-import { listedAfterwards } from './listing.ts';
 import { ticketChanges, withOption } from './modifications.ts';
 import { type CrmSimulateOptions, readOptions } from './options.ts';
 import { type Findings, resultXml, textOf, xmlOf } from './output.ts';
@@ -90,7 +89,7 @@ async function answer(
 
 function findingsOf(options: CrmSimulateOptions, prepared: PreparedSimulation, errors: readonly string[]): Findings {
   const { original, environment, simulation, failures } = prepared;
-  const { answer: found, played, decision } = simulation;
+  const { answer: found, played, after, decision } = simulation;
   return {
     before: readFacts(original, environment),
     scores: scoresOf(options, prepared),
@@ -100,7 +99,7 @@ function findingsOf(options: CrmSimulateOptions, prepared: PreparedSimulation, e
       id: decision.transition.indexOf(step) + 1,
       rc: failures.find((each) => each.task === step.task && each.node === step.node?.name)?.rc ?? 1,
     })),
-    after: listedAfterwards(simulation),
+    after,
     errors,
   };
 }

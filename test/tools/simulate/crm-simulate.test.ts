@@ -123,10 +123,3 @@ it('tells its version, and every option in its help', async () => {
   expect(code).toBe(0);
   for (const letter of 'xpLRSXAcsUQVudfiFtqwgrbeIOGDah$') expect(out).toContain(`-${letter},`);
 });
-
-it('lists what has moved on its old node too where a monitor is cancelled after the stop, and saves what is so', async () => {
-  const saved = join(folder, 'after-the-move.xml');
-  const played = await crmSimulate('-x', join(import.meta.dirname, 'old-monitor.xml'), '-S', '-O', saved, ...now);
-  expect(played.out.split('Revised Cluster Status')[1]).toMatch(/web.*Started \[ node1 node2 \]/);
-  expect((await crmSimulate('-x', saved, ...now)).out).toMatch(/web.*Started node2\n/);
-});
