@@ -224,6 +224,13 @@ describe('the other node', () => {
     expect(node.changes).toEqual(['start a#0', 'stop a#0']);
   });
 
+  it('does not notify what somebody has taken in hand while the call was on its way', () => {
+    const calls = [{ id: '1.0', resource: 'a', type: 'pre', operation: 'stop' }] as const;
+    const node = settled('node2').says({ a: 'o' }, word(node1));
+    node.command({ verb: 'unmanage', group: 'a', at: 'now' }).says({ a: '-' }, word(node1, { calls }));
+    expect(node.changes).toEqual(['start a#0']);
+  });
+
   it('starts nothing that is offered by another configuration', () => {
     const node = settled('node2').says({ a: 'o' }, word(node1, { configuration: 'fedcba9876543210' }));
     expect(node.changes).toEqual([]);
