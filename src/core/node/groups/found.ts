@@ -35,7 +35,7 @@ import type { Found, GroupState } from './group-state.ts';
 import { operationFor, sendToGroup, startGroup, stopGroup } from './groups.ts';
 import { isGiving } from './handover-phase.ts';
 import { hasSuccessor } from './new-names.ts';
-import { stopRoleFirst } from './roles.ts';
+import { heldRole, stopRoleFirst } from './roles.ts';
 import { groundUnder } from './stop-turns.ts';
 import { hasContract } from './watch.ts';
 
@@ -240,19 +240,25 @@ function missingBelow(
 }
 
 /** S10. True: something rests on it, and ends first. */
-function endWhatRestsOn(state: NodeState, { key }: GroupState): boolean {
+function endWhatRestsOn(state: NodeState, base: GroupState): boolean {
   const { groups, options } = state;
-  if (options.crm === undefined) return false;
+  if (options.crm === undefined) {
+    // Without a configuration only that is known.
+    const role = heldRole(state, base);
+    if (role !== undefined) end(state, role);
+    return role !== undefined;
+  }
   const isUp = ({ letter, unmanaged, found }: GroupState): boolean =>
     (letter === 'r' && unmanaged === undefined) || (letter === 'u' && found !== undefined);
   const up = new Map<string, GroupState>(groups.flatMap((each) => (isUp(each) ? [[each.key, each]] : [])));
-  const sooner = heldBefore(key, new Set(up.keys()), options.crm.lettingGo);
-  for (const name of sooner) {
-    const group = up.get(name)!;
-    if (group.letter === 'r') sendToGroup(state, group, { type: 'suspect' });
-    else forgetFound(state, group);
-  }
+  const sooner = heldBefore(base.key, new Set(up.keys()), options.crm.lettingGo);
+  for (const name of sooner) end(state, up.get(name)!);
   return sooner.length > 0;
+}
+
+function end(state: NodeState, group: GroupState): void {
+  if (group.letter === 'r') sendToGroup(state, group, { type: 'suspect' });
+  else forgetFound(state, group);
 }
 
 function release(state: NodeState, group: GroupState, ground: ReturnType<typeof groundUnder> = 'there'): void {

@@ -11,7 +11,7 @@ import type { GroupState } from './group-state.ts';
 import { sendToGroup, stopGroup } from './groups.ts';
 import { intervalOf } from './watch.ts';
 
-const heldRole = ({ groups }: NodeState, { key }: GroupState): GroupState | undefined =>
+export const heldRole = ({ groups }: NodeState, { key }: GroupState): GroupState | undefined =>
   groups.find(({ configuration, letter }) => configuration.roleOf === key && isHeld(letter) && letter !== 'f');
 
 /**

@@ -193,6 +193,16 @@ describe('without a configuration', () => {
     expect(node.state.groups.map(({ letter }) => letter)).toEqual(['r', 'r']);
   });
 
+  it('gives up a role before its instance where it has asked for both, and the other node has them', () => {
+    const node = new LoneNode({ groups: [], unmanaged: true });
+    node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
+    const inventory = ['a', 'a#promoted'].map(
+      (group) => ({ group, index: 0, resource: resourceOf(group), state: 'unknown', wasRunning: true }) as const,
+    );
+    node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs }).heard().says({ a: 'r', 'a#promoted': 'r' });
+    expect(node.changes).toEqual(['stop a#promoted#0', 'stop a#0']);
+  });
+
   it('remembers what the other node could not stop (S9)', () => {
     const node = new LoneNode({ groups: [], unmanaged: true }).boot({}, { stuckAtPeer: ['a'] }).pass(1000);
     expect(node.ofType('persist').filter(({ name }) => name === 'stuck-at-peer.json')).toEqual([]);
