@@ -18,7 +18,7 @@ export function createChains(): Checker {
       const missing = orders.filter(([first, then]) => then === group && !isUp(daemon, first)).map(([first]) => first);
       if (action === 'start' && !isThere && missing.length > 0)
         world.violate('S10', `${machine.name}: starts ${group} before ${missing.join(' ')}`);
-      const left = orders.filter(([first, then]) => first === group && isUp(daemon, then)).map(([, then]) => then);
+      const left = orders.filter(([first, then]) => first === group && isToStop(daemon, then)).map(([, then]) => then);
       if (action === 'stop' && isThere && left.length > 0)
         world.violate('S10', `${machine.name}: stops ${group} before ${left.join(' ')}`);
     },
@@ -28,3 +28,7 @@ export function createChains(): Checker {
 /** As far as the node knows: a service that has ended by itself is found out later. */
 const isUp = ({ engine }: Daemon, key: string): boolean =>
   engine.node.groups.some((group) => group.key === key && group.letter === 'r');
+
+/** What somebody has taken in hand is his, also when what it rests on has to go (S21). */
+const isToStop = ({ engine }: Daemon, key: string): boolean =>
+  engine.node.groups.some((group) => group.key === key && group.letter === 'r' && group.unmanaged === undefined);
