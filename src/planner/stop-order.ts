@@ -39,7 +39,9 @@ export function groundsOf(
   for (const resource of resourceById.values())
     if (resource.kind === 'group') addGroup(resource, (ground, thing) => add(keyOf(thing), keyOf(ground)));
   for (const { first, firstAction, then, thenAction, kind, reverse, anyOne } of orders) {
-    if (reverse || anyOne || kind !== 'mandatory' || thenAction !== 'start') continue;
+    // Any one of a single primitive is that primitive.
+    const hasChoice = anyOne && (first.length > 1 || first[0]?.kind !== 'primitive');
+    if (reverse || hasChoice || kind !== 'mandatory' || thenAction !== 'start') continue;
     const isBeside = (primary: Resource): boolean =>
       colocations.some((each) => each.dependent === then && each.primary === primary && each.points >= infinity);
     for (const ground of first.filter(isBeside).flatMap(primitivesOf))

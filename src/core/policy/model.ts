@@ -247,6 +247,8 @@ export interface Failure {
 export interface Failures {
   /** Those that still count, over all operations. */
   readonly failCount: number;
+  /** Those that status displays show: new parameters end their effect at once, but they stand until cleared. */
+  readonly shownCount: number;
   readonly lastFailureS?: number;
   /** They are so old that they no longer count: their record is to be cleared. */
   readonly expired: boolean;

@@ -25,7 +25,7 @@ export function failcountsIn({ nodes, primitives }: Facts): FailcountLine[] {
     const seen = new Set<string>();
     return primitives.flatMap((primitive) => {
       const name = knownName(primitive);
-      const { failCount: count = 0, lastFailureS: lastS = 0 } = primitive.failures.get(node) ?? {};
+      const { shownCount: count = 0, lastFailureS: lastS = 0 } = primitive.failures.get(node) ?? {};
       if (count === 0 || seen.has(name)) return [];
       seen.add(name);
       const { removed: orphan, options } = primitive;

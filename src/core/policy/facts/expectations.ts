@@ -62,7 +62,8 @@ export class Expectations {
       ({ operation, intervalMs }) => !this.#settingOf(operation, intervalMs, started)?.lasting,
     );
     const expired = heals && count > 0 && this.overdueS(lastS) > 0;
-    return { failCount: expired ? 0 : count, expired, ...(lastS > 0 ? { lastFailureS: lastS } : {}) };
+    const failCount = expired ? 0 : count;
+    return { failCount, shownCount: failCount, expired, ...(lastS > 0 ? { lastFailureS: lastS } : {}) };
   }
 
   /** For how long the failure-timeout of something that happened then has been over; negative while it is not. */
