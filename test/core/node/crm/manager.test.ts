@@ -197,7 +197,14 @@ describe('without a configuration', () => {
     const node = new LoneNode({ groups: [], unmanaged: true });
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
     const inventory = ['a', 'a#promoted'].map(
-      (group) => ({ group: groupKey(group), index: 0, resource: resourceOf(group), state: 'unknown', wasRunning: true }) as const,
+      (group) =>
+        ({
+          group: groupKey(group),
+          index: 0,
+          resource: resourceOf(group),
+          state: 'unknown',
+          wasRunning: true,
+        }) as const,
     );
     node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs }).heard().says({ a: 'r', 'a#promoted': 'r' });
     expect(node.changes).toEqual(['stop a#promoted#0', 'stop a#0']);
