@@ -43,6 +43,8 @@ export const cloneTests: readonly LabTest[] = [
     const isOne = (words: string): boolean => words === 'Promoted Unpromoted' || words === 'Unpromoted Promoted';
     for (let round = 0; round < 3; round++) {
       await eventually('one is promoted', () => roles(scene), isOne);
+      // A start writes its state first and its score last, over the one that is set here.
+      await pair.settled();
       const [home, other] = roleOn(node1) === 'Promoted' ? [node1, node2] : [node2, node1];
       const score = ['-N', other.name, '-l', 'reboot', '-n', 'master-db', '-v', '1000'];
       expectEqual((await other.exec([command('crm_attribute'), ...score])).code, 0, 'exit code of crm_attribute');
