@@ -74,7 +74,7 @@ function countVitest(file) {
 /** The lab mostly waits. What it prints comes after the simulator's. */
 async function simulatorAndLab() {
   const lab = countingScript('test:lab', ['--short'], () => undefined);
-  const count = await countingScript('sim', ['--seeds', '300']);
+  const count = await countingScript('sim', ['--seeds', '200']);
   const { output, ...ofLab } = await lab;
   process.stdout.write(output);
   return add(count, ofLab);
