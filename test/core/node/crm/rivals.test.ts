@@ -1,6 +1,8 @@
 /** Instances that differ, and one Promoted role for all of them: `db:0#promoted` and `db:1#promoted` rule each other out. */
 import { expect, it } from 'vitest';
 import { wantAttribute } from '../../../../src/core/node/attributes.ts';
+import { encodeReport } from '../../../../src/core/node/holdings/report.ts';
+import { messageOf } from '../../../../src/core/transport/message.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { type Name, other, Pair } from './pair.ts';
 
@@ -113,3 +115,19 @@ it.each(['node1', 'node2'] as const)(
     expect(isPromoted()).toBe(true);
   },
 );
+
+it('gives up its role to a node that was started again, does not hear it, and has promoted the other instance', () => {
+  const pair = new Pair(cib);
+  want(pair, 'node1', '100');
+  const [own] = promotedIn(pair.rounds(30));
+  const node = pair.nodes.node1;
+  expect(pair.held.node1).toContain(own);
+  node.peerGeneration += 1;
+  node.heard(true);
+  const key = own === 'db:0#promoted' ? 'db:1#promoted' : 'db:0#promoted';
+  const groups = [{ key, letter: 'r', marked: true, owner: 'node1' }] as const;
+  const report = encodeReport({ version: 3, ack: 0, ackGeneration: 0, stage: 'member', groups });
+  const { fields } = messageOf('status', { st: 'active', dt: '12c', pbver: '1', pbsees: 'init' });
+  for (let count = 0; count < 10; count += 1) node.pass(100).message({ fields: [...fields, ...report] });
+  expect(promotedIn(pair)).toEqual([]);
+});
