@@ -82,6 +82,12 @@ describe('pairbeat replay', () => {
     });
   });
 
+  it('notices a step with the same effects after which the node said something else of itself', async () => {
+    const at = journal.findIndex((record) => 'said' in record && record.kind === 'event');
+    const other = journal.with(at, { ...journal[at], said: 'another' } as JournalRecord);
+    expect((await replay(other)).code).toBe(104);
+  });
+
   it('ends where it is told', async () => {
     const all = JSON.parse((await replay(journal, '--json')).out) as {
       replay: { events: number; fromWallSeconds: number };
