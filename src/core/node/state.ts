@@ -3,7 +3,7 @@
 import { begin, type StoredSnapshot } from '../base/machine.ts';
 import type { Problem } from '../base/result.ts';
 import { createTimers, type Timers } from '../base/timers.ts';
-import type { Microseconds } from '../base/types.ts';
+import { type Microseconds, usPerMs } from '../base/types.ts';
 import type { ResourceConfiguration } from '../config/configuration.ts';
 import type { LettingGoTable } from '../config/letting-go.ts';
 import type { Field } from '../transport/message.ts';
@@ -175,6 +175,10 @@ export function createNode(options: NodeOptions, generation: number): NodeState 
 }
 
 export const stageOf = (state: NodeState): ReportStage => state.life.value as ReportStage;
+
+/** When the wait for a peer that is not heard is over. Timer and rules go by this one sum: `waitMs` may have a fraction. */
+export const waitsUntilUs = ({ waitingSinceUs, waitMs }: NodeState): Microseconds =>
+  waitingSinceUs + Math.round(waitMs * usPerMs);
 
 export function isOwnerOf(state: NodeState, holding: Pick<Holding, 'owner'>): boolean {
   return holding.owner === state.options.self;

@@ -33,7 +33,7 @@ export const survivors: readonly Judgement[] = [
   },
   {
     mutant:
-      'src/core/node/membership/membership.ts peerDoesNotHearUs: untilUs <= state.waitingSinceUs + state.waitMs * usPerMs => untilUs < state.waitingSinceUs + state.waitMs * usPerMs',
+      'src/core/node/membership/membership.ts peerDoesNotHearUs: untilUs <= waitsUntilUs(state) => untilUs < waitsUntilUs(state)',
     judgement: 'equivalent',
     why: 'At the same instant the wait is set to what it is.',
   },

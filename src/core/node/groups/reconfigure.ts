@@ -15,7 +15,7 @@
  */
 
 import { arm, disarm } from '../../base/timers.ts';
-import { compareText, usPerMs } from '../../base/types.ts';
+import { compareText } from '../../base/types.ts';
 import type { GroupConfiguration, ResourceConfiguration } from '../../config/configuration.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import { mayRunAtPeer } from '../holdings/facts.ts';
@@ -24,7 +24,7 @@ import { type GroupLetter, isHeld } from '../holdings/letters.ts';
 import { ownMeaningChanged } from '../membership/configuration-difference.ts';
 import { changePingNodes } from '../ping/reach.ts';
 import type { NodeSettings } from '../settings.ts';
-import { type NodeState, stageOf } from '../state.ts';
+import { type NodeState, stageOf, waitsUntilUs } from '../state.ts';
 import { armPeriodicAnnounce, isAddress } from './addresses.ts';
 import { isNameTaken } from './called.ts';
 import { isOutdated, setResources, tryLeftOutAgain } from './change.ts';
@@ -74,7 +74,7 @@ export function reconfigure(state: NodeState, settings: NodeSettings): void {
   ownMeaningChanged(state);
   if (stageOf(state) === 'joining' && state.waitMs === before.initdeadMs) {
     state.waitMs = settings.initdeadMs;
-    arm(state.timers, 'wait', state.waitingSinceUs + state.waitMs * usPerMs);
+    arm(state.timers, 'wait', waitsUntilUs(state));
   }
   // Said at once, also where nothing of the report has changed: the deadtime, the digest.
   state.ackSent = -1;

@@ -1,9 +1,8 @@
 /** Lays out for the ownership gate what is known about one group. Derived anew for every question, never kept. */
 
 import { byKey, derived } from '../../base/derived.ts';
-import { usPerMs } from '../../base/types.ts';
 import { createClassicPeer } from '../heartbeat3-state.ts';
-import { type NodeState, needsProof, stageOf } from '../state.ts';
+import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { digestDigits } from './crm-word.ts';
 import type { OwnershipFacts } from './gate.ts';
 import { forgetGuardian, guardianLetter } from './guardian-said.ts';
@@ -39,7 +38,7 @@ export function factsFor(state: NodeState, holding: Holding, isPromised = false)
       linkViewVersion: peer.linkViewVersion,
       fencingRequired: needsProof(state),
       proof: state.fencing.proof,
-      initdeadPassed: state.nowUs - state.waitingSinceUs >= state.waitMs * usPerMs,
+      initdeadPassed: state.nowUs >= waitsUntilUs(state),
     },
   };
 }

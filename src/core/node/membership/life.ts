@@ -2,8 +2,7 @@
 
 import { advance } from '../../base/machine.ts';
 import { arm } from '../../base/timers.ts';
-import { usPerMs } from '../../base/types.ts';
-import type { NodeState } from '../state.ts';
+import { type NodeState, waitsUntilUs } from '../state.ts';
 import type { LifeEvent } from './life-machine.ts';
 import { lifeMachine } from './life-machine.ts';
 export function sendToLife(state: NodeState, event: LifeEvent): void {
@@ -14,5 +13,5 @@ export function sendToLife(state: NodeState, event: LifeEvent): void {
 export function waitForPeer(state: NodeState, waitMs: number): void {
   state.waitingSinceUs = state.nowUs;
   state.waitMs = waitMs;
-  arm(state.timers, 'wait', state.nowUs + waitMs * usPerMs);
+  arm(state.timers, 'wait', waitsUntilUs(state));
 }

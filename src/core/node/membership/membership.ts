@@ -12,7 +12,7 @@ import { peerIsAnother } from '../fencing/order.ts';
 import { standDownFencing } from '../fencing/workflow.ts';
 import { forgetStatements, statementOf } from '../holdings/facts.ts';
 import { decodeReport } from '../holdings/report.ts';
-import { isClassic, type NodeState, needsProof, stageOf } from '../state.ts';
+import { isClassic, type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { followDifference } from './configuration-difference.ts';
 import { sendToLife } from './life.ts';
 import { isRefusedHere } from './refused-life.ts';
@@ -80,9 +80,9 @@ export function peerDoesNotHearUs(state: NodeState): void {
   // Where it refuses us that is the reason, and said already.
   if (!isRefusedHere(state)) raiseAlarm(state, { code: 'peer-does-not-hear-us', fields: { node: state.options.peer } });
   const untilUs = state.nowUs + 2 * state.options.deadtimeMs * usPerMs;
-  if (untilUs <= state.waitingSinceUs + state.waitMs * usPerMs) return;
+  if (untilUs <= waitsUntilUs(state)) return;
   state.waitMs = (untilUs - state.waitingSinceUs) / usPerMs;
-  arm(state.timers, 'wait', untilUs);
+  arm(state.timers, 'wait', waitsUntilUs(state));
 }
 
 /** The peer lives, so nothing is taken over; but the cables that should tell so do not. */
@@ -135,7 +135,7 @@ export function peerLeft(state: NodeState): boolean {
 export function settleMembership(state: NodeState): void {
   if (stageOf(state) !== 'joining' || !state.hostReady) return;
   const { peer } = state;
-  const waited = state.nowUs - state.waitingSinceUs >= state.waitMs * usPerMs;
+  const waited = state.nowUs >= waitsUntilUs(state);
   // An operator who says that the peer is off has ended the waiting for it.
   const { proof } = state.fencing;
   if (proof?.by === 'operator' && proof.confirmedUs >= state.waitingSinceUs) return join(state);

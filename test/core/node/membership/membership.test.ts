@@ -38,6 +38,14 @@ describe('joining', () => {
     expect(node.pass(1).letters).toBe('rr');
   });
 
+  it('ends that wait whichever microsecond the last such word came in', () => {
+    for (let atUs = 424_001; atUs < 424_050; atUs++) {
+      const node = boot().pass(atUs / 1000);
+      node.give({ type: 'peerDoesNotHearUs', node: node2 });
+      expect(node.pass(1000).letters, `at ${atUs}`).toBe('rr');
+    }
+  });
+
   it('forgets that alarm once the peer is heard, and is not made to wait by a peer that is known', () => {
     const node = boot();
     node.give({ type: 'peerDoesNotHearUs', node: node2 });
