@@ -22,6 +22,8 @@ export function runningNow(state: NodeState): ReadonlySet<string> {
       if (letter === 'r') places.add(placeOf(group.key, node));
       if (letter === 'f') places.add(stuckAt(group.key, node));
     }
+    // There it may have another name.
+    if (group.stuckAtPeer) places.add(stuckAt(group.key, peer));
   }
   return places;
 }
