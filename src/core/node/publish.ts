@@ -66,7 +66,7 @@ function isStillTrue(state: NodeState, word: CrmWord | undefined): boolean {
   if (said.groups.length !== groups.length || !isSameReach(said.pings, reachReport(state))) return false;
   if ((said.fenced ?? 0) !== fencedGeneration(state)) return false;
   const { digest, lists } = saidLists(state);
-  if (digest !== said.lists || lists !== undefined) return false;
+  if (digest !== said.lists) return false;
   if (!isSameCrmWord(said.crm, word)) return false;
   for (let at = 0; at < groups.length; at++) {
     const { configuration, marked, unmanaged } = groups[at]!;
@@ -75,7 +75,8 @@ function isStillTrue(state: NodeState, word: CrmWord | undefined): boolean {
     if (statement.letter !== groups[at]!.letter || statement.marked !== marked || isUnsaid(groups[at]!)) return false;
     if (statement.served !== servedHere(state, groups[at]!)) return false;
     if (statement.found !== foundWord(groups[at]!)) return false;
-    if ((statement.unmanaged === true) !== (unmanaged !== undefined) || statement.resources !== undefined) return false;
+    if ((statement.unmanaged === true) !== (unmanaged !== undefined) || statement.resources !== lists?.[at])
+      return false;
   }
   return true;
 }

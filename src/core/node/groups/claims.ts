@@ -4,6 +4,7 @@
  *
  * There may be hundreds of groups, and this is asked for in every step: what holds for all of them is a `Look`, found out once.
  */
+import { derived } from '../../base/derived.ts';
 import { compareText } from '../../base/types.ts';
 import type { ResourceConfiguration } from '../../config/configuration.ts';
 import { hasLetGoOfAll } from '../holdings/guardian-said.ts';
@@ -43,10 +44,11 @@ export function saidLists(state: NodeState): {
   const settled = isAllInForce(state);
   // Asked for in every step, and hardly ever another answer.
   const known = settled ? knownDigest(state) : undefined;
-  const isUnasked = theirs === undefined && !hasRenamedAlone(state);
-  if (known !== undefined && (isUnasked || theirs === known)) return { digest: known, lists: undefined };
+  const isUnasked = theirs === undefined && !mayBeOverheard(state);
+  if (known !== undefined)
+    return { digest: known, lists: isUnasked || theirs === known ? undefined : listsInForce(state.listsMemo!) };
   const look = lookAround(state);
-  const said = state.groups.map((group) => saidOf(group, claimsOf(look, group)));
+  const said = state.groups.map((group) => saidOf(group.configuration.resources, claimsOf(look, group)));
   const digest = digestOfLists(state.groups.map(({ configuration: { key } }, at) => ({ key, said: said[at]! })));
   const present = state.groups.map(({ configuration }) => configuration.resources);
   state.listsMemo = settled ? { present, digest } : undefined;
@@ -55,9 +57,11 @@ export function saidLists(state: NodeState): {
 }
 
 /** A peer that is not heard may hear us all the same, and know what runs here by another name: it has to give way (split.ts). */
-function hasRenamedAlone({ peer, formerGroups }: NodeState): boolean {
-  return peer.presence !== 'up' && formerGroups?.some(({ name }) => name !== undefined) === true;
-}
+const mayBeOverheard = ({ peer, crm }: NodeState): boolean => crm !== undefined && peer.presence !== 'up';
+
+const listsInForce = derived(({ present }: NonNullable<NodeState['listsMemo']>): readonly (readonly SaidResource[])[] =>
+  present.map((resources) => saidOf(resources, [])),
+);
 
 function isAllInForce({ groups }: NodeState): boolean {
   for (const { configuration, wanted } of groups) if (configuration.resources !== wanted?.resources) return false;

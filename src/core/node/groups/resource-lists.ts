@@ -13,7 +13,6 @@ import type { Report, SaidResource } from '../holdings/report-state.ts';
 import type { NodeState } from '../state.ts';
 import { isAddress } from './addresses.ts';
 import { groupNamed } from './group-named.ts';
-import type { GroupState } from './group-state.ts';
 
 /** Eight hexadecimal digits. What answers for one address is one thing, whatever its mask or device. */
 export function resourceId(resource: ResourceConfiguration): string {
@@ -44,9 +43,12 @@ const nameless = ({ args: [call = '', ...others] }: ResourceConfiguration): stri
 ];
 
 /** What this node says of a group. */
-export function saidOf(group: GroupState, claims: readonly ResourceConfiguration[]): readonly SaidResource[] {
+export function saidOf(
+  inForce: readonly ResourceConfiguration[],
+  claims: readonly ResourceConfiguration[],
+): readonly SaidResource[] {
   return [
-    ...group.configuration.resources.map((resource) => ({ id: resourceId(resource), claimed: false })),
+    ...inForce.map((resource) => ({ id: resourceId(resource), claimed: false })),
     ...claims.map((resource) => ({ id: resourceId(resource), claimed: true })),
   ];
 }

@@ -306,6 +306,19 @@ it.each(['dead', 'init'])('gives way to a node that has renamed it alone, and sa
   expect(pair.held).toEqual({ [home]: [], [other(home)]: ['present'] });
 });
 
+it('gives way to a deaf node whose daemon has never known the former name', () => {
+  const [former, present] = [new Pair(cibOf(service('former'))), new Pair(cibOf(service('present')))];
+  const home = homeOf(former, 'former');
+  const hears = former.cutPower(other(home)).nodes[home];
+  const deaf = present.cutPower(home).rounds(20).nodes[other(home)];
+  expect([former.held[home], present.held[other(home)]]).toEqual([['former'], ['present']]);
+  hears.heard(true);
+  const status = messageOf('status', { st: 'active', dt: '12c', pbver: '1', pbsees: 'init', pbto: '0' });
+  const fields = [...status.fields, ...deaf.ofType('advertise').at(-1)!.fields];
+  for (let count = 0; count < 10; count += 1) hears.pass(100).message({ fields });
+  expect(former.held[home]).toEqual([]);
+});
+
 describe('what the configuration does not name any more', () => {
   const chain = `<group id="all">${dummy('disk')}${dummy('database')}${dummy('website')}</group>`;
 

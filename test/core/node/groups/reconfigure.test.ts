@@ -4,7 +4,6 @@ import { groupKey } from '../../../../src/core/base/types.ts';
 import type { GroupConfiguration } from '../../../../src/core/config/configuration.ts';
 import { planChange } from '../../../../src/core/node/groups/change-plan.ts';
 import { saidLists } from '../../../../src/core/node/groups/claims.ts';
-import { createGroup } from '../../../../src/core/node/groups/group-state.ts';
 import { digestOfLists, resourceId, saidOf } from '../../../../src/core/node/groups/resource-lists.ts';
 import { messageOf } from '../../../../src/core/transport/message.ts';
 import { inventoryOf, LoneNode, ms, node1, nodeOptions, resourceOf, vip, web } from '../lone-node.ts';
@@ -20,7 +19,7 @@ function reread(node: LoneNode, groups: readonly GroupConfiguration[]): LoneNode
 
 /** What a peer says of its lists: of the groups of the node under test, in their order. */
 function saying(node: LoneNode, groups: readonly GroupConfiguration[], ack = node.state.reportVersion): LoneNode {
-  const said = groups.map((group) => ({ key: group.key, said: saidOf(createGroup(group, 1), []) }));
+  const said = groups.map((group) => ({ key: group.key, said: saidOf(group.resources, []) }));
   const statements = said.map(({ key, said: resources }) => ({
     key,
     letter: key === 'web' || key === 'early' ? ('r' as const) : ('-' as const),
@@ -73,7 +72,7 @@ it('is not started on the strength of lists that the same change has made differ
   const node = LoneNode.settled({ groups: [before, vip] });
   // The peer runs it in its group, and says only that its lists are those that ours are for a moment of the change.
   const lists = digestOfLists(
-    [before, withSecond].map((group) => ({ key: group.key, said: saidOf(createGroup(group, 1), []) })),
+    [before, withSecond].map((group) => ({ key: group.key, said: saidOf(group.resources, []) })),
   );
   const { peer } = node.forget().state;
   peer.report = { ...peer.report!, lists };
