@@ -9,6 +9,7 @@ import { type Field, messageOf } from '../transport/message.ts';
 import { attributeFields, attributesChanged, attributeText } from './attributes.ts';
 import { fencingFields, fencingWordText } from './fencing/pair-rule.ts';
 import { fencedGeneration } from './fencing/proof.ts';
+import { isAddress } from './groups/addresses.ts';
 import { saidLists } from './groups/claims.ts';
 import { foundWord } from './groups/found.ts';
 import type { GroupState } from './groups/group-state.ts';
@@ -28,6 +29,7 @@ export function publish(state: NodeState, manager: Manager): void {
   const word = manager.word(state);
   const ack = state.peer.report?.version ?? 0;
   const status = wireStatus(state);
+  const before = state.reportSaid;
   const changed = !isStillTrue(state, word) && takeReport(state, word);
   const digest = state.options.configurationDigest;
   const isNews = changed || ack !== state.ackSent || status !== state.statusSent || digest !== state.digestSent;
@@ -36,9 +38,10 @@ export function publish(state: NodeState, manager: Manager): void {
   const isDue = isNews || isElse;
   if (!isDue && !isClassic(state)) return;
   const fields = encodeReport(state.reportSaid!, { version: state.reportVersion, ack });
-  const immediately = isElse || status !== state.statusSent || !isLookingAround(state);
+  const isPassing = changed && ack === state.ackSent && isReleasingAddresses(state, before);
+  const immediately = isElse || status !== state.statusSent || !(isPassing || isLookingAround(state));
   if (isDue) advertise(state, status, ack, fields, immediately);
-  if (changed || isClassic(state)) sayResource(state, fields);
+  if ((changed && !isPassing) || isClassic(state)) sayResource(state, fields);
 }
 
 /** The report is put together anew; true: it says something else than the last one. */
@@ -91,6 +94,20 @@ function isSameReach(said: Report['pings'], now: Report['pings']): boolean {
  */
 const isLookingAround = ({ crm, probes }: NodeState): boolean => crm !== undefined && probes.size >= manyProbes;
 const manyProbes = 8;
+
+/**
+ * No letter has changed but those of addresses that are being taken away. That is over within a millisecond, and is said then: both
+ * nodes would still be busy with the word that it has begun, and its answer, while a client waits.
+ */
+function isReleasingAddresses(state: NodeState, before: Report | undefined): boolean {
+  const { groups } = state;
+  if (state.crm !== undefined || isClassic(state) || before?.groups.length !== groups.length) return false;
+  const changed = groups.filter(({ letter }, at) => letter !== before.groups[at]!.letter);
+  return (
+    changed.length > 0 &&
+    changed.every(({ letter, configuration }) => letter === 'p' && configuration.resources.every(isAddress))
+  );
+}
 
 function advertise(
   state: NodeState,

@@ -3,7 +3,7 @@ import { changeOwner } from '../../../src/core/node/groups/group-state.ts';
 import { changeLetter } from '../../../src/core/node/holdings/holding.ts';
 import { decodeReport } from '../../../src/core/node/holdings/report.ts';
 import { textOf } from '../../../src/core/transport/message.ts';
-import { answering, LoneNode, node1, node2 } from './lone-node.ts';
+import { answering, LoneNode, node1, node2, resourceOf, vip } from './lone-node.ts';
 
 const reportsOf = (node: LoneNode) => node.ofType('advertise').map(({ fields }) => decodeReport({ fields })!);
 const holdsOf = (node: LoneNode) =>
@@ -108,5 +108,27 @@ describe('the classic resource message', () => {
     const node = new LoneNode().boot();
     const { message } = node.ofType('send')[0]!;
     expect(decodeReport(message)).toEqual(reportsOf(node)[0]);
+  });
+});
+
+describe('that a group is being stopped for the other node', () => {
+  const saidOf = (node: LoneNode) =>
+    node.ofType('advertise').map(({ immediately }, at) => `${reportsOf(node)[at]!.groups[0]!.letter} ${immediately}`);
+  function giving(...resources: string[]): LoneNode {
+    const node = LoneNode.settled({ groups: [{ ...vip, resources: resources.map(resourceOf) }] });
+    node.answer = () => 'hold';
+    return node.command({ verb: 'standby', scope: 'all' }).forget().asks('other', 'vip');
+  }
+
+  it('is said at once of a service', () => {
+    const node = giving('10.0.0.1', 'apache');
+    expect([saidOf(node), holdsOf(node)]).toEqual([['p true'], ['local 0']]);
+  });
+
+  it('waits for the next keepalive if it is an address, whose end is said at once', () => {
+    const node = giving('10.0.0.1');
+    expect([saidOf(node), holdsOf(node)]).toEqual([['p false'], []]);
+    node.result(node.held[0]!, 'done');
+    expect([saidOf(node), holdsOf(node)]).toEqual([['p false', 'o true'], ['none 1']]);
   });
 });

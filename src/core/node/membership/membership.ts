@@ -12,6 +12,7 @@ import { peerIsAnother } from '../fencing/order.ts';
 import { standDownFencing } from '../fencing/workflow.ts';
 import { forgetStatements, statementOf } from '../holdings/facts.ts';
 import { decodeReport } from '../holdings/report.ts';
+import type { Report } from '../holdings/report-state.ts';
 import { isClassic, type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { followDifference } from './configuration-difference.ts';
 import { sendToLife } from './life.ts';
@@ -237,7 +238,7 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
     if (peer.deafSinceUs !== undefined && report.version > (last?.version ?? 0)) peer.fresh = false;
     return;
   }
-  if (report.stage === 'leaving' && peer.report?.stage !== 'leaving') peerIsLeaving(state);
+  if (beginsToLeave(last, report)) peerIsLeaving(state);
   const ranBefore = last?.groups === report.groups ? [] : state.groups.filter((group) => runsAtPeer(state, group));
   peer.report = report;
   for (const group of ranBefore) if (!runsAtPeer(state, group)) group.ranUntilUs = state.nowUs;
@@ -248,6 +249,12 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
   }
   peer.reportUs = state.nowUs;
   peer.fresh = true;
+}
+
+/** One that had only addresses to let go of may say no more than that it has left (publish.ts). */
+function beginsToLeave(last: Report | undefined, { stage }: Report): boolean {
+  if (stage === 'leaving') return last?.stage !== 'leaving';
+  return stage === 'left' && last?.stage === 'member' && last.groups.some(({ letter }) => letter === 'r');
 }
 
 const runsAtPeer = (state: NodeState, group: NodeState['groups'][number]): boolean =>

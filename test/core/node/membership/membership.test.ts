@@ -142,6 +142,12 @@ describe('reports', () => {
     expect(node.ofType('record').map(({ record }) => record.kind)).toEqual(['handoverRequested']);
   });
 
+  it('tell it of one that has let go of everything before it could say so, once', () => {
+    const left = { stage: 'left' } as const;
+    const node = LoneNode.settled().says({ web: 'o' }, left).says({}, left);
+    expect(node.logged.filter((code) => code === 'peer-leaving')).toHaveLength(1);
+  });
+
   it('carry the deadtime and the configuration that the peer has', () => {
     const node = LoneNode.settled().says({}, { fields: { dt: '7d0', pbdig: 'abc' } });
     expect(node.state.peer.deadtimeMs).toBe(2000);
