@@ -252,6 +252,20 @@ describe('what is kept', () => {
     expect(kinds().includes('digest')).toBe(isDigested);
   });
 
+  it('has the digest of a decision wait while an address is on its way to this node', () => {
+    const { engine, flight, kinds } = recorder();
+    const { node } = engine;
+    const event = { type: 'timer', nowUs: second } as const;
+    node.handover = { reason: 'peer', scope: 'all', keys: [], requestId: undefined, startedUs: second, moving: false };
+    flight.witness.before(node, event);
+    flight.witness.after(node, event, [operation(1, 'start')] as never);
+    flight.settled(second);
+    expect(kinds()).not.toContain('digest');
+    node.handover = undefined;
+    flight.settled(second);
+    expect(kinds()).toContain('digest');
+  });
+
   it('has the last 500 lines for the timeline, oldest first, with their age', () => {
     const { flight } = recorder();
     for (let number = 1; number <= 600; number++)

@@ -81,8 +81,9 @@ export function createStepWriter(sink: StepSink): StepWriter {
 
   function isDigestDue(state: NodeState, nowUs: Microseconds): boolean {
     if (step === digested.step || state.groups.length > digestGroupsMax) return false;
-    // While something is being started or stopped nothing waits for a digest.
-    const isSoon = decided && state.groups.every(({ inFlight }) => inFlight === undefined);
+    // While something is being started, stopped or handed over nothing waits for a digest.
+    const isSoon =
+      decided && state.handover === undefined && state.groups.every(({ inFlight }) => inFlight === undefined);
     const pauseUs = isSoon ? digestPauseUs : digestUs;
     return step - digested.step >= digestSteps || nowUs - digested.us >= pauseUs;
   }
