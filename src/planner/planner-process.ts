@@ -15,6 +15,7 @@ import { createPlainFiles } from '../io/files/plain-files.ts';
 import { preparePrivateDirectory } from '../io/files/private-directory.ts';
 import { keepConfigured } from '../io/planner/last-configured.ts';
 import type { FromPlanner, ToPlanner } from '../io/planner/messages.ts';
+import { shrinkAtRest } from '../io/system/heap.ts';
 import type { PlainFiles } from '../ports/plain-files.ts';
 import type { Configured } from '../ports/planner.ts';
 import type { CibRead } from '../protocol/cib-messages.ts';
@@ -199,7 +200,12 @@ export class PlannerProcess {
 const lockMs = 8000;
 
 export async function runPlanner(directory: string, names: KeeperNames, answerCommand?: AnswerCommand): Promise<void> {
-  const tell = (message: FromPlanner): void => void process.stdout.write(`${JSON.stringify(message)}\n`);
+  const worked = shrinkAtRest();
+  // Whatever it does ends in a word to the daemon, or begins with a look at the situation.
+  const tell = (message: FromPlanner): void => {
+    process.stdout.write(`${JSON.stringify(message)}\n`);
+    worked();
+  };
   const lines = createInterface({ input: process.stdin })[Symbol.asyncIterator]();
   const prepared = preparePrivateDirectory(directory);
   if (!prepared.ok) return giveUp(tell, prepared.problem);

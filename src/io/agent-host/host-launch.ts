@@ -20,10 +20,12 @@ const nodeFlags = [
   '--max-semi-space-size=1',
   '--no-flush-bytecode',
   '--optimize-for-size',
+  '--compact-on-every-full-gc',
   '--initial-old-space-size=8',
   '--max-old-space-size=128',
   '--v8-pool-size=1',
   '--no-memory-reducer',
+  '--expose-gc',
   '--no-warnings',
 ];
 

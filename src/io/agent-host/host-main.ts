@@ -2,6 +2,7 @@
  * The agent host: a process of its own that runs agents, knows what it started, and outlives the daemon as guardian.
  * It is kept small (its memory is the price of every fork) and imports little. One daemon at a time speaks to it.
  */
+
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
@@ -17,6 +18,7 @@ import { createNetworkTools, nativeNetwork } from '../netlink/network-tools.ts';
 import { createClock } from '../system/clock.ts';
 import { endProcess } from '../system/end-process.ts';
 import { nodeHashes } from '../system/hashes.ts';
+import { collectGarbage } from '../system/heap.ts';
 import { rebootMachine } from '../system/reboot.ts';
 import { keepPaceToOurselves } from '../system/start-priority.ts';
 import { openWatchdogDevice } from '../system/watchdog-device.ts';
@@ -351,7 +353,9 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
     endFencing();
     guardian.disconnected();
   });
-  const rehearsed = nativeNetwork() ? warmUp(net, clock, unsetSettings) : Promise.resolve();
+  // Or the first full collection falls into one of the first operations. With something to guard there is no time for it.
+  const tidy = (): void => (inventory.isEmpty() && !executor.isBusy() ? collectGarbage() : undefined);
+  const rehearsed = nativeNetwork() ? warmUp(net, clock, unsetSettings).then(tidy) : Promise.resolve();
   const priority = createHostPriority(rehearsed, (problem) => log('warning', problem));
 }
 

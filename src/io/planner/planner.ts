@@ -32,7 +32,9 @@ const lineBytesMax = 64 << 20;
 const nodeFlags = [
   '--single-threaded',
   '--no-opt',
-  '--max-semi-space-size=2',
+  '--max-semi-space-size=1',
+  '--expose-gc',
+  '--compact-on-every-full-gc',
   '--initial-old-space-size=12',
   '--heap-growing-percent=25',
   '--no-warnings',

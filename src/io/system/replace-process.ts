@@ -18,9 +18,10 @@ export const realtimeNodeFlags: readonly string[] = [
   '--no-opt',
   '--no-flush-bytecode',
   '--no-memory-reducer',
-  '--max-semi-space-size=2',
+  '--max-semi-space-size=1',
   '--initial-old-space-size=16',
   '--heap-growing-percent=25',
+  '--expose-gc',
 ];
 
 /** F_SETFD of fcntl(2). */
