@@ -38,6 +38,7 @@ interface Row {
   readonly startedS: number;
   /** The longest time in which a host said nothing; only where it speaks to the port of heartbeat. */
   readonly longestSilenceMs: number | undefined;
+  /** Of each host at each reading. */
   readonly hosts: readonly Memory[];
 }
 
@@ -47,7 +48,9 @@ interface Memory {
 }
 
 /** For processes to come to rest after a start. */
-const restMs = 15_000;
+const restMs = 5000;
+/** Memory rises and falls with the garbage of monitors: it is read once a second, and the most counts. */
+const readings = 30;
 const options = new Command('bench:resources')
   .description('start of many resources: time, late keepalives, memory')
   .option('--resources <number>', 'how many', '300')
@@ -120,7 +123,7 @@ async function measure(product: Product, count: number): Promise<Row> {
     );
     const endedMs = lab.nowUs() / 1000;
     await sleep(restMs);
-    const hosts = lab.hosts.map((host) => memoryOf(host, product));
+    const hosts = await readMemory(lab, product);
     const longestSilenceMs = longestSilence(listener.output(), beganMs, endedMs);
     return { product: product.name, startedS: round((endedMs - beganMs) / 1000), longestSilenceMs, hosts };
   } finally {
@@ -179,11 +182,22 @@ function longestSilence(heard: string, fromMs: number, toMs: number): number | u
   return longest === undefined ? undefined : round(longest);
 }
 
-function memoryOf(host: Host, { isOwn }: Product): Memory {
-  const texts = host
-    .processes()
-    .filter(({ argv }) => isOwn(argv))
-    .map(({ pid }) => readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8'));
+/** Of the processes that stay: between fork and exec an agent has the command line, and all the memory, of its parent. */
+async function readMemory({ hosts }: Lab, { isOwn }: Product): Promise<Memory[]> {
+  const pidsOn = (host: Host): number[] => host.processes().flatMap(({ argv, pid }) => (isOwn(argv) ? [pid] : []));
+  const before = hosts.flatMap(pidsOn);
+  await sleep(1000);
+  const staying = hosts.map((host) => pidsOn(host).filter((pid) => before.includes(pid)));
+  const read: Memory[] = [];
+  for (let reading = 0; reading < readings; reading += 1) {
+    read.push(...staying.map(memoryOf));
+    await sleep(1000);
+  }
+  return read;
+}
+
+function memoryOf(pids: readonly number[]): Memory {
+  const texts = pids.map((pid) => readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8'));
   const megabytes = (name: string): number => {
     const sizes = texts.map((text) => Number(new RegExp(`^${name}:\\s+(\\d+) kB`, 'm').exec(text)?.[1] ?? 0));
     return Math.round(sizes.reduce((sum, size) => sum + size, 0) / 1024);
