@@ -1,8 +1,11 @@
 /**
- * `npm run bench:idle`: what a pair costs that has nothing to do. One group, one link; processor time and memory of the
- * daemon and of the agent host of one of the two nodes, over some seconds after the pair has come to rest.
+ * `npm run bench:idle`: what a pair costs that has nothing to do. One group, one link, two ping addresses; processor time and
+ * memory of the daemon and of the agent host of one of the two nodes, over some seconds after the pair has come to rest. Beside it
+ * Node.js that does nothing but exchange signed datagrams: on a virtual machine both vary threefold from day to day.
  */
+import { join } from 'node:path';
 import { Command } from 'commander';
+import { realtimeNodeFlags } from '../../src/io/system/replace-process.ts';
 import { enterLab } from '../lab/enter.ts';
 import type { Host } from '../lab/host.ts';
 import { createLab } from '../lab/lab.ts';
@@ -34,14 +37,16 @@ const program = new Command('bench:idle')
 
 await enterLab(import.meta.url, async () => {
   const options = program.parse().opts<Options>();
-  const results: { keepaliveMs: number; costs: Cost[] }[] = [];
+  const results: { keepaliveMs: number; costs: Cost[]; bareNodePercent: number }[] = [];
   for (const keepalive of options.keepalive) {
     const costs = await measure(Number(keepalive), Number(options.seconds));
     const together = costs.reduce((sum, { cpuPercent }) => sum + cpuPercent, 0);
-    results.push({ keepaliveMs: Number(keepalive), costs });
+    const bareNodePercent = await measureBareNode(keepalive, Number(options.seconds));
+    results.push({ keepaliveMs: Number(keepalive), costs, bareNodePercent });
     if (options.json) continue;
     for (const cost of costs) console.log(describe(Number(keepalive), cost));
-    console.log(`keepalive ${keepalive} ms: together ${together.toFixed(2)} % of a core`);
+    const beside = `${(together / bareNodePercent).toFixed(1)} times the ${bareNodePercent.toFixed(2)} % of bare Node.js`;
+    console.log(`keepalive ${keepalive} ms: together ${together.toFixed(2)} % of a core, ${beside}`);
   }
   if (options.json) console.log(JSON.stringify({ apiVersion: '1', results }, null, 2));
   return 0;
@@ -72,6 +77,24 @@ async function measure(keepaliveMs: number, seconds: number): Promise<Cost[]> {
       costs.push({ process, cpuPercent, ...(await memoryOf(host, pids[process])) });
     }
     return costs;
+  } finally {
+    await lab.close();
+  }
+}
+
+async function measureBareNode(keepaliveMs: string, seconds: number): Promise<number> {
+  const lab = await createLab();
+  try {
+    const [host, peer] = [lab.host('node1'), lab.host('node2')];
+    const argv = [process.execPath, ...realtimeNodeFlags, join(import.meta.dirname, 'bare-keepalives-main.js')];
+    const bare = await host.spawn([...argv, '192.168.1.8', keepaliveMs]);
+    await peer.spawn([...argv, '192.168.1.6', keepaliveMs]);
+    await sleep(warmUpMs);
+    const pid = Number(bare.output());
+    const beforeMs = await runTimeMs(host, pid);
+    const beganMs = performance.now();
+    await sleep(seconds * 1000);
+    return (100 * ((await runTimeMs(host, pid)) - beforeMs)) / (performance.now() - beganMs);
   } finally {
     await lab.close();
   }
