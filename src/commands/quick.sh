@@ -252,13 +252,16 @@ printf '%s<<<\n' "$text" 1<>"$fifo"
 spins=200 tries=0 triesMax=400
 [ "$kind" = reboot ] || spins=5 triesMax=2000
 # What was taken and is neither owed nor in force any more was refused: the whole program says why.
-taken=''
+taken='' before=$found overtaken=''
 while [ $tries -lt $triesMax ]; do
   if [ -n "$owed" ] && [ -e "$owed" ]; then taken=1
   elif look && [ "$task" = update ] && [ "$found" = "$value" ]; then exit 0
   elif [ "$task" = delete ] && [ ! -e "$file" ]; then exit 0
-  elif [ -n "$taken" ]; then break; fi
+  elif [ -n "$taken" ]; then break
+  # Somebody else has changed it too. Said again, this would undo what came later; if that came earlier, this follows in a moment.
+  elif [ "$kind" = reboot ] && [ -z "$overtaken" ] && [ "$found" != "$before" ]; then overtaken=1 spins=0 triesMax=$((tries + 5)); fi
   tries=$((tries + 1))
   [ $tries -lt $spins ] || sleep 0.01
 done
+[ -z "$overtaken" ] || exit 0
 whole "$@"

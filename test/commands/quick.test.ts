@@ -18,6 +18,8 @@ let fifo: Fifo | undefined;
 let wishes: unknown[] = [];
 let owed: OwedAttributes;
 let commits = true;
+/** What somebody else sets it to right after each change. */
+let overtaking: string | undefined;
 const committed: unknown[] = [];
 
 /** As the planner does: first what scripts read, then the word that nothing is owed any more. */
@@ -45,6 +47,7 @@ beforeEach(() => {
   });
   wishes = [];
   commits = true;
+  overtaking = undefined;
   committed.length = 0;
   owed = new OwedAttributes(join(folder, 'owed'), (error) => {
     throw error;
@@ -61,7 +64,8 @@ beforeEach(() => {
         const command = wish?.ok && wish.value.kind === 'command' ? wish.value.command : undefined;
         wishes.push(command ?? (wish?.ok ? wish.value : undefined));
         if (command?.verb !== 'attribute') continue;
-        const { name, value, node = 'node1' } = command;
+        const { name, node = 'node1' } = command;
+        const value = overtaking ?? command.value;
         files.said(value === undefined ? { node, name } : { node, name, value });
       }
     },
@@ -113,6 +117,13 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     expect(await call('crm_attribute --promotion -v 5')).toBe('0');
     expect(await call('attrd_updater -n gone -D')).toBe('0');
     expect(wishes).toEqual([]);
+  });
+
+  it.each(['-v 10', '-D'])('does not say %s again over the change that came right after it', async (change) => {
+    files.said({ node: 'node1', name: 'master-db', value: '5' });
+    overtaking = '100';
+    expect(await call(`crm_attribute --promotion ${change}`)).toBe('0');
+    expect(wishes).toHaveLength(1);
   });
 
   it('takes an attribute away', async () => {
