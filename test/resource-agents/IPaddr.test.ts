@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { NetworkAddress, NetworkLink, NetworkRoute } from '../../resource-agents/context.ts';
 import { IPaddr } from '../../resource-agents/IPaddr.ts';
 import { bytesOfAddress, textOfAddress } from '../../resource-agents/ipaddr/address-text.ts';
@@ -59,6 +59,17 @@ describe('where an address goes', () => {
       label: 'eth0:x',
       broadcast: bytesOfAddress('192.168.1.200'),
     });
+  });
+
+  it.each([
+    [{ cidr_netmask: '24', nic: 'eth0' }, 0],
+    [{ nic: 'eth0' }, 1],
+    [{ cidr_netmask: '24' }, 1],
+  ])('with %j lists the routes %i times: a router has many, and a client waits', async (written, count) => {
+    const { context } = fakeContext(machine(), { ip: '192.168.1.100', ...written });
+    const listed = vi.spyOn(context.net, 'routes');
+    expect(await IPaddr.start(context)).toMatchObject({ exitCode: 0 });
+    expect(listed).toHaveBeenCalledTimes(count);
   });
 
   it('finds device and netmask by the longest connected route with the lowest metric, and computes the broadcast', async () => {

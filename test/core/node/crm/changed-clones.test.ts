@@ -47,6 +47,18 @@ const later = {
   'is globally unique': { cib: clone({ 'globally-unique': 'true' }), count: 0 },
 };
 
+it('an instance that was taken in hand while its promotion was being planned is not promoted', () => {
+  const pair = new Pair(clone(promotable));
+  const [coordinator, node] = [pair.nodes.node1, pair.nodes.node2.forget()];
+  wantAttribute(node.state, 'master-db', '10', 0);
+  node.heard();
+  const isOffered = () => coordinator.state.groups.some(({ key, letter }) => key === role && letter === 'o');
+  for (let round = 0; round < 14 && !isOffered(); round += 1) pair.rounds(1);
+  expect([isOffered(), node.changes]).toEqual([true, []]);
+  node.command({ verb: 'unmanage', group: 'db', at: 'now' });
+  expect(pair.rounds(14).nodes.node2.changes).toEqual([]);
+});
+
 describe.each(['node1', 'node2'] as const)('a clone that is promoted on %s', (home) => {
   it.each(Object.entries(later))(
     '%s: it is demoted before it stops, and what is beside it goes on',
