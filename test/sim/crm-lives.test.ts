@@ -9,3 +9,10 @@ it.each([2, 3, 4, 6, 8, 17, 20, 6082, 6115, 7173, 8134, 6051, 6187, 8125, 8148, 
     expect(faults).toBeGreaterThan(0);
   },
 );
+
+it('a life from which reloads were taken out, as shrinking does, is planned by the configuration of those that are left', () => {
+  const plan = crmPlan(20017907);
+  const reloads = plan.faults.filter(({ kind }) => kind === 'reload');
+  expect(reloads.length).toBeGreaterThan(2);
+  expect(runCrm({ ...plan, faults: reloads.slice(-1) }).violation).toBeUndefined();
+});

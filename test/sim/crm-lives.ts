@@ -14,7 +14,7 @@ import type { Plan } from '../../src/simulator/plan.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
 import { nodeNames } from '../../src/simulator/world/setup.ts';
 import { type CrmScene, chain, cibOf, filesOf, movable, replicated } from './crm-configurations.ts';
-import { digestOf, laterScenes, withVersions } from './crm-reloads.ts';
+import { digestOf, laterScenes, versionsIn, withVersions } from './crm-reloads.ts';
 import { type Outcome, type RunOptions, runPlan } from './run-seed.ts';
 import { drawPlan } from './swarm.ts';
 
@@ -103,8 +103,7 @@ export function adviserFor(scene: CrmScene, { setup }: Plan): Adviser {
 }
 
 export function runCrm(plan: Plan, options: RunOptions = {}): Outcome {
-  const reloads = plan.faults.filter(({ kind }) => kind === 'reload').length;
-  return runScenes(plan, laterScenes(sceneOf(plan.seed), plan.seed, reloads), options);
+  return runScenes(plan, laterScenes(sceneOf(plan.seed), plan.seed, versionsIn(plan.faults)), options);
 }
 
 /** Each reload brings the next one. */

@@ -78,6 +78,10 @@ const add: Edit = (members, _, version) => {
 /** Equal on both nodes, and by its beginning another one for each version. */
 export const digestOf = (version: number): string => String(version).padStart(16, '0').repeat(2);
 
+/** Up to the last one that is written: a plan that was shrunk lacks some before it. */
+export const versionsIn = (faults: readonly Fault[]): number =>
+  Math.max(0, ...faults.map(({ files }) => Number(files?.crmDigest?.slice(0, 16) ?? -1) + 1));
+
 /** Each reload writes the next version. */
 export function withVersions(reloads: readonly Fault[], begin: CrmScene, seed: number): Fault[] {
   return withScenes(reloads, laterScenes(begin, seed, reloads.length));
