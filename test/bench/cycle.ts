@@ -19,6 +19,8 @@ export interface Sample {
   readonly doubleOwnerMs: number;
   /** The address was not where it belonged when the event began: it had moved by itself. Not an outage of the event. */
   readonly strayed: boolean;
+  /** How long the machine kept even the probe, at a higher priority, from running. */
+  readonly stallMs: number;
 }
 
 export interface Standing {
@@ -143,6 +145,7 @@ export class Bench {
       event,
       outageMs: outage.ms,
       doubleOwnerMs,
+      stallMs: round(await this.probe.longestStallMs(fromUs)),
       strayed: before !== (event === 'failback' ? 'node2' : 'node1'),
     };
   }

@@ -37,6 +37,8 @@ interface Row {
   readonly doubleOwnerMs: number;
   /** Runs that do not count, for the address had moved by itself before. */
   readonly strayed: number;
+  /** The longest that the machine itself stood still during one of the runs. */
+  readonly stallMs: number;
 }
 
 const program = new Command('bench:failover')
@@ -101,9 +103,10 @@ function rowsOf(bench: Bench, samples: readonly Sample[], timers: Timers): Row[]
     const counted = own.filter((sample) => !sample.strayed);
     const outagesMs = counted.map((sample) => sample.outageMs);
     const strayed = own.length - counted.length;
+    const stallMs = Math.max(...own.map((sample) => sample.stallMs));
     return counted.length === 0
       ? []
-      : [{ product: bench.contender.name, ...timers, event, outagesMs, doubleOwnerMs, strayed }];
+      : [{ product: bench.contender.name, ...timers, event, outagesMs, doubleOwnerMs, strayed, stallMs }];
   });
 }
 
@@ -117,6 +120,7 @@ function printTable(rows: readonly Row[]): void {
       maxMs.toFixed(1),
       row.strayed,
       row.doubleOwnerMs.toFixed(0),
+      row.stallMs.toFixed(0),
       shareOfKeepalived(row, rows),
     ];
     return [row.product, row.event, `${row.keepaliveMs}/${row.deadtimeMs}`, ...figures.map(String)];
@@ -131,6 +135,7 @@ function printTable(rows: readonly Row[]): void {
     'max',
     'strayed',
     'two owners ms',
+    'machine stood ms',
     'of keepalived',
   ];
   console.log(formatTable(header, cells, 3));
