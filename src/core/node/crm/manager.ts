@@ -13,6 +13,7 @@ import { statementOf } from '../holdings/facts.ts';
 import type { CrmWord } from '../holdings/report-state.ts';
 import { answer, type Manager } from '../manager.ts';
 import { isStepFull } from '../pace.ts';
+import { settleCutOff } from '../ping/cut-off.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { isFit, peerWord, settleCoordinator } from './coordinator.ts';
 import type { CrmState } from './crm-state.ts';
@@ -96,6 +97,7 @@ function settle(state: NodeState): void {
   dropExpired(state, crm);
   hearFailures(state, crm, peerWord(state)?.failures);
   settleWaiting(state, crm);
+  settleCutOff(state);
   const stage = stageOf(state);
   if (stage !== 'member' && stage !== 'leaving') return;
   if (crm.coordinator === state.options.self) coordinate(state, crm);

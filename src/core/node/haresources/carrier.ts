@@ -1,17 +1,18 @@
 /**
  * The address is where clients can reach it. A group whose device has had no carrier for two seconds is given to the peer
  * if that has said for as long that clients could reach it there: given, never taken, so that a mistake on one side moves
- * nothing. Home by the rule of ipfail. And a node without any carrier takes nothing over: it is the one that is cut off.
+ * nothing. Home by the rule of ipfail.
  */
 
 import { arm, disarm } from '../../base/timers.ts';
-import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
+import { type Microseconds, usPerSecond } from '../../base/types.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';
 import { statementOf } from '../holdings/facts.ts';
 import { lostForUs } from '../ping/carrier-state.ts';
-import { isCutOff, outlookFor, servedHere } from '../ping/carrier-view.ts';
+import { outlookFor, servedHere } from '../ping/carrier-view.ts';
+import { settleCutOff } from '../ping/cut-off.ts';
 import { livePingNodes } from '../ping/ping-nodes.ts';
 import { peerReach } from '../ping/reach.ts';
 import { isClassic, type NodeState, stageOf } from '../state.ts';
@@ -24,7 +25,7 @@ export function settleCarrier(state: NodeState): void {
   const { carrier } = state;
   if (carrier.outlook === undefined) return;
   noteTimes(state);
-  sayCutOff(state);
+  settleCutOff(state);
   const lost = state.groups.filter((group) => group.letter === 'r' && carrier.lostSinceUs.has(keyOf(group)));
   const due = lost.filter((group) => state.nowUs >= dueUsOf(state, group));
   if (due.length > 0 && !isHandingOver(state)) give(state, due);
@@ -46,23 +47,6 @@ function noteTimes(state: NodeState): void {
 function note(since: Map<string, Microseconds>, key: string, isSo: boolean, nowUs: Microseconds): void {
   if (!isSo) since.delete(key);
   else if (!since.has(key)) since.set(key, nowUs);
-}
-
-function sayCutOff(state: NodeState): void {
-  const { carrier, options } = state;
-  if (isCutOff(state)) {
-    if (hasAlarm(state, 'no-carrier')) return;
-    const devices = carrier.outlook?.cutOff.join(' ') ?? '';
-    const problem = { code: 'no-carrier', fields: { devices, peer: options.peer } };
-    raiseAlarm(state, problem);
-    state.effects.push({ type: 'log', level: 'error', message: problem });
-    return;
-  }
-  endAlarm(state, 'no-carrier');
-  if (carrier.cutOffUs === undefined) return;
-  const overUs = carrier.cutOffUs + options.initdeadMs * usPerMs;
-  if (state.nowUs < overUs) arm(state.timers, 'carrier back', overUs);
-  else carrier.cutOffUs = undefined;
 }
 
 /** A member that hears us and has said so to us as we are now. */

@@ -1,0 +1,16 @@
+/** A node of crm mode that had no carrier when the other one fell silent. */
+import { expect, it } from 'vitest';
+import { cibOf, dummy } from '../../../planner/cluster.ts';
+import { Pair } from './pair.ts';
+
+it('says why it takes nothing over, and does so by itself once the other one has had initdead to be heard', () => {
+  const pair = new Pair(cibOf(dummy('web'), {}, '<rsc_location id="l" rsc="web" node="node1" score="9"/>'));
+  const { node2 } = pair.nodes;
+  node2.give({ type: 'network', outlook: { groups: [], cutOff: ['eth0'] } });
+  pair.cutPower('node1').rounds(10);
+  expect(node2.alarms).toContain('no-carrier');
+  node2.give({ type: 'network', outlook: { groups: [], cutOff: [] } });
+  expect(node2.alarms).not.toContain('no-carrier');
+  expect(node2.pass(node2.state.options.initdeadMs - 1).letters).toBe('-');
+  expect(node2.pass(1).letters).toBe('r');
+});
