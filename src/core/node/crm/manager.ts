@@ -28,7 +28,7 @@ import {
   startedAnew,
 } from './failures.ts';
 import { settleLivingPeer, wantsToEnd } from './fence.ts';
-import { letGoInOrder } from './leave.ts';
+import { leftRunning, letGoInOrder } from './leave.ts';
 import { instancesOf, leaveAlone, leftAloneAt } from './left-alone.ts';
 import { callsOver, followCalls, forgetCalls, tellGroups } from './notices.ts';
 import { isOvertaken, runningNow } from './overtaken.ts';
@@ -157,14 +157,6 @@ function word(state: NodeState): CrmWord | undefined {
     ...calledHere(state),
     ...(wantsToEnd(state, crm) ? { wantsToEnd: true } : {}),
   };
-}
-
-/** The other node leaves, and the policy would leave this running there (not managed, maintenance): a node that leaves runs nothing. */
-function leftRunning(state: NodeState, crm: CrmState): string[] {
-  const { report, presence } = state.peer;
-  if (presence !== 'up' || report?.stage !== 'leaving' || crm.plan !== undefined) return [];
-  if (crm.settledBasis !== basisOf(questionFor(state, crm))) return [];
-  return report.groups.flatMap(({ key, letter }) => (letter === 'r' ? [key] : []));
 }
 
 function outdatedHere(state: NodeState): Pick<CrmWord, 'outdated'> {
