@@ -18,7 +18,9 @@ export function createChains(): Checker {
       const missing = orders.filter(([first, then]) => then === group && !isUp(daemon, first)).map(([first]) => first);
       if (action === 'start' && !isThere && missing.length > 0)
         world.violate('S10', `${machine.name}: starts ${group} before ${missing.join(' ')}`);
-      const left = orders.filter(([first, then]) => first === group && isToStop(daemon, then)).map(([, then]) => then);
+      const left = orders
+        .filter(([first, then]) => first === group && isToStop(daemon, then, group))
+        .map(([, then]) => then);
       if (action === 'stop' && isThere && left.length > 0)
         world.violate('S10', `${machine.name}: stops ${group} before ${left.join(' ')}`);
     },
@@ -29,6 +31,17 @@ export function createChains(): Checker {
 const isUp = ({ engine }: Daemon, key: string): boolean =>
   engine.node.groups.some((group) => group.key === key && group.letter === 'r');
 
-/** What somebody has taken in hand is his, also when what it rests on has to go (S21). */
-const isToStop = ({ engine }: Daemon, key: string): boolean =>
-  engine.node.groups.some((group) => group.key === key && group.letter === 'r' && group.unmanaged === undefined);
+/** What somebody has taken in hand is his, also when what it rests on has to give way (S21). No plan may ask for that. */
+function isToStop(daemon: Daemon, key: string, base: string): boolean {
+  const group = daemon.engine.node.groups.find((each) => each.key === key);
+  return group?.letter === 'r' && (group.unmanaged === undefined || isOrdered(daemon, base));
+}
+
+function isOrdered({ engine: { node } }: Daemon, key: string): boolean {
+  const plan = node.crm?.plan;
+  const planned = [...(plan?.begun ?? [])].map((at) => plan!.tasks[at]!);
+  return (
+    planned.some(({ task, resource, node: at }) => task === 'stop' && resource === key && at === node.options.self) ||
+    node.peer.report?.crm?.stops.includes(key) === true
+  );
+}

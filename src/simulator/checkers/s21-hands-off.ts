@@ -3,8 +3,10 @@
  * node, or something that S1 demands: an own pause, a guardian that has acted, a lost host, a split in which it yields.
  * The release before let an operator take the hands off a group whose handover was under way, and went on with it.
  */
+
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { EngineEvent } from '../../core/engine.ts';
+import { isHeld } from '../../core/node/holdings/letters.ts';
 import { stageOf } from '../../core/node/state.ts';
 import type { Daemon } from '../world/daemon.ts';
 import { type Checker, isLog } from './checker.ts';
@@ -13,6 +15,8 @@ const forcing: ReadonlySet<string> = new Set(['ownPause', 'guardianActed', 'host
 
 export function createHandsOff(): Checker {
   const before = new WeakMap<Daemon, readonly string[]>();
+  /** Have given way in a split, and are not stopped yet: that may take a step or two. */
+  const yielding = new WeakMap<Daemon, readonly unknown[]>();
   const none: readonly string[] = [];
   return {
     stepped(world, daemon, event, effects) {
@@ -24,15 +28,19 @@ export function createHandsOff(): Checker {
           daemon,
           node.groups.flatMap(({ unmanaged, configuration }) => (unmanaged === undefined ? [] : [configuration.key])),
         );
-      if (held.length === 0 || stageOf(node) !== 'member' || isForced(event)) return;
+      if (held.length === 0) return;
+      const now = effects.flatMap((each) => (isLog(each, 'split-yielded') ? [each.message.fields['group']] : []));
+      const yielded = [...(yielding.get(daemon) ?? none), ...now];
+      const isThere = (name: unknown): boolean => node.groups.some(({ key, letter }) => key === name && isHeld(letter));
+      yielding.set(daemon, yielded.filter(isThere));
+      if (stageOf(node) !== 'member' || isForced(event)) return;
       if (daemon.machine.version === 'previous') return;
       for (const effect of effects) {
         if (effect.type !== 'operation' || effect.operation.action === 'announce') continue;
         const { group, action } = effect.operation;
-        const yields = effects.some((each) => isLog(each, 'split-yielded') && each.message.fields['group'] === group);
-        // A role that has yielded is given up beside an instance that stays in hand; none is taken up there.
-        const isHeld = held.includes(group) || (action === 'start' && held.includes(instanceOf(group)));
-        if (!isHeld || yields) continue;
+        // Whether an instance in hand is promoted has to be known all the same.
+        if (action === 'status' && !held.includes(group)) continue;
+        if (!held.some((key) => instanceOf(key) === instanceOf(group)) || yielded.includes(group)) continue;
         world.violate('S21', `${daemon.machine.name}: ${action} of ${group}, which is unmanaged`);
       }
     },

@@ -1,0 +1,40 @@
+/** What S10 and S21 excuse when somebody has taken a resource in hand, and what they do not. */
+import { expect, it } from 'vitest';
+import { createChains } from '../../src/simulator/checkers/s10-chains.ts';
+import { createHandsOff } from '../../src/simulator/checkers/s21-hands-off.ts';
+
+const inHand = { who: 'root', at: 'now' };
+const group = (key: string, unmanaged?: object) => ({ key, letter: 'r', unmanaged, configuration: { key } });
+const stop = (key: string) => ({ type: 'operation', operation: { action: 'stop', group: key } });
+const yields = (key: string) => ({ type: 'log', message: { code: 'split-yielded', fields: { group: key } } });
+
+function scene(groups: object[], more: object = {}) {
+  const objections: string[] = [];
+  const world = { violate: (_: string, text: string) => objections.push(text), truth: { ofGroup: () => [1] } };
+  const machine = { name: 'node1', index: 0, host: { alive: true }, files: { orders: [['disk', 'db']] } };
+  const node = { groups, life: { value: 'member' }, peer: {}, options: { self: 'node1' }, ...more };
+  return { objections, world: world as never, daemon: { machine, engine: { node } } as never };
+}
+
+it.each([
+  ['db', 'db#promoted', [], 1],
+  ['db#promoted', 'db', [], 1],
+  ['db', 'db#promoted', [yields('db#promoted')], 0],
+])('S21: with %s in hand a stop of %s, after %j, has %i objections', (held, stopped, before, count) => {
+  const { objections, world, daemon } = scene([group(held, inHand), group(stopped)]);
+  const checker = createHandsOff();
+  for (const effects of [[], before, [stop(stopped)]]) checker.stepped!(world, daemon, undefined, effects as never);
+  expect(objections).toHaveLength(count);
+});
+
+const tasks = [{ task: 'stop', resource: 'disk', node: 'node1' }];
+
+it.each([
+  ['by its own plan', { crm: { plan: { tasks, begun: new Set([0]) } } }, 1],
+  ['by order of the other node', { peer: { report: { crm: { stops: ['disk'] } } } }, 1],
+  ['because it has to give way', {}, 0],
+])('S10: a disk that is stopped %s under a database in hand', (_, more, count) => {
+  const { objections, world, daemon } = scene([group('disk'), group('db', inHand)], more);
+  createChains().effect!(world, daemon, stop('disk') as never);
+  expect(objections).toHaveLength(count);
+});
