@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { crmPlan, runCrm } from './crm-lives.ts';
 
-it.each([2, 3, 4, 6, 8, 17, 20, 6082, 6115, 7173, 8134, 6051, 6187, 8125, 8148, 20017907])(
+it.each([2, 3, 4, 6, 8, 17, 20, 6082, 6115, 7173, 8134, 6051, 6187, 8125, 8148, 20017907, 20025398])(
   'life %i in crm mode: nothing runs twice, and in the end everything runs',
   (seed) => {
     const { violation, faults } = runCrm(crmPlan(seed));

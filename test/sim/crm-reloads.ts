@@ -78,9 +78,12 @@ const add: Edit = (members, _, version) => {
 /** Equal on both nodes, and by its beginning another one for each version. */
 export const digestOf = (version: number): string => String(version).padStart(16, '0').repeat(2);
 
+const versionOf = (reload: object): number =>
+  Number((reload as { files?: { crmDigest?: string } }).files?.crmDigest?.slice(0, 16) ?? -1);
+
 /** Up to the last one that is written: a plan that was shrunk lacks some before it. */
 export const versionsIn = (faults: readonly Fault[]): number =>
-  Math.max(0, ...faults.map(({ files }) => Number(files?.crmDigest?.slice(0, 16) ?? -1) + 1));
+  Math.max(0, ...faults.map((fault) => (fault.kind === 'reload' ? versionOf(fault) + 1 : 0)));
 
 /** Each reload writes the next version. */
 export function withVersions(reloads: readonly Fault[], begin: CrmScene, seed: number): Fault[] {

@@ -7,6 +7,7 @@
 import { currentFrom } from '../../src/core/cib/store/commit.ts';
 import { type Digest, type Entry, nobody } from '../../src/core/cib/store/entry.ts';
 import type { StoreMessage } from '../../src/core/cib/store/messages.ts';
+import { withRootVersion } from '../../src/core/cib/store/root-element.ts';
 import { currentFile, ringFiles } from '../../src/core/cib/store/shelf.ts';
 import { type Candidate, currentDigest, type StoreEffect, type StoreEvent } from '../../src/core/cib/store/state.ts';
 import type { EngineEffect, EngineEvent } from '../../src/core/engine.ts';
@@ -77,7 +78,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
       node: this.nodes[0].name,
       difference: [],
     };
-    const { bytes } = currentFrom(this.#documentOf(begin), entry, nodeSha256);
+    const { bytes } = currentFrom(withRootVersion(this.#documentOf(begin), entry.version)!, entry, nodeSha256);
     for (const { disk } of this.nodes) {
       for (const name of [ringFiles[0]!, currentFile]) {
         disk.platter.write(`${directory}/${name}`, bytes);

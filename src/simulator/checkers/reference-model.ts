@@ -51,6 +51,8 @@ export class ReferenceModel {
   readonly #withdrawnAt = new Map<string, number>();
   #highestSent = 0;
   #lease: Lease | undefined;
+  /** The newest status of a life that was not on the disk yet: it is taken when that is, without arriving again. */
+  #held: Pick<Lease, 'generation' | 'sequence'> | undefined;
   #highestAccepted = 0;
   #generation: number;
   #operatorSpoke = false;
@@ -78,6 +80,8 @@ export class ReferenceModel {
     const before = transport.accounts.counters.accepted ?? 0;
     const nowUs = this.#daemon.machine.clock();
     take();
+    if (isForUs && packet!.type === 'status' && transport.peer?.pending?.generation === packet!.generation)
+      this.#hold(packet!);
     if (!isFromPeer || (transport.accounts.counters.accepted ?? 0) === before) return;
     const { generation } = packet;
     // Also what it said before it knew of our present life.
@@ -207,11 +211,16 @@ export class ReferenceModel {
     return this.#lease !== undefined && this.#lease.generation >= acceptedGeneration && nowUs < this.#lease.untilUs;
   }
 
+  #hold({ generation, sequence }: VerifiedPacket): void {
+    if (this.#held?.generation !== generation || sequence > this.#held.sequence) this.#held = { generation, sequence };
+  }
+
   #extend(packet: VerifiedPacket, nowUs: number): void {
     const { generation, sequence } = packet;
     // A recording of an earlier life prolongs nothing.
     if (this.#lease !== undefined && generation < this.#lease.generation) return;
     if (this.#lease?.generation === generation && sequence <= this.#lease.sequence) return;
+    if (this.#held?.generation === generation && sequence < this.#held.sequence) return;
     // A peer whose deadtime grows lives by the shorter one until this node has said that it knows: the packet that told of
     // the longer one may be among those that were dropped while its generation was written down.
     const sameLife = this.#lease?.generation === generation;
@@ -247,6 +256,7 @@ export class ReferenceModel {
     this.#withdrawnAt.clear();
     this.#highestSent = 0;
     this.#lease = undefined;
+    this.#held = undefined;
     this.#proven = undefined;
     this.#operatorSpoke = false;
   }
