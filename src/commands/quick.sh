@@ -234,6 +234,13 @@ else
   type=pbpermanent delay='' keep='' hidden=''
   if [ "$kind" = crm_config ]; then node=''; else node=${node:-$self}; fi
 fi
+# Somebody else may change it again before this has seen it, and must not be undone. So the daemon says that it has taken this.
+receipt=''
+if [ "$kind" = reboot ] && [ "${node:-$self}" = "$self" ]; then read -r receipt _ </proc/uptime && receipt=$$-$receipt; fi
+isReceived() {
+  [ -n "$receipt" ] && read -r receipts 2>/dev/null <"$known/reboot/.receipts" || return 1
+  case " $receipts " in *" $receipt "*) ;; *) return 1 ;; esac
+}
 text=">>>
 t=$type
 name=$attribute
@@ -242,6 +249,7 @@ ${node:+node=$node
 }${delay:+delay=$delay
 }${keep:+keep=1
 }${hidden:+hidden=1
+}${receipt:+receipt=$receipt
 }"
 [ "$task" = delete ] || text="${text}value=$value
 "
@@ -252,16 +260,14 @@ printf '%s<<<\n' "$text" 1<>"$fifo"
 spins=200 tries=0 triesMax=400
 [ "$kind" = reboot ] || spins=5 triesMax=2000
 # What was taken and is neither owed nor in force any more was refused: the whole program says why.
-taken='' before=$found overtaken=''
+taken=''
 while [ $tries -lt $triesMax ]; do
   if [ -n "$owed" ] && [ -e "$owed" ]; then taken=1
   elif look && [ "$task" = update ] && [ "$found" = "$value" ]; then exit 0
   elif [ "$task" = delete ] && [ ! -e "$file" ]; then exit 0
   elif [ -n "$taken" ]; then break
-  # Somebody else has changed it too. Said again, this would undo what came later; if that came earlier, this follows in a moment.
-  elif [ "$kind" = reboot ] && [ -z "$overtaken" ] && [ "$found" != "$before" ]; then overtaken=1 spins=0 triesMax=$((tries + 5)); fi
+  elif isReceived; then exit 0; fi
   tries=$((tries + 1))
   [ $tries -lt $spins ] || sleep 0.01
 done
-[ -z "$overtaken" ] || exit 0
 whole "$@"

@@ -71,6 +71,7 @@ export interface NodeParts {
   readonly journal: Journal;
   readonly recorder: FlightRecorder;
   readonly attributeSaid: DriverPorts['attributeSaid'];
+  readonly attributeReceived: (receipt: string) => void;
   readonly crm?: CrmMode;
 }
 
@@ -320,6 +321,7 @@ export class RunningNode {
       driver: this.#driver,
       administration: this.#administration,
       keepPermanent: crm === undefined ? undefined : (wish) => crm.keepPermanent(wish),
+      received: this.#parts.attributeReceived,
       log,
       nowMs: () => Math.round(clock.nowUs() / 1000),
     });

@@ -25,6 +25,8 @@ export interface ScriptMessagesOptions {
   readonly administration: Administration;
   /** Where there is a configuration to commit it to. */
   readonly keepPermanent: ((wish: PermanentWish) => boolean) | undefined;
+  /** A command that came with a `receipt` was taken. */
+  readonly received: (receipt: string) => void;
   readonly log: Log;
   readonly nowMs: () => number;
 }
@@ -79,7 +81,7 @@ export function createScriptMessages(options: ScriptMessagesOptions): ScriptMess
     if (!wish.ok) log.write('warning', wish.problem);
     // Whoever asked sees that it was not taken, and commits for himself.
     else if (wish.value.kind === 'permanent') options.keepPermanent?.(wish.value.wish);
-    else void carryOut(wish.value);
+    else void carryOut(wish.value, textOf(item.message, 'receipt'));
   }
 
   function withinLimit(share: number): boolean {
@@ -95,9 +97,9 @@ export function createScriptMessages(options: ScriptMessagesOptions): ScriptMess
     return false;
   }
 
-  async function carryOut(wish: Command): Promise<void> {
+  async function carryOut(wish: Command, receipt: string | undefined): Promise<void> {
     const problem = await problemOf(wish);
-    if (problem === undefined) return;
+    if (problem === undefined) return receipt === undefined ? undefined : options.received(receipt);
     const verb = wish.kind === 'command' ? wish.command.verb : wish.kind === 'nodes' ? wish.verb : 'setNode';
     log.write('warning', { code: 'fifo-command-refused', fields: { verb, reason: describeLine(problem) } });
   }

@@ -146,6 +146,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     journal,
     recorder,
     attributeSaid: attributes.said,
+    attributeReceived: attributes.received,
     ...(crm === undefined ? {} : { crm }),
   });
   keepReserve(directories.stateDir);

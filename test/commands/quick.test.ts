@@ -1,4 +1,5 @@
 /** What agents call in their monitors: answered from small files and through the FIFO, by the shell alone. */
+
 import { spawn } from 'node:child_process';
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,6 +7,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { readScriptMessage } from '../../src/core/node/script-messages.ts';
 import { createClassicStream, readClassicStream } from '../../src/core/transport/classic-stream.ts';
+import { textOf } from '../../src/core/transport/message.ts';
 import { type AttributeFiles, createAttributeFiles } from '../../src/io/files/attribute-files.ts';
 import { type Fifo, openFifo } from '../../src/io/files/fifo.ts';
 import { OwedAttributes } from '../../src/io/files/owed-attributes.ts';
@@ -18,8 +20,8 @@ let fifo: Fifo | undefined;
 let wishes: unknown[] = [];
 let owed: OwedAttributes;
 let commits = true;
-/** What somebody else sets it to right after each change. */
-let overtaking: string | undefined;
+/** What happens to a change in place of being taken; `take` does that. */
+let instead: ((take: () => void) => void) | undefined;
 const committed: unknown[] = [];
 
 /** As the planner does: first what scripts read, then the word that nothing is owed any more. */
@@ -47,7 +49,7 @@ beforeEach(() => {
   });
   wishes = [];
   commits = true;
-  overtaking = undefined;
+  instead = undefined;
   committed.length = 0;
   owed = new OwedAttributes(join(folder, 'owed'), (error) => {
     throw error;
@@ -64,9 +66,13 @@ beforeEach(() => {
         const command = wish?.ok && wish.value.kind === 'command' ? wish.value.command : undefined;
         wishes.push(command ?? (wish?.ok ? wish.value : undefined));
         if (command?.verb !== 'attribute') continue;
-        const { name, node = 'node1' } = command;
-        const value = overtaking ?? command.value;
-        files.said(value === undefined ? { node, name } : { node, name, value });
+        const { name, value, node = 'node1' } = command;
+        const take = (): void => {
+          files.said(value === undefined ? { node, name } : { node, name, value });
+          files.received(item.kind === 'refused' ? '' : (textOf(item.message, 'receipt') ?? ''));
+        };
+        if (instead === undefined) take();
+        else instead(take);
       }
     },
     failed: () => undefined,
@@ -119,12 +125,27 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     expect(wishes).toEqual([]);
   });
 
-  it.each(['-v 10', '-D'])('does not say %s again over the change that came right after it', async (change) => {
-    files.said({ node: 'node1', name: 'master-db', value: '5' });
-    overtaking = '100';
+  const score = (value: string): void => files.said({ node: 'node1', name: 'master-db', value });
+
+  it.each([
+    ['-v 10', '100'],
+    ['-v 10', '5'],
+    ['-D', '100'],
+  ])('does not say %s again over a change to %s that came right after it', async (change, later) => {
+    score('5');
+    instead = (take) => {
+      take();
+      score(later);
+    };
     expect(await call(`crm_attribute --promotion ${change}`)).toBe('0');
     expect(wishes).toHaveLength(1);
   });
+
+  it('does not take the change of somebody else for a sign that its own was taken', async () => {
+    score('5');
+    instead = () => score('7');
+    expect(await call('crm_attribute --promotion -v 10')).toBe('whole crm_attribute.js\n99');
+  }, 60_000);
 
   it('takes an attribute away', async () => {
     files.said({ node: 'node1', name: 'master-db', value: '5' });

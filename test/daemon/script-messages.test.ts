@@ -11,6 +11,7 @@ function messages(problem?: Problem) {
   const commands: NodeCommand[] = [];
   const logged: Problem[] = [];
   const kept: PermanentWish[] = [];
+  const receipts: string[] = [];
   let nowMs = 1000;
   const administration = {
     setNode: vi.fn(() => Promise.resolve(success(undefined))),
@@ -27,6 +28,7 @@ function messages(problem?: Problem) {
     },
     administration,
     keepPermanent: (wish) => kept.push(wish) > 0,
+    received: (receipt) => void receipts.push(receipt),
     log: { write: (_level, message) => void logged.push(message) },
     nowMs: () => nowMs,
   });
@@ -37,10 +39,19 @@ function messages(problem?: Problem) {
   const pass = (durationMs: number): void => {
     nowMs += durationMs;
   };
-  return { say, pass, commands, logged, kept, administration };
+  return { say, pass, commands, logged, kept, receipts, administration };
 }
 
 describe('what scripts write into the FIFO', () => {
+  it.each([
+    [undefined, ['7-1.5']],
+    [{ code: 'attribute-name-invalid', fields: { name: 'a' } }, []],
+  ])('with the problem %j has the receipts %j', async (problem, wanted) => {
+    const { say, receipts } = messages(problem);
+    await say('>>>\nt=pbattribute\nname=a\nvalue=1\nreceipt=7-1.5\n<<<\n');
+    expect(receipts).toEqual(wanted);
+  });
+
   it('by hand as hb_standby does, is a command', async () => {
     const { say, commands, logged } = messages();
     await say('>>>\nt=ask_resources\nrsc_hold=all\ninfo=me\n<<<\n');

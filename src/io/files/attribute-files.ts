@@ -22,6 +22,8 @@ export interface AttributeFiles {
     readonly value?: string;
     readonly isHidden?: boolean;
   }): void;
+  /** A script's change is in force, or was: somebody else may have changed it again by the time that it looks. */
+  received(receipt: string): void;
 }
 
 /** What the planner of an earlier daemon has written: before the next one begins. */
@@ -51,21 +53,30 @@ export function createAttributeFiles(
     writeFileSync(join(directory, 'self'), `${self}\n`);
     writeFileSync(join(directory, 'peer'), `${peer}\n`);
   });
+  const replace = (file: string, line: string, mode = 0o644): void => {
+    const fresh = join(directory, 'reboot', '.new');
+    rmSync(fresh, { force: true });
+    writeFileSync(fresh, `${line}\n`, { mode });
+    renameSync(fresh, file);
+  };
+  let receipts: readonly string[] = [];
   return {
     left,
     said({ node, name, value, isHidden = false }) {
       const file = join(directory, 'reboot', node, fileNameOf(name));
-      attempt(() => {
-        if (value === undefined) return rmSync(file, { force: true });
-        const fresh = join(directory, 'reboot', '.new');
-        rmSync(fresh, { force: true });
-        writeFileSync(fresh, `${value}\n`, { mode: isHidden ? hiddenMode : 0o644 });
-        renameSync(fresh, file);
-      });
+      if (value === undefined) attempt(() => rmSync(file, { force: true }));
+      else attempt(() => replace(file, value, isHidden ? hiddenMode : undefined));
+    },
+    received(receipt) {
+      if (!/^[\d.-]{1,40}$/.test(receipt)) return;
+      receipts = [...receipts, receipt].slice(-receiptsMax);
+      attempt(() => replace(join(directory, 'reboot', '.receipts'), receipts.join(' ')));
     },
   };
 }
 
+/** Far more than scripts run at a time. */
+const receiptsMax = 64;
 /** By this a hidden one is known again. */
 const hiddenMode = 0o600;
 
