@@ -127,16 +127,18 @@ export function noteStuckByOtherNames(state: NodeState): void {
   }
 }
 
-/**
- * After a split the other node may hold it by another name, since only one of the two has read the configuration that says so. The mark
- * tells that from another resource of the same kind.
- */
-export function claimByOtherName(state: NodeState, group: GroupState): GroupStatement | undefined {
+/** Crm mode: the other node holds it by another name, since only one of the two has read the configuration that says so. */
+export function heldByOtherName(state: NodeState, group: GroupState): GroupStatement | undefined {
   const [resource] = group.configuration.resources;
-  if (state.crm === undefined || group.isShared || resource === undefined || !isHeld(group.letter)) return undefined;
+  if (state.crm === undefined || group.isShared || resource === undefined) return undefined;
   const places = placesAtPeer(state, group.key, resourceId(resource));
   const place = places.find(({ letter, claimed }) => !claimed && isHeld(letter));
-  const statement = place === undefined ? undefined : statementOf(state, place);
+  return place === undefined ? undefined : statementOf(state, place);
+}
+
+/** That, after a split: the mark tells it from another resource of the same kind. */
+export function claimByOtherName(state: NodeState, group: GroupState): GroupStatement | undefined {
+  const statement = isHeld(group.letter) ? heldByOtherName(state, group) : undefined;
   return statement?.marked === true || group.marked ? statement : undefined;
 }
 

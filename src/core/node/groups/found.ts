@@ -30,6 +30,7 @@ import type { FoundWord } from '../holdings/report-state.ts';
 import { isClassic, type NodeState, stageOf } from '../state.ts';
 import { isAddress, releaseAddresses } from './addresses.ts';
 import { sameResource } from './change.ts';
+import { heldByOtherName } from './former-names.ts';
 import { groupNamed } from './group-named.ts';
 import type { Found, GroupState } from './group-state.ts';
 import { operationFor, sendToGroup, startGroup, stopGroup } from './groups.ts';
@@ -183,7 +184,7 @@ function isNewAndOurs(state: NodeState, group: GroupState): boolean {
 }
 
 function besidePeer(state: NodeState, group: GroupState, found: Found): Verdict {
-  const theirs = statementOf(state, group);
+  const theirs = statementOf(state, group) ?? heldByOtherName(state, group);
   // In crm mode it has not read of it yet.
   if (theirs === undefined) return state.crm === undefined ? 'release' : 'wait';
   if (theirs.found === '?' || theirs.found === '-') return 'wait';

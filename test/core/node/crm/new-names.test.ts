@@ -426,3 +426,23 @@ describe('a resource that is renamed when the node that has it can no longer rea
     expect(left.changes).toEqual(['start present#0']);
   });
 });
+
+describe('what is found running, beside a peer whose configuration calls it otherwise and does not come,', () => {
+  function finding(lists: Pair): LoneNode {
+    const peer = lists.nodes.node1;
+    const node = new LoneNode(new Pair(cibOf(service('former'))).nodes.node2.state.options, 'node2');
+    node.peerGeneration = 100;
+    node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
+    const report = { ...peer.state.reportSaid!, version: 1000, ackGeneration: node.state.generation };
+    return node.boot().heard().says({}, report).pass(10_000);
+  }
+  const alone = (resources: string): Pair => new Pair(cibOf(resources)).cutPower('node2').rounds(20);
+
+  it('is stopped where the peer runs it', () => {
+    expect(finding(alone(service('present'))).changes).toEqual(['stop former#0']);
+  });
+
+  it('is left as it is where the peer runs something else', () => {
+    expect(finding(alone(service('present', 'other'))).changes).toEqual([]);
+  });
+});
