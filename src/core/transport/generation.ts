@@ -12,17 +12,28 @@ import type { PeerState, PendingGeneration, RefusedMessage, TransportState, Turn
 
 /** Whether the packet belongs to the incarnation that is believed now. If not, it is refused or held here. */
 export function isCurrentIncarnation(turn: Turn, peer: PeerState, packet: VerifiedPacket): boolean {
-  if (packet.uuid === peer.uuid && packet.generation === peer.generation && isBelievedLife(peer, packet)) return true;
-  const known = turn.state.persistedGenerations.get(packet.uuid) ?? 0;
-  if (packet.generation <= known) {
+  if (isBelieved(peer, packet)) return true;
+  if (isKnown(turn, packet)) {
     refuse(turn, 'stale-generation', packet.link);
     noteRefusedLife(turn, peer, packet);
   } else holdNewGeneration(turn, peer, packet);
   return false;
 }
 
+/**
+ * Of a packet that was meant for an earlier life of ours. A node that is back from a backup may have believed a recording of
+ * that: unless it is told that it is refused itself, each goes on talking to who the other one was.
+ */
+export function noteIfOld(turn: Turn, peer: PeerState, packet: VerifiedPacket): void {
+  if (!isBelieved(peer, packet) && isKnown(turn, packet)) noteRefusedLife(turn, peer, packet);
+}
+
+const isKnown = ({ state }: Turn, { uuid, generation }: VerifiedPacket): boolean =>
+  generation <= (state.persistedGenerations.get(uuid) ?? 0);
+
 /** A generation that is used a second time counts as old. */
-function isBelievedLife(peer: PeerState, { forPairbeat }: VerifiedPacket): boolean {
+function isBelieved(peer: PeerState, { uuid, generation, forPairbeat }: VerifiedPacket): boolean {
+  if (uuid !== peer.uuid || generation !== peer.generation) return false;
   return peer.life === undefined || forPairbeat?.life === undefined || forPairbeat.life === peer.life;
 }
 

@@ -13,7 +13,7 @@ import { isRefusedDetour, noteAddresses, tellDetour } from './detour.ts';
 import { answerQuestion } from './detour-questions.ts';
 import { detourLink } from './detour-state.ts';
 import { isFresh, isMeantForUs } from './freshness.ts';
-import { isCurrentIncarnation, lowerRefused } from './generation.ts';
+import { isCurrentIncarnation, lowerRefused, noteIfOld } from './generation.ts';
 import { guardianWordType, isOver, noteIncarnation, takeGuardianWord } from './guardian-word.ts';
 import { identifySender } from './identity.ts';
 import { noteLinkHeard } from './link-state.ts';
@@ -66,8 +66,9 @@ function takeOpened(turn: Turn, link: LinkId, opened: OpenedPacket, { source, by
   const peer = identifySender(turn, packet);
   if (peer === undefined || isRefusedDetour(turn, packet)) return false;
   if (packet.type === guardianWordType) return takeGuardianWord(turn, peer, packet);
-  const isBelieved =
-    isMeantForUs(turn, peer, packet) && isCurrentIncarnation(turn, peer, packet) && !isOver(turn, peer, packet);
+  const isForUs = isMeantForUs(turn, peer, packet);
+  if (!isForUs) noteIfOld(turn, peer, packet);
+  const isBelieved = isForUs && isCurrentIncarnation(turn, peer, packet) && !isOver(turn, peer, packet);
   const isNews = isBelieved && receivePacket(turn, peer, packet);
   // The first time at once: the peer may be about to take over.
   if (readRefusal(turn, peer, packet)) sendKeepalive(turn);

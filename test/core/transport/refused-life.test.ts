@@ -85,6 +85,19 @@ describe('a status that is refused as old', () => {
     expect(pair.heard('node2', 'refusedPeer')).toHaveLength(before);
   });
 
+  it('is answered also where its sender, back from a backup, has believed a recording of an earlier life of ours', () => {
+    const pair = new Pair().start('node1', 'node2').run(ms(1000));
+    const { node1, node2 } = pair.members;
+    const [firstWord] = pair.recorded.filter(({ from }) => from === 'node2');
+    node2.state = createTransport(optionsFor('node2', { generation: 101, entropy: 'of the second life' }));
+    pair.start('node2').run(ms(1000));
+    node1.state = createTransport(optionsFor('node1', { generation: 90, entropy: 'of the backup' }));
+    pair.start('node1').arrive('node1', firstWord!);
+    pair.run(ms(3000));
+    expect(node1.state.peer).toMatchObject({ generation: 100, accepted: true });
+    expect(pair.heard('node1', 'refusedHere').at(-1)?.event).toMatchObject({ invited: 101 });
+  });
+
   it('is no sign of life when it is a recording', () => {
     const { pair, old } = recordings();
     pair.pause('node1');
