@@ -60,7 +60,8 @@ export function endRefusal(state: NodeState): void {
 function takeInvitation(state: NodeState, generation: number): void {
   const stage = stageOf(state);
   if (state.rejoinAsked || state.rejoinDue || (stage !== 'joining' && stage !== 'member')) return;
-  if (state.groups.some((group) => ['s', 'p', 'u'].includes(group.letter))) return;
+  // What was found running may be waiting for the peer's word, which it only gets this way.
+  if (state.groups.some(({ letter, found }) => ['s', 'p', 'u'].includes(letter) && found === undefined)) return;
   state.rejoinAsked = true;
   state.renewing = true;
   state.effects.push({ type: 'rejoin', atLeast: generation });
