@@ -28,11 +28,12 @@ it.each([
 });
 
 const tasks = [{ task: 'stop', resource: 'disk', node: 'node1' }];
+const life = { value: 'leaving' };
 
 it.each([
-  ['by its own plan', { crm: { plan: { tasks, begun: new Set([0]) } } }, 1],
-  ['by order of the other node', { peer: { report: { crm: { stops: ['disk'] } } } }, 1],
-  ['because it has to give way', {}, 0],
+  ['by the plan of a node that leaves', { life, crm: { plan: { tasks, begun: new Set([0]) } } }, 1],
+  ['by order of the other node, while this one leaves', { life, peer: { report: { crm: { stops: ['disk'] } } } }, 1],
+  ['because it has to give way', { life }, 0],
 ])('S10: a disk that is stopped %s under a database in hand', (_, more, count) => {
   const { objections, world, daemon } = scene([group('disk'), group('db', inHand)], more);
   createChains().effect!(world, daemon, stop('disk') as never);

@@ -2,6 +2,7 @@
  * S10 between resources of crm mode: what rests on another one is started only where that runs, and stopped before it. Addresses
  * that are released at once, for S1, are out of turn on purpose.
  */
+import { stageOf } from '../../core/node/state.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { Checker } from './checker.ts';
 
@@ -31,13 +32,18 @@ export function createChains(): Checker {
 const isUp = ({ engine }: Daemon, key: string): boolean =>
   engine.node.groups.some((group) => group.key === key && group.letter === 'r');
 
-/** What somebody has taken in hand is his, also when what it rests on has to give way (S21). No plan may ask for that. */
+/**
+ * What somebody has taken in hand is his, also when what it rests on has to go (S21), as with is-managed=false. But a node that
+ * leaves stops it as well, so in its turn.
+ */
 function isToStop(daemon: Daemon, key: string, base: string): boolean {
   const group = daemon.engine.node.groups.find((each) => each.key === key);
-  return group?.letter === 'r' && (group.unmanaged === undefined || isOrdered(daemon, base));
+  return group?.letter === 'r' && (group.unmanaged === undefined || isLeavingInOrder(daemon, base));
 }
 
-function isOrdered({ engine: { node } }: Daemon, key: string): boolean {
+/** And not giving way in a split. */
+function isLeavingInOrder({ engine: { node } }: Daemon, key: string): boolean {
+  if (stageOf(node) !== 'leaving') return false;
   const plan = node.crm?.plan;
   const planned = [...(plan?.begun ?? [])].map((at) => plan!.tasks[at]!);
   return (

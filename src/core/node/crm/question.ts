@@ -114,7 +114,10 @@ function ownNode(state: NodeState, crm: CrmState, withResources: boolean): CrmNo
     failures: ownFailures(state, crm),
     attributes: Object.fromEntries(state.attributes.own),
     ...calledOtherwise(formerNamesHere(state)),
-    ...byHand(state.groups.filter(({ unmanaged }) => unmanaged !== undefined)),
+    ...byHand(
+      stageOf(state),
+      state.groups.filter(({ unmanaged }) => unmanaged !== undefined),
+    ),
     ...awaitedAt(state, crm, state.options.self),
   };
 }
@@ -127,8 +130,9 @@ const resourcesHere = (state: NodeState): CrmNode['resources'] =>
 const calledOtherwise = (called: CrmNode['called']): Pick<CrmNode, 'called'> =>
   called === undefined ? {} : { called };
 
-const byHand = (groups: readonly { readonly key: string }[]): Pick<CrmNode, 'unmanaged'> =>
-  groups.length === 0 ? {} : { unmanaged: groups.map(({ key }) => key) };
+/** Work by hand ends when its node leaves: the plan stops that in its turn, like everything else there. */
+const byHand = (stage: string | undefined, groups: readonly { readonly key: string }[]): Pick<CrmNode, 'unmanaged'> =>
+  groups.length === 0 || stage === 'leaving' ? {} : { unmanaged: groups.map(({ key }) => key) };
 
 function peerNode(state: NodeState, crm: CrmState, withResources: boolean): CrmNode {
   const word = peerWord(state);
@@ -140,7 +144,10 @@ function peerNode(state: NodeState, crm: CrmState, withResources: boolean): CrmN
     failures: word === undefined ? [] : peerFailures(state, crm, word.failures),
     attributes: isThere ? Object.fromEntries(state.attributes.peer) : {},
     ...calledOtherwise(isThere ? word?.called : undefined),
-    ...byHand((isThere ? (state.peer.report?.groups ?? []) : []).filter(({ unmanaged }) => unmanaged === true)),
+    ...byHand(
+      state.peer.report?.stage,
+      (isThere ? (state.peer.report?.groups ?? []) : []).filter(({ unmanaged }) => unmanaged === true),
+    ),
     ...awaitedAt(state, crm, state.options.peer),
   };
 }

@@ -1,6 +1,8 @@
 /** A node that leaves runs nothing, also of what no plan would stop. */
+
 import { expect, it } from 'vitest';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
+import { replicated, cibOf as simulatedCib } from '../../../sim/crm-configurations.ts';
 import { Pair } from './pair.ts';
 
 const links = ['disk', 'database', 'website'];
@@ -43,4 +45,18 @@ it.each([
 
 it('what is no part of it does not wait', () => {
   expect(stopsAfter(inMaintenance)[0]).toEqual(['website', 'beside']);
+});
+
+it('what is in hand there goes by the plan, before the role that it rests on', () => {
+  const pair = new Pair(simulatedCib(replicated(), false));
+  const { node1 } = pair.nodes;
+  expect(pair.rounds(20).held.node1).toEqual(['db', 'db#promoted', 'vip']);
+  inHand('vip')(pair);
+  pair.rounds(5).nodes.node1.forget().give({ type: 'stopRequested' });
+  expect(pair.rounds(40).held.node2).toEqual(['db', 'db#promoted', 'vip']);
+  expect(node1.changes.filter((change) => change.startsWith('stop'))).toEqual([
+    'stop vip#0',
+    'stop db#promoted#0',
+    'stop db#0',
+  ]);
 });
