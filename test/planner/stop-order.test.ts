@@ -49,3 +49,16 @@ it('rests on what has to run before it on the same node, and on nothing else', (
   expect(groundsOf(resources, order('g', 'web') + together)).toEqual({ disk: ['vip'], web: ['vip', 'disk'] });
   expect(groundsOf(resources, order('g', 'web'))).toEqual({ disk: ['vip'] });
 });
+
+it('any one of a single primitive is that primitive; of several, none is needed', () => {
+  const set = (id: string, members: string[], more = ''): string =>
+    `<resource_set id="${id}" ${more}>${members.map((member) => `<resource_ref id="${member}"/>`).join('')}</resource_set>`;
+  const afterAnyOf = (...members: string[]): Record<string, readonly string[]> => {
+    const any = set('any', members, 'sequential="false" require-all="false"');
+    const together = '<rsc_colocation id="c" rsc="web" with-rsc="vip" score="INFINITY"/>';
+    const constraints = `<rsc_order id="o">${any}${set('then', ['web'])}</rsc_order>${together}`;
+    return groundsOf(dummy('vip') + dummy('spare') + dummy('web'), constraints);
+  };
+  expect(afterAnyOf('vip')).toEqual({ web: ['vip'] });
+  expect(afterAnyOf('vip', 'spare')).toEqual({});
+});
