@@ -14,7 +14,6 @@ function addRows(draft: Draft, { id, dependent, primary, primaryRung, dependentR
   const why = { rule: 'colocation', by: id };
   const action = actionFor(dependentRung);
   // Without a place it has had its say when places were given. Of a clone the first member of one instance is enough.
-  if (primary.kind === 'primitive' && draft.ladders.get(primary)?.seat.node === undefined) return;
   const instances = primary.kind === 'clone' ? primary.instances : [primary];
   const parts = instances.flatMap((part) => leavesOf(part).slice(0, 1));
   // With one that runs and may not be touched others can be.

@@ -27,13 +27,16 @@ export function addOrders(draft: Draft): void {
 function addNeighbours(draft: Draft, order: Order, first: Clone, binds: boolean): void {
   const { then, firstAction, thenAction } = order;
   for (const instance of instancesOf(then)?.instances ?? []) {
-    const beside = neighbour(draft, instance, first);
+    const node = isUp(firstAction) ? placeOf(draft, instance) : (homeOf(instance) ?? seatOf(draft, instance));
+    const [beside] = instancesOn(draft, first, firstAction, node);
     if (beside !== undefined) relate(draft, order, [beside], instance, binds);
-    else if (binds && (firstAction === 'start' || firstAction === 'promote')) relate(draft, order, [], instance, binds);
+    else if (binds && isUp(firstAction) && isUp(thenAction)) relate(draft, order, [], instance, binds);
   }
   const ends = endOf(draft, first, firstAction);
   for (const begin of beginOf(draft, then, thenAction)) bindAll(draft, begin, 'after', ends, reasonOf(order));
 }
+
+const isUp = (action: OrderedAction): boolean => action === 'start' || action === 'promote';
 
 const reasonOf = ({ id }: Order): Reason => ({ rule: 'order', by: id });
 
@@ -53,8 +56,7 @@ function relate(draft: Draft, order: Order, firsts: readonly Resource[], then: R
   if (!binds) return;
   const [first] = firsts;
   for (const undo of undoOf(draft, then, thenAction)) {
-    if (thenAction === 'start' || thenAction === 'promote')
-      for (const any of demands) bind(draft, undo, 'instead', any, why, least);
+    if (isUp(thenAction)) for (const any of demands) bind(draft, undo, 'instead', any, why, least);
     if (first === undefined || order.anyOne) continue;
     bind(draft, undo, 'together', causesFor(draft, first, firstAction, undo, then), why);
   }
@@ -68,19 +70,14 @@ const isOurs = ({ kind, options, ...resource }: Resource): boolean =>
 
 const instancesOf = (resource: Resource): Clone | undefined => (resource.kind === 'clone' ? resource : undefined);
 
-/** The instance of `clone` that is to run on the node where `instance` is or will be. */
-function neighbour(draft: Draft, instance: Resource, clone: Clone): Resource | undefined {
-  const node = placeOf(draft, instance);
-  return node === undefined ? undefined : clone.instances.find((each) => seatOf(draft, each) === node);
-}
+/** The instances that would do it on that node: on the way up those that are to be there, on the way down those that are. */
+const instancesOn = (draft: Draft, clone: Clone, action: OrderedAction, node?: Node): readonly Resource[] =>
+  node === undefined
+    ? []
+    : clone.instances.filter((each) => (isUp(action) ? seatOf(draft, each) : homeOf(each)) === node);
 
-function seatOf(draft: Draft, resource: Resource): Node | undefined {
-  for (const leaf of leavesOf(resource)) {
-    const node = draft.ladders.get(leaf)?.seat.node;
-    if (node !== undefined) return node;
-  }
-  return undefined;
-}
+const seatOf = ({ ladders }: Draft, resource: Resource): Node | undefined =>
+  leavesOf(resource).flatMap((leaf) => ladders.get(leaf)?.seat.node ?? [])[0];
 
 const homeOf = (resource: Resource): Node | undefined => leavesOf(resource).flatMap(({ active }) => active)[0]?.node;
 
@@ -94,8 +91,6 @@ function causesFor(draft: Draft, first: Resource, action: OrderedAction, undo: S
   if (first.kind === 'primitive' && action === 'start') return [renewalOf(draft, draft.ladders.get(first) as Ladder)];
   if (first.kind !== 'clone' || then.kind === 'clone' || cloneOf(then) !== undefined)
     return endOf(draft, first, action);
-  const node = undo.node ?? placeOf(draft, then);
-  const nodeOf = (each: Resource): Node | undefined => (action === 'stop' ? homeOf(each) : seatOf(draft, each));
-  const beside = first.instances.filter((each) => nodeOf(each) === node);
+  const beside = instancesOn(draft, first, action, undo.node ?? placeOf(draft, then));
   return beside.flatMap((each) => endOf(draft, each, action)).filter(({ impossible }) => impossible === undefined);
 }

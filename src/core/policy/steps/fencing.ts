@@ -2,7 +2,7 @@
  * Fencing: the nodes that are to be fenced, and who has to wait until that is done. Where nothing is managed nobody is
  * fenced either.
  */
-import type { ClusterOptions, Node, Primitive, Reason, Step } from '../model.ts';
+import { type ClusterOptions, type Node, needsFencing, type Primitive, type Reason, type Step } from '../model.ts';
 import { addStep, bind, type Draft } from './draft.ts';
 
 export function addFencing(draft: Draft): void {
@@ -20,14 +20,14 @@ export function addFencing(draft: Draft): void {
 }
 
 /** Nobody can be sure of a resource that requires fencing until every lost node is fenced. */
-export function afterFencing(draft: Draft, step: Step, { options: { requires } }: Primitive): void {
-  if (requires === 'nothing' || requires === 'quorum') return;
+export function afterFencing(draft: Draft, step: Step, { options }: Primitive): void {
+  if (!needsFencing(options)) return;
   for (const [node, fence] of draft.fences) bind(draft, step, 'only-if', [fence], { rule: 'fencing', by: node.name });
 }
 
 /** A node stops everything by being fenced. Only what requires fencing has to wait until that is over. */
-export function stopByFencing(draft: Draft, stop: Step, { options: { requires } }: Primitive, node: Node): void {
-  const bond = requires === 'nothing' || requires === 'quorum' ? 'given' : 'only-if';
+export function stopByFencing(draft: Draft, stop: Step, { options }: Primitive, node: Node): void {
+  const bond = needsFencing(options) ? 'only-if' : 'given';
   bind(draft, stop, bond, [draft.fences.get(node) as Step], { rule: 'fencing', by: node.name });
 }
 
@@ -69,8 +69,7 @@ const isUnfenced = ({ options, removed }: Primitive): boolean => options.require
 const beginsAnew = ({ options: { requires, meta } }: Primitive): boolean =>
   requires === 'unfencing' || !meta.has('requires');
 
-const reliesOnFencing = ({ fenceDevice, options: { requires } }: Primitive): boolean =>
-  fenceDevice || (requires !== 'nothing' && requires !== 'quorum');
+const reliesOnFencing = ({ fenceDevice, options }: Primitive): boolean => fenceDevice || needsFencing(options);
 
 /** What the devices are asked to do. */
 export const fenceActionOf = ({ why }: Step, { fencingAction }: ClusterOptions): 'on' | 'off' | 'reboot' =>

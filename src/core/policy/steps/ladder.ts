@@ -3,7 +3,7 @@
  * is not wanted for its own sake is there all the same, for what others may ask of it.
  */
 import type { Activity, Node, Primitive, Reason, Seat, Step, Verdict } from '../model.ts';
-import { promoted } from '../model.ts';
+import { needsFencing, promoted } from '../model.ts';
 import { hasLeft } from '../tables.ts';
 import { addStep, bind, bindAll, cloneOf, type Draft, type Ladder } from './draft.ts';
 import { afterFencing, stopByFencing } from './fencing.ts';
@@ -22,7 +22,9 @@ export function addLadder(draft: Draft, primitive: Primitive): Ladder {
     .filter(({ rung }) => rung === promoted)
     .map((activity) => addDown(draft, primitive, activity.node, 'demote', reasonToDemote(activity, seat)));
   // Where everything is frozen another definition is something new, unless its node has to be left anyway.
-  const isNew = primitive.active.some(({ node }) => !node.closed && isOther(primitive.records.get(node)?.definition));
+  const isNew = primitive.active.some(
+    ({ node }) => !node.closed && primitive.records.get(node)?.definition === 'restart',
+  );
   const isBarred = lost?.keeps === false || (isNew && draft.facts.options.noQuorumPolicy === 'freeze');
   const start = addStart(draft, primitive, seat, stops, isBarred ? lost?.why : undefined);
   const promote = addPromote(draft, primitive, seat);
@@ -74,9 +76,10 @@ function quorumLost({ facts }: Draft, primitive: Primitive): { why: Reason; keep
   return { why: { rule: 'no-quorum' }, keeps: stays && runs };
 }
 
-/** Where it runs; while it runs elsewhere a node that has left is of no account, nor is a lost one for a well fence device. */
-function runningOn({ active, fenceDevice }: Primitive): readonly Activity[] {
-  const isOver = ({ node, failure }: Activity): boolean => fenceDevice && node.unclean && failure === undefined;
+/** Where it runs; while it runs elsewhere a node that has left is of no account, nor is a lost one for what is well and needs no fencing. */
+function runningOn({ active, options }: Primitive): readonly Activity[] {
+  const isOver = ({ node, failure }: Activity): boolean =>
+    !needsFencing(options) && node.unclean && failure === undefined;
   const present = active.filter((activity) => !hasLeft(activity.node) && !isOver(activity));
   return present.length > 0 ? present : active;
 }
@@ -117,7 +120,7 @@ function addPromote(draft: Draft, resource: Primitive, seat: Seat): Step | undef
   const { node } = seat;
   if (node === undefined || seat.rung < promoted) {
     const impossible = seat.why ?? { rule: 'not-promoted' };
-    return addStep(draft, { task: 'promote', resource, node, impossible });
+    return addStep(draft, { task: 'promote', resource, node, wanted: true, impossible });
   }
   const wanted = !resource.active.some((activity) => activity.node === node && activity.rung === promoted);
   const step = addStep(draft, { task: 'promote', resource, node, wanted, impossible: handsOff(resource) });
@@ -138,7 +141,7 @@ function linkRungs(draft: Draft, { primitive, seat, stops, demotes, start, promo
   if (seat.node === undefined) return;
   // Where a migration has come to its end, what it has left behind is stopped and nothing else.
   const left = primitive.active.find(({ migrating }) => migrating?.arrived && migrating.to === seat.node);
-  const renewing = left === undefined ? stops : stops.filter(({ node }) => node !== left.node);
+  const renewing = stops.filter(({ node }) => node !== left?.node);
   if (renewing.length > 0) bind(draft, start, 'together', renewing, ladderRule);
   if (promote === undefined || seat.rung < promoted) return;
   bind(draft, promote, 'only-if', [start], ladderRule);
@@ -150,7 +153,7 @@ function linkRungs(draft: Draft, { primitive, seat, stops, demotes, start, promo
 export function passOverStarts({ ladders, migrations }: Draft, verdicts: ReadonlyMap<Step, Verdict>): void {
   const isDone = (step: Step | undefined): boolean => step !== undefined && verdicts.get(step)?.outcome === 'done';
   for (const { primitive, seat, stops, start } of ladders.values()) {
-    const runs = primitive.active.some(({ node }) => node === seat.node);
+    const runs = primitive.active.some(({ node, failure }) => node === seat.node && failure?.operation !== 'stop');
     const stays = runs && !stops.some((stop) => stop.node === seat.node && isDone(stop));
     if (stays || isDone(migrations.get(primitive)?.leave)) (start as { implied: boolean }).implied = true;
   }

@@ -23,9 +23,11 @@ export function addMarks(draft: Draft, resource: Group | Clone): Marks {
   const isGroup = resource.kind === 'group';
   const why: Reason = { rule: resource.kind, by: resource.id };
   const children: readonly Resource[] = isGroup ? resource.members : resource.instances;
+  // Instances beyond clone-max are there only to be stopped.
+  const surplus: readonly Resource[] = isGroup ? [] : resource.instances.slice(resource.max);
   const parts = (action: OrderedAction, rung = 0): Part[] =>
     children
-      .filter((part) => isSeated(draft, part, rung))
+      .filter((part) => rung === 0 || (isSeated(draft, part, rung) && !surplus.includes(part)))
       .map((part) => ({ begin: beginOf(draft, part, action), end: endOf(draft, part, action) }));
   const starts = parts('start', isGroup ? 0 : 1);
   const up = bracket(draft, resource, 'start', 'running', starts, why, isGroup);
