@@ -60,9 +60,9 @@ export function resourceTable({ primitives }: Facts, isPlayed = false): Resource
   const resources: Record<string, Record<string, string>> = {};
   const flags: Record<string, Set<string>> = {};
   for (const primitive of primitives) {
-    const { active } = primitive;
+    const { active, parent } = primitive;
     if (primitive.removed && active.length === 0) continue;
-    if (isOutOfSight(topOf(primitive))) continue;
+    if (isOutOfSight(topOf(primitive)) || (parent?.kind === 'group' && isOutOfSight(parent))) continue;
     const name = knownName(primitive);
     resources[name] ??= {};
     flags[name] ??= new Set();
@@ -137,9 +137,11 @@ function roleWord(primitive: Primitive, { node, failure }: Activity): string {
 }
 
 function isPartOfPromoted({ parent }: Primitive, node: Node): boolean {
-  if (parent?.kind !== 'group' || cloneAround(parent)?.promotable !== true) return false;
+  const clone = parent?.parent;
+  if (parent?.kind !== 'group' || clone?.kind !== 'clone' || !clone.promotable || clone.unique) return false;
   const isWell = (member: Primitive): boolean =>
-    member.active.every((each) => each.node === node && each.pending === undefined) && flagsOf(member).length === 0;
+    member.active.every((each) => each.node === node && each.pending === undefined) &&
+    flagsOf(member).every((flag) => flag === 'unmanaged' && member.options.unmanaged?.rule === 'no-fence-device');
   const { members } = parent;
   return (
     members.every((member) => member.active.length === 1 && isWell(member)) &&

@@ -2,6 +2,7 @@
 import type {
   Activity,
   ClusterOptions,
+  Failure,
   Failures,
   NodeRecord,
   Primitive,
@@ -9,7 +10,8 @@ import type {
   ResourceOptions,
   Rung,
 } from '../model.ts';
-import { started, stopped } from '../model.ts';
+import { needsFencing, started, stopped } from '../model.ts';
+import { hasLeft } from '../tables.ts';
 import { Expectations, type Subject } from './expectations.ts';
 import { type Findings, readHistory, type Trace } from './history.ts';
 import { condemn, type NodeDraft } from './nodes.ts';
@@ -89,7 +91,7 @@ type Migrations = ReadonlyMap<NodeDraft, NonNullable<Activity['migrating']>>;
 function followMigrations(
   found: ReadonlyMap<NodeDraft, Findings>,
   nodes: readonly NodeDraft[],
-  { allowMigrate }: ResourceOptions,
+  { allowMigrate, unmanaged }: ResourceOptions,
 ): Migrations {
   const migrations = new Map<NodeDraft, NonNullable<Activity['migrating']>>();
   for (const [from, source] of found) {
@@ -99,20 +101,21 @@ function followMigrations(
     if (to === undefined) continue;
     const there = found.get(to);
     const end = there?.migration?.operation === 'migrate_from' ? there.migration : undefined;
+    const isLater = migration.endedS > 0 && (there?.sinceS ?? 0) > migration.endedS;
+    const wasFoundStopped = migration.failed && rung === stopped && unmanaged !== undefined;
+    // Nobody has to look for it on a target that knows nothing of it, or starts it anew.
+    const isUnexpected = to.online && (!there?.known || there.pending === 'start' || wasFoundStopped);
+    // Its target is gone, has given it up, or it was something else there later on: it cannot have arrived.
+    const isLost = end === undefined ? !isUnexpected && (!to.online || isLater) : end.failed && there?.rung === stopped;
+    if (isLost) source.failure ??= { node: from, operation: 'migrate_to', intervalMs: 0, code: 1, remedy: 'restart' };
+    if (there === undefined || isLost || (end === undefined ? isUnexpected : !end.failed && migration.isWatched)) {
+      delete source.migration;
+      continue;
+    }
     if (end === undefined) {
-      if (to.online && !there?.known) continue;
-      if (there === undefined || !to.online || (migration.endedS > 0 && (there.sinceS ?? 0) > migration.endedS)) {
-        // Its target is gone, or it was something else there later on: it cannot have arrived.
-        source.failure ??= { node: from, operation: 'migrate_to', intervalMs: 0, code: 1, remedy: 'restart' };
-        delete source.migration;
-        continue;
-      }
       there.rung = Math.max(rung, there.rung, started) as Rung;
       // Nobody has seen it there: it cannot go on from what it may be doing.
       if (migration.failed || rung === stopped) there.definition = 'unseen';
-    } else if (!end.failed && migration.isWatched) {
-      delete source.migration;
-      continue;
     }
     // Only what may migrate can go on with it; anything else runs on both nodes.
     if (rung > stopped && !migration.failed && end?.failed !== true && (allowMigrate || end !== undefined))
@@ -130,20 +133,19 @@ function runningOf(
   const { options } = subject;
   const active: Activity[] = [];
   let blocked: Reason | undefined;
+  const blockedBy = ({ operation, code }: Failure): Reason => reason('failure', subject.name, { operation, code });
   for (const [node, findings] of found) {
     const { rung, failure, pending, plain } = findings;
+    if (rung === stopped && failure?.operation === 'stop' && failure.remedy === 'block') blocked = blockedBy(failure);
     if (rung === stopped) continue;
-    if (!node.online && !node.pending) {
-      const isOurs = options.unmanaged === undefined;
-      if (cluster.fencing && !node.unclean && !node.maintenance && isOurs)
-        condemn(node, reason('active-there', subject.name));
-      // A node that may come back to what it has (shutdown-lock) did not leave well if something had failed there.
-      if (!cluster.fencing && isOurs && failure !== undefined && failure.remedy !== 'block') node.unclean = true;
-    }
-    if (failure?.remedy === 'block')
-      blocked = reason('failure', subject.name, { operation: failure.operation, code: failure.code });
+    const isOursAndGone = !node.online && !node.pending && options.unmanaged === undefined;
+    if (isOursAndGone && cluster.fencing && !node.unclean && !node.maintenance)
+      condemn(node, reason('active-there', subject.name));
     // Of a node that was lost before nobody knows what else has failed there.
     const isTold = !node.unclean || (node.fence?.rule === 'failed-there' && node.fence.by === subject.name);
+    // A node that may come back to what it has (shutdown-lock) did not leave well if something is to restart there.
+    if (isOursAndGone && !cluster.fencing && failure?.remedy.startsWith('restart')) node.unclean = true;
+    if (isTold && failure?.remedy === 'block') blocked = blockedBy(failure);
     active.push({
       node,
       rung,
@@ -153,18 +155,13 @@ function runningOf(
       ...optional('migrating', migrations.get(node)),
     });
   }
-  // Where something is going, or a device still works, says more than where it comes from; least says where it failed to arrive.
-  const isDevice = subject.agent.class === 'stonith';
+  // Where something is going, or works without fencing, says more than where it comes from; least says where it failed to arrive.
   const isLeft = ({ node }: Activity): boolean =>
-    found.get(node as NodeDraft)?.migration?.source === node.name || (isDevice && node.unclean);
+    found.get(node as NodeDraft)?.migration?.source === node.name || (!needsFencing(options) && node.unclean);
   const leaves = (at: Activity): number => (at.failure?.operation === 'migrate_from' ? 2 : Number(isLeft(at)));
   active.sort((one, other) => leaves(one) - leaves(other));
-  if (
-    active.length > 1 &&
-    options.multipleActive === 'block' &&
-    active.every(({ migrating }) => migrating === undefined)
-  )
-    blocked ??= reason('multiple-active', subject.name);
+  const homes = active.filter(({ node, migrating }) => !hasLeft(node) && migrating?.arrived !== true);
+  if (homes.length > 1 && options.multipleActive === 'block') blocked ??= reason('multiple-active', subject.name);
   return { active, ...(blocked === undefined ? {} : { blocked }) };
 }
 

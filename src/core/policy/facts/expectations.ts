@@ -24,6 +24,7 @@ export interface Subject {
 export class Expectations {
   /** Nobody but the monitor knows whether it runs. */
   readonly isUnmanaged: boolean;
+  readonly hasFencing: boolean;
   readonly #subject: Subject;
   readonly #reading: Reading;
   readonly #perNode: boolean;
@@ -31,6 +32,7 @@ export class Expectations {
 
   constructor(subject: Subject, reading: Reading) {
     this.isUnmanaged = subject.options.unmanaged !== undefined;
+    this.hasFencing = reading.options.fencing;
     this.#subject = subject;
     this.#reading = reading;
     this.#perNode = subject.params.some(({ rule, idRef }) => rule !== undefined || idRef !== undefined);

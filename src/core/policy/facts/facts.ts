@@ -76,5 +76,6 @@ function settle(primitive: Draft<Primitive>, nodes: readonly Node[], isFrozen: b
     primitive.options = { ...options, maintenance: true, unmanaged: { rule: 'node-maintenance', by: resting.name } };
   else if (options.unmanaged === undefined && isFrozen)
     primitive.options = { ...options, unmanaged: { rule: 'no-fence-device' } };
-  if (active.length > 0 && active.every(({ node }) => node.fence !== undefined)) delete primitive.blocked;
+  // A node that is fenced has not been shut down, and nothing waits for it.
+  if (active.some(({ node }) => node.fence !== undefined)) delete primitive.lockedTo;
 }

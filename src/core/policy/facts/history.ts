@@ -75,7 +75,7 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
     if (meaning === 'pending') {
       notePending(found, operation);
       // An agent that is still starting cannot take in anything new.
-      if (operation === 'start' && !expectations.isCurrent(attributes, node, 0, operation))
+      if (['start', 'promote'].includes(operation) && !expectations.isCurrent(attributes, node, 0, operation))
         found.definition = 'restart';
       continue;
     }
@@ -85,7 +85,8 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
     const outcome: Outcome = { operation, intervalMs, code, meaning, probe, isExpected };
     const said = isExpected ? 'ignore' : expectations.remedyOf(operation, intervalMs, found.rung);
     // A stop that nobody could carry out stays open, unless fencing or a container ends it.
-    const isOpen = operation === 'stop' && code === 5 && (said === 'block' || said === 'stop');
+    const isOpen =
+      operation === 'stop' && code === 5 && (expectations.hasFencing ? said === 'block' : said !== 'restart-container');
     const remedy = isOpen ? 'block' : said;
     if (!isExpected && (operation === 'start' || operation === 'monitor') && attributes['op-digest'] !== undefined)
       found.outdated ||= !expectations.isCurrent(attributes, node, intervalMs, operation);
@@ -110,8 +111,15 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
     if (refusal !== undefined && (isAbsent || (remedy !== 'ignore' && (probe || remedy !== 'restart-container'))))
       found.refused = { where: refusal, why: reason('refused', history.id, { node: node.name, operation, code }) };
     if (wasStopped) found.rung = stopped;
-    else if (isExpected || remedy === 'ignore') noteSuccess(found, outcome, attributes, node, expectations);
+    else if (isExpected || remedy === 'ignore') noteSuccess(found, outcome);
     else noteFailure(found, outcome, node, remedy, history.id);
+    if (isOpen && said === 'ignore') found.rung = stopped;
+    // What takes a resource down or away says nothing of the parameters with which it runs.
+    if (intervalMs === 0 && !['stop', 'demote', 'migrate_to', 'notify'].includes(operation))
+      found.definition = found.rung === stopped ? 'current' : definitionOf(attributes, node, expectations);
+    // A monitor goes on after it has failed.
+    const stale = intervalMs > 0 && !expectations.isCurrent(attributes, node, intervalMs, operation);
+    if (intervalMs > 0) found.recurring.push({ name: operation, intervalMs, stale });
     if (operation.startsWith('migrate_'))
       found.migration = {
         operation,
@@ -160,29 +168,21 @@ interface Outcome {
   readonly isExpected: boolean;
 }
 
-function noteSuccess(
-  found: Findings,
-  { operation, intervalMs, meaning, probe, isExpected }: Outcome,
-  attributes: Attributes,
-  node: NodeDraft,
-  expectations: Expectations,
-): void {
+function noteSuccess(found: Findings, { operation, intervalMs, meaning, probe, isExpected }: Outcome): void {
   if (probe || operation in changesRole) {
     if (!probe || found.rung === stopped) found.plain = operation === 'start';
     found.rung = probe ? isRung[meaning.is ?? 'stopped'] : changesRole[operation]!;
-    delete found.failure;
+    // A demotion mends only what has asked for no more than that.
+    if (operation !== 'demote' || found.failure?.remedy === 'demote') delete found.failure;
     if (operation !== 'promote' && operation !== 'demote' && !probe) found.recurring = [];
-    if (operation !== 'stop')
-      found.definition = found.rung === stopped ? 'current' : definitionOf(attributes, node, expectations);
   } else if (operation.startsWith('reload')) {
     found.rung = Math.max(found.rung, started) as Rung;
-    found.definition = definitionOf(attributes, node, expectations);
   } else if (operation === 'monitor') {
     // A recurring monitor keeps an eye on what is so: also on what has been started by somebody else.
     if (meaning.is === 'stopped' && isExpected) found.rung = stopped;
     else found.rung = Math.max(found.rung, isRung[meaning.is ?? 'started']) as Rung;
-    const stale = !expectations.isCurrent(attributes, node, intervalMs, operation);
-    found.recurring.push({ name: operation, intervalMs, stale });
+    if (isExpected && found.failure?.intervalMs === intervalMs && found.failure.remedy === 'restart')
+      delete found.failure;
   }
 }
 
@@ -198,12 +198,12 @@ function noteFailure(
   if (operation === 'demote') found.rung = remedy === 'block' ? promoted : started;
   else if (meaning.is === 'promoted' || operation === 'promote') found.rung = promoted;
   else if (found.rung === stopped) found.rung = started;
-  if (operation !== 'monitor') found.plain = false;
+  if (operation !== 'monitor' && operation !== 'stop') found.plain = false;
   found.failure = { node, operation, intervalMs, code, remedy };
   if (remedy === 'stop') found.halted = reason('failure', resource, { operation, code });
   // What a failure does to its node lasts as long as its record.
   if (remedy === 'fence') condemn(node, reason('failed-there', resource.replace(/:\d+$/, '')));
-  if (remedy === 'standby' && node.online) Object.assign(node, { standby: true, standbyOnFail: true });
+  if (remedy === 'standby' && node.online && !node.unclean) Object.assign(node, { standby: true, standbyOnFail: true });
 }
 
 function notePending(found: Findings, operation: string): void {

@@ -101,7 +101,7 @@ export class TreeReader {
     };
     const meta = this.#reading.pairs(written.meta);
     if (template !== undefined) this.#reading.pairs(template.meta, {}, meta);
-    const options = this.#options(inherit(meta, around.meta), agent, around);
+    const options = this.#options(removedIn(around) ? new Map() : inherit(meta, around.meta), agent, around);
     const id = around.copy === undefined ? written.id : `${written.id}:${around.copy.number}`;
     const own = mergedOperations(
       this.#operationsOf(written),

@@ -38,7 +38,7 @@ type Names = Pick<ActionEntry, 'resource' | 'instance'>;
 
 function entriesOf(decision: Decision, primitive: Primitive, steps: readonly Step[]): ActionEntry[] {
   const seat = decision.placement.seats.get(primitive) ?? { rung: 0 };
-  const { active } = primitive;
+  const active = primitive.active.filter((activity) => !endsWithContainer(activity));
   const outcome = (task: Step['task'], node?: Step['node']): Outcome => {
     const step = steps.find(
       (each) => each.task === task && each.intervalMs === 0 && (node === undefined || each.node === node),
@@ -46,8 +46,7 @@ function entriesOf(decision: Decision, primitive: Primitive, steps: readonly Ste
     return step === undefined ? 'unneeded' : (decision.verdicts.get(step)?.outcome ?? 'unneeded');
   };
   const name = namesOf(primitive);
-  const isFreed = active.length > 0 && steps.every(({ task, implied }) => task !== 'stop' || implied);
-  if (primitive.options.unmanaged !== undefined || (primitive.blocked !== undefined && !isFreed)) return [];
+  if ((primitive.options.unmanaged ?? primitive.blocked) !== undefined) return [];
   if (active.length === 0) return begin(name, primitive, seat, outcome);
   const here = active.find(({ node }) => node === seat.node);
   // What a migration has left behind is stopped without a word.
@@ -55,26 +54,38 @@ function entriesOf(decision: Decision, primitive: Primitive, steps: readonly Ste
     ({ node, migrating }) => migrating?.arrived !== true && outcome('stop', node) !== 'unneeded',
   );
   if (leaving.length === 0) return here === undefined ? [] : stay(name, primitive, here, seat, outcome);
+  // What is on its way to where it is wanted comes from the source.
+  const source = leaving.find(
+    ({ node, migrating }) => node.online && migrating !== undefined && migrating.to === seat.node,
+  );
   if (seat.node !== undefined && outcome('start') === 'done') {
+    const from = source ?? (active[0] as Activity);
     const migrates = outcome('migrate_to') === 'done' || outcome('migrate_from') === 'done';
-    const from = active.find(({ migrating }) => migrates && migrating !== undefined) ?? (active[0] as Activity);
     const failed = active.some(({ failure }) => failure !== undefined);
     const action = migrates ? 'migrate' : failed ? 'recover' : from.node === seat.node ? 'restart' : 'move';
     const path = { from: from.node.name, to: seat.node.name };
     return [{ action, ...name, ...path, ...change(primitive, seat.rung) }];
   }
   // One that would come back if it could is told of once, wherever it runs, unless it had a role there.
-  const told = seat.node === undefined || active.some(({ rung }) => rung === promoted) ? leaving : leaving.slice(0, 1);
+  const isEach = seat.node === undefined || active.some(({ rung }) => rung === promoted);
+  const told = isEach ? leaving : [source ?? (leaving[0] as Activity)];
+  const { fromRole } = change(primitive, seat.rung);
+  const role = fromRole === undefined || (fromRole === 'Started' && seat.rung < promoted) ? {} : { fromRole };
   return told.map(({ node }) => {
     const blocked = outcome('stop', node) === 'held' ? { blocked: true } : {};
-    return { action: 'stop', ...name, from: node.name, to: null, ...roles(primitive), ...blocked };
+    return { action: 'stop', ...name, from: node.name, to: null, ...role, ...blocked };
   });
 }
+
+const endsWithContainer = ({ failure }: Activity): boolean =>
+  failure?.operation === 'stop' && failure.remedy === 'restart-container';
 
 function begin(name: Names, primitive: Primitive, seat: Seat, outcome: OutcomeOf): ActionEntry[] {
   if (seat.node === undefined || outcome('start') === 'unneeded') return [];
   const to = seat.node.name;
-  if (outcome('stop') === 'done' && outcome('start') === 'done') return [{ action: 'restart', ...name, from: to, to }];
+  // A container that is not known to run.
+  if (primitive.active.length === 0 && outcome('stop') === 'done')
+    return outcome('start') === 'done' ? [{ action: 'restart', ...name, from: to, to }] : [];
   const rises = seat.rung === promoted && cloneOf(primitive)?.promotable === true;
   const blocked = outcome(rises ? 'promote' : 'start') === 'held' ? { blocked: true } : {};
   const path = { ...name, from: null, to };
@@ -94,11 +105,6 @@ function stay(name: Names, primitive: Primitive, at: Activity, seat: Seat, outco
 
 const words = ['Stopped', 'Unpromoted', 'Promoted'] as const;
 
-function roles(primitive: Primitive): Pick<ActionEntry, 'fromRole'> {
-  const fromRole = roleOf(primitive);
-  return fromRole === 'Started' ? {} : { fromRole };
-}
-
 function change(primitive: Primitive, to: Rung): Pick<ActionEntry, 'fromRole' | 'toRole'> {
   const fromRole = roleOf(primitive);
   const toRole = cloneOf(primitive)?.promotable === true ? words[to] : 'Started';
@@ -113,7 +119,7 @@ function roleOf(primitive: Primitive): string {
   if (rung !== started) return words[rung];
   const isPlain = (each: Primitive): boolean => each.active.every(({ plain }) => plain === true);
   const isMute = parent?.kind === 'group' && isPlain(primitive) && !parent.members.every(isPlain);
-  return cloneOf(primitive)?.promotable !== true || isMute ? 'Started' : 'Unpromoted';
+  return cloneOf(primitive)?.promotable !== true || isMute || primitive.removed ? 'Started' : 'Unpromoted';
 }
 
 /** Anonymous instances go by the configured name and carry their number beside it. */

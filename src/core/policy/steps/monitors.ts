@@ -16,8 +16,6 @@ const monitoring = { rule: 'monitoring' };
 export function addMonitors(draft: Draft, ladder: Ladder): void {
   const { primitive, seat } = ladder;
   if (primitive.operations.length === 0 && primitive.records.size === 0) return;
-  // Where fencing is wanted and impossible nothing changes at all.
-  if (primitive.options.unmanaged?.rule === 'no-fence-device') return;
   for (const node of draft.facts.nodes) {
     if (!node.online || draft.fences.has(node) || belongsToAnother(ladder, node)) continue;
     const rung = seat.node === node ? seat.rung : lastingRung(primitive, node);

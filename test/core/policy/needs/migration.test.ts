@@ -66,3 +66,28 @@ test('what has arrived and is wanted back is stopped on both nodes and started',
   const { answer } = simulate(factsOf(arrived('migrate_to=0', 'one')).cib, { nowS, md5 });
   expect(answer.revised.resources).toEqual({ a: { one: 'Started' } });
 });
+
+test('multiple-active=block holds for what is half moved', () => {
+  expect(onTwo(`monitor=7${at(50)}`, { 'allow-migrate': 'true', 'multiple-active': 'block' })).toBe('');
+});
+
+test('what is being started on the target runs twice, and does not migrate', () => {
+  expect(onTwo('start=-1')).toBe('move a one two');
+});
+
+test('what cannot go on to where it is wanted is said to stop where it came from', () => {
+  const cluster = { ...arrived(`migrate_to=0${at(20)}`, 'two'), two: { did: { a: `monitor=7${at(50)}` } } };
+  expect(actionsOf({ ...cluster, quorum: false })).toBe('stop a one');
+});
+
+test('what failed to leave begins anew under freeze, and has gone nowhere if it was found stopped unmanaged', () => {
+  const two = { did: { a: `monitor=7${at(50)}` } };
+  const frozen = { options: { 'no-quorum-policy': 'freeze' }, quorum: false };
+  expect(actionsOf({ ...arrived('migrate_to=1', 'two'), two, ...frozen })).toBe('recover a two');
+  const facts = factsOf({ ...arrived('migrate_to=7', 'two'), two, options: { 'maintenance-mode': 'true' } });
+  expect(facts.primitives[0]?.active).toEqual([]);
+});
+
+test('what the target could not take in, and has stopped since, begins anew instead of migrating once more', () => {
+  expect(onTwo('migrate_from=1 stop=0')).toBe('recover a one two');
+});

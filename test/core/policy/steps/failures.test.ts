@@ -1,0 +1,108 @@
+import { expect, test } from 'vitest';
+import { simulate } from '../../../../src/core/policy/simulate.ts';
+import { actionsOf, type Cluster, clone, dummy, factsOf, md5, meta, nowS } from '../cluster.ts';
+
+const device = '<primitive id="f" class="stonith" type="fence_dummy"/>';
+const fencing = { 'stonith-enabled': 'true' };
+const lost = 'in_ccm="false" crmd="offline" join="member" expected="member"';
+const left = 'in_ccm="false" crmd="offline" join="down" expected="down"';
+const changed = '<instance_attributes id="i"><nvpair id="n" name="x" value="new"/></instance_attributes>';
+const promotable = { promotable: 'true' };
+const onFail = (name: string, word: string, interval = '0'): string =>
+  `<operations><op id="op" name="${name}" interval="${interval}" on-fail="${word}"/></operations>`;
+const answerOf = (cluster: Cluster) => simulate(factsOf(cluster).cib, { nowS, md5 }).answer;
+const alone = (resources: string, did: Record<string, string>): Cluster => ({
+  resources,
+  nodes: ['one'],
+  one: { did },
+});
+
+test('what is blocked is freed by the loss of its node, but waits for a fencing that another failure asks for later', () => {
+  const resources = dummy('a', onFail('stop', 'block')) + dummy('b') + device;
+  const did = { a: 'start=0 stop=1', b: 'start=0 stop=1' };
+  expect(actionsOf({ resources, options: fencing, one: { did, is: lost } })).toContain('move a one two');
+  expect(actionsOf({ resources, options: fencing, one: { did } })).not.toContain(' a ');
+});
+
+test.each(['restart', 'ignore'])(
+  'without fencing a stop that finds nothing installed blocks despite on-fail=%s',
+  (word) => {
+    const resources = dummy('a', onFail('stop', word));
+    expect(actionsOf({ resources, one: { did: { a: 'start=0 stop=5' } } })).toBe('');
+    expect(actionsOf({ resources, one: { did: { a: 'start=0 stop=1' } } })).not.toBe('');
+  },
+);
+
+test('a demotion mends only a failure that has asked for no more', () => {
+  const after = (word: string): string =>
+    actionsOf(alone(clone('c', dummy('a', onFail('promote', word)), promotable), { a: 'promote=1 demote=0' }));
+  expect(after('restart')).toBe('recover a:0 one');
+  expect(after('demote')).toBe('');
+});
+
+test('a monitor that is content again has mended the failure that asked for a restart', () => {
+  const did = { a: 'start=0 monitor/10000=1 monitor/10000=0' };
+  expect(actionsOf(alone(dummy('a'), did))).toBe('');
+  expect(actionsOf(alone(dummy('a', onFail('monitor', 'stop', '10s')), did))).toBe('stop a one');
+});
+
+test('a monitor goes on after it has failed, and is looked after without a fence device too', () => {
+  const { transition } = answerOf({ ...alone(dummy('a'), { a: 'start=0 monitor/10000=1' }), options: fencing });
+  expect(transition).toEqual([{ op: 'cancel', resource: 'a', node: 'one', interval: 10_000 }]);
+});
+
+test('a node that is lost is not put in standby for a failure', () => {
+  const one = { did: { a: 'start=1' }, is: 'in_ccm="true" crmd="offline" join="member" expected="member"' };
+  const { nodesBefore } = answerOf({ resources: dummy('a', onFail('start', 'standby')), options: fencing, one });
+  expect(nodesBefore['one']).toBe('online+unclean');
+});
+
+test('only what takes a resource up tells of its parameters, also when it has failed or is under way', () => {
+  const resources = clone('c', dummy('a', changed), promotable);
+  expect(actionsOf(alone(resources, { a: 'demote=0' }))).toBe('');
+  expect(actionsOf(alone(resources, { a: 'promote=-1' }))).toBe('restart a:0 one');
+  const frozen = { options: { 'no-quorum-policy': 'freeze' }, quorum: false };
+  expect(actionsOf({ ...alone(dummy('a', changed), { a: 'start=1' }), ...frozen })).toBe('stop a one');
+});
+
+test('what needs no fencing and runs elsewhere has nothing to stop on a lost node', () => {
+  const resources = dummy('a', meta('a', { requires: 'quorum', 'resource-stickiness': '1' })) + device;
+  const did = { a: 'start=0' };
+  expect(actionsOf({ resources, options: fencing, one: { did }, two: { did, is: lost } })).not.toContain(' a ');
+});
+
+test('nothing waits for a node that is fenced while it shuts down', () => {
+  const one = { did: { a: 'start=0', b: 'start=0 stop=1' }, attributes: { shutdown: String(nowS) } };
+  const options = { ...fencing, 'shutdown-lock': 'true' };
+  expect(actionsOf({ resources: dummy('a') + dummy('b') + device, options, one })).toContain('move a one two');
+});
+
+test('a node that has left does not count for multiple-active=block, and is unclean only for what would restart', () => {
+  const options = { 'shutdown-lock': 'true' };
+  const resources = dummy('a', meta('a', { 'multiple-active': 'block', 'target-role': 'Stopped' }));
+  const did = { a: 'start=0' };
+  expect(actionsOf({ resources, options, one: { did }, two: { did, is: left } })).toContain('stop a one');
+  const two = { did: { a: 'start=1' }, is: left };
+  const stateAfter = (word: string) => answerOf({ resources: dummy('a', onFail('start', word)), options, two }).nodes;
+  expect(stateAfter('restart')['two']).toBe('offline+unclean');
+  expect(stateAfter('stop')['two']).toBe('offline');
+});
+
+test('a unique instance beyond clone-max has neither the options nor the roles of its clone', () => {
+  const options = { ...promotable, 'globally-unique': 'true', 'clone-max': '1', 'is-managed': 'false' };
+  const { actions } = answerOf(alone(clone('c', dummy('a'), options), { 'a:1': 'start=0' }));
+  expect(actions).toMatchObject([{ action: 'stop', resource: 'a:1' }]);
+  expect(actions[0]).not.toHaveProperty('fromRole');
+});
+
+const pair = `<group id="g">${dummy('a')}${dummy('b')}</group>`;
+
+test('the copy of a group is listed as a whole: with its highest role, or not at all where it is unmanaged and lost', () => {
+  const resources = clone('c', pair, promotable);
+  const partly = answerOf({ ...alone(resources, { a: 'promote=0', b: 'start=0' }), options: fencing });
+  expect(partly.current.resources['b']).toEqual({ one: 'Promoted' });
+  const did = { a: 'start=0', b: 'start=0' };
+  const options = { ...fencing, 'maintenance-mode': 'true' };
+  const { current } = answerOf({ resources, options, one: { did }, two: { did, is: lost } });
+  expect(current.resources['b']).toEqual({ one: 'Unpromoted' });
+});
