@@ -27,9 +27,9 @@ export function plan(facts: Facts, placement: Placement): Decision {
   }
   addProbes(draft);
   addUnfencing(draft);
+  addContainers(draft);
   for (const resource of facts.resources) addCollective(draft, resource);
   addOrders(draft);
-  addContainers(draft);
   addColocations(draft);
   addShutdowns(draft);
   const { steps, needs } = draft;
