@@ -10,7 +10,17 @@ import type {
 } from '../../cib/model.ts';
 import { primitivesIn } from '../../cib/oddities.ts';
 import { infinity, parseBoolean, parseRole, parseScore } from '../../cib/values.ts';
-import type { Colocation, Location, Node, Order, OrderedAction, Resource, Rung, TicketDemand } from '../model.ts';
+import type {
+  Colocation,
+  Location,
+  Node,
+  Order,
+  OrderedAction,
+  Primitive,
+  Resource,
+  Rung,
+  TicketDemand,
+} from '../model.ts';
 import { promoted } from '../model.ts';
 import { cloneAround } from '../tables.ts';
 import { rungs } from './operations.ts';
@@ -67,9 +77,9 @@ class ConstraintReader {
   }
 
   /** What runs inside a container is where the container is. */
-  contain(resource: Resource): void {
+  contain(resource: Primitive): void {
     const container = this.#find(resource.options.meta.get('container') ?? '');
-    if (container === undefined || container === resource) return;
+    if (container === undefined || (resource.options.unmanaged ?? resource.blocked) !== undefined) return;
     const about = { kind: 'colocation', id: `${resource.id}-container`, influence: 'true', sets: [] } as const;
     this.#together(about, resource, undefined, container, undefined, infinity);
   }

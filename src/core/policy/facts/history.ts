@@ -64,7 +64,7 @@ const isRung = { stopped, started, promoted } as const;
 /** Operations in the order in which they happened, each one changing what is known. */
 export function readHistory({ node, history }: Trace, expectations: Expectations): Findings {
   const found: Findings = { rung: stopped, definition: 'current', recurring: [], known: false };
-  for (const { attributes } of inOrder(history.operations)) {
+  for (const { id, attributes } of inOrder(history.operations)) {
     const operation = attributes['operation'] ?? '';
     const intervalMs = parseInteger(attributes['interval']) ?? 0;
     const code = parseInteger(attributes['rc-code']) ?? 0;
@@ -88,7 +88,7 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
     const isOpen =
       operation === 'stop' && code === 5 && (expectations.hasFencing ? said === 'block' : said !== 'restart-container');
     const remedy = isOpen ? 'block' : said;
-    if (!isExpected && (operation === 'start' || operation === 'monitor') && attributes['op-digest'] !== undefined)
+    if (id.endsWith('_last_failure_0') && ['start', 'monitor'].includes(operation) && 'op-digest' in attributes)
       found.outdated ||= !expectations.isCurrent(attributes, node, intervalMs, operation);
     // Whoever looks after it may have stopped it.
     const wasStopped = !isExpected && meaning.is === 'stopped' && expectations.isUnmanaged;

@@ -23,12 +23,9 @@ interface Copy {
   readonly unique: boolean;
   /** An anonymous instance is whatever runs on this node; undefined: it runs nowhere. */
   readonly node?: NodeDraft;
-  /** The number that its record on that node has. */
-  readonly recorded?: number;
-  readonly removed: boolean;
+  /** Which of several that run there, from 0. */
+  readonly nth?: number;
 }
-
-type Place = Pick<Copy, 'recorded'> & { readonly node: NodeDraft };
 
 /** Values and options as they apply to what stands inside an element. */
 interface Around {
@@ -77,14 +74,22 @@ export class TreeReader {
     for (const [name, traces] of this.#traces) {
       // Containers and addresses of a bundle are called after it.
       if ([...notRun].some((bundle) => name === bundle || name.startsWith(`${bundle}-`))) continue;
-      resources.push(...this.#unconfigured(name, traces));
+      const left = traces.filter((trace) => !this.#taken.has(trace));
+      resources.push(...this.#unconfigured(name, left));
     }
     return { resources, primitives: this.#primitives, resourceById: this.#byId };
   }
 
   #base(id: string, name: string, around: Around, options: ResourceOptions) {
     this.#index += 1;
-    return { id, name, index: this.#index, options, removed: removedIn(around), ...optional('parent', around.parent) };
+    return {
+      id,
+      name,
+      index: this.#index,
+      options,
+      removed: around.removed === true,
+      ...optional('parent', around.parent),
+    };
   }
 
   #known<Kind extends Resource>(resource: Kind): Kind {
@@ -101,7 +106,7 @@ export class TreeReader {
     };
     const meta = this.#reading.pairs(written.meta);
     if (template !== undefined) this.#reading.pairs(template.meta, {}, meta);
-    const options = this.#options(removedIn(around) ? new Map() : inherit(meta, around.meta), agent, around);
+    const options = this.#options(inherit(meta, around.meta), agent, around);
     const id = around.copy === undefined ? written.id : `${written.id}:${around.copy.number}`;
     const own = mergedOperations(
       this.#operationsOf(written),
@@ -115,7 +120,7 @@ export class TreeReader {
       options,
       operations: readOperations(own, this.#reading, this.#reading.options.fencing),
       params: [...written.params, ...(template?.params ?? [])],
-      removed: removedIn(around),
+      removed: around.removed === true,
       isCloned: around.copy !== undefined,
       isUnique: around.copy?.unique === true,
     };
@@ -205,70 +210,42 @@ export class TreeReader {
     return Math.max(0, Math.min(wanted, instancesMax));
   }
 
-  /** The instances of a clone: first those that run, each on its node, then as many more as there may be. */
+  /**
+   * The instances of a clone: first those that run, in the order in which their nodes have reported, then as many more as there
+   * may be. Numbers in old records of anonymous ones mean nothing: a second one on a node is one too many.
+   */
   #copies(child: PrimitiveDefinition | GroupDefinition, max: number, unique: boolean): Copy[] {
-    const names = child.kind === 'group' ? child.members.map(({ id }) => id) : [child.id];
-    const traces = names.flatMap((name) => this.#traces.get(name) ?? []);
-    if (unique) {
-      const running = traces.filter(mayRun).flatMap(({ number = 0 }) => (number < instancesMax ? [number] : []));
-      const count = Math.max(1, max, ...running.map((number) => number + 1));
-      return Array.from({ length: count }, (_, number) => ({
-        number,
-        unique,
-        removed: number >= Math.max(1, max),
-      })).filter(({ number, removed }) => !removed || running.includes(number));
-    }
-    // Old records have numbers, which are kept; others are numbered in the order in which the nodes have reported.
-    const running = traces.filter(mayRun).sort((one, other) => this.#reported(one) - this.#reported(other));
-    const places = new Map<number, Place>();
-    const seen = new Set<string>();
-    const later: Place[] = [];
-    for (const { node, number: recorded } of running) {
-      const key = `${node.name} ${recorded ?? ''}`;
-      if (seen.has(key)) continue;
-      seen.add(key);
-      const place = { node, ...optional('recorded', recorded) };
-      if (recorded !== undefined && recorded < max && !places.has(recorded)) places.set(recorded, place);
-      else later.push(place);
-    }
-    for (const place of later) {
-      let number = 0;
-      while (places.has(number)) number += 1;
-      places.set(number, place);
-    }
-    return Array.from({ length: Math.max(1, max, places.size) }, (_, number) => ({
-      number,
-      unique,
-      removed: false,
-      ...places.get(number),
-    }));
+    const members = child.kind === 'group' ? child.members : [child];
+    const running = unique ? [] : members.map(({ id }) => (this.#traces.get(id) ?? []).filter(mayRun));
+    const places = this.#byReport.flatMap((node) => {
+      const length = Math.max(0, ...running.map((traces) => traces.filter((each) => each.node === node).length));
+      return Array.from({ length }, (_, nth) => ({ node, nth }));
+    });
+    const first = places.filter(({ nth }) => nth === 0);
+    const regular = Array.from({ length: Math.max(1, max, first.length) }, (_, number) => first[number]);
+    return [...regular, ...places.filter(({ nth }) => nth > 0)].map((place, number) => ({ number, unique, ...place }));
   }
 
-  #reported({ node }: Trace): number {
-    return this.#byReport.indexOf(node);
-  }
-
-  /** The records of a resource; each is taken once, what is left at the end belongs to nothing that is configured. */
+  /** The records of a resource; what nobody has taken at the end belongs to nothing that is configured. */
   #take(name: string, copy: Copy | undefined): readonly Trace[] {
-    const traces = this.#traces.get(name) ?? [];
-    this.#taken.add(name);
-    if (copy === undefined) return traces;
-    if (copy.unique) return traces.filter(({ number }) => (number ?? 0) === copy.number);
-    return traces.map((trace) =>
-      trace.node === copy.node && trace.number === copy.recorded ? trace : { ...trace, bystander: true },
-    );
+    const all = this.#traces.get(name) ?? [];
+    const traces = copy?.unique ? all.filter(({ number }) => (number ?? 0) === copy.number) : all;
+    for (const trace of traces) this.#taken.add(trace);
+    if (copy === undefined || copy.unique) return traces;
+    const there = traces.filter(({ node }) => node === copy.node);
+    const own = there.filter(mayRun)[copy.nth ?? 0] ?? there.find((each) => !mayRun(each));
+    return traces.map((trace) => (trace === own ? trace : { ...trace, bystander: true }));
   }
 
-  readonly #taken = new Set<string>();
+  readonly #taken = new Set<Trace>();
 
   /** What is recorded without being configured is read as if it were, with nothing but its agent. */
   #unconfigured(name: string, traces: readonly Trace[]): Primitive[] {
-    if (this.#taken.has(name)) return [];
     const nothing = { meta: [], params: [], utilization: [], operations: [] };
     return [...new Set(traces.map(({ number }) => number))].map((number) => {
       const { class: agentClass, provider, type } = traces.find((trace) => trace.number === number)!.history;
       const agent = { ...optional('class', agentClass), ...optional('provider', provider), ...optional('type', type) };
-      const copy = number === undefined ? undefined : { number, unique: true, removed: true };
+      const copy = number === undefined ? undefined : { number, unique: true };
       const around: Around = { meta: new Map(), removed: true, ...optional('copy', copy) };
       return this.#primitive({ kind: 'primitive', id: name, ...agent, ...nothing }, around);
     });
@@ -284,7 +261,7 @@ export class TreeReader {
     const cluster = this.#reading.options;
     const role = parseRole(given.given('target-role'));
     const maintenance = cluster.maintenance || given.flag('maintenance');
-    const isKept = removedIn(around) && !cluster.stopRemovedResources;
+    const isKept = around.removed === true && !cluster.stopRemovedResources;
     const unmanaged = isKept ? reason('removed') : unmanagedBecause(cluster, given);
     const requires = given.given('requires') as ResourceOptions['requires'] | undefined;
     const usual = cluster.fencing && agent?.class !== 'stonith' ? 'fencing' : 'quorum';
@@ -306,12 +283,11 @@ export class TreeReader {
   }
 }
 
-const removedIn = ({ removed, copy }: Around): boolean => removed === true || copy?.removed === true;
 const none: ReadonlyMap<string, number> = new Map();
 const withoutParameters: readonly string[] = ['lsb', 'systemd', 'upstart', 'service'];
 /** More than anybody runs on a few nodes; each costs time and memory. */
 const instancesMax = 1000;
-const noCopy: Copy = { number: 0, unique: false, removed: false };
+const noCopy: Copy = { number: 0, unique: false };
 
 function unmanagedBecause(cluster: ClusterOptions, given: OptionReader): Reason | undefined {
   if (cluster.maintenance) return reason('maintenance-mode');

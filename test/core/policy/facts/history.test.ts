@@ -44,6 +44,8 @@ test('failures with other parameters than today do not count', () => {
   const one = { did: { a: 'start=1' }, attributes: { 'fail-count-a#start_0': '1' } };
   expect(seatsOf({ resources: dummy('a', limit), one })).toEqual({ a: 'two' });
   expect(seatsOf({ resources: dummy('a', limit + parameters), one })).toEqual({ a: 'one' });
+  const unkept = { ...one, did: { a: 'start=1!' } };
+  expect(seatsOf({ resources: dummy('a', limit + parameters), one: unkept })).toEqual({ a: 'two' });
 });
 
 test('a resource with a failure that was ignored is kept from no node by the number of its failures', () => {
