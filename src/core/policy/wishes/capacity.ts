@@ -15,7 +15,7 @@ export class Capacity {
 
   take(place: number, demand: Amounts): void {
     const free = this.#free[place]!;
-    for (const [what, amount] of demand) free.set(what, (free.get(what) ?? 0) - amount);
+    for (const [what, amount] of free) free.set(what, amount - (demand.get(what) ?? 0));
   }
 
   #fits(place: number, party: readonly Primitive[]): boolean {

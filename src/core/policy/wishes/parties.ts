@@ -19,6 +19,10 @@ export class Parties {
     for (const resource of facts.resources) this.#groupTies(resource);
     for (const tie of inTurn(facts.colocations, 'dependent')) append(this.#followers, tie.primary, tie);
     for (const tie of inTurn(facts.colocations, 'primary')) append(this.#leaders, tie.dependent, tie);
+    // What a group must be with, each member must: the first may be left where it is whatever its scores.
+    for (const tie of facts.colocations)
+      if (tie.dependent.kind === 'group' && tie.points >= infinity)
+        for (const member of tie.dependent.members.slice(1)) append(this.#leaders, member, ends(tie));
   }
 
   /** A group is a row of resources, each of which must be where the one before it is. These ties come first. */
@@ -45,21 +49,24 @@ export class Parties {
     return this.#leaders.get(resource) ?? none;
   }
 
-  /** While the leaders of a resource sit down: what is left to it by those that have a seat. */
+  /** While the leaders of a resource sit down: what is left to it by those that have a seat. Then the sums that decided. */
   readonly prospects = new Map<Resource, Points>();
+
+  /** What it tells others that it wants. */
+  prospect(resource: Resource): Points {
+    return this.prospects.get(resource) ?? this.own(resource);
+  }
 
   /** What speaks for and against a resource itself. What is said of a group is said of its first member. */
   own(resource: Resource): Points {
-    const prospect = this.prospects.get(resource);
-    if (prospect !== undefined) return prospect;
     const { parent } = resource;
     const isFirst = parent?.kind === 'group' && parent.members[0] === resource;
     return isFirst ? added(this.#board.of(parent), this.#board.of(resource)) : this.#board.of(resource);
   }
 
   /** What the resource and all that follow it want, for each node, beginning with what is known of it itself. */
-  wanted(resource: Resource, own: Points = this.own(resource)): Points {
-    return this.followersOf(resource).reduce((sum, tie) => this.heard(tie, sum, [resource]), own);
+  wanted(resource: Resource, own: Points = this.own(resource), more = none): Points {
+    return [...this.followersOf(resource), ...more].reduce((sum, tie) => this.heard(tie, sum, [resource]), own);
   }
 
   /** What it wants together with those that follow it and those that it follows; a group begins with its last member. */
@@ -76,12 +83,11 @@ export class Parties {
   heard(tie: Colocation, sum: Points, asked: readonly Resource[], sign = 1, isUp = false): Points {
     const [listener] = asked as [Resource];
     const speaker = isUp ? tie.primary : tie.dependent;
-    if (asked.includes(speaker) || !(isUp || hasSay(tie))) return sum;
+    if (asked.includes(speaker, 1) || !(isUp || hasSay(tie))) return sum;
     const points = sign * tie.points;
-    const wishes = this.handedUp({ ...tie, points }, this.own(speaker));
-    // A clone that has an instance for every node need not avoid any for the sake of others.
-    const isEverywhere = listener.kind === 'clone' && listener.max >= sum.filter(isUsable).length;
-    const counted = isEverywhere ? wishes.map((wish) => Math.max(0, wish)) : wishes;
+    const wishes = this.handedUp({ ...tie, points }, this.prospect(speaker));
+    // A clone gives up no node for the sake of others: that is for each instance to decide.
+    const counted = listener.kind === 'clone' ? wishes.map((wish) => Math.max(0, wish)) : wishes;
     const changed = added(sum, counted);
     // Whoever leaves the others no place is not heard, nor are those behind it.
     if (!this.#board.open(changed).some(isUsable)) return sum;

@@ -2,7 +2,6 @@
 import { addScores, infinity } from '../../cib/values.ts';
 import type { Clone, Colocation, Facts, Group, Node, Placement, Primitive, Reason, Resource, Seat } from '../model.ts';
 import { homeOf, primitivesOf, started, stopped, topOf } from '../model.ts';
-import { cloneAround } from '../tables.ts';
 import { added, type Board, isUsable, type Points, ranked } from './board.ts';
 import { Capacity, partyOf } from './capacity.ts';
 import { isAboutPromotion, Parties } from './parties.ts';
@@ -82,16 +81,16 @@ export class Table {
     const wanted = this.parties.wanted(clone);
     this.#record(clone, wanted);
     const usable = wanted.filter(isUsable).length;
-    // With one for every node, mere preferences between the clone and others move nobody.
     const own = this.parties.own(clone);
-    const isEverywhere = clone.max >= own.filter(isUsable).length;
-    const heard = isEverywhere ? own : wanted;
+    // With one for every node, what draws the clone and others together moves nobody.
+    const isFelt = ({ points }: Colocation): boolean => clone.max < usable || points < 0;
     const taken = this.facts.nodes.map(() => 0);
     const offer: Offer = {
       clone,
       // Where the clone is not wanted no instance is.
-      shared: heard.map((points) => (isUsable(points) ? points : -infinity)),
-      ties: this.parties.leadersOf(clone).filter(({ points }) => !isEverywhere || points < 0 || points >= infinity),
+      shared: own.map((points, place) => (isUsable(wanted[place]!) ? points : -infinity)),
+      ties: this.parties.leadersOf(clone).filter((tie) => isFelt(tie) || tie.points >= infinity),
+      followers: this.parties.followersOf(clone).filter(isFelt),
       isTaken: (place) => taken[place]! >= clone.nodeMax,
     };
     const sit = (instance: Primitive | Group, isTaken = offer.isTaken): boolean => {
@@ -103,22 +102,22 @@ export class Table {
     // Who may not be where it runs is last; of the others the fittest for promotion is first, then who runs, and well.
     const queue = ranked(clone.instances.slice(0, clone.max), (instance) => {
       const here = this.#here(instance);
-      const isBanned = here >= 0 && ![own, this.parties.own(instance)].every((points) => isUsable(points[here]!));
+      const isBanned = here >= 0 && !isUsable(added(own, this.parties.own(instance))[here]!);
       const fit = Math.max(0, ...this.facts.nodes.map((node) => (node.closed ? 0 : (fitnessOf(instance, node) ?? 0))));
       return [isBanned, -fit, here < 0, this.facts.nodes[here]?.closed !== undefined, hasFailed(instance)];
     });
     const share = Math.max(1, Math.floor(clone.max / Math.max(1, usable)));
-    // Whoever runs in a place that is as good as any other keeps it, as long as its node has no more than its share.
+    // Whoever runs well in a place that is as good as any other keeps it, as long as its node has no more than its share.
     const later = queue.filter((instance) => {
       const here = this.#here(instance);
       const { points } = this.#view(primitivesOf(instance)[0]!, offer);
       const isBest = here >= 0 && isUsable(points[here]!) && points[here] === Math.max(...points);
-      const stays = isBest && (points[here]! > 0 || !hasFailed(instance)) && taken[here]! < share;
+      const stays = isBest && !hasFailed(instance) && taken[here]! < share;
       return !stays || !sit(instance, (place) => offer.isTaken(place) || place !== here);
     });
     for (const instance of later) sit(instance);
     for (const instance of clone.instances.slice(clone.max)) sit(instance, () => true);
-    if (clone.promotable) promote(clone, wanted, this);
+    if (clone.promotable) promote(offer, wanted, this);
   }
 
   /**
@@ -134,7 +133,6 @@ export class Table {
       this.#follow(tie, prospect);
       this.parties.prospects.set(resource, prospect);
     }
-    this.parties.prospects.delete(resource);
   }
 
   /** Whether it is known what a colocation means for the place of its dependent; what one role dislikes, all do. */
@@ -146,28 +144,26 @@ export class Table {
   /** @returns the place of its first member. */
   #seatGroup(group: Group, offer?: Offer): number | undefined {
     this.#record(group, offer?.shared ?? this.board.of(group));
-    let first: number | undefined;
-    for (const [index, member] of group.members.entries()) {
-      const place = this.#seatPrimitive(member, index === 0 ? offer : undefined);
-      if (index === 0) first = place;
-    }
-    return first;
+    // The others follow the first, but not to where their clone may not be: the first may just be left there.
+    const rest = offer && {
+      ...offer,
+      shared: offer.shared.map((points) => (points > -infinity ? 0 : points)),
+      ties: offer.ties.filter(({ points }) => points >= infinity),
+      followers: [],
+      isTaken: () => false,
+    };
+    return group.members.map((member, index) => this.#seatPrimitive(member, index === 0 ? offer : rest))[0];
   }
 
   #seatPrimitive(primitive: Primitive, offer?: Offer): number | undefined {
     for (const [place, { closed }] of this.facts.nodes.entries()) if (closed) this.board.ban(primitive, place, closed);
     this.#seatLeaders(primitive);
-    const { points, rows } = this.#view(primitive, offer);
+    const { points, rows, first } = this.#view(primitive, offer);
     for (const { place, amount, why } of rows)
       if (amount <= -infinity) this.board.ban(primitive, place, why);
       else this.board.add(primitive, place, amount, why);
     this.#record(primitive, points);
-    const party = (): Primitive[] => partyOf(primitive, this.parties, (each) => this.seats.has(each));
-    const { full = [], first } = this.#capacity?.offer(party(), points) ?? {};
-    for (const place of full) {
-      points[place] = -infinity;
-      this.board.ban(primitive, place, { rule: 'capacity', by: this.facts.nodes[place]!.name });
-    }
+    this.parties.prospects.set(primitive, points);
     const place = this.#settle(primitive, points, offer, first);
     if (place !== undefined && !primitive.removed && offer?.isTaken(place) !== true) {
       this.#guests[place]! += 1;
@@ -186,7 +182,12 @@ export class Table {
     const { parent } = primitive;
     const behind = parent?.kind === 'group' ? parent.members.slice(parent.members.indexOf(primitive) + 1) : [];
     const rows = ties.flatMap((tie) => this.#follow(tie, points, behind));
-    return { points: [...this.parties.wanted(primitive, points)], rows };
+    const wanted = this.parties.wanted(primitive, points, offer?.followers);
+    const party = (): Primitive[] => partyOf(primitive, this.parties, (each) => this.seats.has(each));
+    const { full = [], first } = this.#capacity?.offer(party(), wanted) ?? {};
+    for (const place of full)
+      rows.push({ place, amount: -infinity, why: { rule: 'capacity', by: this.facts.nodes[place]!.name } });
+    return { points: wanted.map((each, place) => (full.includes(place) ? -infinity : each)), rows, first };
   }
 
   /** Adds what the places of the primary mean for its dependent, instance by instance. */
@@ -219,7 +220,7 @@ export class Table {
       this.seats.set(primitive, present === undefined ? seat : { ...seat, node: present.node });
       return present === undefined ? undefined : this.facts.nodes.indexOf(present.node);
     }
-    const never = forbidden(primitive, this.facts) ?? ruled(this.tickets.stopped, primitive) ?? failureStops(primitive);
+    const never = forbidden(primitive, this.facts) ?? ruled(this.tickets.stopped, primitive);
     const place = never === undefined ? this.#best(points, present?.node, offer !== undefined, first) : undefined;
     if (place === undefined) {
       const full = offer === undefined ? { rule: 'no-node' } : { rule: 'clone-node-max', by: offer.clone.id };
@@ -255,11 +256,14 @@ export class Table {
   placesOf({ primary, primaryRung, attribute, points }: Colocation): number[][] {
     const ends = ranked(endsOf(primary), (each) => promotionRank(each, this.promotionScores.get(each)));
     return ends.map((primitive) => {
-      // A clone has others to rely on than one that is blocked.
-      if (primary.kind === 'clone' && points >= infinity && primitive.blocked !== undefined) return [];
+      // A clone has others to rely on than one that is blocked, or frozen without its ticket.
+      const isStuck = primitive.blocked !== undefined || primitive.options.unmanaged?.rule === 'ticket';
+      if (primary.kind === 'clone' && points >= infinity && isStuck) return [];
       const { node, rung } = this.seats.get(primitive) ?? {};
       if (node === undefined || (primaryRung !== undefined && rung !== primaryRung)) return [];
-      const isSame = (other: Node): boolean => other.attributes.get(attribute) === node.attributes.get(attribute);
+      const key =
+        primary.kind === 'clone' && points >= infinity && !node.attributes.has(attribute) ? '#uname' : attribute;
+      const isSame = (other: Node): boolean => other.attributes.get(key) === node.attributes.get(key);
       return this.facts.nodes.flatMap((other, place) => (isSame(other) ? [place] : []));
     });
   }
@@ -267,16 +271,20 @@ export class Table {
 
 interface View {
   readonly points: Points;
+  /** Its first choice among equals. */
+  readonly first: number | undefined;
   /** What the places of others have to do with it. */
   readonly rows: { readonly place: number; readonly amount: number; readonly why: Reason }[];
 }
 
 /** What a clone has for its instances: what it wants itself, and the places that are still free. */
-interface Offer {
+export interface Offer {
   readonly clone: Clone;
   readonly shared: Points;
   /** What it depends on. */
   readonly ties: readonly Colocation[];
+  /** What depends on it. */
+  readonly followers: readonly Colocation[];
   readonly isTaken: (place: number) => boolean;
 }
 
@@ -284,11 +292,4 @@ interface Offer {
 function endsOf(resource: Resource): readonly Primitive[] {
   if (resource.kind === 'clone') return resource.instances.flatMap((each) => primitivesOf(each).slice(0, 1));
   return resource.kind === 'group' ? resource.members.slice(-1) : [resource];
-}
-
-/** What a failure with on-fail=stop stops is the resource, not an instance: all of an anonymous clone. */
-function failureStops(primitive: Primitive): Reason | undefined {
-  const clone = cloneAround(primitive);
-  const concerned = clone === undefined || clone.unique ? [primitive] : primitivesOf(clone);
-  return concerned.find(({ halted }) => halted !== undefined)?.halted;
 }

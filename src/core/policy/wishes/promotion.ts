@@ -3,9 +3,9 @@ import { addScores, infinity } from '../../cib/values.ts';
 import { optional } from '../facts/reading.ts';
 import type { Clone, Group, Node, Primitive, Reason, Resource, Seat } from '../model.ts';
 import { primitivesOf, promoted, started } from '../model.ts';
-import { type Points, ranked } from './board.ts';
+import { added, isUsable, type Points, ranked } from './board.ts';
 import { isAboutPromotion } from './parties.ts';
-import type { Table } from './place.ts';
+import type { Offer, Table } from './place.ts';
 import { fitness, ruled } from './wishes.ts';
 
 interface Candidate {
@@ -19,27 +19,32 @@ export const promotionRank = (instance: Resource, score?: number): number[] =>
   score === undefined ? [0, 0, 0] : [-score, -rungOf(instance), Number(hasFailed(instance))];
 
 /** As many as may be, by their rank; nobody whose score is negative. */
-export function promote(clone: Clone, wanted: Points, table: Table): void {
-  const candidates = clone.instances.flatMap((instance): Candidate[] => {
+export function promote(offer: Offer, wanted: Points, table: Table): void {
+  const { clone } = offer;
+  const words = clone.instances.flatMap((instance): Candidate[] => {
     const node = table.seats.get(primitivesOf(instance)[0]!)?.node;
-    return node === undefined ? [] : [{ instance, node, score: scoreOf(clone, instance, node, wanted, table) }];
+    return node === undefined ? [] : [{ instance, node, score: wordFor(offer, instance, node, table) }];
   });
+  const points = standings(clone, wanted, words, table);
+  // Of equal sums the better word comes first.
+  const candidates = ranked(words, ({ score }) => [-score]).map((each) =>
+    each.score < 0 ? each : { ...each, score: points[table.board.places.get(each.node)!]! },
+  );
   const byNode = new Map<Node, number>();
-  // Those that nobody may touch are promoted already.
-  let count = candidates.filter(({ instance }) => isUntouched(instance) && rungOf(instance) === promoted).length;
-  for (const candidate of ranked(candidates, ({ instance, score }) => promotionRank(instance, score))) {
+  let count = 0;
+  const rank = ({ instance, score }: Candidate) => [!isLeftPromoted(instance), ...promotionRank(instance, score)];
+  for (const candidate of ranked(candidates, rank)) {
     const { instance, node, score } = candidate;
-    for (const primitive of primitivesOf(instance)) table.promotionScores.set(primitive, score);
-    if (isUntouched(instance)) continue;
     const there = byNode.get(node) ?? 0;
-    const why =
-      ruled(table.tickets.unpromoted, clone) ??
-      quorumKeepsDown(instance, table) ??
-      reasonAgainst(clone, candidate, count, there);
+    const against = ruled(table.tickets.unpromoted, clone) ?? reasonAgainst(clone, candidate, count, there);
+    const why = quorumKeepsDown(instance, table) ?? against;
     const seat: Seat = { node, rung: why === undefined ? promoted : started, ...optional('why', why) };
-    for (const primitive of primitivesOf(instance))
-      if (table.seats.get(primitive)?.node !== undefined) table.seats.set(primitive, seat);
-    if (why !== undefined) continue;
+    for (const primitive of primitivesOf(instance)) {
+      table.promotionScores.set(primitive, score);
+      if (table.seats.get(primitive)?.node !== undefined && !isUntouched(primitive)) table.seats.set(primitive, seat);
+    }
+    // Who is demoted for want of quorum leaves its role to nobody.
+    if ((table.facts.options.noQuorumPolicy === 'demote' ? against : why) && !isLeftPromoted(instance)) continue;
     byNode.set(node, there + 1);
     count += 1;
   }
@@ -65,48 +70,57 @@ function reasonAgainst(clone: Clone, { instance, score }: Candidate, count: numb
 const isUntouched = (instance: Resource): boolean =>
   primitivesOf(instance).some(({ options, blocked }) => options.unmanaged !== undefined || blocked !== undefined);
 
+const isLeftPromoted = (instance: Resource): boolean => isUntouched(instance) && rungOf(instance) === promoted;
+
 export const hasFailed = (instance: Resource): boolean =>
   primitivesOf(instance).some(({ active }) => active.some(({ failure }) => failure !== undefined));
 
 const rungOf = (instance: Resource): number =>
   Math.max(0, ...primitivesOf(instance).map(({ active }) => active[0]?.rung ?? 0));
 
-/**
- * The agent's word, what constraints say about the role, and then, if that is not negative, what speaks for the place of the
- * clone and for those that want to be with the promoted one. What could not be promoted is not until somebody cleans up.
- */
-function scoreOf(clone: Clone, instance: Primitive | Group, node: Node, wanted: Points, table: Table): number {
-  const { board, parties } = table;
-  const place = board.nodes.indexOf(node);
-  if (primitivesOf(instance).some(({ active }) => active.some(({ failure }) => failure?.operation === 'promote')))
-    return -infinity;
+/** The agent's word, and what constraints say about the role. What could not be promoted is not until somebody cleans up. */
+function wordFor({ clone, ties }: Offer, instance: Primitive | Group, node: Node, table: Table): number {
+  const { board, seats } = table;
+  const members = primitivesOf(instance);
+  if (members.some(({ active }) => active.some(({ failure }) => failure?.operation === 'promote'))) return -infinity;
+  if (members.some((each) => seats.get(each)?.node === undefined)) return -infinity;
+  if (isUntouched(instance)) return isLeftPromoted(instance) ? infinity : -infinity;
   let score = fitnessOf(instance, node) ?? -1;
-  const hasSpoken = score >= 0;
   for (const wish of board.notesOf(clone)) if (wish.where === node) score = addScores(score, wish.points);
-  for (const tie of parties.leadersOf(clone)) {
-    if (!isAboutPromotion(tie)) continue;
-    const isNear = table.placesOf(tie).flat().includes(place);
-    const isForPromoted = tie.dependentRung === promoted;
-    const pull = isForPromoted ? tie.points : -tie.points;
-    // A clone may be anywhere: being with it is a matter of more or less, unless a role of it is meant.
-    if (pull >= infinity && (tie.primary.kind !== 'clone' || tie.primaryRung !== undefined))
-      score = isNear ? addScores(score, infinity) : -infinity;
-    // Whoever would be with another goes where that one wants to be, whoever avoids it looks where it is.
-    else if (isForPromoted && pull > 0)
-      score = addScores(score, hasSpoken ? parties.handedUp(tie, board.of(tie.primary))[place]! : 0);
-    else if (isNear && (tie.points < 0 || pull <= -infinity)) score = addScores(score, pull);
+  for (const tie of ties.filter(isAboutPromotion)) {
+    const near = table.placesOf(tie).flat();
+    const pull = tie.dependentRung === promoted ? tie.points : -tie.points;
+    // A clone may be anywhere: being with it is a matter of more or less, unless a role or an instance of it is meant.
+    const isLoose = tie.primary.kind === 'clone' && tie.primaryRung === undefined && !clone.interleave;
+    if (pull >= infinity && isLoose && near.length > 0) continue;
+    if (near.includes(board.places.get(node)!)) score = addScores(score, pull);
+    else if (pull >= infinity) score = -infinity;
   }
-  if (score < 0) return score;
-  score = addScores(score, wanted[place]!);
+  return score;
+}
+
+/**
+ * For each node: what speaks for the clone and for promoting an instance there, with what those want that the promoted one is to
+ * be with, and those that want to be with it.
+ */
+function standings(clone: Clone, wanted: Points, words: readonly Candidate[], { board, parties }: Table): Points {
+  let points = [...wanted];
+  for (const { node, score } of words) {
+    const place = board.places.get(node)!;
+    points[place] = addScores(points[place]!, Math.max(0, score));
+  }
+  for (const tie of parties.leadersOf(clone)) {
+    const changed = added(points, parties.handedUp(tie, parties.prospect(tie.primary)));
+    if (tie.dependentRung === promoted && board.open(changed).some(isUsable)) points = changed;
+  }
   const nothing = wanted.map(() => 0);
   for (const tie of parties.followersOf(clone)) {
     if (tie.primaryRung !== promoted) continue;
-    const heard = parties.heard(tie, nothing, [instance]);
-    const changed = addScores(score, heard[place]!);
+    const changed = added(points, parties.heard(tie, nothing, clone.instances.slice(0, 1)));
     // Whoever cannot come along makes it the last choice, not an impossible one.
-    score = changed < 0 ? Math.min(score, 1) : changed;
+    points = changed.map((each, place) => (each < 0 ? Math.min(points[place]!, 1) : each));
   }
-  return score;
+  return points;
 }
 
 /** Of a group the members' scores are added up, as plain numbers. */

@@ -4,7 +4,7 @@ import { append } from '../facts/sets.ts';
 import type { Facts, Node, Primitive, Reason, Resource } from '../model.ts';
 import { primitivesOf, promoted, stopped, topOf, withParents } from '../model.ts';
 import { cloneAround } from '../tables.ts';
-import { Board } from './board.ts';
+import { added, Board, isUsable } from './board.ts';
 
 export function collectWishes(facts: Facts): Board {
   const board = new Board(facts.nodes);
@@ -12,7 +12,6 @@ export function collectWishes(facts: Facts): Board {
   const counts = failCounts(facts.primitives);
   for (const primitive of facts.primitives) {
     stickiness(primitive, board);
-    promotionWishes(primitive, board);
     failures(primitive, counts, board);
     const { lockedTo } = primitive;
     for (const [place, node] of facts.nodes.entries()) {
@@ -26,6 +25,7 @@ export function collectWishes(facts: Facts): Board {
   for (const resource of facts.resources)
     for (const [place, node] of facts.nodes.entries())
       board.add(resource, place, healthFor(resource, node), { rule: 'health', by: node.name });
+  for (const primitive of facts.primitives) promotionWishes(primitive, board);
   return board;
 }
 
@@ -65,7 +65,7 @@ function stickiness(primitive: Primitive, board: Board): void {
     const place = board.places.get(node)!;
     if (failure?.operation === 'stop' && failure.remedy !== 'restart-container')
       board.ban(primitive, place, { rule: 'failure', fields: { operation: failure.operation, code: failure.code } });
-    else if (untouched !== undefined && untouched.rule !== 'multiple-active')
+    else if (untouched !== undefined && !['multiple-active', 'ticket'].includes(untouched.rule))
       board.add(primitive, place, infinity, untouched);
   }
   const settled = active.filter(({ migrating }) => migrating?.arrived !== true);
@@ -73,12 +73,12 @@ function stickiness(primitive: Primitive, board: Board): void {
     board.add(primitive, board.places.get(settled[0]!.node)!, Math.max(0, options.stickiness), { rule: 'stickiness' });
 }
 
-/** Where its agent has found it fit for promotion it would like to be. Of groups this counts only for the promotion itself. */
+/** Where its agent has found it fit for promotion it would like to be, if it may. Of groups this counts only for the promotion. */
 function promotionWishes(primitive: Primitive, board: Board): void {
   if (primitive.parent?.kind !== 'clone') return;
   for (const [place, node] of board.nodes.entries()) {
-    const points = fitness(primitive, node);
-    if (points !== undefined && points > 0)
+    const points = fitness(primitive, node) ?? 0;
+    if (points > 0 && isUsable(added(board.of(primitive.parent), board.of(primitive))[place]!))
       board.add(primitive, place, points, { rule: 'promotion-score', by: node.name });
   }
 }
@@ -98,10 +98,11 @@ export function fitness(primitive: Primitive, node: Node): number | undefined {
 }
 
 /** The agent says how fit it is with `crm_master`; of an anonymous instance old ones name any number. */
-function promotionAttribute(primitive: Primitive, { attributes }: Node): number | undefined {
-  const { id, name } = primitive;
+function promotionAttribute(primitive: Primitive, node: Node): number | undefined {
+  const { id, name, records } = primitive;
+  const { attributes } = node;
   const top = topOf(primitive);
-  const own = attributes.get(`master-${id}`);
+  const own = attributes.get(`master-${records.get(node)?.id ?? id}`);
   if (own !== undefined || (top.kind === 'clone' && top.unique)) return parseScore(own);
   const text = attributes.get(`master-${name}`);
   if (text !== undefined) return parseScore(text);
@@ -135,11 +136,19 @@ function failures(primitive: Primitive, counts: Counts, board: Board): void {
   for (const [node, count] of counts.get(primitive.id) ?? [])
     if (limit > 0 && count >= limit && !primitive.failureIgnored)
       keepOff(places.get(node)!, { rule: 'failures', by: primitive.name, fields: { node: node.name, count, limit } });
+  const halted = haltOf(primitive);
+  if (halted !== undefined) for (const place of nodes.keys()) keepOff(place, halted);
   for (const { refused } of primitive.records.values()) {
     if (refused === undefined) continue;
     for (const [place, { name: node }] of nodes.entries())
       if (refused.where === 'anywhere' || refused.why.fields?.['node'] === node) keepOff(place, refused.why);
   }
+}
+
+/** What has happened to it, such that it is to run nowhere until somebody has looked. */
+function haltOf({ active, options, halted }: Primitive): Reason | undefined {
+  const homes = active.filter(({ migrating }) => migrating?.arrived !== true);
+  return homes.length > 1 && options.multipleActive === 'stop_only' ? { rule: 'multiple-active' } : halted;
 }
 
 /** What lost tickets mean for a resource and all that is inside it. */
@@ -166,10 +175,8 @@ export const ruled = (rulings: ReadonlyMap<Resource, Reason>, resource: Resource
 
 /** Why it is not to run at all, wherever. */
 export function forbidden(primitive: Primitive, facts: Facts): Reason | undefined {
-  const { removed, options, active } = primitive;
+  const { removed, options } = primitive;
   if (removed) return facts.options.stopRemovedResources ? { rule: 'removed' } : undefined;
-  const homes = active.filter(({ migrating }) => migrating?.arrived !== true);
-  if (homes.length > 1 && options.multipleActive === 'stop_only') return { rule: 'multiple-active' };
   if (options.targetRole === stopped) return { rule: 'target-role', by: primitive.name, fields: { role: 'Stopped' } };
-  return facts.options.stopAll ? { rule: 'stop-all' } : undefined;
+  return facts.options.stopAll ? { rule: 'stop-all' } : haltOf(primitive);
 }

@@ -224,7 +224,7 @@ describe('who is seated together', () => {
         constraints:
           together('b', 'c', -100) + together('b', 'c', 100).replace('c-b-c', 'c-later') + location('b', 'one', 1),
       },
-      { b: 'one', 'a:0': 'one', 'a:1': 'two' },
+      { b: 'one', 'a:0': 'two', 'a:1': 'one' },
     ],
     [
       'a cloned group is where its first member is',
@@ -377,8 +377,8 @@ describe('clones', () => {
   it('are nowhere where the clone is not wanted, however they stick there', () => {
     const resources = clone('c', dummy('a'), { 'resource-stickiness': '10' });
     expect(seatsOf({ resources, constraints: location('c', 'one', -5), ...runsOnOne })).toEqual({
-      'a:0': '-',
-      'a:1': 'two',
+      'a:0': 'two',
+      'a:1': '-',
     });
   });
 
@@ -494,7 +494,7 @@ describe('the order of instances', () => {
     const failed = { did: { a: 'start=0 monitor/1000=1' }, attributes: standby };
     expect(seatsOf({ resources, one: failed })).toEqual({ 'a:0': 'two', 'a:1': '-' });
     const one = { ...runsOnOne.one, attributes: standby };
-    expect(seatsOf({ resources, one, constraints: location('c', 'one', -1) })).toEqual({ 'a:0': '-', 'a:1': 'two' });
+    expect(seatsOf({ resources, one, constraints: location('c', 'one', -2) })).toEqual({ 'a:0': '-', 'a:1': 'two' });
   });
 
   it('the fittest for promotion on an open node goes before one that runs', () => {
@@ -606,6 +606,25 @@ describe('capacities', () => {
   it('leaves room for an instance of a clone that must come along', () => {
     const resources = dummy('b') + clone('c', needing('a', 2));
     expect(seatsWith([1, 2], { resources, constraints: together('c', 'b') })).toMatchObject({ b: 'two', 'a:0': 'two' });
+  });
+
+  it('a cloned group moves as a whole to where it fits', () => {
+    const resources = clone('c', `<group id="g">${needing('a', 4)}${needing('b', 1)}</group>`, { 'clone-max': '1' });
+    expect(seatsWith([3, 5], { resources, one: { did: running } })).toEqual({ 'a:0': 'two', 'b:0': 'two' });
+  });
+
+  it('what is frozen without its ticket is not seated earlier for that', () => {
+    const constraints = '<rsc_ticket id="t" rsc="g" ticket="T" loss-policy="freeze"/>';
+    const resources = `${needing('a', 4)}<group id="g">${needing('b', 4)}${dummy('d')}</group>`;
+    const one = { did: { ...running, d: 'start=0' } };
+    expect(seatsWith([7, 0], { resources, constraints, one })).toEqual({ a: 'one', b: 'one', d: 'one' });
+  });
+
+  it('nothing is used up of a capacity that a node does not have', () => {
+    const resources = needing('a', 2, meta('a', { 'is-managed': 'false' })) + dummy('b');
+    const facts = factsOf({ resources, options: { 'placement-strategy': 'balanced' }, ...runsOnOne });
+    Object.assign(facts.nodes[0]!, { capacity: new Map([['memory', 1]]) });
+    expect(seatsIn(facts, place(facts))).toEqual({ a: 'one', b: 'one' });
   });
 
   it('what needs nothing fits on a node that is overfull', () => {
