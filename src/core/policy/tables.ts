@@ -140,7 +140,7 @@ function isPartOfPromoted({ parent }: Primitive, node: Node): boolean {
   const clone = parent?.parent;
   if (parent?.kind !== 'group' || clone?.kind !== 'clone' || !clone.promotable || clone.unique) return false;
   const isWell = (member: Primitive): boolean =>
-    member.active.every((each) => each.node === node && each.pending === undefined) &&
+    member.active.every((each) => each.node === node) &&
     flagsOf(member).every((flag) => flag === 'unmanaged' && member.options.unmanaged?.rule === 'no-fence-device');
   const { members } = parent;
   return (

@@ -107,17 +107,17 @@ function stateOf(name: string, { did = {}, attributes = {}, is = member }: State
 
 /**
  * Migrations go from one to two. `start=0`, `monitor/10000=7`, `stop=1@1699999000` (when), `start=-1` (under way), `start=0~`
- * (the agent can take in other parameters), `start=1!` (not kept as the last failure).
+ * (the agent can take in other parameters), `start=1!` (not kept as the last failure), `monitor/17000=7?` (as expected).
  */
 const operationOf =
   (resource: string) =>
   (text: string, call: number): string => {
-    const [, name, interval = '0', code = '0', at = String(nowS - 10), reloads, unkept] =
-      /^([a-z_]+)(?:\/(\d+))?=(-?\d+)(?:@(\d+))?(~)?(!)?$/.exec(text) ?? [];
+    const [, name, interval = '0', code = '0', at = String(nowS - 10), reloads, unkept, asked] =
+      /^([a-z_]+)(?:\/(\d+))?=(-?\d+)(?:@(\d+))?(~)?(!)?(\?)?$/.exec(text) ?? [];
     const pending = code === '-1';
     const moved = name?.startsWith('migrate_') ? 'migrate_source="one" migrate_target="two"' : '';
     const restart = reloads ? `op-force-restart=" fixed " op-restart-digest="${noParameters}"` : '';
-    const expected = name === 'monitor' && interval === '0' ? 7 : 0;
+    const expected = asked ? Number(code) : name === 'monitor' && interval === '0' ? 7 : 0;
     const kept = pending || unkept || Number(code) === expected ? '' : '_last_failure_0';
     return `<lrm_rsc_op id="${resource}-${call}${kept}" operation="${name}" interval="${interval}" call-id="${pending ? -1 : call + 1}"
     rc-code="${pending ? 193 : code}" op-status="${pending ? -1 : 0}" last-rc-change="${at}" transition-key="1:1:${expected}:x" ${moved} ${restart} op-digest="${noParameters}"/>`;

@@ -43,8 +43,8 @@ export function activitiesOf(
     const failCount = subject.isCloned && !subject.isUnique ? (counted?.failCount ?? 0) : 0;
     if (findings.outdated && counted !== undefined) failures.set(node, { ...counted, failCount, expired: true });
     const known = found.get(node);
-    // An anonymous clone can have several records on a node; one that runs says more.
-    if (known !== undefined && known.rung >= findings.rung && known.known) continue;
+    // An anonymous clone can have several records on a node; one that runs says more, and its own the most.
+    if (known?.known && (known.rung >= findings.rung || (trace.bystander && known.rung > stopped))) continue;
     if (trace.bystander !== true || findings.rung === stopped) found.set(node, findings);
     seen.set(node, { findings, history });
   }
@@ -184,7 +184,7 @@ function lockOf(
     if (Number.isFinite(untilS)) reading.recheck(untilS);
     return node;
   }
-  const [home, another] = active.map(({ node }) => node as NodeDraft);
+  const [home, another] = active.flatMap(({ node, migrating }) => (migrating?.arrived ? [] : (node as NodeDraft)));
   if (home === undefined || another !== undefined) return undefined;
   return home.leaving && home.online && !home.unclean ? home : undefined;
 }

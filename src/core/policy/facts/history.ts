@@ -42,6 +42,8 @@ export interface Findings {
   ignored?: true;
   /** A failure with on-fail=stop: whatever was done since, it is not to run until the record is gone. */
   halted?: Reason;
+  /** A failure with on-fail=standby, and no monitor has found it stopped since. */
+  standby?: boolean;
   probeFailure?: number;
   /** A failure with other parameters than today's: what is counted there tells nothing of the resource as it is. */
   outdated?: boolean;
@@ -59,6 +61,8 @@ const changesRole: Readonly<Record<string, Rung>> = {
   promote: promoted,
   demote: started,
 };
+/** What takes a resource down or away says nothing of the parameters with which it runs. */
+const takesUp = ['start', 'promote', 'migrate_from', 'reload', 'reload-agent'];
 const isRung = { stopped, started, promoted } as const;
 
 /** Operations in the order in which they happened, each one changing what is known. */
@@ -74,9 +78,9 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
     if (meaning === 'cancelled') continue;
     if (meaning === 'pending') {
       notePending(found, operation);
+      if (takesUp.includes(operation)) found.definition = definitionOf(attributes, node, expectations);
       // An agent that is still starting cannot take in anything new.
-      if (['start', 'promote'].includes(operation) && !expectations.isCurrent(attributes, node, 0, operation))
-        found.definition = 'restart';
+      if (operation === 'start' && found.definition === 'reload') found.definition = 'restart';
       continue;
     }
     const asked = expectedCode(attributes['transition-key'], operation, intervalMs);
@@ -94,7 +98,7 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
     const wasStopped = !isExpected && meaning.is === 'stopped' && expectations.isUnmanaged;
     // As long as failures there are counted the last of them is not over, however old its record is.
     const isOver = expectations.overdueS(endedS) >= 0 && !expectations.failuresOn(node)?.failCount;
-    if (!isExpected && !isOpen && !wasStopped && isOver) {
+    if (!isExpected && !isOpen && !wasStopped && isOver && !(probe && code === 0)) {
       // The failure is forgotten, but not the role that it has told of.
       if (meaning.is === 'promoted') Object.assign(found, { rung: promoted, known: true });
       continue;
@@ -114,8 +118,7 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
     else if (isExpected || remedy === 'ignore') noteSuccess(found, outcome);
     else noteFailure(found, outcome, node, remedy, history.id);
     if (isOpen && said === 'ignore') found.rung = stopped;
-    // What takes a resource down or away says nothing of the parameters with which it runs.
-    if (intervalMs === 0 && !['stop', 'demote', 'migrate_to', 'notify'].includes(operation))
+    if (probe || takesUp.includes(operation))
       found.definition = found.rung === stopped ? 'current' : definitionOf(attributes, node, expectations);
     // A monitor goes on after it has failed.
     const stale = intervalMs > 0 && !expectations.isCurrent(attributes, node, intervalMs, operation);
@@ -131,6 +134,7 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
     else if (operation === 'start') delete found.migration;
     else if (operation === 'monitor' && found.migration !== undefined) found.migration.isWatched = true;
   }
+  if (found.standby) Object.assign(node, { standby: true, standbyOnFail: true });
   return found;
 }
 
@@ -175,11 +179,9 @@ function noteSuccess(found: Findings, { operation, intervalMs, meaning, probe, i
     // A demotion mends only what has asked for no more than that.
     if (operation !== 'demote' || found.failure?.remedy === 'demote') delete found.failure;
     if (operation !== 'promote' && operation !== 'demote' && !probe) found.recurring = [];
-  } else if (operation.startsWith('reload')) {
-    found.rung = Math.max(found.rung, started) as Rung;
-  } else if (operation === 'monitor') {
+  } else if (operation === 'monitor' || operation.startsWith('reload')) {
     // A recurring monitor keeps an eye on what is so: also on what has been started by somebody else.
-    if (meaning.is === 'stopped' && isExpected) found.rung = stopped;
+    if (meaning.is === 'stopped' && isExpected) Object.assign(found, { rung: stopped, standby: false });
     else found.rung = Math.max(found.rung, isRung[meaning.is ?? 'started']) as Rung;
     if (isExpected && found.failure?.intervalMs === intervalMs && found.failure.remedy === 'restart')
       delete found.failure;
@@ -203,7 +205,7 @@ function noteFailure(
   if (remedy === 'stop') found.halted = reason('failure', resource, { operation, code });
   // What a failure does to its node lasts as long as its record.
   if (remedy === 'fence') condemn(node, reason('failed-there', resource.replace(/:\d+$/, '')));
-  if (remedy === 'standby' && node.online && !node.unclean) Object.assign(node, { standby: true, standbyOnFail: true });
+  if (remedy === 'standby') found.standby = node.online && !node.unclean;
 }
 
 function notePending(found: Findings, operation: string): void {

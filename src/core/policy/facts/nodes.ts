@@ -70,7 +70,7 @@ function readNode(definition: NodeDefinition, state: NodeState | undefined, read
     name: definition.uname,
     online: presence.online,
     unclean: lost !== undefined,
-    pending: presence.pending === true,
+    pending: presence.pending === true && lost === undefined,
     standby: parseBoolean(attributes.get('standby')) === true,
     maintenance,
     leaving,

@@ -2,8 +2,8 @@
  * Live migration: a resource that may moves while it runs, unless something it is ordered after is itself stopped and
  * started on the way. Then it has to stop first.
  */
-import { type Need, type Node, type Reason, type Resource, type Step, started, type Verdict } from '../model.ts';
-import { addStep, bind, type Draft, type Ladder, leavesOf } from '../steps/draft.ts';
+import { type Activity, type Need, type Reason, type Resource, type Step, started, type Verdict } from '../model.ts';
+import { addStep, bind, bindAll, type Draft, type Ladder, leavesOf } from '../steps/draft.ts';
 
 const migration: Reason = { rule: 'migration' };
 
@@ -11,35 +11,28 @@ export function addMigration(draft: Draft, ladder: Ladder): void {
   const { primitive, seat, stops, start } = ladder;
   const { node: target } = seat;
   const begun = primitive.active.find(({ migrating }) => migrating !== undefined && migrating.to === target);
-  if (begun !== undefined) {
-    const hasFailed = primitive.active.some(({ failure }) => failure !== undefined);
-    if (begun.migrating?.arrived === false && !hasFailed) finishMigration(draft, ladder, begun.node);
-    return;
-  }
-  const [runs, another] = primitive.active;
-  if (!primitive.options.allowMigrate || runs === undefined || another !== undefined) return;
-  if (target === undefined || target === runs.node || runs.failure !== undefined) return;
-  if (seat.rung !== started || runs.rung !== started || runs.pending === 'start') return;
-  if (primitive.records.get(runs.node)?.definition === 'unseen') return;
-  if (!runs.node.online || !target.online || start.impossible !== undefined || stops[0]?.implied !== false) return;
-  const leave = addStep(draft, { task: 'migrate_to', resource: primitive, node: runs.node, wanted: true });
+  const source = begun ?? primitive.active[0];
+  if (target === undefined || source === undefined || !target.online || start.impossible !== undefined) return;
+  if (!source.node.online || draft.fences.has(source.node)) return;
+  if (primitive.active.some(({ failure }) => failure !== undefined)) return;
+  if (begun === undefined ? !maySetOut(ladder, source) : begun.migrating?.arrived) return;
   const arrive = addStep(draft, { task: 'migrate_from', resource: primitive, node: target, wanted: true });
-  bind(draft, arrive, 'only-if', [leave], migration);
-  bind(draft, leave, 'given', [start], migration);
-  bind(draft, leave, 'given', [stops[0] as Step], migration);
-  for (const step of [stops[0] as Step, start]) bind(draft, step, 'after', [arrive], migration);
+  for (const step of [...stops, start]) bind(draft, step, 'after', [arrive], migration);
+  // What has left its node already has only to be taken in on the other.
+  const leave = begun
+    ? arrive
+    : addStep(draft, { task: 'migrate_to', resource: primitive, node: source.node, wanted: true });
+  if (leave !== arrive) bind(draft, arrive, 'only-if', [leave], migration);
+  bindAll(draft, leave, 'given', [start, ...stops], migration);
   const otherwise = addStep(draft, { task: 'mark', key: `${primitive.id} stopped and started` });
   bind(draft, otherwise, 'instead', [leave], migration);
   draft.migrations.set(primitive, { leave, arrive, otherwise });
 }
 
-/** It has left its node already, and has only to be taken in on the other. */
-function finishMigration(draft: Draft, { primitive, seat, stops, start }: Ladder, source: Node): void {
-  const { node } = seat;
-  if (node === undefined || !node.online || !source.online || start.impossible !== undefined) return;
-  const arrive = addStep(draft, { task: 'migrate_from', resource: primitive, node, wanted: true });
-  for (const step of [...stops, start]) bind(draft, step, 'after', [arrive], migration);
-  draft.migrations.set(primitive, { leave: arrive, arrive, otherwise: arrive });
+function maySetOut({ primitive, seat }: Ladder, { node, rung, pending }: Activity): boolean {
+  if (!primitive.options.allowMigrate || primitive.active.length > 1 || seat.node === node) return false;
+  if (seat.rung !== started || rung !== started || pending === 'start') return false;
+  return primitive.records.get(node)?.definition !== 'unseen';
 }
 
 /** What makes others begin anew: the start of a resource, unless it only moves while it runs. */
@@ -49,9 +42,7 @@ export const renewalOf = (draft: Draft, { primitive, start }: Ladder): Step =>
 /** `then` cannot migrate while a part of `first` is stopped and started. One that migrates itself is no hindrance. */
 export function hinderMigration(draft: Draft, then: Resource, first: Resource, why: Reason): void {
   if (draft.migrations.size === 0) return;
-  for (const leaf of leavesOf(then)) {
-    const own = draft.migrations.get(leaf);
-    if (own === undefined) continue;
+  for (const own of leavesOf(then).flatMap((leaf) => draft.migrations.get(leaf) ?? [])) {
     for (const below of leavesOf(first)) {
       const lower = draft.ladders.get(below) as Ladder;
       const along = draft.migrations.get(below);

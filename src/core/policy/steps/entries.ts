@@ -32,17 +32,14 @@ export function actionEntries(decision: Decision): ActionEntry[] {
   return entries;
 }
 
-type Outcome = Verdict['outcome'];
-type OutcomeOf = (task: Step['task'], node?: Step['node']) => Outcome;
+type OutcomeOf = (task: Step['task'], node?: Step['node']) => Verdict['outcome'];
 type Names = Pick<ActionEntry, 'resource' | 'instance'>;
 
 function entriesOf(decision: Decision, primitive: Primitive, steps: readonly Step[]): ActionEntry[] {
   const seat = decision.placement.seats.get(primitive) ?? { rung: 0 };
   const active = primitive.active.filter((activity) => !endsWithContainer(activity));
-  const outcome = (task: Step['task'], node?: Step['node']): Outcome => {
-    const step = steps.find(
-      (each) => each.task === task && each.intervalMs === 0 && (node === undefined || each.node === node),
-    );
+  const outcome: OutcomeOf = (task, node) => {
+    const step = steps.find((each) => each.task === task && (node === undefined || each.node === node));
     return step === undefined ? 'unneeded' : (decision.verdicts.get(step)?.outcome ?? 'unneeded');
   };
   const name = namesOf(primitive);
@@ -56,7 +53,7 @@ function entriesOf(decision: Decision, primitive: Primitive, steps: readonly Ste
   if (leaving.length === 0) return here === undefined ? [] : stay(name, primitive, here, seat, outcome);
   // What is on its way to where it is wanted comes from the source.
   const source = leaving.find(
-    ({ node, migrating }) => node.online && migrating !== undefined && migrating.to === seat.node,
+    ({ node, migrating }) => !node.unclean && migrating !== undefined && migrating.to === seat.node,
   );
   if (seat.node !== undefined && outcome('start') === 'done') {
     const from = source ?? (active[0] as Activity);
@@ -87,10 +84,11 @@ function begin(name: Names, primitive: Primitive, seat: Seat, outcome: OutcomeOf
   if (primitive.active.length === 0 && outcome('stop') === 'done')
     return outcome('start') === 'done' ? [{ action: 'restart', ...name, from: to, to }] : [];
   const rises = seat.rung === promoted && cloneOf(primitive)?.promotable === true;
-  const blocked = outcome(rises ? 'promote' : 'start') === 'held' ? { blocked: true } : {};
-  const path = { ...name, from: null, to };
-  if (!rises) return [{ action: 'start', ...path, ...blocked }];
-  return [{ action: 'promote', ...path, fromRole: 'Stopped', toRole: 'Promoted', ...blocked }];
+  const action = rises ? 'promote' : 'start';
+  const blocked = outcome(action) === 'held' ? { blocked: true } : {};
+  return [
+    { action, ...name, from: null, to, ...(rises ? { fromRole: 'Stopped', toRole: 'Promoted' } : {}), ...blocked },
+  ];
 }
 
 function stay(name: Names, primitive: Primitive, at: Activity, seat: Seat, outcome: OutcomeOf): ActionEntry[] {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../../../../src/core/policy/simulate.ts';
-import { actionsOf, clone, dummy, factsOf, location, md5, meta, nowS } from '../cluster.ts';
+import { actionsOf, clone, dummy, factsOf, location, md5, meta, nowS, order } from '../cluster.ts';
 
 const at = (secondsAgo: number): string => `@${nowS - secondsAgo}`;
 
@@ -90,4 +90,28 @@ test('what failed to leave begins anew under freeze, and has gone nowhere if it 
 
 test('what the target could not take in, and has stopped since, begins anew instead of migrating once more', () => {
   expect(onTwo('migrate_from=1 stop=0')).toBe('recover a one two');
+});
+
+const halfMoved = { ...arrived(`migrate_to=0${at(20)}`, 'two'), two: { did: { a: `monitor=7${at(50)}` } } };
+
+test('a migration does not go on from a node that is fenced', () => {
+  const resources = `${halfMoved.resources}<primitive id="f" class="stonith" type="fence_dummy"/>`;
+  const one = { ...halfMoved.one, attributes: { terminate: 'true' } };
+  expect(actionsOf({ ...halfMoved, resources, one, options: { 'stonith-enabled': 'true' } })).toContain(
+    'restart a two',
+  );
+});
+
+test('a migration that goes on makes nothing behind it begin anew', () => {
+  const resources = halfMoved.resources + dummy('b');
+  const constraints = halfMoved.constraints + order('a', 'b');
+  const one = { did: { ...halfMoved.one.did, b: 'start=0' } };
+  expect(actionsOf({ ...halfMoved, resources, constraints, one })).toBe('migrate a one two');
+});
+
+test('what has arrived on a node that shuts down waits for it under shutdown-lock', () => {
+  const two = { did: { a: 'migrate_from=0' }, attributes: { shutdown: String(nowS) } };
+  expect(actionsOf({ ...arrived('migrate_to=0', 'two'), two, options: { 'shutdown-lock': 'true' } })).toBe(
+    'stop a two',
+  );
 });

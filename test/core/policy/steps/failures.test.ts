@@ -106,3 +106,25 @@ test('the copy of a group is listed as a whole: with its highest role, or not at
   const { current } = answerOf({ resources, options, one: { did }, two: { did, is: lost } });
   expect(current.resources['b']).toEqual({ one: 'Unpromoted' });
 });
+
+test('a standby for a failure ends when a monitor has found the resource stopped', () => {
+  const stateAfter = (a: string) => answerOf(alone(dummy('a', onFail('start', 'standby')), { a })).nodesBefore['one'];
+  expect(stateAfter('start=1 stop=0')).toBe('online+standby+standby_onfail');
+  expect(stateAfter('start=1 stop=0 monitor/17000=7?')).toBe('online');
+});
+
+test('a node that is to be terminated is not joining any more', () => {
+  const one = { is: 'in_ccm="true" crmd="offline" join="down" expected="down"', attributes: { terminate: 'true' } };
+  expect(answerOf({ resources: '', options: fencing, one }).nodesBefore['one']).toBe('online+unclean');
+});
+
+test('each of two records of an anonymous clone on one node is stopped under its own name', () => {
+  const resources = clone('c', dummy('a'), { 'target-role': 'Stopped' });
+  expect(answerOf(alone(resources, { 'a:0': 'start=0', 'a:1': 'monitor=9' })).revised.resources).toEqual({ a: {} });
+});
+
+test('a probe that found the resource running but took too long does not expire', () => {
+  const { cib } = factsOf(alone(dummy('a', meta('a', { 'failure-timeout': '5s' })), { a: 'monitor=0' }));
+  const timedOut = JSON.parse(JSON.stringify(cib).replace('"op-status":"0"', '"op-status":"2"'));
+  expect(simulate(timedOut, { nowS, md5 }).answer.actions).toMatchObject([{ action: 'recover' }]);
+});
