@@ -43,13 +43,13 @@ const reasonOf = ({ id }: Order): Reason => ({ rule: 'order', by: id });
 function relate(draft: Draft, order: Order, firsts: readonly Resource[], then: Resource, binds: boolean): void {
   const { kind, firstAction, thenAction, reverse } = order;
   const why = reasonOf(order);
-  const least = firstAction === 'start' ? order.least || 1 : 1;
+  const least = (firstAction !== 'promote' && order.least) || 1;
   const parts = least > 1 ? firsts.flatMap((first) => instancesOf(first)?.instances ?? []) : firsts;
   const ends = parts.flatMap((first) => endOf(draft, first, firstAction));
   // What one resource has to do it has to do everywhere. Nothing comes after the promotion of what has no such role.
   const demands = firsts.length === 1 && least === 1 && firstAction !== 'promote' ? ends.map((end) => [end]) : [ends];
   // A stop waits for one that is held back only if that is the stop of a single resource, and ours to do.
-  const isLoose = reverse && (firstAction === 'start' || !firsts.every(isOurs));
+  const isLoose = reverse && (firstAction !== 'stop' || thenAction !== 'stop' || !firsts.every(isOurs));
   const bond = kind === 'mandatory' && !isLoose ? 'only-if' : 'after';
   for (const begin of beginOf(draft, then, thenAction))
     for (const any of demands) bind(draft, begin, bond, any, why, least);

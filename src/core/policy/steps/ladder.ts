@@ -3,7 +3,7 @@
  * is not wanted for its own sake is there all the same, for what others may ask of it.
  */
 import type { Activity, Node, Primitive, Reason, Seat, Step, Verdict } from '../model.ts';
-import { needsFencing, promoted } from '../model.ts';
+import { needsFencing, promoted, topOf } from '../model.ts';
 import { hasLeft } from '../tables.ts';
 import { addStep, bind, bindAll, cloneOf, type Draft, type Ladder } from './draft.ts';
 import { afterFencing, stopByFencing } from './fencing.ts';
@@ -118,36 +118,43 @@ function addStart(draft: Draft, resource: Primitive, seat: Seat, stops: readonly
 function addPromote(draft: Draft, resource: Primitive, seat: Seat): Step | undefined {
   if (cloneOf(resource)?.promotable !== true) return undefined;
   const { node } = seat;
-  if (node === undefined || seat.rung < promoted) {
-    const impossible = seat.why ?? { rule: 'not-promoted' };
-    return addStep(draft, { task: 'promote', resource, node, wanted: true, impossible });
-  }
-  const wanted = !resource.active.some((activity) => activity.node === node && activity.rung === promoted);
-  const step = addStep(draft, { task: 'promote', resource, node, wanted, impossible: handsOff(resource) });
+  // Like a start without a seat, one that is not to be is wanted and impossible.
+  const isBelow = node === undefined || seat.rung < promoted;
+  const impossible = isBelow ? (seat.why ?? { rule: 'not-promoted' }) : handsOff(resource);
+  const wanted = isBelow || !resource.active.some((activity) => activity.node === node && activity.rung === promoted);
+  const step = addStep(draft, { task: 'promote', resource, node, wanted, impossible });
   afterFencing(draft, step, resource);
   return step;
 }
 
 /** Down: demote, then stop. Up: start, then promote. What is taken down on the way is brought up again. */
 function linkRungs(draft: Draft, { primitive, seat, stops, demotes, start, promote }: Ladder): void {
-  for (const stop of stops) {
-    const demote = demotes.find(({ node }) => node === stop.node);
-    if (demote !== undefined) {
+  for (const demote of demotes)
+    for (const stop of stops.filter(({ node }) => node === demote.node)) {
       bind(draft, demote, 'together', [stop], ladderRule);
       bind(draft, stop, 'only-if', [demote], ladderRule);
     }
-  }
   bindAll(draft, start, 'only-if', stops, ladderRule);
   if (seat.node === undefined) return;
   // Where a migration has come to its end, what it has left behind is stopped and nothing else.
   const left = primitive.active.find(({ migrating }) => migrating?.arrived && migrating.to === seat.node);
   const renewing = stops.filter(({ node }) => node !== left?.node);
-  if (renewing.length > 0) bind(draft, start, 'together', renewing, ladderRule);
+  bind(draft, start, 'together', renewing, ladderRule);
   if (promote === undefined || seat.rung < promoted) return;
   bind(draft, promote, 'only-if', [start], ladderRule);
-  bind(draft, promote, 'together', [start, ...demotes], ladderRule);
+  // Where others restart it the next transition promotes it, unless something counts on the role in this one.
+  const isAtOnce = [start, ...stops, ...demotes].some(({ wanted }) => wanted) || isCountedOn(draft, primitive);
+  if (isAtOnce) bind(draft, promote, 'together', [start, ...demotes], ladderRule);
   bindAll(draft, promote, 'only-if', demotes, ladderRule);
 }
+
+const isCountedOn = ({ facts }: Draft, primitive: Primitive): boolean =>
+  primitive.operations.some(({ role, intervalMs }) => role === promoted && intervalMs > 0) ||
+  facts.orders.some(
+    (order) =>
+      [order.firstAction, order.thenAction].includes('promote') &&
+      [...order.first, order.then].includes(topOf(primitive)),
+  );
 
 /** What has migrated to the node where it is to be, or runs there and is not stopped, has nothing left to start. */
 export function passOverStarts({ ladders, migrations }: Draft, verdicts: ReadonlyMap<Step, Verdict>): void {

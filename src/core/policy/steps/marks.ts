@@ -32,14 +32,14 @@ export function addMarks(draft: Draft, resource: Group | Clone): Marks {
   const starts = parts('start', isGroup ? 0 : 1);
   const up = bracket(draft, resource, 'start', 'running', starts, why, isGroup);
   const down = bracket(draft, resource, 'stop', 'stopped', parts('stop'), why);
-  if (!isGroup) enough(draft, resource, up.end, starts);
+  if (!isGroup) enough(draft, up.end, starts, why);
   bind(draft, up.begin, 'after', [down.end], why);
   let marks: Marks = { start: up.begin, running: up.end, stop: down.begin, stopped: down.end };
   if (withParents(resource).some((each) => each.kind === 'clone' && each.promotable)) {
     const promotions = parts('promote', promoted);
     const raised = bracket(draft, resource, 'promote', 'promoted', promotions, why, isGroup);
     const lowered = bracket(draft, resource, 'demote', 'demoted', parts('demote'), why);
-    if (!isGroup) enough(draft, resource, raised.end, promotions);
+    if (!isGroup || promotions.length === 0) enough(draft, raised.end, promotions, why);
     marks = { ...marks, promote: raised.begin, promoted: raised.end, demote: lowered.begin, demoted: lowered.end };
     chain(draft, marks, why);
   }
@@ -91,8 +91,7 @@ function bracket(
 }
 
 /** A clone counts as running, or as promoted, when one of its instances is. Without any its mark is out of reach. */
-function enough(draft: Draft, clone: Clone, mark: Step, parts: readonly Part[]): void {
-  const why: Reason = { rule: 'clone', by: clone.id };
+function enough(draft: Draft, mark: Step, parts: readonly Part[], why: Reason): void {
   const ends = parts.flatMap(({ end }) => end.slice(-1));
   bind(draft, mark, 'only-if', ends, why);
   bind(draft, mark, 'instead', ends, why);

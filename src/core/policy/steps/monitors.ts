@@ -52,13 +52,15 @@ function addMonitor(draft: Draft, ladder: Ladder, node: Node, rung: Rung, operat
   const known = runs === rung > 0 && runsAlready(primitive.records.get(node), operation);
   const key = `${primitive.id}_${name}_${intervalMs} ${node.name}`;
   const monitor = addStep(draft, { task: 'monitor', resource: primitive, node, intervalMs, wanted: !known, key });
-  const here = (steps: readonly Step[]): Step[] => steps.filter((step) => step.node === node);
   const up = rung === 0 ? [] : [start, ...(rung === promoted && promote !== undefined ? [promote] : [])];
-  const down = [...here(stops), ...here(demotes)];
+  const down = on(node, [...stops, ...demotes]);
   for (const change of up) bind(draft, monitor, 'only-if', [change], monitoring);
   for (const change of down) bind(draft, monitor, rung === 0 ? 'only-if' : 'after', [change], monitoring);
-  if (up.length + down.length > 0) bind(draft, monitor, 'together', [...up, ...down], monitoring);
+  bind(draft, monitor, 'together', [...up, ...down], monitoring);
 }
+
+const on = (node: Node, steps: readonly (Step | undefined)[]): Step[] =>
+  steps.filter((step): step is Step => step?.node === node);
 
 const runsAlready = (record: NodeRecord | undefined, { name, intervalMs }: OperationSetting): boolean =>
   record?.recurring.some((each) => each.name === name && each.intervalMs === intervalMs && !each.stale) === true;
@@ -71,10 +73,8 @@ function addCancellations(draft: Draft, ladder: Ladder, node: Node, due: readonl
     const isSame = (each: OperationSetting): boolean => each.name === name && each.intervalMs === intervalMs;
     if (due.some(isSame) || (!operations.some(isSame) && !draft.facts.options.cancelRemovedActions)) continue;
     const cancel = addStep(draft, { task: 'cancel', resource: primitive, node, intervalMs, wanted: true });
-    const stop = stops.find((step) => step.node === node);
-    if (stop !== undefined) bind(draft, cancel, 'unless', [stop], monitoring);
+    bind(draft, cancel, 'unless', on(node, stops), monitoring);
     if (seat.node !== node) continue;
-    const changes = [start, promote, demotes.find((step) => step.node === node)];
-    for (const change of changes) if (change !== undefined) bind(draft, change, 'after', [cancel], monitoring);
+    for (const change of on(node, [start, promote, ...demotes])) bind(draft, change, 'after', [cancel], monitoring);
   }
 }

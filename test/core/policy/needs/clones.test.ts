@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { actionsOf, clone, dummy, location, meta, order, together } from '../cluster.ts';
+import { decide } from '../../../../src/core/policy/simulate.ts';
+import { actionsOf, clone, dummy, factsOf, location, md5, meta, nowS, order, together } from '../cluster.ts';
 
 const both = { a: 'start=0', b: 'start=0' };
 const beside = clone('d', dummy('b'), { interleave: 'true' });
@@ -43,4 +44,42 @@ test('in a circle of colocations nothing starts beside what has no place', () =>
   const resources = dummy('a', meta('a', { 'target-role': 'Stopped' })) + dummy('b');
   const constraints = together('a', 'b') + together('b', 'a');
   expect(actionsOf({ resources, constraints, nodes: ['one'] })).toBe('start b one blocked');
+});
+
+const promotable = { promotable: 'true' };
+const fit = { 'master-a': '5' };
+
+test('nor does it run after the promotion of a group that is not to be promoted', () => {
+  const resources = clone('c', `<group id="g">${dummy('a')}</group>`, promotable) + beside;
+  const constraints = order('c', 'd', 'first-action="promote" then-action="start"');
+  expect(actionsOf({ resources, constraints, nodes: ['one'], one: { did: both } })).toBe('stop b:0 one');
+});
+
+test('what others restart is promoted again in the next transition, unless a monitor or an order counts on the role', () => {
+  const isPromotedAgain = (inside = '', more = ''): boolean => {
+    const resources = clone('c', dummy('a', inside), promotable) + dummy('b') + dummy('e');
+    const one = { did: { a: 'promote=0' }, attributes: fit };
+    const { cib } = factsOf({ resources, constraints: order('b', 'c') + more, nodes: ['one'], one });
+    return decide(cib, { nowS, md5 }).transition.some(({ task }) => task === 'promote');
+  };
+  expect(isPromotedAgain()).toBe(false);
+  expect(isPromotedAgain('<operations><op id="m" name="monitor" interval="9s" role="Promoted"/></operations>')).toBe(
+    true,
+  );
+  expect(isPromotedAgain('', order('c', 'e', 'first-action="promote" then-action="start"'))).toBe(true);
+});
+
+test('the reverse of an order holds back only a stop, and only for a stop', () => {
+  const resources = clone('c', dummy('a'), promotable) + dummy('b');
+  const after = (actions: string, did: Record<string, string>, attributes = {}): string =>
+    actionsOf({ resources, constraints: order('c', 'b', actions), nodes: ['one'], one: { did, attributes } });
+  expect(after('first-action="demote"', both, fit)).toBe('promote a:0 one');
+  const stuck = { a: 'promote=0', b: 'start=0 stop=1' };
+  expect(after('first-action="promote" then-action="start"', stuck)).toBe('demote a:0 one');
+});
+
+test('clone-min counts for stops too', () => {
+  const resources = clone('c', dummy('a'), { 'clone-min': '2' }) + dummy('b');
+  const constraints = order('c', 'b', 'first-action="stop" then-action="start"');
+  expect(actionsOf({ resources, constraints, one: { did: { a: 'start=0' } } })).toMatch(/start b \w+ blocked/);
 });
