@@ -101,7 +101,7 @@ function followMigrations(
     if (to === undefined) continue;
     const there = found.get(to);
     const end = there?.migration?.operation === 'migrate_from' ? there.migration : undefined;
-    const isLater = migration.endedS > 0 && (there?.sinceS ?? 0) > migration.endedS;
+    const isLater = (migration.endedS > 0 || rung === stopped) && (there?.sinceS ?? 0) > migration.endedS;
     const wasFoundStopped = migration.failed && rung === stopped && unmanaged !== undefined;
     // Nobody has to look for it on a target that knows nothing of it, or starts it anew.
     const isUnexpected = to.online && (!there?.known || there.pending === 'start' || wasFoundStopped);

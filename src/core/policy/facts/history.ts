@@ -200,7 +200,7 @@ function noteFailure(
   if (operation === 'demote') found.rung = remedy === 'block' ? promoted : started;
   else if (meaning.is === 'promoted' || operation === 'promote') found.rung = promoted;
   else if (found.rung === stopped) found.rung = started;
-  if (operation !== 'monitor' && operation !== 'stop') found.plain = false;
+  if (found.rung === promoted || (operation !== 'monitor' && operation !== 'stop')) found.plain = false;
   found.failure = { node, operation, intervalMs, code, remedy };
   if (remedy === 'stop') found.halted = reason('failure', resource, { operation, code });
   // What a failure does to its node lasts as long as its record.

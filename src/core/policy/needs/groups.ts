@@ -19,7 +19,7 @@ function stand(draft: Draft, upper: Ladder, lower: Ladder, why: Reason): void {
   bind(draft, upper.start, 'only-if', [lower.start], why);
   hinderMigration(draft, upper.primitive, lower.primitive, why);
   for (const stop of upper.stops) {
-    bind(draft, stop, 'together', [renewalOf(draft, lower)], why);
+    bind(draft, stop, 'together', [draft.migrations.has(upper.primitive) ? renewalOf(draft, lower) : lower.start], why);
     bind(draft, stop, 'instead', [lower.start], why);
   }
   for (const stop of lower.stops) bindAll(draft, stop, 'only-if', upper.stops, why);

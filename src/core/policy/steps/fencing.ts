@@ -59,9 +59,8 @@ export function addUnfencing(draft: Draft): void {
 /** Also a look at the shared devices needs them. */
 const asksForUnfencing = ({ task, resource, intervalMs }: Step): boolean =>
   resource?.kind === 'primitive' &&
-  (task === 'start'
-    ? reliesOnFencing(resource) && resource.blocked === undefined
-    : task === 'monitor' && intervalMs === 0 && beginsAnew(resource));
+  beginsAnew(resource) &&
+  (task === 'start' ? resource.blocked === undefined : task === 'monitor' && intervalMs === 0);
 
 const isUnfenced = ({ options, removed }: Primitive): boolean => options.requires === 'unfencing' && !removed;
 

@@ -115,3 +115,14 @@ test('what has arrived on a node that shuts down waits for it under shutdown-loc
     'stop a two',
   );
 });
+
+test('a member that stays begins anew when the one before it migrates', () => {
+  const resources = `<group id="g">${halfMoved.resources}${dummy('b')}</group>`;
+  const states = { one: { did: { a: 'start=0' } }, two: { did: { a: 'monitor=7', b: 'start=0' } } };
+  expect(actionsOf({ ...halfMoved, resources, ...states })).toBe('migrate a one two, restart b two');
+});
+
+test('what was stopped on both ends of a migration without a date runs nowhere', () => {
+  const facts = factsOf({ ...arrived('migrate_to=0@0 stop=0', 'two'), two: { did: { a: 'stop=0' } } });
+  expect(facts.primitives[0]?.active).toEqual([]);
+});

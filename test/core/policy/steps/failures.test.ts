@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../../../../src/core/policy/simulate.ts';
-import { actionsOf, type Cluster, clone, dummy, factsOf, md5, meta, nowS } from '../cluster.ts';
+import { actionsOf, type Cluster, clone, dummy, factsOf, location, md5, meta, nowS } from '../cluster.ts';
 
 const device = '<primitive id="f" class="stonith" type="fence_dummy"/>';
 const fencing = { 'stonith-enabled': 'true' };
@@ -127,4 +127,21 @@ test('a probe that found the resource running but took too long does not expire'
   const { cib } = factsOf(alone(dummy('a', meta('a', { 'failure-timeout': '5s' })), { a: 'monitor=0' }));
   const timedOut = JSON.parse(JSON.stringify(cib).replace('"op-status":"0"', '"op-status":"2"'));
   expect(simulate(timedOut, { nowS, md5 }).answer.actions).toMatchObject([{ action: 'recover' }]);
+});
+
+test('what says that it requires only fencing has no node unfenced', () => {
+  const resources =
+    dummy('a', meta('a', { requires: 'unfencing' })) + dummy('b', meta('b', { requires: 'fencing' })) + device;
+  const constraints = location('a', 'one', 5) + location('f', 'one', 5) + location('b', 'two', 5);
+  const did = { a: 'monitor=7', b: 'monitor=7', f: 'monitor=7' };
+  const { actions } = answerOf({ resources, constraints, options: fencing, one: { did }, two: { did } });
+  expect(actions.filter(({ action }) => action === 'fence')).toMatchObject([{ op: 'on', node: 'one' }]);
+});
+
+test('a member that was only started has no role beside one that is found promoted, but has beside one that did not stop', () => {
+  const resources = clone('c', pair, { ...promotable, 'target-role': 'Stopped' });
+  const roleBeside = (a: string) =>
+    answerOf(alone(resources, { a, b: 'start=0' })).actions.find(({ resource }) => resource === 'b')?.fromRole;
+  expect(roleBeside('start=0 monitor/10000=9')).toBeUndefined();
+  expect(roleBeside('start=0 stop=1')).toBe('Unpromoted');
 });
