@@ -58,7 +58,8 @@ export class Adviser {
     const configured = question.canFence ? withFenceDevice(this.#cib) : this.#cib;
     const byHand = new Set(question.nodes.flatMap(({ unmanaged = [] }) => unmanaged.map(primitiveOf)));
     const told = withoutRemoved(question, configured, byHand);
-    const cib = this.withStatus(withHandsOff(configured, byHand), told, nowS, false);
+    const handsOff = new Set([...byHand, ...this.#stuckInContainers(question)]);
+    const cib = this.withStatus(withHandsOff(configured, handsOff), told, nowS, false);
     const decision = decide(cib, environment);
     const { recheckAtS } = decision.facts;
     const notices = noticesOf(decision);
@@ -71,6 +72,17 @@ export class Adviser {
       idle: idleOf(decision),
       ...(recheckAtS === undefined ? {} : { recheckInMs: Math.max(1, recheckAtS - nowS) * 1000 }),
     };
+  }
+
+  /**
+   * A node that has given up a stop does not try it again before a cleanup. The policy would restart the container for it in
+   * every plan, so it is told to leave those alone.
+   */
+  #stuckInContainers({ nodes }: CrmQuestion): string[] {
+    return nodes
+      .flatMap(({ resources }) => Object.keys(resources).filter((key) => resources[key] === 'stop-failed'))
+      .filter((key) => primitiveFor(this.#bare, key)?.options.meta.has('container'))
+      .map(primitiveOf);
   }
 }
 
