@@ -22,7 +22,10 @@ export function addFencing(draft: Draft): void {
 /** Nobody can be sure of a resource that requires fencing until every lost node is fenced. */
 export function afterFencing(draft: Draft, step: Step, { options }: Primitive): void {
   if (!needsFencing(options)) return;
-  for (const [node, fence] of draft.fences) bind(draft, step, 'only-if', [fence], { rule: 'fencing', by: node.name });
+  // Without quorum only what runs already starts, and that may begin anew.
+  for (const [node, fence] of draft.fences)
+    if (fence.impossible?.rule !== 'no-quorum')
+      bind(draft, step, 'only-if', [fence], { rule: 'fencing', by: node.name });
 }
 
 /** A node stops everything by being fenced. Only what requires fencing has to wait until that is over. */

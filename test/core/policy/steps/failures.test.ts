@@ -145,3 +145,9 @@ test('a member that was only started has no role beside one that is found promot
   expect(roleBeside('start=0 monitor/10000=9')).toBeUndefined();
   expect(roleBeside('start=0 stop=1')).toBe('Unpromoted');
 });
+
+test('what is frozen without quorum begins anew although a lost node cannot be fenced', () => {
+  const options = { ...fencing, 'no-quorum-policy': 'freeze' };
+  const states = { one: { did: { a: 'start=0 monitor/10000=1', f: 'start=0' } }, two: { is: lost } };
+  expect(actionsOf({ resources: dummy('a') + device, options, quorum: false, ...states })).toBe('recover a one');
+});
