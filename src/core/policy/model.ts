@@ -122,7 +122,7 @@ interface ResourceBase {
   /** Place in the configuration, depth first; instances of a clone follow one another. */
   readonly index: number;
   readonly options: ResourceOptions;
-  /** No longer configured, or an instance beyond clone-max: to be stopped and forgotten. */
+  /** No longer configured, or a unique instance beyond clone-max: to be stopped and forgotten. */
   readonly removed: boolean;
 }
 

@@ -186,5 +186,5 @@ function lockOf(
   }
   const [home, another] = active.flatMap(({ node, migrating }) => (migrating?.arrived ? [] : (node as NodeDraft)));
   if (home === undefined || another !== undefined) return undefined;
-  return home.leaving && home.online && !home.unclean ? home : undefined;
+  return home.leaving && home.online ? home : undefined;
 }

@@ -1,11 +1,12 @@
 /** Layer 1: what is configured and what is so. */
 import type { Cib } from '../../cib/model.ts';
-import type { Environment, Facts, Group, Node, Primitive, Resource, TicketDemand } from '../model.ts';
+import type { Environment, Facts, Location, Node, Primitive, Resource, TicketDemand } from '../model.ts';
 import { primitivesOf, stopped } from '../model.ts';
 import { readConstraints } from './constraints.ts';
 import { closedBecause, readNodes } from './nodes.ts';
 import { type Draft, Reading } from './reading.ts';
 import { TreeReader } from './resources.ts';
+import { ranked } from './sets.ts';
 import { carriedOver } from './upgrade.ts';
 
 export function readFacts(written: Cib, environment: Environment): Facts {
@@ -24,7 +25,7 @@ export function readFacts(written: Cib, environment: Environment): Facts {
   const canFence = options.fencing && (hasDevice || options.haveWatchdog);
   // Fencing is wanted and impossible: whatever is done now could be done twice.
   const isDefenceless = options.fencing && !canFence;
-  const surplus = isDefenceless ? tree.resources.flatMap(surplusOf) : [];
+  const surplus = tree.resources.flatMap((each) => surplusOf(each, constraints.locations, isDefenceless));
   for (const primitive of tree.primitives) settle(primitive, nodes, isDefenceless && !surplus.includes(primitive));
   const quorum = /^(1|true|yes|y|on)$/i.test(cib.attributes['have-quorum'] ?? '1');
   return {
@@ -56,16 +57,26 @@ function loseTickets(tickets: readonly TicketDemand[]): void {
   }
 }
 
-/** Instances that are more than a clone may have, if it is anonymous or to have none: the least well off, of equals the last. */
-function surplusOf(resource: Resource): readonly Primitive[] {
-  if (resource.kind !== 'clone' || (resource.unique && resource.max > 0)) return [];
-  const trouble = (instance: Resource): number => {
-    const active = primitivesOf(instance).flatMap((each) => each.active);
-    if (active.some(({ node }) => node.closed !== undefined || node.health < 0)) return 2;
-    return Number(active.some(({ failure }) => failure !== undefined));
-  };
-  (resource.instances as (Primitive | Group)[]).sort((one, other) => trouble(one) - trouble(other));
-  return resource.instances.slice(resource.max).flatMap(primitivesOf);
+/**
+ * Instances that are more than a clone may have, if it is anonymous or to have none: a second one on a node, one that does not
+ * run, then the last; where nothing is seated for want of a fence device, the least well off.
+ */
+function surplusOf(clone: Resource, locations: readonly Location[], isDefenceless: boolean): readonly Primitive[] {
+  if (clone.kind !== 'clone' || (clone.unique && clone.max > 0) || clone.instances.length <= clone.max) return [];
+  const homes = new Map(clone.instances.map((each) => [each, primitivesOf(each).flatMap(({ active }) => active)[0]]));
+  const rows = locations.filter(({ resource }) => resource === clone);
+  const isUnwanted = (node: Node): boolean =>
+    node.health < 0 ||
+    primitivesOf(clone).some(({ records }) => records.get(node)?.refused) ||
+    rows.some(({ points, discovery }) => (points.has(node) ? points.get(node)! < 0 : discovery === 'exclusive'));
+  const order = ranked(clone.instances, (instance) => {
+    const home = homes.get(instance);
+    const isSecond = [...homes.values()].find((each) => each?.node === home?.node) !== home;
+    const node = isDefenceless ? home?.node : undefined;
+    return [isSecond, !home, !!node && isUnwanted(node), !!node?.closed, !!node && !!home?.failure];
+  });
+  Object.assign(clone, { instances: order });
+  return order.slice(clone.max).flatMap(primitivesOf);
 }
 
 /** What can be said of a resource only when all nodes and resources are known. */

@@ -33,7 +33,7 @@ interface Around {
   readonly parent?: Group | Clone;
   readonly copy?: Copy;
   /** Nothing of it is configured any more. */
-  readonly removed?: true;
+  readonly removed?: boolean;
 }
 
 export class TreeReader {
@@ -46,6 +46,7 @@ export class TreeReader {
   readonly #templates: ReadonlyMap<string, Template>;
   readonly #primitives: Primitive[] = [];
   readonly #byId = new Map<string, Resource>();
+  readonly #taken = new Set<Trace>();
   #index = 0;
 
   constructor(reading: Reading, nodes: readonly NodeDraft[]) {
@@ -74,22 +75,14 @@ export class TreeReader {
     for (const [name, traces] of this.#traces) {
       // Containers and addresses of a bundle are called after it.
       if ([...notRun].some((bundle) => name === bundle || name.startsWith(`${bundle}-`))) continue;
-      const left = traces.filter((trace) => !this.#taken.has(trace));
-      resources.push(...this.#unconfigured(name, left));
+      resources.push(...this.#unconfigured(name, traces));
     }
     return { resources, primitives: this.#primitives, resourceById: this.#byId };
   }
 
-  #base(id: string, name: string, around: Around, options: ResourceOptions) {
+  #base(id: string, name: string, { removed = false, parent }: Around, options: ResourceOptions) {
     this.#index += 1;
-    return {
-      id,
-      name,
-      index: this.#index,
-      options,
-      removed: around.removed === true,
-      ...optional('parent', around.parent),
-    };
+    return { id, name, index: this.#index, options, removed, ...optional('parent', parent) };
   }
 
   #known<Kind extends Resource>(resource: Kind): Kind {
@@ -237,10 +230,9 @@ export class TreeReader {
     return traces.map((trace) => (trace === own ? trace : { ...trace, bystander: true }));
   }
 
-  readonly #taken = new Set<Trace>();
-
   /** What is recorded without being configured is read as if it were, with nothing but its agent. */
-  #unconfigured(name: string, traces: readonly Trace[]): Primitive[] {
+  #unconfigured(name: string, all: readonly Trace[]): Primitive[] {
+    const traces = all.filter((trace) => !this.#taken.has(trace));
     const nothing = { meta: [], params: [], utilization: [], operations: [] };
     return [...new Set(traces.map(({ number }) => number))].map((number) => {
       const { class: agentClass, provider, type } = traces.find((trace) => trace.number === number)!.history;

@@ -67,3 +67,10 @@ export function append<Key, Value>(lists: Map<Key, Value[]>, key: Key, ...values
   if (list === undefined) lists.set(key, [...values]);
   else list.push(...values);
 }
+
+/** Sorted by several measures: the first that differs decides, the lower first. Equals stay in their order. */
+export function ranked<Item>(items: readonly Item[], measures: (item: Item) => readonly (number | boolean)[]): Item[] {
+  const rows = items.map((item) => ({ item, rank: measures(item).map(Number) }));
+  rows.sort((one, other) => one.rank.reduce((found, each, index) => found || each - other.rank[index]!, 0));
+  return rows.map(({ item }) => item);
+}

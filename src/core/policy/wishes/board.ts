@@ -65,13 +65,6 @@ export class Board {
 
 export const isUsable = (points: number): boolean => points >= 0;
 
-/** Sorted by several measures: the first that differs decides, the lower first. Equals stay in their order. */
-export function ranked<Item>(items: readonly Item[], measures: (item: Item) => readonly (number | boolean)[]): Item[] {
-  const rows = items.map((item) => ({ item, rank: measures(item).map(Number) }));
-  rows.sort((one, other) => one.rank.reduce((found, each, index) => found || each - other.rank[index]!, 0));
-  return rows.map(({ item }) => item);
-}
-
 export function added(left: Points, right: readonly number[]): Points {
   return left.map((points, place) => addScores(points, right[place]!));
 }

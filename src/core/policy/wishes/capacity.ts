@@ -1,6 +1,6 @@
 /** What nodes have room for, where the placement strategy asks for that. */
 import { infinity } from '../../cib/values.ts';
-import { type Facts, type Primitive, primitivesOf } from '../model.ts';
+import { type Facts, type Placement, type Primitive, primitivesOf } from '../model.ts';
 import { isUsable, type Points } from './board.ts';
 import type { Parties } from './parties.ts';
 
@@ -46,14 +46,14 @@ export class Capacity {
 }
 
 /** A resource and those that must be where it is and have no seat yet. */
-export function partyOf(leader: Primitive, parties: Parties, isSeated: (primitive: Primitive) => boolean): Primitive[] {
+export function partyOf(leader: Primitive, parties: Parties, seats: Placement['seats']): Primitive[] {
   const party = new Set<Primitive>([leader]);
   for (const member of party)
     for (const { dependent, points, dependentRung, attribute } of parties.followersOf(member)) {
       const isBeside = points >= infinity && dependentRung === undefined && attribute === '#uname';
       // Of a clone one instance comes along.
       const [first] = primitivesOf(dependent);
-      if (first !== undefined && isBeside && !isSeated(first)) party.add(first);
+      if (first !== undefined && isBeside && !seats.has(first)) party.add(first);
     }
   return [...party];
 }

@@ -4,9 +4,9 @@
  */
 import { compareText } from '../../base/types.ts';
 import { infinity } from '../../cib/values.ts';
-import { append } from '../facts/sets.ts';
+import { append, ranked } from '../facts/sets.ts';
 import { type Colocation, type Facts, type Group, primitivesOf, type Resource, started } from '../model.ts';
-import { added, type Board, isUsable, type Points, ranked } from './board.ts';
+import { added, type Board, isUsable, type Points } from './board.ts';
 
 /** Ties are colocations between what is really seated: members instead of their group. */
 export class Parties {
@@ -29,9 +29,8 @@ export class Parties {
   #groupTies(resource: Resource): void {
     if (resource.kind === 'clone') for (const instance of resource.instances) this.#groupTies(instance);
     if (resource.kind !== 'group' || !resource.collocated) return;
-    for (const [index, dependent] of resource.members.entries()) {
-      const primary = resource.members[index - 1];
-      if (primary === undefined) continue;
+    for (const [index, dependent] of resource.members.slice(1).entries()) {
+      const primary = resource.members[index]!;
       const influence = dependent.options.critical;
       const tie = { id: resource.id, dependent, primary, points: infinity, attribute: '#uname', influence };
       this.#followers.set(primary, [tie]);

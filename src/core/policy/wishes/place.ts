@@ -1,8 +1,9 @@
 /** Layer 2: who is to be where, and how high. */
 import { addScores, infinity } from '../../cib/values.ts';
+import { ranked } from '../facts/sets.ts';
 import type { Clone, Colocation, Facts, Group, Node, Placement, Primitive, Reason, Resource, Seat } from '../model.ts';
 import { homeOf, primitivesOf, started, stopped, topOf } from '../model.ts';
-import { added, type Board, isUsable, type Points, ranked } from './board.ts';
+import { added, type Board, isUsable, type Points } from './board.ts';
 import { Capacity, partyOf } from './capacity.ts';
 import { isAboutPromotion, Parties } from './parties.ts';
 import { fitnessOf, hasFailed, promote, promotionRank } from './promotion.ts';
@@ -72,18 +73,16 @@ export class Table {
     if (this.#begun.has(resource)) return;
     this.#begun.add(resource);
     if (resource.kind === 'clone') this.#seatClone(resource);
-    else if (resource.kind === 'group') this.#seatGroup(resource);
-    else this.#seatPrimitive(resource);
+    else this.#seatOne(resource);
   }
 
   #seatClone(clone: Clone): void {
     this.#seatLeaders(clone);
     const wanted = this.parties.wanted(clone);
     this.#record(clone, wanted);
-    const usable = wanted.filter(isUsable).length;
     const own = this.parties.own(clone);
     // With one for every node, what draws the clone and others together moves nobody.
-    const isFelt = ({ points }: Colocation): boolean => clone.max < usable || points < 0;
+    const isFelt = ({ points }: Colocation): boolean => clone.max < own.length || points < 0;
     const taken = this.facts.nodes.map(() => 0);
     const offer: Offer = {
       clone,
@@ -94,19 +93,19 @@ export class Table {
       isTaken: (place) => taken[place]! >= clone.nodeMax,
     };
     const sit = (instance: Primitive | Group, isTaken = offer.isTaken): boolean => {
-      const left = { ...offer, isTaken };
-      const place = instance.kind === 'group' ? this.#seatGroup(instance, left) : this.#seatPrimitive(instance, left);
+      const place = this.#seatOne(instance, { ...offer, isTaken });
       if (place !== undefined) taken[place]! += 1;
       return place !== undefined;
     };
     // Who may not be where it runs is last; of the others the fittest for promotion is first, then who runs, and well.
+    const open = this.facts.nodes.filter(({ closed }, place) => closed === undefined && isUsable(wanted[place]!));
     const queue = ranked(clone.instances.slice(0, clone.max), (instance) => {
       const here = this.#here(instance);
-      const isBanned = here >= 0 && !isUsable(added(own, this.parties.own(instance))[here]!);
-      const fit = Math.max(0, ...this.facts.nodes.map((node) => (node.closed ? 0 : (fitnessOf(instance, node) ?? 0))));
-      return [isBanned, -fit, here < 0, this.facts.nodes[here]?.closed !== undefined, hasFailed(instance)];
+      if (here >= 0 && !isUsable(added(own, this.parties.own(instance))[here]!)) return [1, 0, 0, 0];
+      const fit = Math.max(0, ...open.map((node) => fitnessOf(instance, node) ?? 0));
+      return [-fit, here < 0, this.facts.nodes[here]?.closed !== undefined, hasFailed(instance)];
     });
-    const share = Math.max(1, Math.floor(clone.max / Math.max(1, usable)));
+    const share = Math.max(1, Math.floor(clone.max / Math.max(1, wanted.filter(isUsable).length)));
     // Whoever runs well in a place that is as good as any other keeps it, as long as its node has no more than its share.
     const later = queue.filter((instance) => {
       const here = this.#here(instance);
@@ -141,10 +140,10 @@ export class Table {
     return (isDislike || !isAboutPromotion(tie)) && endsOf(tie.primary).every((each) => this.seats.has(each));
   }
 
-  /** @returns the place of its first member. */
-  #seatGroup(group: Group, offer?: Offer): number | undefined {
-    this.#record(group, offer?.shared ?? this.board.of(group));
-    // The others follow the first, but not to where their clone may not be: the first may just be left there.
+  /** @returns its place; of a group that of the first member. */
+  #seatOne(resource: Primitive | Group, offer?: Offer): number | undefined {
+    if (resource.kind === 'group') this.#record(resource, offer?.shared ?? this.board.of(resource));
+    // Members follow the first, but not to where their clone may not be: the first may just be left there.
     const rest = offer && {
       ...offer,
       shared: offer.shared.map((points) => (points > -infinity ? 0 : points)),
@@ -152,7 +151,7 @@ export class Table {
       followers: [],
       isTaken: () => false,
     };
-    return group.members.map((member, index) => this.#seatPrimitive(member, index === 0 ? offer : rest))[0];
+    return primitivesOf(resource).map((each, index) => this.#seatPrimitive(each, index === 0 ? offer : rest))[0];
   }
 
   #seatPrimitive(primitive: Primitive, offer?: Offer): number | undefined {
@@ -165,10 +164,9 @@ export class Table {
     this.#record(primitive, points);
     this.parties.prospects.set(primitive, points);
     const place = this.#settle(primitive, points, offer, first);
-    if (place !== undefined && !primitive.removed && offer?.isTaken(place) !== true) {
-      this.#guests[place]! += 1;
-      this.#capacity?.take(place, primitive.demand);
-    }
+    if (place === undefined) return undefined;
+    if (offer?.isTaken(place) !== true) this.#guests[place]! += 1;
+    this.#capacity?.take(place, primitive.demand);
     return place;
   }
 
@@ -183,8 +181,7 @@ export class Table {
     const behind = parent?.kind === 'group' ? parent.members.slice(parent.members.indexOf(primitive) + 1) : [];
     const rows = ties.flatMap((tie) => this.#follow(tie, points, behind));
     const wanted = this.parties.wanted(primitive, points, offer?.followers);
-    const party = (): Primitive[] => partyOf(primitive, this.parties, (each) => this.seats.has(each));
-    const { full = [], first } = this.#capacity?.offer(party(), wanted) ?? {};
+    const { full = [], first } = this.#capacity?.offer(partyOf(primitive, this.parties, this.seats), wanted) ?? {};
     for (const place of full)
       rows.push({ place, amount: -infinity, why: { rule: 'capacity', by: this.facts.nodes[place]!.name } });
     return { points: wanted.map((each, place) => (full.includes(place) ? -infinity : each)), rows, first };
@@ -288,8 +285,8 @@ export interface Offer {
   readonly isTaken: (place: number) => boolean;
 }
 
-/** What must run for the others to be beside it: of a group the last member, of a cloned one the first. */
+/** What must run for the others to be beside it: of a cloned group the first member, and no instance beyond clone-max. */
 function endsOf(resource: Resource): readonly Primitive[] {
-  if (resource.kind === 'clone') return resource.instances.flatMap((each) => primitivesOf(each).slice(0, 1));
-  return resource.kind === 'group' ? resource.members.slice(-1) : [resource];
+  const parts = resource.kind === 'clone' ? resource.instances.slice(0, resource.max) : [resource];
+  return parts.flatMap((each) => primitivesOf(each).slice(0, 1));
 }

@@ -1,9 +1,10 @@
 /** Which instances of a promotable clone are promoted. */
 import { addScores, infinity } from '../../cib/values.ts';
 import { optional } from '../facts/reading.ts';
+import { ranked } from '../facts/sets.ts';
 import type { Clone, Group, Node, Primitive, Reason, Resource, Seat } from '../model.ts';
 import { primitivesOf, promoted, started } from '../model.ts';
-import { added, isUsable, type Points, ranked } from './board.ts';
+import { added, isUsable, type Points } from './board.ts';
 import { isAboutPromotion } from './parties.ts';
 import type { Offer, Table } from './place.ts';
 import { fitness, ruled } from './wishes.ts';
@@ -93,8 +94,9 @@ function wordFor({ clone, ties }: Offer, instance: Primitive | Group, node: Node
     // A clone may be anywhere: being with it is a matter of more or less, unless a role or an instance of it is meant.
     const isLoose = tie.primary.kind === 'clone' && tie.primaryRung === undefined && !clone.interleave;
     if (pull >= infinity && isLoose && near.length > 0) continue;
-    if (near.includes(board.places.get(node)!)) score = addScores(score, pull);
-    else if (pull >= infinity) score = -infinity;
+    const isNear = near.includes(board.places.get(node)!);
+    if (isNear ? pull <= -infinity : pull >= infinity) return -infinity;
+    if (isNear && instance.kind !== 'group') score = addScores(score, pull);
   }
   return score;
 }

@@ -2,7 +2,7 @@
 import { addScores, infinity, parseScore } from '../../cib/values.ts';
 import { append } from '../facts/sets.ts';
 import type { Facts, Node, Primitive, Reason, Resource } from '../model.ts';
-import { primitivesOf, promoted, stopped, topOf, withParents } from '../model.ts';
+import { primitivesOf, promoted, stopped, withParents } from '../model.ts';
 import { cloneAround } from '../tables.ts';
 import { added, Board, isUsable } from './board.ts';
 
@@ -14,17 +14,19 @@ export function collectWishes(facts: Facts): Board {
     stickiness(primitive, board);
     failures(primitive, counts, board);
     const { lockedTo } = primitive;
-    for (const [place, node] of facts.nodes.entries()) {
+    for (const [place, node] of facts.nodes.entries())
       if (lockedTo !== undefined && lockedTo !== node)
         board.ban(primitive, place, { rule: 'shutdown-lock', by: lockedTo.name });
-      // Points for health open a node as well.
-      if (!facts.options.symmetric && healthFor(topOf(primitive), node) === 0 && !isOpen(open, primitive, node))
-        board.ban(primitive, place, { rule: 'opt-in' });
-    }
   }
   for (const resource of facts.resources)
-    for (const [place, node] of facts.nodes.entries())
-      board.add(resource, place, healthFor(resource, node), { rule: 'health', by: node.name });
+    for (const [place, node] of facts.nodes.entries()) {
+      const health = healthFor(resource, node);
+      board.add(resource, place, health, { rule: 'health', by: node.name });
+      // Points for health open a node as well.
+      if (facts.options.symmetric || health !== 0) continue;
+      for (const each of resource.kind === 'clone' ? [resource, ...primitivesOf(resource)] : primitivesOf(resource))
+        if (!isOpen(open, each, node)) board.ban(each, place, { rule: 'opt-in' });
+    }
   for (const primitive of facts.primitives) promotionWishes(primitive, board);
   return board;
 }
@@ -100,14 +102,10 @@ export function fitness(primitive: Primitive, node: Node): number | undefined {
 /** The agent says how fit it is with `crm_master`; of an anonymous instance old ones name any number. */
 function promotionAttribute(primitive: Primitive, node: Node): number | undefined {
   const { id, name, records } = primitive;
-  const { attributes } = node;
-  const top = topOf(primitive);
-  const own = attributes.get(`master-${records.get(node)?.id ?? id}`);
-  if (own !== undefined || (top.kind === 'clone' && top.unique)) return parseScore(own);
-  const text = attributes.get(`master-${name}`);
-  if (text !== undefined) return parseScore(text);
-  for (const [attribute, value] of attributes) if (attribute.startsWith(`master-${name}:`)) return parseScore(value);
-  return undefined;
+  const own = node.attributes.get(`master-${records.get(node)?.id ?? id}`);
+  if (own !== undefined || cloneAround(primitive)?.unique) return parseScore(own);
+  const numbered = () => [...node.attributes].find(([attribute]) => attribute.startsWith(`master-${name}:`))?.[1];
+  return parseScore(node.attributes.get(`master-${name}`) ?? numbered());
 }
 
 type Counts = ReadonlyMap<string, ReadonlyMap<Node, number>>;

@@ -627,6 +627,11 @@ describe('capacities', () => {
     expect(seatsIn(facts, place(facts))).toEqual({ a: 'one', b: 'one' });
   });
 
+  it('an instance that is one too many and left alone takes room all the same', () => {
+    const resources = clone('c', needing('a', 2), { 'clone-max': '0', 'is-managed': 'false' }) + needing('b', 2);
+    expect(seatsWith([3], { resources, nodes: ['one'], ...runsOnOne })['b']).toBe('-');
+  });
+
   it('what needs nothing fits on a node that is overfull', () => {
     const resources = needing('a', 2, meta('a', { 'is-managed': 'false' })) + needing('b', 0);
     expect(seatsWith([1], { resources, nodes: ['one'], ...runsOnOne })).toEqual({ a: 'one', b: 'one' });

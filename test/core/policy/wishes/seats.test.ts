@@ -94,6 +94,65 @@ const instances: Row[] = [
     },
     'start a:0 two, start b two',
   ],
+  [
+    'of those that may not be where they run the first is first, also when it has failed',
+    {
+      resources: clone('c', dummy('a')),
+      constraints: location('c', 'two', -200),
+      one: { did: { a: 'start=0 stop=1' } },
+      two: running,
+    },
+    'stop a:1 two',
+  ],
+  [
+    'the word of the agent gives no earlier turn on a node where the clone may not be',
+    {
+      resources: clone('c', dummy('a'), { ...promotable, ...unique }),
+      constraints: location('c', 'one', -1),
+      one: { attributes: { 'master-a:1': '5' } },
+    },
+    'start a:0 two',
+  ],
+  [
+    'a group that runs on a node that no location has opened stops, and another one starts',
+    {
+      resources: clone('c', group('g', dummy('a'))),
+      constraints: location('c', 'two', 50),
+      options: { 'symmetric-cluster': 'false' },
+      one: running,
+    },
+    'stop a:0 one, start a:1 two',
+  ],
+  [
+    'one beyond clone-max is no company',
+    {
+      resources: clone('c', left('a'), single) + dummy('b'),
+      constraints: together('b', 'c'),
+      one: running,
+      two: running,
+    },
+    'start b one',
+  ],
+  [
+    'one whose failure is forgotten takes the place of none that runs',
+    {
+      resources: clone('c', dummy('a'), { ...single, 'failure-timeout': '60s' }),
+      one: { did: { a: 'start=1@1699990000' } },
+      two: running,
+    },
+    '',
+  ],
+  [
+    'without a fence device the one too many is where a location does not want it',
+    {
+      resources: clone('c', dummy('a'), single),
+      constraints: location('c', 'one', -5),
+      options: { 'stonith-enabled': 'true' },
+      one: running,
+      two: running,
+    },
+    'stop a:0 one',
+  ],
 ];
 
 const members: Row[] = [
@@ -226,6 +285,26 @@ const promotion: Row[] = [
       quorum: false,
       one: scored(5, { a: 'start=0 promote=0' }),
       two: scored(50),
+    },
+    '',
+  ],
+  [
+    'a preference counts where the other one is although only one node is open to the clone',
+    {
+      resources: clone('c', dummy('a'), { ...promotable, ...single }) + clone('d', dummy('b')),
+      constraints: together('c', 'd', 100, 'rsc-role="Unpromoted"') + location('c', 'two', -200),
+      one: scored(10, { a: 'start=0', b: 'start=0' }),
+      two: { did: { b: 'start=0' } },
+    },
+    '',
+  ],
+  [
+    'a group is not promoted just for being beside what it must be with',
+    {
+      resources: clone('c', group('g', dummy('a')), promotable) + dummy('b'),
+      constraints: together('c', 'b', 'INFINITY', ofPromoted),
+      nodes: ['one'],
+      one: { did: { a: 'start=0', b: 'start=0' } },
     },
     '',
   ],
