@@ -150,11 +150,11 @@ function linkRungs(draft: Draft, { primitive, seat, stops, demotes, start, promo
 
 const isCountedOn = ({ facts }: Draft, primitive: Primitive): boolean =>
   primitive.operations.some(({ role, intervalMs }) => role === promoted && intervalMs > 0) ||
-  facts.orders.some(
-    (order) =>
-      [order.firstAction, order.thenAction].includes('promote') &&
-      [...order.first, order.then].includes(topOf(primitive)),
-  );
+  facts.orders.some(({ kind, reverse, first, firstAction, then, thenAction }) => {
+    if (kind !== 'mandatory' || reverse) return false;
+    if (then === topOf(primitive)) return thenAction === 'promote' || thenAction === 'demote';
+    return firstAction === 'promote' && first.includes(topOf(primitive));
+  });
 
 /** What has migrated to the node where it is to be, or runs there and is not stopped, has nothing left to start. */
 export function passOverStarts({ ladders, migrations }: Draft, verdicts: ReadonlyMap<Step, Verdict>): void {

@@ -63,6 +63,7 @@ test('what others restart is promoted again in the next transition, unless a mon
     return decide(cib, { nowS, md5 }).transition.some(({ task }) => task === 'promote');
   };
   expect(isPromotedAgain()).toBe(false);
+  expect(isPromotedAgain('', order('c', 'e', 'first-action="promote" kind="Optional"'))).toBe(false);
   expect(isPromotedAgain('<operations><op id="m" name="monitor" interval="9s" role="Promoted"/></operations>')).toBe(
     true,
   );
