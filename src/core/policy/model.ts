@@ -284,8 +284,6 @@ export function primitivesOf(resource: Resource): readonly Primitive[] {
   return resource.kind === 'group' ? resource.members : resource.instances.flatMap(primitivesOf);
 }
 
-export const needsFencing = ({ requires }: ResourceOptions): boolean => requires !== 'nothing' && requires !== 'quorum';
-
 /** Where a primitive is, as far as its place is concerned: what is half moved is still where it came from. */
 export function homeOf({ active }: Primitive): Activity | undefined {
   return (

@@ -96,6 +96,9 @@ function isOutOfSight(top: Resource): boolean {
 /** It is gone, and nobody has to ask what it does. */
 export const hasLeft = ({ online, pending, unclean }: Node): boolean => !online && !pending && !unclean;
 
+export const needsFencing = ({ requires }: Resource['options']): boolean =>
+  requires !== 'nothing' && requires !== 'quorum';
+
 export function knownName(resource: Resource): string {
   const clone = cloneAround(resource);
   return clone === undefined || clone.unique ? resource.id : resource.name;

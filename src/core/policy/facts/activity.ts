@@ -10,8 +10,8 @@ import type {
   ResourceOptions,
   Rung,
 } from '../model.ts';
-import { needsFencing, started, stopped } from '../model.ts';
-import { hasLeft } from '../tables.ts';
+import { started, stopped } from '../model.ts';
+import { hasLeft, needsFencing } from '../tables.ts';
 import { Expectations, type Subject } from './expectations.ts';
 import { type Findings, readHistory, type Trace } from './history.ts';
 import { condemn, type NodeDraft } from './nodes.ts';
@@ -101,7 +101,7 @@ function followMigrations(
     if (to === undefined) continue;
     const there = found.get(to);
     const end = there?.migration?.operation === 'migrate_from' ? there.migration : undefined;
-    const isLater = (migration.endedS > 0 || rung === stopped) && (there?.sinceS ?? 0) > migration.endedS;
+    const isLater = migration.endedS > 0 && (there?.sinceS ?? 0) > migration.endedS;
     const wasFoundStopped = migration.failed && rung === stopped && unmanaged !== undefined;
     // Nobody has to look for it on a target that knows nothing of it, or starts it anew.
     const isUnexpected = to.online && (!there?.known || there.pending === 'start' || wasFoundStopped);

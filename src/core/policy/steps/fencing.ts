@@ -2,7 +2,8 @@
  * Fencing: the nodes that are to be fenced, and who has to wait until that is done. Where nothing is managed nobody is
  * fenced either.
  */
-import { type ClusterOptions, type Node, needsFencing, type Primitive, type Reason, type Step } from '../model.ts';
+import type { ClusterOptions, Node, Primitive, Reason, Step } from '../model.ts';
+import { needsFencing } from '../tables.ts';
 import { addStep, bind, type Draft } from './draft.ts';
 
 export function addFencing(draft: Draft): void {

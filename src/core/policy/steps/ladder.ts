@@ -3,8 +3,8 @@
  * is not wanted for its own sake is there all the same, for what others may ask of it.
  */
 import type { Activity, Node, Primitive, Reason, Seat, Step, Verdict } from '../model.ts';
-import { needsFencing, promoted, topOf } from '../model.ts';
-import { hasLeft } from '../tables.ts';
+import { promoted, topOf } from '../model.ts';
+import { hasLeft, needsFencing } from '../tables.ts';
 import { addStep, bind, bindAll, cloneOf, type Draft, type Ladder } from './draft.ts';
 import { afterFencing, stopByFencing } from './fencing.ts';
 
@@ -117,11 +117,10 @@ function addStart(draft: Draft, resource: Primitive, seat: Seat, stops: readonly
 
 function addPromote(draft: Draft, resource: Primitive, seat: Seat): Step | undefined {
   if (cloneOf(resource)?.promotable !== true) return undefined;
-  const { node } = seat;
-  // Like a start without a seat, one that is not to be is wanted and impossible.
-  const isBelow = node === undefined || seat.rung < promoted;
-  const impossible = isBelow ? (seat.why ?? { rule: 'not-promoted' }) : handsOff(resource);
-  const wanted = isBelow || !resource.active.some((activity) => activity.node === node && activity.rung === promoted);
+  // Like a start without a seat, one that is not to be has no node, and is wanted and impossible.
+  const node = seat.rung === promoted ? seat.node : undefined;
+  const impossible = node === undefined ? (seat.why ?? { rule: 'not-promoted' }) : handsOff(resource);
+  const wanted = !resource.active.some((activity) => activity.node === node && activity.rung === promoted);
   const step = addStep(draft, { task: 'promote', resource, node, wanted, impossible });
   afterFencing(draft, step, resource);
   return step;

@@ -122,7 +122,7 @@ test('a member that stays begins anew when the one before it migrates', () => {
   expect(actionsOf({ ...halfMoved, resources, ...states })).toBe('migrate a one two, restart b two');
 });
 
-test('what was stopped on both ends of a migration without a date runs nowhere', () => {
-  const facts = factsOf({ ...arrived('migrate_to=0@0 stop=0', 'two'), two: { did: { a: 'stop=0' } } });
-  expect(facts.primitives[0]?.active).toEqual([]);
+test('what was stopped on the source after a migration without a date may still be on the target', () => {
+  const two = { did: { a: 'monitor=7' } };
+  expect(actionsOf({ ...arrived('migrate_to=1@0 stop=0', 'two'), two })).toBe('restart a two');
 });

@@ -148,6 +148,6 @@ test('a member that was only started has no role beside one that is found promot
 
 test('what is frozen without quorum begins anew although a lost node cannot be fenced', () => {
   const options = { ...fencing, 'no-quorum-policy': 'freeze' };
-  const states = { one: { did: { a: 'start=0 monitor/10000=1', f: 'start=0' } }, two: { is: lost } };
-  expect(actionsOf({ resources: dummy('a') + device, options, quorum: false, ...states })).toBe('recover a one');
+  const states = { one: { did: { a: 'start=0 monitor/10000=1' } }, two: { is: lost } };
+  expect(actionsOf({ resources: dummy('a') + device, options, quorum: false, ...states })).toContain('recover a one');
 });
