@@ -1,5 +1,4 @@
 /** Garbage is collected when nobody waits, so that V8 need not when somebody does. Without `--expose-gc` nothing happens. */
-import { getHeapStatistics } from 'node:v8';
 
 export interface Heap {
   /** What it has taken from the machine. */
@@ -15,7 +14,7 @@ const grownBytes = 3 << 20;
 export const collectGarbage = (): void => void globalThis.gc?.();
 
 const ownHeap: Heap = {
-  bytes: () => getHeapStatistics().total_physical_size,
+  bytes: () => process.memoryUsage().heapTotal,
   collect() {
     // Pages that the first one has emptied are given back by the second.
     collectGarbage();
