@@ -230,8 +230,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'an older incarnation of the peer is believed after a newer one',
     file: 'src/core/transport/generation.ts',
-    find: 'if (packet.generation <= known)',
-    replace: 'if (packet.generation < known - 1)',
+    find: 'generation <= (state.persistedGenerations.get(uuid) ?? 0)',
+    replace: 'generation < (state.persistedGenerations.get(uuid) ?? 0) - 1',
     by: 'S16',
   },
   {
@@ -338,8 +338,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'an equal generation is accepted as a new one',
     file: 'src/core/transport/generation.ts',
-    find: 'if (packet.generation <= known)',
-    replace: 'if (packet.generation < known)',
+    find: 'generation <= (state.persistedGenerations.get(uuid) ?? 0)',
+    replace: 'generation < (state.persistedGenerations.get(uuid) ?? 0)',
     test: 'test/core/transport/impostor.test.ts',
   },
   {

@@ -51,4 +51,18 @@ export const mutantsOfClones: readonly Mutant[] = [
     replace: '',
     test: 'test/core/node/crm/waiting.test.ts',
   },
+  {
+    name: 'a node that leaves stops all that no plan manages at once',
+    file: 'src/core/node/crm/leave.ts',
+    find: "letter === 'r' && isNext(key)",
+    replace: "letter === 'r'",
+    test: 'test/core/node/crm/leave.test.ts',
+  },
+  {
+    name: 'what was found goes on beside a peer that runs it by another name',
+    file: 'src/core/node/groups/found.ts',
+    find: ' ?? heldByOtherName(state, group)',
+    replace: '',
+    test: 'test/core/node/crm/new-names.test.ts',
+  },
 ];
