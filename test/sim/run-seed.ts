@@ -112,9 +112,22 @@ function recover(world: World, faults: Faults): void {
   if (world.violation !== undefined) return;
   faults.heal();
   converge(world, true);
+  const mayFailYet = world.machines.some((machine) => hasUnnoticedDeath(world, machine));
   for (const machine of world.machines) cleanUp(world, machine, undefined);
+  if (mayFailYet) {
+    converge(world, true);
+    for (const machine of world.machines) cleanUp(world, machine, undefined);
+  }
   converge(world, false);
   loseOneForGood(world);
+}
+
+/** Crm mode: what is tried on it before a monitor has found out fails, and that waits for another cleanup. */
+function hasUnnoticedDeath({ truth }: World, { daemon, index }: Machine): boolean {
+  const { crm, groups = [] } = daemon?.engine.node ?? {};
+  return (
+    crm !== undefined && groups.some(({ key, letter }) => letter === 'r' && truth.ofGroup(index, key).length === 0)
+  );
 }
 
 /** A node that cannot leave because of a failed stop needs an operator. */
