@@ -27,7 +27,7 @@ export function prepareOperations(
 ): PreparedOperations {
   const written = mergedOperations(primitive.operations, template?.operations ?? []);
   const usual = ['start', 'stop', 'promote', 'demote'].map(unwritten);
-  const settings = readOperations([...written, ...usual], reading, false);
+  const settings = readOperations([...written, ...usual], reading);
   const timeoutOf = (name: string): number => settings.find((setting) => setting.name === name)!.timeoutMs;
   const monitorsFor = (wanted: Rung): Pick<Times, 'monitors'> => {
     const monitors = written.flatMap((operation, at): CrmMonitor[] => {

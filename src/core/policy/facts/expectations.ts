@@ -80,7 +80,7 @@ export class Expectations {
     if (written !== undefined || this.#reading.cib.configuration.operationDefaults.length === 0) return written;
     // Defaults of operations hold for those that nobody configured too.
     const unwritten = { name: operation, interval: `${intervalMs}ms`, attributes: {}, meta: [], params: [] };
-    return readOperations([unwritten], this.#reading, this.#reading.options.fencing)[0];
+    return readOperations([unwritten], this.#reading)[0];
   }
 
   /**
@@ -108,7 +108,8 @@ export class Expectations {
     const wanted = only?.split(/\s+/);
     const names = [...values.keys()].filter((name) => wanted === undefined || wanted.includes(name)).sort();
     const text = names.map((name) => ` ${name}="${escaped(values.get(name)!)}"`).join('');
-    const digest = this.#reading.environment.md5(` <parameters${text}/>\n`);
+    const digest = this.#reading.digests.get(text) ?? this.#reading.environment.md5(` <parameters${text}/>\n`);
+    this.#reading.digests.set(text, digest);
     this.#digests.set(key, digest);
     return digest;
   }

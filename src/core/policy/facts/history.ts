@@ -141,19 +141,17 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
 /** By the number that each call has; what has not ended has none and is the latest. */
 function inOrder(operations: readonly RecordedOperation[]): readonly RecordedOperation[] {
   if (operations.length < 2) return operations;
-  const key = ({ attributes }: RecordedOperation): readonly [call: number, endedS: number] => {
+  const callOf = ({ attributes }: RecordedOperation): number => {
     const call = parseInteger(attributes['call-id']) ?? 0;
-    return [call < 0 ? Number.MAX_SAFE_INTEGER : call, parseInteger(attributes['last-rc-change']) ?? 0];
+    return call < 0 ? Number.MAX_SAFE_INTEGER : call;
   };
-  return operations
-    .map((operation) => ({ operation, key: key(operation) }))
-    .sort(({ key: one }, { key: other }) => one[0] - other[0] || one[1] - other[1])
-    .map(({ operation }) => operation);
+  const endOf = ({ attributes }: RecordedOperation): number => parseInteger(attributes['last-rc-change']) ?? 0;
+  return [...operations].sort((one, other) => callOf(one) - callOf(other) || endOf(one) - endOf(other));
 }
 
 /** The third part of `3:12:7:...` is the code that was expected. */
 function expectedCode(key: string | undefined, operation: string, intervalMs: number): number {
-  const expected = parseInteger(key?.split(':')[2]);
+  const expected = parseInteger(key?.split(':', 3)[2]);
   if (expected !== undefined && expected >= 0) return expected;
   return operation === 'monitor' && intervalMs === 0 ? 7 : 0;
 }

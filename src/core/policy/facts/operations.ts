@@ -7,11 +7,7 @@ import { OptionReader, type Reading } from './reading.ts';
 
 export const rungs = { Stopped: stopped, Started: started, Unpromoted: started, Promoted: promoted } as const;
 
-export function readOperations(
-  operations: readonly Operation[],
-  reading: Reading,
-  fencing: boolean,
-): OperationSetting[] {
+export function readOperations(operations: readonly Operation[], reading: Reading): OperationSetting[] {
   const defaults = reading.cib.configuration.operationDefaults;
   return operations.map((written) => {
     const operation =
@@ -29,7 +25,7 @@ export function readOperations(
       timeoutMs: given.durationMs('timeout'),
       enabled: parseBoolean(given.given('enabled')) ?? true,
       ...(rung === undefined ? {} : { role: rung }),
-      onFail: remedyOf(given.given('on-fail'), operation.name, rung, fencing),
+      onFail: remedyOf(given.given('on-fail'), operation.name, rung, reading.options.fencing),
       ...(given.given('on-fail') === undefined ? {} : { writtenOnFail: given.given('on-fail') as string }),
       lasting: operation.attributes['on-fail'] === 'block',
     };

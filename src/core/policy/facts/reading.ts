@@ -11,6 +11,8 @@ export class Reading {
   readonly environment: Environment;
   readonly references: References;
   readonly warnings: Warning[] = [];
+  /** By the text that was digested: many resources have the same parameters. */
+  readonly digests = new Map<string, string>();
   recheckAtS: number | undefined;
   /** A rule without a node, a resource or an operation. */
   readonly context: RuleContext;

@@ -111,7 +111,7 @@ export class TreeReader {
       id,
       agent,
       options,
-      operations: readOperations(own, this.#reading, this.#reading.options.fencing),
+      operations: readOperations(own, this.#reading),
       params: [...written.params, ...(template?.params ?? [])],
       removed: around.removed === true,
       isCloned: around.copy !== undefined,
@@ -119,10 +119,11 @@ export class TreeReader {
     };
     const activities = activitiesOf(subject, this.#take(written.id, around.copy), this.#nodes, this.#reading);
     const elsewhere = this.#elsewhere.get(written.id);
-    const remote = elsewhere === undefined ? {} : { unmanaged: reason('remote-node', elsewhere) };
+    const held = elsewhere === undefined ? options : { ...options, unmanaged: reason('remote-node', elsewhere) };
+    // Not the spread first: V8 would give each resource a shape of its own, and every later look at one would be slow.
     const primitive: Draft<Primitive> = {
-      ...this.#base(id, written.id, around, { ...options, ...remote }),
       kind: 'primitive',
+      ...this.#base(id, written.id, around, held),
       ...agent,
       fenceDevice: agent.class === 'stonith',
       demand: utilization.length === 0 ? none : numbers(this.#reading.pairs(utilization)),
@@ -148,8 +149,8 @@ export class TreeReader {
     const id = around.copy === undefined ? written.id : `${written.id}:${around.copy.number}`;
     const members: Primitive[] = [];
     const group: Group = {
-      ...this.#base(id, written.id, around, this.#options(meta, undefined, around)),
       kind: 'group',
+      ...this.#base(id, written.id, around, this.#options(meta, undefined, around)),
       members,
       ordered: parseBoolean(given.given('ordered')) ?? true,
       collocated: parseBoolean(given.given('collocated')) ?? true,
@@ -175,8 +176,8 @@ export class TreeReader {
     const promotable = written.legacyMaster || given.flag('promotable');
     const instances: (Primitive | Group)[] = [];
     const clone: Clone = {
-      ...this.#base(written.id, written.id, { meta }, options),
       kind: 'clone',
+      ...this.#base(written.id, written.id, { meta }, options),
       instances,
       max,
       nodeMax: unique ? nodeMax : Math.min(1, nodeMax),

@@ -70,6 +70,7 @@ export function append<Key, Value>(lists: Map<Key, Value[]>, key: Key, ...values
 
 /** Sorted by several measures: the first that differs decides, the lower first. Equals stay in their order. */
 export function ranked<Item>(items: readonly Item[], measures: (item: Item) => readonly (number | boolean)[]): Item[] {
+  if (items.length < 2) return [...items];
   const rows = items.map((item) => ({ item, rank: measures(item).map(Number) }));
   rows.sort((one, other) => one.rank.reduce((found, each, index) => found || each - other.rank[index]!, 0));
   return rows.map(({ item }) => item);

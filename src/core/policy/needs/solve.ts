@@ -39,7 +39,8 @@ interface News {
 export function solve(steps: readonly Step[], needs: readonly Need[]): Map<Step, Verdict> {
   const standings = new Map<Step, Standing>();
   for (const step of steps) standings.set(step, { step, whenNeeded: [], whenHeld: [] });
-  let news = needs.flatMap((need) => connect(need, standings));
+  let news: News[] = [];
+  for (const need of needs) if (need.bond !== 'after') connect(need, standings, news);
   for (const about of standings.values()) {
     const { wanted, impossible, why } = about.step;
     if (wanted) news.push({ about, what: 'needed', cause: why });
@@ -50,9 +51,8 @@ export function solve(steps: readonly Step[], needs: readonly Need[]): Map<Step,
 }
 
 /** Lets the row listen to the steps it depends on. It speaks at once when nothing could satisfy it. */
-function connect(need: Need, standings: ReadonlyMap<Step, Standing>): News[] {
+function connect(need: Need, standings: ReadonlyMap<Step, Standing>, news: News[]): void {
   const { bond, others, enough = 1 } = need;
-  if (bond === 'after') return [];
   const says = bond === 'together' || bond === 'instead' ? 'needed' : 'barred';
   const row: Row = { need, target: standings.get(need.step) as Standing, says, spare: others.length - enough };
   const listensForHeld = bond !== 'together' && bond !== 'unless';
@@ -60,7 +60,7 @@ function connect(need: Need, standings: ReadonlyMap<Step, Standing>): News[] {
     const standing = standings.get(other) as Standing;
     (listensForHeld ? standing.whenHeld : standing.whenNeeded).push(row);
   }
-  return listensForHeld && row.spare < 0 ? [spoken(row)] : [];
+  if (listensForHeld && row.spare < 0) news.push(spoken(row));
 }
 
 const spoken = ({ target, says, need }: Row): News => ({ about: target, what: says, cause: need });
@@ -93,10 +93,10 @@ function causeKey(cause: Cause): string {
 
 function verdictOf({ needed, barred, step }: Standing): Verdict {
   const cause = barred?.cause ?? needed?.cause;
-  const because = cause === undefined ? {} : { cause };
   // What gives way to another step is not missed, nor what has nothing to stand on where it would be.
   const row = barred?.cause !== undefined && 'bond' in barred.cause ? barred.cause : undefined;
   const givesWay = row?.bond === 'unless' || (row?.others.length === 0 && step.task !== 'mark');
-  if (needed === undefined || givesWay) return { outcome: 'unneeded', ...(givesWay ? because : {}) };
-  return { outcome: barred === undefined ? 'done' : 'held', ...because };
+  if (needed === undefined && !givesWay) return { outcome: 'unneeded' };
+  const outcome = givesWay ? 'unneeded' : barred === undefined ? 'done' : 'held';
+  return cause === undefined ? { outcome } : { outcome, cause };
 }

@@ -54,8 +54,8 @@ export function addStep(draft: Draft, parts: StepParts): Step {
   return step;
 }
 
-export function addMark(draft: Draft, resource: Resource, name: string, parts: Partial<StepParts> = {}): Step {
-  return addStep(draft, { ...parts, task: 'mark', resource, key: `${resource.id}_${name}_0` });
+export function addMark(draft: Draft, resource: Resource, name: string): Step {
+  return addStep(draft, { task: 'mark', resource, key: `${resource.id}_${name}_0` });
 }
 
 /** One row: `step` `bond` `others`. */

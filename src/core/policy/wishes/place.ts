@@ -192,7 +192,7 @@ export class Table {
     const why: Reason = { rule: 'colocation', by: tie.id, fields: { with: tie.primary.id } };
     const near = this.placesOf(tie);
     const all = [...points.keys()];
-    const apart = all.filter((place) => !near.flat().includes(place));
+    const apart = all.filter((place) => !near.some((places) => places.includes(place)));
     const pulls = tie.points >= infinity ? [apart] : near.map((places) => (places.length === 0 ? all : places));
     const isRoomForAll = (wanted: Points): boolean =>
       all.some((place) => isUsable(wanted[place]!) && behind.every((each) => isUsable(this.board.of(each)[place]!)));
@@ -235,7 +235,7 @@ export class Table {
   #best(points: Points, present: Node | undefined, isInstance: boolean, first?: number): number | undefined {
     const best = Math.max(...points);
     if (!isUsable(best)) return undefined;
-    const equal = points.flatMap((each, place) => (each === best ? [place] : []));
+    const equal = [...points.keys()].filter((place) => points[place] === best);
     if (equal.includes(first ?? -1)) return first;
     const here = equal.find((place) => this.facts.nodes[place] === present);
     if (here !== undefined && best > 0 && !isInstance) return here;
@@ -261,7 +261,7 @@ export class Table {
       const key =
         primary.kind === 'clone' && points >= infinity && !node.attributes.has(attribute) ? '#uname' : attribute;
       const isSame = (other: Node): boolean => other.attributes.get(key) === node.attributes.get(key);
-      return this.facts.nodes.flatMap((other, place) => (isSame(other) ? [place] : []));
+      return [...this.facts.nodes.keys()].filter((place) => isSame(this.facts.nodes[place]!));
     });
   }
 }
@@ -287,6 +287,6 @@ export interface Offer {
 
 /** What must run for the others to be beside it: of a cloned group the first member, and no instance beyond clone-max. */
 function endsOf(resource: Resource): readonly Primitive[] {
-  const parts = resource.kind === 'clone' ? resource.instances.slice(0, resource.max) : [resource];
-  return parts.flatMap((each) => primitivesOf(each).slice(0, 1));
+  if (resource.kind === 'clone') return resource.instances.slice(0, resource.max).flatMap(endsOf);
+  return primitivesOf(resource).slice(0, 1);
 }
