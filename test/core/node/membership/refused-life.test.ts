@@ -1,27 +1,86 @@
-/** A node that is back from a backup, and is invited to a newer generation. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { hasAlarm } from '../../../../src/core/node/alarms.ts';
 import { LoneNode, node2 } from '../lone-node.ts';
+import { TwoNodes } from '../two-nodes.ts';
 
-const invite = (node: LoneNode): LoneNode => {
-  node.give({ type: 'refusedHere', node: node2, twin: false, invited: 200 });
-  return node;
-};
+const hasAlarmOf = (pair: TwoNodes, name: 'node1' | 'node2'): boolean =>
+  ['own-state-is-old', 'peer-state-is-old'].some((code) => hasAlarm(pair.members[name].engine.node, code));
 
-it('waits with it while something starts', () => {
-  const node = LoneNode.settled();
-  node.answer = () => 'hold';
-  expect(invite(node.says({ web: 'o' })).ofType('rejoin')).toEqual([]);
-  node.result(node.held[0]!, 'done');
-  expect(invite(node).ofType('rejoin')).toEqual([{ type: 'rejoin', atLeast: 200 }]);
+describe('a node with a state directory from a backup', () => {
+  /** node1 has been restarted a few times since the backup. */
+  function pairOfDays(): TwoNodes {
+    const pair = TwoNodes.settled();
+    for (let restart = 0; restart < 3; restart++) pair.restartDaemon('node1').run(500);
+    pair.story.length = 0;
+    return pair;
+  }
+
+  it('joins again by itself, and both say what happened', () => {
+    const pair = pairOfDays();
+    pair.crash('node1').run(1000).restore('node1', 101);
+    pair.run(3000);
+    expect(pair.members.node1.log).toContain('own-state-is-old');
+    expect(pair.members.node2.log).toContain('peer-state-is-old');
+    expect(pair.members.node1.generation).toBeGreaterThan(103);
+    expect([pair.stage('node1'), pair.stage('node2')]).toEqual(['member', 'member']);
+    expect([hasAlarmOf(pair, 'node1'), hasAlarmOf(pair, 'node2')]).toEqual([false, false]);
+    expect([...pair.ranTwice]).toEqual([]);
+  });
+
+  it('that is back within the deadtime is not taken over', () => {
+    const pair = pairOfDays();
+    pair.crash('node1').run(100).restore('node1', 101).run(250);
+    // The incarnation that is believed is silent, and somebody lives who is not believed yet.
+    expect(pair.members.node2.log).toContain('peer-silent');
+    expect(pair.deeds.filter((deed) => deed.startsWith('node2 start'))).toEqual([]);
+    pair.run(3000);
+    expect(pair.letters).toBe('r- -r');
+  });
+
+  it('is not taken for dead by a peer that is restarted some days later', () => {
+    const pair = pairOfDays();
+    // Nobody was there to invite it: it runs alone, with what it found in the backup.
+    pair.crash('node2').crash('node1').restore('node1', 101).run(3000);
+    expect(pair.letters.split(' ')[0]).toBe('rr');
+    pair.restartDaemon('node2').run(5000);
+    expect([...pair.ranTwice]).toEqual([]);
+    expect([pair.stage('node1'), pair.stage('node2')]).toEqual(['member', 'member']);
+    expect(pair.letters).toMatch(/^(r- -r|rr --|-- rr|-r r-)$/);
+  });
+
+  it('with the very generation that it had when it was set back counts as old', () => {
+    const pair = pairOfDays();
+    pair.crash('node1').run(1000).restore('node1', 103).run(200);
+    expect(pair.members.node2.engine.transport.peer?.heard).toBe('silent');
+    pair.run(3000);
+    expect(pair.members.node1.generation).toBeGreaterThan(103);
+    expect([pair.stage('node1'), pair.stage('node2')]).toEqual(['member', 'member']);
+    expect([...pair.ranTwice]).toEqual([]);
+  });
 });
 
-it('does not wait for a decision about what it has found running, which needs the other node', () => {
-  const node = new LoneNode();
-  node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
-  node.boot({}, { firstStart: true, peerNeverHeard: true }).heard().pass(60_000);
-  expect(node.letters).toBe('u-');
-  expect(invite(node).ofType('rejoin')).toEqual([{ type: 'rejoin', atLeast: 200 }]);
-  node.forget().give({ type: 'rejoined', generation: 200 });
-  expect(node.heard().says().says().letters).toBe('r-');
-  expect(node.changes.filter((change) => change.startsWith('stop'))).toEqual([]);
+describe('one that is invited to a newer generation', () => {
+  const invite = (node: LoneNode): LoneNode => {
+    node.give({ type: 'refusedHere', node: node2, twin: false, invited: 200 });
+    return node;
+  };
+
+  it('waits while something starts', () => {
+    const node = LoneNode.settled();
+    node.answer = () => 'hold';
+    expect(invite(node.says({ web: 'o' })).ofType('rejoin')).toEqual([]);
+    node.result(node.held[0]!, 'done');
+    expect(invite(node).ofType('rejoin')).toEqual([{ type: 'rejoin', atLeast: 200 }]);
+  });
+
+  it('does not wait for a decision about what it has found running, which needs the other node', () => {
+    const node = new LoneNode();
+    node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
+    node.boot({}, { firstStart: true, peerNeverHeard: true }).heard().pass(60_000);
+    expect(node.letters).toBe('u-');
+    expect(invite(node).ofType('rejoin')).toEqual([{ type: 'rejoin', atLeast: 200 }]);
+    node.forget().give({ type: 'rejoined', generation: 200 });
+    expect(node.heard().says().says().letters).toBe('r-');
+    expect(node.changes.filter((change) => change.startsWith('stop'))).toEqual([]);
+  });
 });
