@@ -107,9 +107,9 @@ export function groupResult(state: NodeState, result: OperationResult): Operatio
   return operation;
 }
 
-/** S10. What rests on it runs here: it was found running, and so was this. */
+/** S10. What rests on it runs here, or has not stopped yet: it was found running, and so was this. */
 function carriesSomething({ groups, options }: NodeState, { key }: GroupState): boolean {
-  const isUp = ({ letter, found }: GroupState): boolean => letter === 'r' || (letter === 'u' && found !== undefined);
+  const isUp = ({ letter }: GroupState): boolean => letter === 'r' || letter === 'u' || letter === 'p';
   const up = new Set<string>(groups.filter(isUp).map((group) => group.key));
   return heldBefore(key, up, options.crm?.lettingGo).length > 0;
 }
