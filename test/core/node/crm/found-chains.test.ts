@@ -48,8 +48,9 @@ it('keeps what stands before something that does not run', () => {
 
 it('does not stop what has failed to start under something that is still stopping', () => {
   const node = returned(['database']);
+  node.result(node.held.find(({ group }) => group === 'website')!, 'done');
   node.result(node.held.find(({ group }) => group === 'disk')!, 'failed');
-  expect(answerAll(node)).toEqual(['stop website', 'stop database', 'stop disk']);
+  expect(answerAll(node)).toEqual(['stop database', 'stop disk']);
 });
 
 it('lets go of what rests on something that does not start, before it stops that', () => {
