@@ -156,8 +156,8 @@ function verdictOn(state: NodeState, group: GroupState, found: Found): Verdict {
   if (stageOf(state) === 'leaving' || found.conflict) return 'release';
   if (group.wanted === undefined && state.crm !== undefined && !isKept(state, group)) return 'release';
   const isPatient = state.nowUs < found.sinceUs + patienceUs(state);
-  // The gate has the last word.
-  if (group.isShared) return 'keep';
+  // The gate has the last word. An instance takes its new name first, which waits for the end of its demotion.
+  if (group.isShared) return group.wanted === undefined && hasSuccessor(state, group) ? 'wait' : 'keep';
   // Only what S1 demands, or a node that leaves, ends what is not managed.
   if (isUnmanaged(state, group) && (peer.presence !== 'up' || !peer.fresh)) return 'keep';
   const isFirst = state.firstStart && hasAddress(found, group.configuration.resources);
