@@ -6,7 +6,6 @@
  */
 
 import { compareText } from '../../base/types.ts';
-import { statementOf } from '../holdings/facts.ts';
 import { isHeld } from '../holdings/letters.ts';
 import { isClassic, isOwnerOf, type NodeState } from '../state.ts';
 
@@ -15,12 +14,15 @@ export function delayBeforeFirstAttemptMs(state: NodeState): number {
   const fixedMs = state.options.fencing?.fixedDelayMs;
   if (fixedMs !== undefined) return fixedMs;
   const ours = state.groups.filter((group) => isHeld(group.letter)).length;
-  const theirs = state.groups.filter((group) => heldThere(state, group)).length;
+  const theirs = countHeldThere(state);
   const first = ours === theirs ? compareText(state.options.self, state.options.peer) < 0 : ours > theirs;
   return first ? 0 : (state.options.fencing?.delayMs ?? 0);
 }
 
-function heldThere(state: NodeState, group: NodeState['groups'][number]): boolean {
-  if (isClassic(state)) return state.peer.classic.held[isOwnerOf(state, group) ? 'ours' : 'theirs'];
-  return isHeld(statementOf(state, group)?.letter ?? '-');
+/** By the peer's own names, as it counts itself: only one of the two may have read of a change. */
+function countHeldThere(state: NodeState): number {
+  const { classic, report } = state.peer;
+  if (isClassic(state))
+    return state.groups.filter((group) => classic.held[isOwnerOf(state, group) ? 'ours' : 'theirs']).length;
+  return (report?.groups ?? []).filter(({ letter }) => isHeld(letter)).length;
 }
