@@ -3,7 +3,7 @@ import { crmPlan, runCrm } from './crm-lives.ts';
 
 it.each([
   2, 3, 4, 6, 8, 17, 20, 6082, 6115, 7173, 8134, 6051, 6187, 8125, 8148, 20017907, 20025398, 20035181, 20037249,
-  20040069,
+  20040069, 20056202,
 ])('life %i in crm mode: nothing runs twice, and in the end everything runs', (seed) => {
   const { violation, faults } = runCrm(crmPlan(seed));
   expect(violation).toBeUndefined();

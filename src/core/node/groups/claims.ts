@@ -144,10 +144,10 @@ function hasRead(state: NodeState): boolean {
   return known && digest === state.listsSaid && ack >= state.listsAtVersion;
 }
 
-/** What the groups of the peer consist of is known, and so whether it has something by another name. */
-export function areListsKnown(state: NodeState): boolean {
+/** Whether the peer has something by another name can be told: in crm mode, once it is known what its groups consist of. */
+export function knowsOtherNames(state: NodeState): boolean {
   const { report } = state.peer;
-  if (report?.lists === undefined) return true;
+  if (state.crm === undefined || report?.lists === undefined) return true;
   return report.groups.every(({ resources }) => resources !== undefined) || report.lists === saidLists(state).digest;
 }
 

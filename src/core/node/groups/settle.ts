@@ -3,7 +3,7 @@ import { isHeld } from '../holdings/letters.ts';
 import type { Manager } from '../manager.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { announce } from './addresses.ts';
-import { areListsKnown } from './claims.ts';
+import { knowsOtherNames } from './claims.ts';
 import { settleFound } from './found.ts';
 import type { GroupState } from './group-state.ts';
 import { sendToGroup } from './groups.ts';
@@ -38,7 +38,7 @@ function settleMark(state: NodeState, group: GroupState): void {
   const { peer } = state;
   if (peer.presence !== 'up' || !peer.fresh || peer.deafSinceUs !== undefined) return;
   if ((peer.report?.ack ?? 0) < group.claimedAtVersion) return;
-  if (state.crm !== undefined && !areListsKnown(state)) return;
+  if (!knowsOtherNames(state)) return;
   if (group.isShared || !isHeld(claimAtPeer(state, group)?.letter ?? '-')) group.marked = false;
 }
 

@@ -17,6 +17,7 @@ import { betterReach, freezeReach, thawReach } from '../ping/reach.ts';
 import type { NodeState } from '../state.ts';
 import { isClassic } from '../state.ts';
 import { announce, isAddress, releaseAddresses } from './addresses.ts';
+import { knowsOtherNames } from './claims.ts';
 import { claimByOtherName, isOverheardAs } from './former-names.ts';
 import type { GroupState } from './group-state.ts';
 import { sendToGroup, stopGroup } from './groups.ts';
@@ -50,7 +51,8 @@ export function settleDisputes(state: NodeState): void {
     if (state.peer.presence !== 'up' || !state.peer.fresh) continue;
     const disputed = claimed && (ours === 's' || ours === 'r');
     if (!disputed) {
-      if (group.disputedSinceUs !== undefined) resolved(state, group, theirs !== undefined && isHeld(theirs.letter));
+      if (group.disputedSinceUs !== undefined && knowsOtherNames(state))
+        resolved(state, group, theirs !== undefined && isHeld(theirs.letter));
       continue;
     }
     if (group.disputedSinceUs === undefined) disputeBegins(state, group);
