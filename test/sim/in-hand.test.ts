@@ -27,6 +27,23 @@ it.each([
   expect(objections).toHaveLength(count);
 });
 
+it('S21: what has given way once is not excused when it is in hand again', () => {
+  const db = group('db', inHand);
+  const { objections, world, daemon } = scene([db]);
+  const checker = createHandsOff();
+  const step = (unmanaged: object | undefined, ...effects: object[]): void => {
+    db.unmanaged = unmanaged;
+    checker.stepped!(world, daemon, undefined, effects as never);
+  };
+  step(inHand);
+  step(undefined, yields('db'), stop('db'));
+  step(undefined);
+  step(inHand);
+  expect(objections).toEqual([]);
+  step(inHand, stop('db'));
+  expect(objections).toHaveLength(1);
+});
+
 const tasks = [{ task: 'stop', resource: 'disk', node: 'node1' }];
 const life = { value: 'leaving' };
 

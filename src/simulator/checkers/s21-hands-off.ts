@@ -28,7 +28,7 @@ export function createHandsOff(): Checker {
           daemon,
           node.groups.flatMap(({ unmanaged, configuration }) => (unmanaged === undefined ? [] : [configuration.key])),
         );
-      if (held.length === 0) return;
+      if (held.length === 0) return void yielding.delete(daemon);
       const now = effects.flatMap((each) => (isLog(each, 'split-yielded') ? [each.message.fields['group']] : []));
       const yielded = [...(yielding.get(daemon) ?? none), ...now];
       const isThere = (name: unknown): boolean => node.groups.some(({ key, letter }) => key === name && isHeld(letter));
