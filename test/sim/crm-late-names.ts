@@ -15,7 +15,7 @@ import { Draw } from '../../src/simulator/world/draw.ts';
 import { nodeNames, type Setup } from '../../src/simulator/world/setup.ts';
 import type { CrmScene } from './crm-configurations.ts';
 import { crmPlan, runLives, runScenes, sceneOf } from './crm-lives.ts';
-import { withScenes } from './crm-reloads.ts';
+import { versionsIn, withScenes } from './crm-reloads.ts';
 import type { Outcome, RunOptions } from './run-seed.ts';
 
 const faultsForMs = 90_000;
@@ -98,8 +98,7 @@ export function lateNamesPlan(seed: number): Plan {
 }
 
 export function runLateNames(plan: Plan, options: RunOptions = {}): Outcome {
-  const reloads = plan.faults.filter(({ kind }) => kind === 'reload').length;
-  return runScenes(plan, laterNames(plan.seed, reloads), options);
+  return runScenes(plan, laterNames(plan.seed, versionsIn(plan.faults)), options);
 }
 
 if (import.meta.url === pathToFileURL(argv[1] ?? '').href)
