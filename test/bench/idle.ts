@@ -1,7 +1,7 @@
 /**
  * `npm run bench:idle`: what a pair costs that has nothing to do. One group, one link, two ping addresses; processor time and
  * memory of the daemon and of the agent host of one of the two nodes, over some seconds after the pair has come to rest. Beside it
- * Node.js that does nothing but exchange signed datagrams: on a virtual machine both vary threefold from day to day.
+ * Node.js that does nothing but exchange signed datagrams: on a virtual machine both vary twofold and more from day to day.
  */
 import { join } from 'node:path';
 import { Command } from 'commander';
