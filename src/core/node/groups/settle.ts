@@ -11,7 +11,7 @@ import { isGiving } from './handover-phase.ts';
 import { isMoving, isPeerMoving, settleMigration } from './migration.ts';
 import { lookAgain } from './monitor.ts';
 import { settleRole, stopRoleFirst } from './roles.ts';
-import { claimAtPeer } from './split.ts';
+import { claimAtPeer, hasReadClaim } from './split.ts';
 import { endWhatRestsOnIt, waitingToStop } from './stop-turns.ts';
 
 /** Called in every round of the rules. */
@@ -37,7 +37,7 @@ export function settleGroups(state: NodeState, manager: Manager): void {
 function settleMark(state: NodeState, group: GroupState): void {
   const { peer } = state;
   if (peer.presence !== 'up' || !peer.fresh || peer.deafSinceUs !== undefined) return;
-  if ((peer.report?.ack ?? 0) < group.claimedAtVersion) return;
+  if (!hasReadClaim(state, group)) return;
   if (!knowsOtherNames(state)) return;
   if (group.isShared || !isHeld(claimAtPeer(state, group)?.letter ?? '-')) group.marked = false;
 }

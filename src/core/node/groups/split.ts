@@ -51,7 +51,9 @@ export function settleDisputes(state: NodeState): void {
     if (state.peer.presence !== 'up' || !state.peer.fresh) continue;
     const disputed = claimed && (ours === 's' || ours === 'r');
     if (!disputed) {
-      if (group.disputedSinceUs !== undefined && knowsOtherNames(state))
+      // A peer that has not read our claim has not given way to it: it may start the group again at any time.
+      const isUnread = (ours === 's' || ours === 'r') && !isClassic(state) && !hasReadClaim(state, group);
+      if (group.disputedSinceUs !== undefined && knowsOtherNames(state) && !isUnread)
         resolved(state, group, theirs !== undefined && isHeld(theirs.letter));
       continue;
     }
@@ -72,6 +74,9 @@ export function claimAtPeer(state: NodeState, group: GroupState): GroupStatement
   return rival ?? claimByOtherName(state, group) ?? own;
 }
 
+export const hasReadClaim = ({ peer }: NodeState, { claimedAtVersion }: GroupState): boolean =>
+  (peer.report?.ack ?? 0) >= claimedAtVersion;
+
 /** In crm mode only the configuration says what is a clone: until it is known, only what was taken on silence is in dispute. */
 function mayBeOnBoth({ options }: NodeState, { isShared, marked }: GroupState): boolean {
   return isShared || (options.unmanaged === true && !marked);
@@ -84,7 +89,7 @@ function mustYield(state: NodeState, group: GroupState, theirs: GroupStatement):
   const { deafSinceUs } = state.peer;
   if (deafSinceUs !== undefined) return insistsOnNotHearing(state, deafSinceUs);
   // Until it has read our claim, what it says may be older than that, and the two of us would answer different questions.
-  if ((state.peer.report?.ack ?? 0) < group.claimedAtVersion) return false;
+  if (!hasReadClaim(state, group)) return false;
   if (group.marked !== theirs.marked) return group.marked;
   const better = betterReach(state);
   if (better !== 'nobody') return better === 'theirs';

@@ -97,6 +97,15 @@ describe('a mark', () => {
     expect(node.persisted('taken-on-silence.json')).toEqual(['{"groups":["web"]}']);
   });
 
+  it('outlasts a dispute that the peer has never heard of: it may only be restarting the group', () => {
+    const node = tookWeb();
+    const unread = { ack: node.state.groups[1]!.claimedAtVersion - 1 };
+    node.says({ web: 'r' }, unread).says({ web: 'p' }, unread).says({ web: '-' }, unread);
+    expect(marks(node)).toEqual([false, true]);
+    expect(node.logged).not.toContain('split-healed');
+    expect(node.says({ web: 'r' }).letters).toBe('r-');
+  });
+
   it('ends when the peer has read it and does not hold the group', () => {
     const node = LoneNode.settled().silent().peerRestarts().heard();
     const version = node.state.groups[1]!.claimedAtVersion;
