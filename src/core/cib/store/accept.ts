@@ -13,7 +13,10 @@ import { isAbove } from './version.ts';
 import { fileOfVersion } from './versions.ts';
 import { beginWork } from './work.ts';
 
-/** A peer that cannot find the copy does not hold up the version. */
+/**
+ * A peer that cannot find the copy does not hold up the version. It answers each question with its head; one that it has not
+ * answered does not count, and a link that stays cut ends the wait with the membership.
+ */
 const copyAsksMax = 20;
 
 /** Begins the work, or asks for what it needs, or gives the version up. The caller has seen that nothing else is under way. */
@@ -54,7 +57,8 @@ function neededVersion(step: Step, incoming: Incoming, { settled, trial }: Entry
   }
   if (incoming.asked >= copyAsksMax) return [];
   if (nowUs >= incoming.askAtUs || state.wanted !== needed) {
-    incoming.asked += 1;
+    if (state.peer.head !== incoming.headWhenAsked) incoming.asked += 1;
+    incoming.headWhenAsked = state.peer.head;
     incoming.askAtUs = nowUs + askAgainUs;
     state.wanted = needed;
     send(step, { kind: 'want', digest: needed });

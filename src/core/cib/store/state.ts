@@ -141,6 +141,8 @@ export interface Incoming {
   askAtUs: Microseconds;
   /** Once it is whole, while something else is waited for. */
   whole: Uint8Array | undefined;
+  /** The peer's last head when a copy was asked for; each that arrives is another object. */
+  headWhenAsked?: Head | undefined;
 }
 
 /** A commit that the peer was asked to make. */

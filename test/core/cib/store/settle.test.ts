@@ -85,6 +85,41 @@ describe('diverged histories', () => {
     expect(pair.beta.document).toBe(pair.alpha.document);
   });
 
+  /** Beta has won and has the settling version whole; it has to fetch what lost, and alpha's copies do not get through. */
+  function fetching(): { pair: Pair; lost: string; mend: () => void; wait: (seconds: number) => void } {
+    const pair = diverged((each) => each.beta.stand({ fenced: true }));
+    const lost = pair.alpha.state.current!.entry.digest;
+    const { deliver } = pair.alpha;
+    pair.alpha.deliver = (message) => {
+      if (message.kind !== 'offer' || message.purpose !== 'copy') deliver(message);
+    };
+    pair.meet();
+    const wait = (seconds: number): void => {
+      for (let tenths = 0; tenths < 10 * seconds; tenths++) {
+        pair.beta.passTime(100_000);
+        pair.run();
+      }
+    };
+    return { pair, lost, mend: () => Object.assign(pair.alpha, { deliver }), wait };
+  }
+
+  it('keep what lost on both nodes, also where the link is cut while it is fetched', () => {
+    const { pair, lost, mend, wait } = fetching();
+    pair.alpha.deliver = () => {};
+    wait(8);
+    mend();
+    wait(1);
+    expect(pair.beta.document).toBe(pair.alpha.document);
+    expect(fileOfVersion(pair.beta.state, lost)).toBeDefined();
+  });
+
+  it('are not held up by a peer that answers, but has no copy of what lost', () => {
+    const { pair, wait } = fetching();
+    expect(pair.beta.document).not.toBe(pair.alpha.document);
+    wait(4);
+    expect(pair.beta.document).toBe(pair.alpha.document);
+  });
+
   it('let what lost be committed again by one call', () => {
     const pair = diverged();
     const lost = pair.beta.state.current!.entry;
