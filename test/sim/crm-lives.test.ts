@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { crmPlan, runCrm } from './crm-lives.ts';
+import { isSure } from './draw-faults.ts';
 
 it.each([
   2, 3, 4, 6, 8, 17, 20, 6082, 6115, 7173, 8134, 6051, 6187, 8125, 8148, 20017907, 20025398, 20035181, 20037249,
-  20040069, 20056202,
+  20040069, 20056202, 20052716, 20053118, 20059628,
 ])('life %i in crm mode: nothing runs twice, and in the end everything runs', (seed) => {
   const { violation, faults } = runCrm(crmPlan(seed));
   expect(violation).toBeUndefined();
@@ -15,4 +16,11 @@ it('a life from which reloads were taken out, as shrinking does, is planned by t
   const reloads = plan.faults.filter(({ kind }) => kind === 'reload');
   expect(reloads.length).toBeGreaterThan(2);
   expect(runCrm({ ...plan, faults: reloads.slice(-1) }).violation).toBeUndefined();
+});
+
+it('no life has less than a fault a minute because its reloads were taken out', () => {
+  for (let seed = 20044000; seed < 20050000; seed++) {
+    const { faults, faultsForMs } = crmPlan(seed);
+    expect(faults.filter(isSure).length, `life ${seed}`).toBeGreaterThanOrEqual(faultsForMs / 60_000);
+  }
 });

@@ -4,6 +4,7 @@
  *
  *   node dist/test/sim/crm-lives.js [SEEDS] [FIRST]
  */
+
 import { createHash } from 'node:crypto';
 import { argv } from 'node:process';
 import { pathToFileURL } from 'node:url';
@@ -15,6 +16,7 @@ import { Draw } from '../../src/simulator/world/draw.ts';
 import { nodeNames } from '../../src/simulator/world/setup.ts';
 import { type CrmScene, chain, cibOf, filesOf, movable, replicated } from './crm-configurations.ts';
 import { digestOf, laterScenes, versionsIn, withVersions } from './crm-reloads.ts';
+import { forReloads } from './draw-faults.ts';
 import { type Outcome, type RunOptions, runPlan } from './run-seed.ts';
 import { drawPlan } from './swarm.ts';
 
@@ -81,6 +83,9 @@ export function crmPlan(seed: number): Plan {
   const scene = sceneOf(seed);
   const commits = (): Plan['faults'] => withVersions(drawCommits(plain), scene, seed);
   const more = isReplicated(seed) ? [] : isMovable(seed) ? drawStops(plain) : commits();
+  const left = drawn.faults.filter(({ kind }) => !leftOut(seed).includes(kind as FaultName));
+  const pair = { setup: drawn.setup, together: 0 };
+  const enough = seed < everyFaultFrom ? [] : forReloads(seed, pair, drawn.faultsForMs, left);
   return {
     ...plain,
     setup: {
@@ -92,7 +97,7 @@ export function crmPlan(seed: number): Plan {
       ...(seed >= everyFaultFrom && seed % 7 < 3 ? { answersTogether: true } : {}),
     },
     mute: [],
-    faults: [...drawn.faults.filter(({ kind }) => !leftOut(seed).includes(kind as FaultName)), ...more],
+    faults: [...left, ...more, ...enough],
   };
 }
 

@@ -61,16 +61,29 @@ function drawKind(seed: number, kind: FaultName, pair: Pair, faultsForMs: number
   return faults;
 }
 
-/** What chance has made too few of: faults that strike at their time, whatever goes on. */
+/** It strikes at its time, whatever goes on. */
+export const isSure = ({ kind, when }: Fault): boolean =>
+  when === undefined && (neverMissing as readonly string[]).includes(kind);
+
+/** What chance has made too few of. */
 function atLeast(draw: Draw, names: readonly FaultName[], pair: Pair, faultsForMs: number, drawn: readonly Fault[]) {
   const sure = names.filter((name) => neverMissing.includes(name));
   const fitting = sure.length > 0 ? sure : [draw.pick(neverMissing)];
-  const isSure = ({ kind, when }: Fault) => when === undefined && (neverMissing as readonly string[]).includes(kind);
   const missing = Math.max(0, Math.ceil(faultsForMs / sureMsMax) - drawn.filter(isSure).length);
-  return Array.from({ length: missing }, () => {
-    const { when: _, ...fault } = drawOne(draw, draw.pick(fitting), pair, draw.between(0, faultsForMs));
-    return fault;
-  });
+  return Array.from({ length: missing }, () => drawSure(draw, fitting, pair, faultsForMs));
+}
+
+/** In place of reloads that were taken out of a plan: what it lacks now for one fault a minute. */
+export function forReloads(seed: number, pair: Pair, faultsForMs: number, left: readonly Fault[]): Fault[] {
+  const draw = new Draw(seed, 'for reloads');
+  const kinds = neverMissing.filter((name) => name !== 'reload');
+  const missing = Math.max(0, Math.ceil(faultsForMs / 60_000) - left.filter(isSure).length);
+  return Array.from({ length: missing }, () => drawSure(draw, kinds, pair, faultsForMs));
+}
+
+function drawSure(draw: Draw, kinds: readonly FaultName[], pair: Pair, faultsForMs: number): Fault {
+  const { when: _, ...fault } = drawOne(draw, draw.pick(kinds), pair, draw.between(0, faultsForMs));
+  return fault;
 }
 
 function drawOne(draw: Draw, kind: FaultName, pair: Pair, atMs: number): Fault {

@@ -32,7 +32,9 @@ export function createWaitsForAll(): Checker {
     },
     stepped(world, daemon, event) {
       // It may have nothing to start until the peer has its power back.
-      if (daemon.engine.node.fencing.proof !== undefined && world.fences.saidOff(daemon.machine)) mayStart.add(daemon);
+      // A device may say ON again while its OFF is still being written down.
+      const { proof, unrecorded } = daemon.engine.node.fencing;
+      if ((proof ?? unrecorded) !== undefined && world.fences.saidOff(daemon.machine)) mayStart.add(daemon);
       const { presence } = daemon.engine.node.peer;
       const what = event?.to === 'node' ? event.event : undefined;
       const isWord = what?.type === 'command' && what.command.verb === 'confirmOff';

@@ -222,13 +222,19 @@ export class FenceDevices {
     const laterUs = behaviour === 'says nothing, does it later' ? limitUs + draw.between(0, 2 * limitUs) : 0;
     const hit = behaviour === 'hits the wrong node' ? machine : machine.other;
     const { boots, host } = machine;
+    const strikesUs = waitsUs + Math.round(tookUs * 0.9);
+    const judge = (): void => {
+      if (laterUs === 0 && !attempt.calledBack) this.#notTheHealthy(machine, daemon, host, hit);
+    };
+    // Nothing can be called back after its time limit: the sender is judged by what it knew until then.
+    if (hasEffect(behaviour) && strikesUs > limitUs) world.plan(limitUs, judge);
     if (hasEffect(behaviour))
-      world.plan(waitsUs + Math.round(tookUs * 0.9) + laterUs, () => {
+      world.plan(strikesUs + laterUs, () => {
         // A command that still waited when its sender died was never begun.
         if (waitsUs > 0 && (!machine.powered || machine.boots !== boots)) return;
         // One that acts when it likes cannot be called back.
         if (attempt.calledBack && laterUs === 0) return;
-        if (laterUs === 0) this.#notTheHealthy(machine, daemon, host, hit);
+        if (strikesUs <= limitUs) judge();
         this.#hit(attempt, hit, effect.action);
       });
     const answersUs = waitsUs + tookUs;
