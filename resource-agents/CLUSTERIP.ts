@@ -87,12 +87,9 @@ const stop: Act = async (request, memory, context) => {
     const removed = await context.exclusive(() => removeAddress(context, request));
     if (!removed.ok) return refusal(removed.problem);
     // Without the address they do nothing; nobody waits for them.
-    const tidy = async (): Promise<void> => void (await removeRules(context, request, memory));
+    const tidy = async (): Promise<void> => void (await leave(request, memory, context, isLast));
     context.beforeEnd(lingering(request), tidy);
-    context.background(0, async () => {
-      context.beforeEnd(lingering(request), undefined);
-      await tidy();
-    });
+    context.background(0, tidy);
     return { exitCode: ocf.success };
   }
   if (!context.urgent && memory.peer === undefined) await look(context, request, memory);
@@ -114,20 +111,36 @@ const stop: Act = async (request, memory, context) => {
   return { exitCode: ocf.success };
 };
 
-/** Everything of it, for good. */
-const leave: Act = async (request, memory, context) => {
-  context.beforeEnd(lingering(request), undefined);
-  const removed = await context.exclusive(() => removeAddress(context, request));
-  if (!removed.ok) return refusal(removed.problem);
-  const unloaded = await context.inTurn(lingering(request), () => removeRules(context, request, memory));
-  if (!unloaded.ok) context.log('warning', unloaded.problem);
-  return { exitCode: ocf.success };
-};
+/**
+ * Everything of it, for good, in one turn: an address that another part put back between the two steps would be here without
+ * rules, and reset the connections of the other node. `isStillToGo` is asked when the turn has come.
+ */
+async function leave(
+  request: PartRequest,
+  memory: ClusterMemory,
+  context: AgentContext,
+  isStillToGo = (): boolean => true,
+): Promise<AgentAnswer> {
+  return context.inTurn(lingering(request), async () => {
+    if (!isStillToGo()) return { exitCode: ocf.success };
+    context.beforeEnd(lingering(request), undefined);
+    const removed = await context.exclusive(() => removeAddress(context, request));
+    if (!removed.ok) return refusal(removed.problem);
+    const unloaded = await removeRules(context, request, memory);
+    if (!unloaded.ok) context.log('warning', unloaded.problem);
+    return { exitCode: ocf.success };
+  });
+}
 
-/** The address stays, unseen, as long as this node has connections with it. */
+/**
+ * The address stays, unseen, as long as this node has connections with it; and for a moment in any case, since clients and the
+ * other node go on sending here until they have heard of the change.
+ */
 const linger: Act = async (request, memory, context) => {
-  if (context.filter.connections(request.address.address) === 0) return leave(request, memory, context);
-  const end = async (): Promise<void> => void (await leave(request, memory, context));
+  const leaveIfIdle = () => leave(request, memory, context, () => partsHeld(context, request).length === 0);
+  const isOfUse = memory.peer !== undefined || context.filter.connections(request.address.address) > 0;
+  if (!isOfUse || memory.loaded === undefined) return leaveIfIdle();
+  const end = async (): Promise<void> => void (await leaveIfIdle());
   const wait = (leftMs: number): void =>
     context.background(connectionsEveryMs, async () => {
       const isOver = leftMs <= 0 || context.filter.connections(request.address.address) === 0;
@@ -156,6 +169,8 @@ const monitor: Act = async (request, memory, context) => {
   const isHere = found.ok && found.value.held.length > 0;
   // Which parts are held here is known: this one is not.
   const isAnother = partsHeld(context, request).length > 0 || memory.loaded !== undefined;
+  // This question has dropped the wait that the stop began.
+  if (partsHeld(context, request).length === 0 && memory.loaded !== undefined) await linger(request, memory, context);
   return { exitCode: isHere && !isAnother ? ocf.success : ocf.notRunning };
 };
 

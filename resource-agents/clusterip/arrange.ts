@@ -64,7 +64,7 @@ export async function findPlace(context: AgentContext, request: PartRequest): Pr
   return success({ link, address, own, held, links: links.value });
 }
 
-/** `parts` may be empty: then only connections that this node has are still served. */
+/** `parts` may be empty: then only connections that this node has are still served, and an address that is gone stays gone. */
 export async function arrange(
   context: AgentContext,
   request: PartRequest,
@@ -75,6 +75,7 @@ export async function arrange(
   const found = await findPlace(context, request);
   if (!found.ok) return found;
   const { link, address, own, held, links } = found.value;
+  if (parts.length === 0 && held.length === 0) return success({});
   const { family } = address;
   const isDirector = request.mac !== undefined || parts.includes('director');
   const rules = clusterRules({
@@ -121,7 +122,10 @@ async function load(
   return success(undefined);
 }
 
-/** IPv6 has no rules for who answers: the address lies on the loopback, where nobody looks for it. */
+/**
+ * IPv6 has no rules for who answers: the address lies on the loopback, where nobody looks for it, and on the network only for
+ * the director. It stays on the loopback then: the kernel takes packets for a new address only some time after it has said yes.
+ */
 async function putAddress(
   context: AgentContext,
   address: NetworkAddress,
@@ -129,17 +133,19 @@ async function putAddress(
   held: readonly NetworkAddress[],
   links: readonly NetworkLink[],
 ): Promise<Result<'added' | 'present'>> {
-  const loopback = links.find((link) => link.loopback);
-  const isHidden = address.family === 'ipv6' && !isDirector && loopback !== undefined;
-  const wanted = isHidden ? { ...address, index: loopback.index, prefixLength: 128 } : address;
-  const isThere = held.some(({ index }) => index === wanted.index);
-  const added = isThere ? success('present' as const) : await context.net.addAddress(wanted);
-  if (!added.ok) return added;
-  for (const other of held.filter(({ index }) => index !== wanted.index)) {
+  const loopback = address.family === 'ipv6' ? links.find((link) => link.loopback) : undefined;
+  const hidden = loopback === undefined ? [] : [{ ...address, index: loopback.index, prefixLength: 128 }];
+  const wanted = isDirector || loopback === undefined ? [address, ...hidden] : hidden;
+  const missing = wanted.filter((each) => !held.some(({ index }) => index === each.index));
+  for (const each of missing) {
+    const added = await context.net.addAddress(each);
+    if (!added.ok) return added;
+  }
+  for (const other of held.filter(({ index }) => !wanted.some((each) => each.index === index))) {
     const deleted = await deleteKeepingOthers(context, other, held);
     if (!deleted.ok) return deleted;
   }
-  return added;
+  return success(missing.includes(address) ? 'added' : 'present');
 }
 
 /** Netlink alone: quick, and nothing is waited for. */

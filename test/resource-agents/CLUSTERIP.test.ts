@@ -34,6 +34,7 @@ class Node {
   readonly place: string;
   peers = ['10.0.0.2', '192.168.9.9', 'fd00::2'];
   last: FakeContext | undefined;
+  #turn: Promise<unknown> = Promise.resolve();
 
   constructor(place: string) {
     this.place = place;
@@ -50,6 +51,11 @@ class Node {
       kept: this.held.has(part),
       held: () => [...this.held.values()],
       peerAddresses: () => this.peers,
+      inTurn: (_name, work) => {
+        const done = this.#turn.then(work);
+        this.#turn = done;
+        return done;
+      },
       memory: (name, create) => {
         const known = this.memories.get(name) ?? create();
         this.memories.set(name, known);
@@ -154,6 +160,49 @@ describe('CLUSTERIP', () => {
     expect([...node.lastTasks.keys()]).toEqual([]);
   });
 
+  it('goes on sending on for a moment after its last part has gone: clients and the other node do not know yet', async () => {
+    await node.run('start', 'director');
+    await node.run('stop', 'director');
+    expect(node.addresses).toContain('10.0.0.100 eth0');
+    expect(node.rules).toContain('{ 0, 1, 2, 3 } goto peer');
+    await node.later();
+    expect(node.addresses).not.toContain('10.0.0.100 eth0');
+  });
+
+  it('leaves all the same when it is asked how it is meanwhile, which drops what was left for later', async () => {
+    await node.run('start', 'director');
+    await node.run('stop', 'director');
+    expect((await node.run('monitor', 'director')).exitCode).toBe(7);
+    await node.later();
+    expect(node.addresses).not.toContain('10.0.0.100 eth0');
+  });
+
+  it.each([
+    ['there', ['10.0.0.2']],
+    ['not there', []],
+  ])('never has the address without rules when all parts stop together and the other node is %s', async (_, peers) => {
+    const parts = ['director', 'share=1', 'share=2', 'share=3', 'share=4'];
+    node.peers = peers;
+    for (const part of parts) await node.run('start', part);
+    const before = node.network.deeds.length;
+    await Promise.all(parts.map((part) => node.run('stop', part)));
+    await node.later();
+    const deeds = node.network.deeds.slice(before);
+    expect(deeds.filter((deed) => deed.startsWith('add'))).toEqual([]);
+    expect(deeds.slice(deeds.indexOf('delete 10.0.0.100 eth0'))).not.toContain('rules');
+    expect(deeds.at(-1)).toBe('no rules');
+  });
+
+  it('does not take the address from a part that starts while the last one leaves', async () => {
+    await node.run('start', 'director');
+    node.network.connections.set('10.0.0.100', 3);
+    await node.run('stop', 'director');
+    node.network.connections.clear();
+    await Promise.all([node.later(), node.run('start', 'share=1')]);
+    expect(node.addresses).toContain('10.0.0.100 eth0');
+    expect(node.rules).toContain('chain address');
+  });
+
   it('lets go of the address before anything else where that is urgent', async () => {
     await node.run('start', 'director');
     node.network.connections.set('10.0.0.100', 3);
@@ -232,15 +281,15 @@ describe('CLUSTERIP', () => {
     expect(answer.reason).toContain('eth0 has no address of its own in the network of 10.0.0.100');
   });
 
-  it('hides an IPv6 address on the loopback until it is the director', async () => {
+  it('keeps an IPv6 address on the loopback, and on the network only while it is the director', async () => {
     node = new Node('fd00::100/64/eth0::2');
     await node.run('start', 'share=1');
     expect(node.addresses).toContain('fd00::100 lo');
     await node.run('start', 'director');
     expect(node.addresses).toContain('fd00::100 eth0');
-    expect(node.addresses).not.toContain('fd00::100 lo');
     await node.run('stop', 'director');
-    expect(node.addresses).toContain('fd00::100 lo');
+    expect(node.addresses).not.toContain('fd00::100 eth0');
+    expect(node.network.deeds.filter((deed) => deed.endsWith(' lo'))).toEqual(['add fd00::100/128 lo']);
   });
 
   it('hears a shared hardware address, and has no director', async () => {
