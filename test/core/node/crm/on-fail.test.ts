@@ -70,3 +70,19 @@ it('on-fail=demote: the role is given up and taken up again, and the instance go
   expect(dies(pair, 'db#promoted')).toEqual(['stop db#promoted#0', 'start db#promoted#0']);
   expect(pair.held).toEqual({ node1: ['db', 'db#promoted'], node2: ['db'] });
 });
+
+it('a failed promotion is a failed start: it is not tried again and again, and the other node is promoted', () => {
+  const meta = '<meta_attributes id="c"><nvpair id="p" name="promotable" value="true"/></meta_attributes>';
+  const pair = new Pair(cibOf(`<clone id="all">${meta}${dummy('db')}</clone>`));
+  const { node1, node2 } = pair.nodes;
+  node1.answer = ({ action, group }) =>
+    action === 'status' ? 'running' : action === 'start' && group === 'db#promoted' ? 'failed' : 'done';
+  wantAttribute(node1.state, 'master-db', '10', 0);
+  node1.forget().heard();
+  pair.rounds(30);
+  wantAttribute(node2.state, 'master-db', '5', 0);
+  node2.heard();
+  pair.rounds(30);
+  expect(node1.changes).toEqual(['start db#promoted#0', 'stop db#promoted#0', 'stop db#0']);
+  expect(pair.held).toEqual({ node1: [], node2: ['db', 'db#promoted'] });
+});
