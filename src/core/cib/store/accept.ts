@@ -15,7 +15,7 @@ import { beginWork } from './work.ts';
 
 /**
  * A peer that cannot find the copy does not hold up the version. It answers each question with its head; one that it has not
- * answered does not count, and a link that stays cut ends the wait with the membership.
+ * answered does not count, nor one while the copy is arriving. A link that stays cut ends the wait with the membership.
  */
 const copyAsksMax = 20;
 
@@ -57,7 +57,8 @@ function neededVersion(step: Step, incoming: Incoming, { settled, trial }: Entry
   }
   if (incoming.asked >= copyAsksMax) return [];
   if (nowUs >= incoming.askAtUs || state.wanted !== needed) {
-    if (state.peer.head !== incoming.headWhenAsked) incoming.asked += 1;
+    const isArriving = state.incoming.copy?.digest === needed && copy === undefined;
+    if (state.peer.head !== incoming.headWhenAsked && !isArriving) incoming.asked += 1;
     incoming.headWhenAsked = state.peer.head;
     incoming.askAtUs = nowUs + askAgainUs;
     state.wanted = needed;

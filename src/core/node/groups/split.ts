@@ -51,9 +51,7 @@ export function settleDisputes(state: NodeState): void {
     if (state.peer.presence !== 'up' || !state.peer.fresh) continue;
     const disputed = claimed && (ours === 's' || ours === 'r');
     if (!disputed) {
-      // A peer that has not read our claim has not given way to it: it may start the group again at any time.
-      const isUnread = (ours === 's' || ours === 'r') && !isClassic(state) && !hasReadClaim(state, group);
-      if (group.disputedSinceUs !== undefined && knowsOtherNames(state) && !isUnread)
+      if (group.disputedSinceUs !== undefined && knowsOtherNames(state))
         resolved(state, group, theirs !== undefined && isHeld(theirs.letter));
       continue;
     }
@@ -155,7 +153,9 @@ function contactLostUs({ peer, nowUs }: NodeState): number {
 function resolved(state: NodeState, group: GroupState, stillHeldByPeer: boolean): void {
   if (stillHeldByPeer) return;
   group.disputedSinceUs = undefined;
-  group.marked = false;
+  // A peer that has not read our claim has not given way to it: it may start the group again at any time.
+  const isClaimed = group.letter === 's' || group.letter === 'r';
+  if (!isClaimed || isClassic(state) || hasReadClaim(state, group)) group.marked = false;
   const fields = {
     group: group.configuration.key,
     keeper: group.letter === 'r' ? state.options.self : state.options.peer,

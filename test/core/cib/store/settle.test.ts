@@ -86,8 +86,9 @@ describe('diverged histories', () => {
   });
 
   /** Beta has won and has the settling version whole; it has to fetch what lost, and alpha's copies do not get through. */
-  function fetching(): { pair: Pair; lost: string; mend: () => void; wait: (seconds: number) => void } {
+  function fetching(content = '<last/>'): { pair: Pair; lost: string; mend: () => void; wait: (seconds: number) => void } {
     const pair = diverged((each) => each.beta.stand({ fenced: true }));
+    pair.alpha.commit(cib(content));
     const lost = pair.alpha.state.current!.entry.digest;
     const { deliver } = pair.alpha;
     pair.alpha.deliver = (message) => {
@@ -107,6 +108,20 @@ describe('diverged histories', () => {
     const { pair, lost, mend, wait } = fetching();
     pair.alpha.deliver = () => {};
     wait(8);
+    mend();
+    wait(1);
+    expect(pair.beta.document).toBe(pair.alpha.document);
+    expect(fileOfVersion(pair.beta.state, lost)).toBeDefined();
+  });
+
+  it('keep what lost on both nodes, also where its copy is slow to come', () => {
+    const { pair, lost, mend, wait } = fetching(`<alpha text="${'x'.repeat(100_000)}"/>`);
+    mend();
+    const { deliver } = pair.alpha;
+    pair.alpha.deliver = (message) => {
+      if (message.kind !== 'part') deliver(message);
+    };
+    wait(5);
     mend();
     wait(1);
     expect(pair.beta.document).toBe(pair.alpha.document);

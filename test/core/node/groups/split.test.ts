@@ -102,7 +102,7 @@ describe('a mark', () => {
     const unread = { ack: node.state.groups[1]!.claimedAtVersion - 1 };
     node.says({ web: 'r' }, unread).says({ web: 'p' }, unread).says({ web: '-' }, unread);
     expect(marks(node)).toEqual([false, true]);
-    expect(node.logged).not.toContain('split-healed');
+    expect(node.state.groups[1]!.disputedSinceUs, 'or it would not be repaired here').toBeUndefined();
     expect(node.says({ web: 'r' }).letters).toBe('r-');
   });
 
