@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { commitsPlan, runCommits } from './crm-commits.ts';
 
-it.each([31, 39, 20050987])('life %i with commits at bad times: none is lost, and nothing runs twice', (seed) => {
+it.each([31, 39, 20050987, 20088046])('life %i with commits at bad times: none is lost, and nothing runs twice', (seed) => {
   const { violation, sometimes } = runCommits(commitsPlan(seed));
   expect(violation).toBeUndefined();
   expect(sometimes.counts.get('configuration changed')).toBeGreaterThan(0);

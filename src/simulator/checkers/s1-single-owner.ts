@@ -95,10 +95,23 @@ function overlapsEnd(world: World, { machine }: Daemon, since: Map<string, numbe
   const boundUs = (2 * world.longestDeadtimeMs + 1000 + stopsMs) * usPerMs;
   for (const [name, sinceUs] of since) {
     // It is tried again when an operator says so, and gets its time then.
-    if (isStuck(world, name)) since.set(name, world.nowUs);
+    if (isStuck(world, name) || hasNothingInCommon(world, name)) since.set(name, world.nowUs);
     else if (world.nowUs - Math.max(sinceUs, contactSinceUs) >= boundUs)
       world.violate('S1', `${machine.name}: ${name} still runs on both nodes although one of them hears the other`);
   }
+}
+
+/** Apart, one node renamed it and the other gave it other parameters: until they share a configuration these are two resources. */
+function hasNothingInCommon(world: World, name: string): boolean {
+  const [one, other] = world.machines.map(({ index, daemon }) => {
+    const key = world.truth.find(index, name)?.group;
+    const node = daemon?.engine.node;
+    const resource = node?.groups.find((group) => group.key === key)?.configuration.resources[0];
+    const digest = node?.options.crm?.digest;
+    return digest === undefined || resource === undefined ? undefined : { key, digest, args: resource.args.join() };
+  });
+  if (one === undefined || other === undefined) return false;
+  return one.digest !== other.digest && one.key !== other.key && one.args !== other.args;
 }
 
 /** A stop that fails is reported as such and stays; nothing can end that but an operator. */
