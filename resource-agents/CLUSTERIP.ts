@@ -4,10 +4,11 @@
  * and each is a group with one owner.
  *
  * The director hears every packet and sends on those of shares that are not held there. So a share has always somebody who
- * answers it, also while it is on its way: between the stop on one node and the start on the other one nothing is lost.
+ * answers it, also between the stop on one node and the start on the other one, if that one has the address already.
  *
  * A node that has given its last part away goes on serving the connections that it has, until they are over.
  */
+
 import { success } from '../src/core/base/result.ts';
 import {
   arrange,
@@ -29,13 +30,17 @@ import {
 import { lookForPeer } from './clusterip/peer.ts';
 import { reasonFor } from './clusterip/reasons.ts';
 import { type AgentAnswer, type AgentContext, type OwnAgent, ocf } from './context.ts';
+import { textOfAddress } from './ipaddr/address-text.ts';
 import { announceOnce } from './ipaddr/announce.ts';
+import { endOfLingering, lingeringIn } from './ipaddr/lingering.ts';
 import { refusing } from './refusal.ts';
 
 const refusal = refusing(reasonFor);
 
 /** When the other node is looked for after a change: soon, and again, since it may be about to die or to come. */
 const lookAgainMs = [20, 400, 1500];
+/** By then the other node has started, also a slow one, and announced the address more than once. */
+const changeIsKnownMs = 3000;
 const connectionsEveryMs = 1000;
 /** Nobody's connection lasts for ever; after that the other node answers its packets with a reset. */
 const lastConnectionMs = 3_600_000;
@@ -72,7 +77,7 @@ async function withPart(context: AgentContext, act: Act): Promise<AgentAnswer> {
 }
 
 const start: Act = async (request, memory, context) => {
-  context.beforeEnd(lingering(request), undefined);
+  endLaterBy(undefined, request, context);
   const arranged = await context.inTurn(lingering(request), () =>
     arrange(context, request, memory, [...new Set([...partsHeld(context, request), ...partsOf(request)])]),
   );
@@ -83,12 +88,15 @@ const start: Act = async (request, memory, context) => {
 
 const stop: Act = async (request, memory, context) => {
   const isLast = (): boolean => partsHeld(context, request).length === 0;
+  // This process has not served it, and may be one that ends with its answer.
+  if (isLast() && !context.urgent && memory.loaded === undefined) return leave(request, memory, context, isLast);
   if (isLast() && (context.urgent || request.mac !== undefined)) {
     const removed = await context.exclusive(() => removeAddress(context, request));
     if (!removed.ok) return refusal(removed.problem);
     // Without the address they do nothing; nobody waits for them.
-    const tidy = async (): Promise<void> => void (await leave(request, memory, context, isLast));
-    context.beforeEnd(lingering(request), tidy);
+    const isToTidy = (): boolean => isLast() && endOfLingering(context, request.address.address) === tidy;
+    const tidy = async (): Promise<void> => void (await leave(request, memory, context, isToTidy));
+    endLaterBy(tidy, request, context);
     context.background(0, tidy);
     return { exitCode: ocf.success };
   }
@@ -123,7 +131,7 @@ async function leave(
 ): Promise<AgentAnswer> {
   return context.inTurn(lingering(request), async () => {
     if (!isStillToGo()) return { exitCode: ocf.success };
-    context.beforeEnd(lingering(request), undefined);
+    endLaterBy(undefined, request, context);
     const removed = await context.exclusive(() => removeAddress(context, request));
     if (!removed.ok) return refusal(removed.problem);
     const unloaded = await removeRules(context, request, memory);
@@ -137,21 +145,31 @@ async function leave(
  * other node go on sending here until they have heard of the change.
  */
 const linger: Act = async (request, memory, context) => {
-  const leaveIfIdle = () => leave(request, memory, context, () => partsHeld(context, request).length === 0);
-  const isOfUse = memory.peer !== undefined || context.filter.connections(request.address.address) > 0;
-  if (!isOfUse || memory.loaded === undefined) return leaveIfIdle();
-  const end = async (): Promise<void> => void (await leaveIfIdle());
-  const wait = (leftMs: number): void =>
-    context.background(connectionsEveryMs, async () => {
-      const isOver = leftMs <= 0 || context.filter.connections(request.address.address) === 0;
-      if (partsHeld(context, request).length > 0) return;
-      if (isOver) await end();
-      else wait(leftMs - connectionsEveryMs);
+  const isIdle = (): boolean => partsHeld(context, request).length === 0;
+  const isInUse = (): boolean => context.filter.connections(request.address.address) > 0;
+  if (memory.loaded === undefined || (memory.peer === undefined && !isInUse()))
+    return leave(request, memory, context, isIdle);
+  // Of the waits of several parts only the last one counts.
+  const isWaiting = (): boolean => isIdle() && endOfLingering(context, request.address.address) === end;
+  const end = async (): Promise<void> => void (await leave(request, memory, context, isWaiting));
+  const wait = (delayMs: number, leftMs: number): void =>
+    context.background(delayMs, async () => {
+      if (!isWaiting()) return;
+      if (leftMs <= 0 || !isInUse()) await end();
+      else wait(connectionsEveryMs, leftMs - delayMs);
     });
-  context.beforeEnd(lingering(request), end);
-  wait(lastConnectionMs);
+  endLaterBy(end, request, context);
+  wait(changeIsKnownMs, lastConnectionMs);
   return { exitCode: ocf.success };
 };
+
+/** What takes a stopped address away when this process ends, or another resource is to have it. */
+function endLaterBy(end: (() => Promise<void>) | undefined, request: PartRequest, context: AgentContext): void {
+  const address = textOfAddress(request.address.address);
+  context.beforeEnd(lingering(request), end);
+  if (end === undefined) lingeringIn(context).delete(address);
+  else lingeringIn(context).set(address, end);
+}
 
 const allParts = ({ shares, mac }: PartRequest): number => (mac === undefined ? shares + 1 : shares);
 
@@ -169,8 +187,6 @@ const monitor: Act = async (request, memory, context) => {
   const isHere = found.ok && found.value.held.length > 0;
   // Which parts are held here is known: this one is not.
   const isAnother = partsHeld(context, request).length > 0 || memory.loaded !== undefined;
-  // This question has dropped the wait that the stop began.
-  if (partsHeld(context, request).length === 0 && memory.loaded !== undefined) await linger(request, memory, context);
   return { exitCode: isHere && !isAnother ? ocf.success : ocf.notRunning };
 };
 

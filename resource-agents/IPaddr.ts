@@ -12,6 +12,7 @@
  * Announcements go out at once, and again after 0.2 and 1 s, since the first may be lost; the answer does not wait.
  * Starting what runs and stopping what is stopped succeed.
  */
+
 import { type Result, success } from '../src/core/base/result.ts';
 import {
   type AgentAnswer,
@@ -25,6 +26,7 @@ import { textOfAddress } from './ipaddr/address-text.ts';
 import { announceOnce } from './ipaddr/announce.ts';
 import { deleteKeepingOthers, sameAddress } from './ipaddr/delete-address.ts';
 import { ipaddrDescription } from './ipaddr/description.ts';
+import { endOfLingering } from './ipaddr/lingering.ts';
 import {
   type AddressRequest,
   habitsFromParameters,
@@ -130,6 +132,7 @@ async function remove(context: AgentContext, request: AddressRequest): Promise<A
 async function monitor(context: AgentContext): Promise<AgentAnswer> {
   const request = requestFromParameters(context.parameters);
   if (!request.ok) return refusal(request.problem);
+  await endOfLingering(context, request.value.address)?.();
   const links = await context.net.links();
   if (!links.ok) return refusal(links.problem);
   const addresses = await context.net.addresses();
@@ -165,6 +168,7 @@ interface Found {
 async function findPlacement(context: AgentContext): Promise<Result<Found>> {
   const request = requestFromParameters(context.parameters);
   if (!request.ok) return request;
+  await endOfLingering(context, request.value.address)?.();
   const links = await context.net.links();
   if (!links.ok) return links;
   const addresses = await context.net.addresses();

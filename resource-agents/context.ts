@@ -175,7 +175,7 @@ export interface AgentContext {
   inTurn<Value>(name: string, work: () => Promise<Value>): Promise<Value>;
   nowUs(): number;
   sleep(milliseconds: number): Promise<void>;
-  /** Runs after the answer has been given; dropped as soon as another operation on the resource begins. */
+  /** Runs after the answer has been given; dropped as soon as another start or stop of the resource begins. */
   background(delayMs: number, task: () => Eventually<void>): void;
   log(level: 'error' | 'warning' | 'info' | 'debug', problem: Problem): void;
   /** Somebody else on the network answers for an address that has just been configured here. */

@@ -22,6 +22,8 @@ export interface ClusterMemory extends PeerView {
   loaded?: string;
   shown?: string;
   isDirector?: boolean;
+  /** The shared hardware address that the device was told to hear. */
+  heard?: string;
   looking?: boolean;
 }
 
@@ -49,7 +51,10 @@ export async function findPlace(context: AgentContext, request: PartRequest): Pr
   if (!addresses.ok) return addresses;
   const routes = await context.net.routes(request.address.family);
   if (!routes.ok) return routes;
-  const placed = place(request.address, links.value, routes.value);
+  // The route to the address itself leads there once it is hidden (putAddress).
+  const loopback = links.value.find((link) => link.loopback);
+  const outward = routes.value.filter(({ index }) => index !== loopback?.index);
+  const placed = place(request.address, links.value, outward);
   if (!placed.ok) return placed;
   const { link, address } = placed.value;
   const own = addresses.value.find(
@@ -111,9 +116,10 @@ async function load(
   link: NetworkLink,
   rules: string,
 ): Promise<Result<void>> {
-  if (request.mac !== undefined && memory.isDirector === undefined) {
+  if (request.mac !== undefined && memory.heard !== request.mac) {
     const hears = await context.filter.hearAlso(link, request.mac, true);
     if (!hears.ok) return hears;
+    memory.heard = request.mac;
   }
   const loaded = await context.filter.load(rules);
   if (!loaded.ok) return loaded;
@@ -167,6 +173,7 @@ export async function removeRules(
   delete memory.loaded;
   delete memory.shown;
   delete memory.isDirector;
+  delete memory.heard;
   if (request.mac !== undefined) {
     const found = await findPlace(context, request);
     if (found.ok) await context.filter.hearAlso(found.value.link, request.mac, false);

@@ -1,6 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { CLUSTERIP } from '../../resource-agents/CLUSTERIP.ts';
 import type { AgentAnswer, NetworkAddress, NetworkLink, NetworkRoute } from '../../resource-agents/context.ts';
+import { IPaddr } from '../../resource-agents/IPaddr.ts';
 import { bytesOfAddress, textOfAddress } from '../../resource-agents/ipaddr/address-text.ts';
 import { type FakeContext, type FakeNetwork, fakeContext, fakeNetwork } from './fake-network.ts';
 
@@ -27,16 +28,17 @@ const routes = [route('10.0.0.0', 24), route('fd00::', 64)];
 
 /** One node, its agent host reduced to what agents see of it. */
 class Node {
-  readonly network: FakeNetwork = fakeNetwork(links, routes, [address('10.0.0.1', 24), address('fd00::1', 64)]);
+  readonly network: FakeNetwork;
   readonly held = new Map<string, Readonly<Record<string, string>>>();
   readonly memories = new Map<string, object>();
   readonly lastTasks = new Map<string, () => Promise<void>>();
-  readonly place: string;
+  place: string;
   peers = ['10.0.0.2', '192.168.9.9', 'fd00::2'];
   last: FakeContext | undefined;
   #turn: Promise<unknown> = Promise.resolve();
 
-  constructor(place: string) {
+  constructor(place: string, known = routes) {
+    this.network = fakeNetwork(links, known, [address('10.0.0.1', 24), address('fd00::1', 64)]);
     this.place = place;
     this.network.owners.set('10.0.0.2', '02:00:00:00:00:02').set('fd00::2', '02:00:00:00:00:02');
   }
@@ -169,12 +171,54 @@ describe('CLUSTERIP', () => {
     expect(node.addresses).not.toContain('10.0.0.100 eth0');
   });
 
-  it('leaves all the same when it is asked how it is meanwhile, which drops what was left for later', async () => {
+  it('is not cut short by the wait of an earlier stop', async () => {
     await node.run('start', 'director');
     await node.run('stop', 'director');
-    expect((await node.run('monitor', 'director')).exitCode).toBe(7);
+    const [earlier] = node.last!.background;
+    await node.run('start', 'share=1');
+    await node.run('stop', 'share=1');
+    await earlier!.task();
+    expect(node.addresses).toContain('10.0.0.100 eth0');
+  });
+
+  it.each(['start', 'monitor'] as const)('makes way at the %s of a plain address in its place', async (action) => {
+    await node.run('start', 'director');
+    node.network.connections.set('10.0.0.100', 3);
+    await node.run('stop', 'director');
+    const { memory } = node.last!.context;
+    const plain = fakeContext(node.network, { ip: '10.0.0.100', cidr_netmask: '24' }, { memory });
+    expect((await IPaddr[action](plain.context)).exitCode).toBe(action === 'start' ? 0 : 7);
+    expect(node.rules).not.toContain('chain');
+    node.network.connections.clear();
     await node.later();
-    expect(node.addresses).not.toContain('10.0.0.100 eth0');
+    expect(node.addresses.includes('10.0.0.100 eth0')).toBe(action === 'start');
+  });
+
+  it.each(['10.0.0.100/24/eth0::4', '10.0.0.100/24/eth0::4::mac'])(
+    'leaves at once where it is stopped by another process than started it, which may not last: %s',
+    async (place) => {
+      node = new Node(place);
+      await node.run('start', 'share=1');
+      node.network.connections.set('10.0.0.100', 3);
+      node.memories.clear();
+      await node.run('stop', 'share=1');
+      expect(node.addresses).not.toContain('10.0.0.100 eth0');
+      expect(node.network.deeds.at(-1)).toBe('no rules');
+    },
+  );
+
+  it('hears a shared hardware address that takes the place of the director', async () => {
+    await node.run('start', 'director');
+    await node.run('stop', 'director');
+    node.place += '::mac';
+    await node.run('start', 'share=1');
+    expect(node.network.deeds).toContain('hear 02:00:0a:00:00:64 eth0');
+  });
+
+  it('finds the network of an IPv6 address without a device, also when it lies on the loopback', async () => {
+    node = new Node('fd00::100/64::2', [...routes, { ...route('fd00::100', 128), index: 1 }]);
+    expect((await node.run('start', 'director')).exitCode).toBe(0);
+    expect(node.addresses).toContain('fd00::100 eth0');
   });
 
   it.each([

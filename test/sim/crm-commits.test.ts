@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest';
 import { commitsPlan, runCommits } from './crm-commits.ts';
 
-it.each([31, 39, 20050987, 20088046])('life %i with commits at bad times: none is lost, and nothing runs twice', (seed) => {
-  const { violation, sometimes } = runCommits(commitsPlan(seed));
-  expect(violation).toBeUndefined();
-  expect(sometimes.counts.get('configuration changed')).toBeGreaterThan(0);
-});
+it.each([31, 39, 20050987, 20088046])(
+  'life %i with commits at bad times: none is lost, and nothing runs twice',
+  (seed) => {
+    const { violation, sometimes } = runCommits(commitsPlan(seed));
+    expect(violation).toBeUndefined();
+    expect(sometimes.counts.get('configuration changed')).toBeGreaterThan(0);
+  },
+);

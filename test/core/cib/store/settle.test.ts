@@ -86,7 +86,12 @@ describe('diverged histories', () => {
   });
 
   /** Beta has won and has the settling version whole; it has to fetch what lost, and alpha's copies do not get through. */
-  function fetching(content = '<last/>'): { pair: Pair; lost: string; mend: () => void; wait: (seconds: number) => void } {
+  function fetching(content = '<last/>'): {
+    pair: Pair;
+    lost: string;
+    mend: () => void;
+    wait: (seconds: number) => void;
+  } {
     const pair = diverged((each) => each.beta.stand({ fenced: true }));
     pair.alpha.commit(cib(content));
     const lost = pair.alpha.state.current!.entry.digest;
