@@ -119,8 +119,6 @@ interface ResourceBase {
   /** As configured, without the number of an instance. */
   readonly name: string;
   readonly parent?: Group | Clone;
-  /** Place in the configuration, depth first; instances of a clone follow one another. */
-  readonly index: number;
   readonly options: ResourceOptions;
   /** No longer configured, or a unique instance beyond clone-max: to be stopped and forgotten. */
   readonly removed: boolean;
@@ -291,6 +289,9 @@ export function homeOf({ active }: Primitive): Activity | undefined {
     active.find(({ migrating }) => migrating === undefined)
   );
 }
+
+/** Why nothing may be done with it. */
+export const handsOff = ({ blocked, options }: Primitive): Reason | undefined => blocked ?? options.unmanaged;
 
 // ---- Layer 2: wishes --------------------------------------------------------------------------------------------------
 

@@ -51,7 +51,6 @@ export class Scene {
   readonly resources: Resource[] = [];
   readonly orders: Order[] = [];
   readonly seats = new Map<Primitive, Seat>();
-  #count = 0;
 
   constructor(...nodes: (string | Partial<Node>)[]) {
     this.nodes = nodes.map((node) => {
@@ -94,7 +93,7 @@ export class Scene {
     );
     const limits = { max: instances.length, nodeMax: 1, min: 0, promotedMax: 1, promotedNodeMax: 1 };
     const kinds = { unique: false, notify: false, ordered: false, interleave: false, promotable: false };
-    const base = { kind: 'clone' as const, id, name: id, index: this.#count++, options: noOptions, removed: false };
+    const base = { kind: 'clone' as const, id, name: id, options: noOptions, removed: false };
     const clone: Clone = { ...base, ...limits, ...kinds, instances: made, ...more };
     for (const instance of made) Object.assign(instance, { parent: clone });
     this.resources.push(clone);
@@ -182,7 +181,6 @@ export class Scene {
       kind: 'group' as const,
       id,
       name: id.replace(/:\d+$/, ''),
-      index: this.#count++,
       options: noOptions,
       removed: false,
     };
@@ -219,7 +217,6 @@ export class Scene {
       kind: 'primitive',
       id,
       name: id.replace(/:\d+$/, ''),
-      index: this.#count++,
       removed: false,
       class: 'ocf',
       provider: 'pacemaker',

@@ -1,20 +1,8 @@
 /** `--why`: the verdict on a resource in one sentence, how each node stands, and the rows behind it. */
 import type { RawElement } from '../../cib/model.ts';
 import { infinity, printScore } from '../../cib/values.ts';
-import {
-  type Decision,
-  type Need,
-  type Node,
-  type Primitive,
-  primitivesOf,
-  promoted,
-  type Reason,
-  type Resource,
-  type Step,
-  topOf,
-  type Wish,
-  withParents,
-} from '../model.ts';
+import type { Decision, Need, Node, Primitive, Reason, Resource, Step, Wish } from '../model.ts';
+import { handsOff, primitivesOf, promoted, topOf, withParents } from '../model.ts';
 import { endings } from '../steps/ends.ts';
 import { cloneAround } from '../tables.ts';
 import { causeOf, cureOf } from './phrases.ts';
@@ -89,11 +77,11 @@ interface Fate {
 function fateOf({ placement, steps, verdicts }: Decision, primitive: Primitive): Fate {
   const from = primitive.active.map(({ node }) => node);
   const seat = placement.seats.get(primitive);
-  const handsOff = primitive.blocked ?? primitive.options.unmanaged;
+  const untouched = handsOff(primitive);
   const runsPromoted = primitive.active.some(({ rung }) => rung === promoted);
-  if (handsOff !== undefined) {
+  if (untouched !== undefined) {
     const place = from[0] === undefined ? {} : { to: from[0] };
-    return { primitive, from, ...place, promoted: runsPromoted, cause: handsOff, alone: true };
+    return { primitive, from, ...place, promoted: runsPromoted, cause: untouched, alone: true };
   }
   const own = steps.filter(({ resource, intervalMs }) => resource === primitive && intervalMs === 0);
   const verdictOf = (task: Step['task'], node?: Node) => {

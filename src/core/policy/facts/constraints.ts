@@ -21,7 +21,7 @@ import type {
   Rung,
   TicketDemand,
 } from '../model.ts';
-import { promoted } from '../model.ts';
+import { handsOff, promoted } from '../model.ts';
 import { cloneAround } from '../tables.ts';
 import { rungs } from './operations.ts';
 import { optional, type Reading } from './reading.ts';
@@ -79,7 +79,7 @@ class ConstraintReader {
   /** What runs inside a container is where the container is. */
   contain(resource: Primitive): void {
     const container = this.#find(resource.options.meta.get('container') ?? '');
-    if (container === undefined || (resource.options.unmanaged ?? resource.blocked) !== undefined) return;
+    if (container === undefined || handsOff(resource) !== undefined) return;
     const about = { kind: 'colocation', id: `${resource.id}-container`, influence: 'true', sets: [] } as const;
     this.#together(about, resource, undefined, container, undefined, infinity);
   }

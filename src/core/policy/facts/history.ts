@@ -7,6 +7,7 @@ import { type Meaning, meaningOf } from './answers.ts';
 import type { Expectations } from './expectations.ts';
 import { condemn, type NodeDraft } from './nodes.ts';
 import { reason } from './reading.ts';
+import { ranked } from './sets.ts';
 
 /** The record of one resource on one node. */
 export interface Trace {
@@ -140,13 +141,10 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
 
 /** By the number that each call has; what has not ended has none and is the latest. */
 function inOrder(operations: readonly RecordedOperation[]): readonly RecordedOperation[] {
-  if (operations.length < 2) return operations;
-  const callOf = ({ attributes }: RecordedOperation): number => {
+  return ranked(operations, ({ attributes }) => {
     const call = parseInteger(attributes['call-id']) ?? 0;
-    return call < 0 ? Number.MAX_SAFE_INTEGER : call;
-  };
-  const endOf = ({ attributes }: RecordedOperation): number => parseInteger(attributes['last-rc-change']) ?? 0;
-  return [...operations].sort((one, other) => callOf(one) - callOf(other) || endOf(one) - endOf(other));
+    return [call < 0 ? Number.MAX_SAFE_INTEGER : call, parseInteger(attributes['last-rc-change']) ?? 0];
+  });
 }
 
 /** The third part of `3:12:7:...` is the code that was expected. */

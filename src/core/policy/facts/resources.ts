@@ -47,7 +47,6 @@ export class TreeReader {
   readonly #primitives: Primitive[] = [];
   readonly #byId = new Map<string, Resource>();
   readonly #taken = new Set<Trace>();
-  #index = 0;
 
   constructor(reading: Reading, nodes: readonly NodeDraft[]) {
     this.#reading = reading;
@@ -81,8 +80,7 @@ export class TreeReader {
   }
 
   #base(id: string, name: string, { removed = false, parent }: Around, options: ResourceOptions) {
-    this.#index += 1;
-    return { id, name, index: this.#index, options, removed, ...optional('parent', parent) };
+    return { id, name, options, removed, ...optional('parent', parent) };
   }
 
   #known<Kind extends Resource>(resource: Kind): Kind {

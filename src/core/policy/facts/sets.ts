@@ -39,7 +39,8 @@ export function addPairs(
   references: References,
   context: RuleContext,
 ): void {
-  for (const set of byScore(sets, references)) {
+  const found = sets.flatMap((set) => (set.idRef === undefined ? set : (references.get<NvSet>(set.idRef) ?? [])));
+  for (const set of ranked(found, ({ score }) => [-(parseScore(score) ?? 0)])) {
     if (set.rule !== undefined && !ruleHolds(set.rule, context)) continue;
     for (const written of set.pairs) {
       const pair = written.idRef === undefined ? written : references.get<NvPair>(written.idRef);
@@ -52,15 +53,6 @@ export function addPairs(
 
 /** An old way to say that the default holds. */
 const unset = '#default';
-
-function byScore(sets: readonly NvSet[], references: References): readonly NvSet[] {
-  const found = sets.some(({ idRef }) => idRef !== undefined)
-    ? sets.flatMap((set) => (set.idRef === undefined ? [set] : (references.get<NvSet>(set.idRef) ?? [])))
-    : sets;
-  if (found.length < 2) return found;
-  const points = (set: NvSet): number => parseScore(set.score) ?? 0;
-  return [...found].sort((one, other) => points(other) - points(one));
-}
 
 export function append<Key, Value>(lists: Map<Key, Value[]>, key: Key, ...values: readonly Value[]): void {
   const list = lists.get(key);

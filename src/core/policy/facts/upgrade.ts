@@ -28,11 +28,6 @@ export function carriedOver(cib: Cib): Cib {
 
 /** `stonith_enabled` is `stonith-enabled`. */
 function withDashes(set: NvSet): NvSet {
-  if (!set.pairs.some(({ name }) => name?.includes('_'))) return set;
-  return {
-    ...set,
-    pairs: set.pairs.map((pair) =>
-      pair.name === undefined ? pair : { ...pair, name: pair.name.replaceAll('_', '-') },
-    ),
-  };
+  const dashed = (pair: NvPair): NvPair => (pair.name ? { ...pair, name: pair.name.replaceAll('_', '-') } : pair);
+  return { ...set, pairs: set.pairs.map(dashed) };
 }

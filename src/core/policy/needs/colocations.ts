@@ -1,6 +1,6 @@
 /** Where one must be with another, it does not start while the other is held back, and stops when the other has to. */
 import { infinity } from '../../cib/values.ts';
-import { type Colocation, promoted, type Rung, topOf } from '../model.ts';
+import { type Colocation, handsOff, promoted, type Rung, topOf } from '../model.ts';
 import { bind, type Draft, leavesOf } from '../steps/draft.ts';
 import { beginOf, endOf, undoOf } from '../steps/ends.ts';
 
@@ -17,7 +17,7 @@ function addRows(draft: Draft, { id, dependent, primary, primaryRung, dependentR
   const instances = primary.kind === 'clone' ? primary.instances : [primary];
   const parts = instances.flatMap((part) => leavesOf(part).slice(0, 1));
   // With one that runs and may not be touched others can be.
-  if (parts.some(({ blocked, options }) => blocked ?? options.unmanaged)) return;
+  if (parts.some(handsOff)) return;
   const bases = parts.flatMap((part) => endOf(draft, part, actionFor(primaryRung)));
   if (bases.length === 0) return;
   for (const step of beginOf(draft, dependent, action)) bind(draft, step, 'given', bases, why);

@@ -1,7 +1,7 @@
 /** Order constraints, as rows: what has to be over before something else begins, and what falls or begins anew with it. */
 import type { Clone, Node, Order, OrderedAction, Reason, Resource, Step } from '../model.ts';
 import { bind, bindAll, cloneOf, type Draft, type Ladder, leavesOf } from '../steps/draft.ts';
-import { beginOf, endOf, undoOf } from '../steps/ends.ts';
+import { beginOf, endOf, isUp, undoOf } from '../steps/ends.ts';
 import { hinderMigration, renewalOf } from './migration.ts';
 
 export function addOrders(draft: Draft): void {
@@ -35,8 +35,6 @@ function addNeighbours(draft: Draft, order: Order, first: Clone, binds: boolean)
   const ends = endOf(draft, first, firstAction);
   for (const begin of beginOf(draft, then, thenAction)) bindAll(draft, begin, 'after', ends, reasonOf(order));
 }
-
-const isUp = (action: OrderedAction): boolean => action === 'start' || action === 'promote';
 
 const reasonOf = ({ id }: Order): Reason => ({ rule: 'order', by: id });
 

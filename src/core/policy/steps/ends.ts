@@ -5,6 +5,8 @@ import { addStep, bind, type Draft, type Ladder, leavesOf, type Marks } from './
 /** What a resource is when it has done it. */
 export const endings = { start: 'running', stop: 'stopped', promote: 'promoted', demote: 'demoted' } as const;
 
+export const isUp = (action: OrderedAction): boolean => action === 'start' || action === 'promote';
+
 /** The steps after which the resource has done it. */
 export const endOf = (draft: Draft, resource: Resource, action: OrderedAction): readonly Step[] =>
   stepsOf(draft, resource, action, endings[action]);

@@ -1,18 +1,8 @@
 /** A decision in the words of the answer: what becomes of each instance, and the steps of the transition. */
 import type { ActionEntry, TransitionEntry } from '../answer.ts';
 import { append } from '../facts/sets.ts';
-import {
-  type Activity,
-  type Decision,
-  type Primitive,
-  promoted,
-  type Resource,
-  type Rung,
-  type Seat,
-  type Step,
-  started,
-  type Verdict,
-} from '../model.ts';
+import type { Activity, Decision, Primitive, Resource, Rung, Seat, Step, Verdict } from '../model.ts';
+import { handsOff, promoted, started } from '../model.ts';
 import { knownName } from '../tables.ts';
 import { cloneOf } from './draft.ts';
 import { fenceActionOf } from './fencing.ts';
@@ -43,7 +33,7 @@ function entriesOf(decision: Decision, primitive: Primitive, steps: readonly Ste
     return step === undefined ? 'unneeded' : (decision.verdicts.get(step)?.outcome ?? 'unneeded');
   };
   const name = namesOf(primitive);
-  if ((primitive.options.unmanaged ?? primitive.blocked) !== undefined) return [];
+  if (handsOff(primitive) !== undefined) return [];
   if (active.length === 0) return begin(name, primitive, seat, outcome);
   const here = active.find(({ node }) => node === seat.node);
   // What a migration has left behind is stopped without a word.

@@ -3,7 +3,7 @@
  * is not wanted for its own sake is there all the same, for what others may ask of it.
  */
 import type { Activity, Node, Primitive, Reason, Seat, Step, Verdict } from '../model.ts';
-import { promoted, topOf } from '../model.ts';
+import { handsOff, promoted, topOf } from '../model.ts';
 import { hasLeft, needsFencing } from '../tables.ts';
 import { addStep, bind, bindAll, cloneOf, type Draft, type Ladder } from './draft.ts';
 import { afterFencing, stopByFencing } from './fencing.ts';
@@ -34,9 +34,6 @@ export function addLadder(draft: Draft, primitive: Primitive): Ladder {
   addReload(draft, ladder);
   return ladder;
 }
-
-/** Why nothing may be done with it. */
-const handsOff = ({ blocked, options }: Primitive): Reason | undefined => blocked ?? options.unmanaged;
 
 export function addDown(draft: Draft, resource: Primitive, node: Node, task: 'stop' | 'demote', why?: Reason): Step {
   // What runs on a node that is fenced is stopped by that.

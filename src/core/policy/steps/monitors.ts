@@ -1,14 +1,6 @@
 /** Recurring operations: each role has its own, they begin when the role is reached and end with it. */
-import {
-  type Node,
-  type NodeRecord,
-  type OperationSetting,
-  type Primitive,
-  promoted,
-  type Rung,
-  type Step,
-  started,
-} from '../model.ts';
+import type { Node, NodeRecord, OperationSetting, Primitive, Rung, Step } from '../model.ts';
+import { handsOff, promoted, started } from '../model.ts';
 import { addStep, bind, cloneOf, type Draft, type Ladder } from './draft.ts';
 
 const monitoring = { rule: 'monitoring' };
@@ -39,7 +31,7 @@ const lastingRung = ({ options, active }: Primitive, node: Node): Rung =>
 const isWatched = ({ facts }: Draft, { primitive, seat }: Ladder, node: Node): boolean =>
   ![primitive.options, node, facts.options].some(({ maintenance }) => maintenance) &&
   !primitive.removed &&
-  ((primitive.options.unmanaged ?? primitive.blocked) === undefined || seat.node === node);
+  (handsOff(primitive) === undefined || seat.node === node);
 
 /** One without a role belongs to `started`: a promoted instance has its own, and so has one that is stopped. */
 const isDue = ({ enabled, intervalMs, role = started }: OperationSetting, rung: Rung): boolean =>

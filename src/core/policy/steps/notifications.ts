@@ -19,8 +19,8 @@ export function addNotifications(draft: Draft, clone: Clone, marks: Marks): void
     const begin = marks[beginning];
     const end = marks[ending];
     if (begin === undefined || end === undefined) continue;
-    const before = tell(draft, clone, `pre_notify_${beginning}`, begin, toldBefore, why);
-    const after = tell(draft, clone, `post_notify_${ending}`, end, toldAfter, why);
+    const before = tell(draft, clone, `pre_notify_${beginning}`, begin, toldBefore);
+    const after = tell(draft, clone, `post_notify_${ending}`, end, toldAfter);
     bind(draft, begin, 'after', [before.over], why);
     bindAll(draft, after.first, 'after', [end, before.over], why);
     if (earlier !== undefined) bind(draft, before.first, 'after', [earlier], why);
@@ -29,14 +29,8 @@ export function addNotifications(draft: Draft, clone: Clone, marks: Marks): void
 }
 
 /** A round of calls between two marks, when `occasion` comes about. */
-function tell(
-  draft: Draft,
-  clone: Clone,
-  name: string,
-  occasion: Step,
-  audience: Audience,
-  why: Reason,
-): { first: Step; over: Step } {
+function tell(draft: Draft, clone: Clone, name: string, occasion: Step, audience: Audience) {
+  const why: Reason = { rule: 'notify', by: clone.id };
   const first = addMark(draft, clone, name);
   const over = addMark(draft, clone, `confirmed-${name}`);
   bind(draft, over, 'after', [first], why);

@@ -12,7 +12,8 @@ import { collectWishes, forbidden, ruled, type TicketRulings, ticketRulings } fr
 export function place(facts: Facts): Placement {
   const table = new Table(facts);
   for (const resource of table.inTurn()) table.seat(resource);
-  return table.placement();
+  const { seats, board, scores, promotionScores } = table;
+  return { seats, wishes: board.wishes, scores, promotionScores };
 }
 
 /**
@@ -26,7 +27,7 @@ export class Table {
   readonly seats = new Map<Primitive, Seat>();
   readonly promotionScores = new Map<Primitive, number>();
   readonly tickets: TicketRulings;
-  readonly #scores = new Map<Resource, ReadonlyMap<Node, number>>();
+  readonly scores = new Map<Resource, ReadonlyMap<Node, number>>();
   readonly #capacity: Capacity | undefined;
   /** How many have been seated on each node. */
   readonly #guests: number[];
@@ -62,11 +63,6 @@ export class Table {
   #here(resource: Resource): number {
     const home = primitivesOf(resource).map(homeOf).find(Boolean);
     return home === undefined ? -1 : this.facts.nodes.indexOf(home.node);
-  }
-
-  placement(): Placement {
-    const { seats, board, promotionScores } = this;
-    return { seats, wishes: board.wishes, scores: this.#scores, promotionScores };
   }
 
   seat(resource: Resource): void {
@@ -246,7 +242,7 @@ export class Table {
   }
 
   #record(resource: Resource, points: Points): void {
-    this.#scores.set(resource, new Map(this.facts.nodes.map((node, place) => [node, points[place]!])));
+    this.scores.set(resource, new Map(this.facts.nodes.map((node, place) => [node, points[place]!])));
   }
 
   /** The places that count as that of the primary, for each of its instances: the best to be promoted first. */

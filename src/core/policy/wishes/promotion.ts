@@ -3,7 +3,7 @@ import { addScores, infinity } from '../../cib/values.ts';
 import { optional } from '../facts/reading.ts';
 import { ranked } from '../facts/sets.ts';
 import type { Clone, Group, Node, Primitive, Reason, Resource, Seat } from '../model.ts';
-import { primitivesOf, promoted, started } from '../model.ts';
+import { handsOff, primitivesOf, promoted, started } from '../model.ts';
 import { added, isUsable, type Points } from './board.ts';
 import { isAboutPromotion } from './parties.ts';
 import type { Offer, Table } from './place.ts';
@@ -68,8 +68,7 @@ function reasonAgainst(clone: Clone, { instance, score }: Candidate, count: numb
   return there >= clone.promotedNodeMax ? { rule: 'promoted-node-max', by: clone.id } : undefined;
 }
 
-const isUntouched = (instance: Resource): boolean =>
-  primitivesOf(instance).some(({ options, blocked }) => options.unmanaged !== undefined || blocked !== undefined);
+const isUntouched = (instance: Resource): boolean => primitivesOf(instance).some(handsOff);
 
 const isLeftPromoted = (instance: Resource): boolean => isUntouched(instance) && rungOf(instance) === promoted;
 
