@@ -1,16 +1,7 @@
 /** The state of a cluster in words: nodes, and where each resource has which role. */
 import { infinity, parseScore } from '../cib/values.ts';
 import type { ResourceTable } from './answer.ts';
-import {
-  type Activity,
-  type Facts,
-  type Node,
-  type Primitive,
-  primitivesOf,
-  promoted,
-  type Resource,
-  topOf,
-} from './model.ts';
+import { type Facts, type Node, type Primitive, primitivesOf, promoted, type Resource, topOf } from './model.ts';
 
 export function nodeStates(facts: Facts): Record<string, string> {
   return Object.fromEntries(facts.nodes.map((node) => [node.name, stateOf(facts, node)]));
@@ -70,7 +61,7 @@ export function resourceTable({ primitives }: Facts, isPlayed = false): Resource
     // What a migration has left behind is as good as stopped, unless that has failed.
     for (const activity of active)
       if (activity.migrating?.arrived !== true || activity.failure !== undefined)
-        resources[name][activity.node.name] = underWay ?? roleWord(primitive, activity);
+        resources[name][activity.node.name] = underWay ?? roleWord(primitive, activity.node);
     for (const flag of flagsOf(primitive)) flags[name].add(flag);
   }
   const marked = Object.entries(flags).filter(([, found]) => found.size > 0);
@@ -98,6 +89,13 @@ export const hasLeft = ({ online, pending, unclean }: Node): boolean => !online 
 
 export const needsFencing = ({ requires }: Resource['options']): boolean =>
   requires !== 'nothing' && requires !== 'quorum';
+
+/** What ran there does not make a resource run twice: the node has left, or is lost to one that needs no fencing. */
+export const isPassedOver = (node: Node, options: Resource['options']): boolean =>
+  hasLeft(node) || (node.unclean && !needsFencing(options));
+
+export const hasFailed = (resource: Resource): boolean =>
+  primitivesOf(resource).some(({ active }) => active.some(({ failure }) => failure !== undefined));
 
 export function knownName(resource: Resource): string {
   const clone = cloneAround(resource);
@@ -131,12 +129,12 @@ export const pendingRoles: Readonly<Record<string, string>> = {
 
 /**
  * What runs on several nodes has its highest role on all of them. Of a group that is well as a whole the highest role of its
- * members is shown, and of what failed no more than that it runs.
+ * members is shown, and of what failed anywhere no more than that it runs.
  */
-function roleWord(primitive: Primitive, { node, failure }: Activity): string {
+function roleWord(primitive: Primitive, node: Node): string {
   const isPromoted = primitive.active.some(({ rung }) => rung === promoted);
   if (isPromoted || isPartOfPromoted(primitive, node)) return 'Promoted';
-  return cloneAround(primitive)?.promotable === true && failure === undefined ? 'Unpromoted' : 'Started';
+  return cloneAround(primitive)?.promotable === true && !hasFailed(primitive) ? 'Unpromoted' : 'Started';
 }
 
 function isPartOfPromoted({ parent }: Primitive, node: Node): boolean {

@@ -1,9 +1,11 @@
 /** A two-node cluster as XML in a few words, for tests of facts and wishes. */
 import { createHash } from 'node:crypto';
 import { parseCib } from '../../../src/core/cib/xml.ts';
+import type { Answer } from '../../../src/core/policy/answer.ts';
 import { readFacts } from '../../../src/core/policy/facts/facts.ts';
 import type { Facts, Placement, Primitive } from '../../../src/core/policy/model.ts';
 import { plan } from '../../../src/core/policy/needs/plan.ts';
+import { simulate } from '../../../src/core/policy/simulate.ts';
 import { actionEntries } from '../../../src/core/policy/steps/entries.ts';
 import { place } from '../../../src/core/policy/wishes/place.ts';
 
@@ -62,6 +64,16 @@ export function actionsOf(cluster: Cluster): string {
     )
     .join(', ');
 }
+
+export const answerOf = (cluster: Cluster): Answer => simulate(factsOf(cluster).cib, { nowS, md5 }).answer;
+
+/** The operations of the transition: `stop a one, start a two`. */
+export const stepsOf = (cluster: Cluster): string =>
+  answerOf(cluster)
+    .transition.flatMap((entry) =>
+      'op' in entry ? [entry.op, entry.resource, entry.node].filter(Boolean).join(' ') : [],
+    )
+    .join(', ');
 
 export function primitiveOf(facts: Facts, id: string): Primitive {
   const found = facts.resourceById.get(id);

@@ -1,4 +1,5 @@
 /** Where a resource runs according to all nodes together, what is remembered of it, and what its failures do to the nodes. */
+import type { RecordedOperation } from '../../cib/model.ts';
 import type {
   Activity,
   ClusterOptions,
@@ -11,7 +12,7 @@ import type {
   Rung,
 } from '../model.ts';
 import { started, stopped } from '../model.ts';
-import { hasLeft, needsFencing } from '../tables.ts';
+import { isPassedOver, needsFencing } from '../tables.ts';
 import { Expectations, type Subject } from './expectations.ts';
 import { type Findings, readHistory, type Trace } from './history.ts';
 import { condemn, type NodeDraft } from './nodes.ts';
@@ -36,9 +37,17 @@ export function activitiesOf(
   for (const trace of traces) {
     const { node, history } = trace;
     // Without fencing nobody can know better: what is gone counts as stopped, whatever it did.
-    if (!node.online && !node.pending && !cluster.fencing && !cluster.shutdownLock) continue;
+    if (!node.online && !node.pending && !cluster.fencing && !cluster.shutdownLock) {
+      // That it has taken in a migration stays true for the source.
+      const arrival = { ...history, operations: history.operations.filter(isArrival) };
+      if (arrival.operations.length > 0)
+        found.set(node, { ...readHistory({ node, history: arrival }, expectations), rung: stopped });
+      continue;
+    }
     const findings = readHistory(trace, expectations);
+    const isLeftAlone = findings.failure?.remedy === 'block' || (findings.rung > stopped && node.maintenance);
     if (trace.bystander) delete findings.underWay;
+    else expectations.isUnmanaged ||= isLeftAlone;
     const counted = failures.get(node);
     const failCount = subject.isCloned && !subject.isUnique ? (counted?.failCount ?? 0) : 0;
     if (findings.outdated && counted !== undefined) failures.set(node, { ...counted, failCount, expired: true });
@@ -77,6 +86,9 @@ export function activitiesOf(
   };
 }
 
+const isArrival = ({ attributes }: RecordedOperation): boolean =>
+  attributes['operation'] === 'migrate_from' && attributes['rc-code'] === '0';
+
 function isOfAnotherAgent(history: Trace['history'], agent: Subject['agent']): boolean {
   if (history.class === undefined || history.type === undefined) return false;
   return history.class !== agent.class || history.provider !== agent.provider || history.type !== agent.type;
@@ -104,10 +116,12 @@ function followMigrations(
     const isLater = migration.endedS > 0 && (there?.sinceS ?? 0) > migration.endedS;
     const wasFoundStopped = migration.failed && rung === stopped && unmanaged !== undefined;
     // Nobody has to look for it on a target that knows nothing of it, or starts it anew.
-    const isUnexpected = to.online && (!there?.known || there.pending === 'start' || wasFoundStopped);
+    const isUnexpected =
+      to.online && (!(there?.known || there?.expired) || there.pending === 'start' || wasFoundStopped);
     // Its target is gone, has given it up, or it was something else there later on: it cannot have arrived.
     const isLost = end === undefined ? !isUnexpected && (!to.online || isLater) : end.failed && there?.rung === stopped;
-    if (isLost) source.failure ??= { node: from, operation: 'migrate_to', intervalMs: 0, code: 1, remedy: 'restart' };
+    if (isLost || (end?.failed && unmanaged === undefined))
+      source.failure ??= { node: from, operation: 'migrate_to', intervalMs: 0, code: 1, remedy: 'restart' };
     if (there === undefined || isLost || (end === undefined ? isUnexpected : !end.failed && migration.isWatched)) {
       delete source.migration;
       continue;
@@ -135,11 +149,11 @@ function runningOf(
   let blocked: Reason | undefined;
   const blockedBy = ({ operation, code }: Failure): Reason => reason('failure', subject.name, { operation, code });
   for (const [node, findings] of found) {
-    const { rung, failure, pending, plain } = findings;
-    if (rung === stopped && failure?.operation === 'stop' && failure.remedy === 'block') blocked = blockedBy(failure);
+    const { rung, failure, openStop, pending, plain } = findings;
+    if (openStop !== undefined && (rung === stopped || failure === undefined)) blocked = blockedBy(openStop);
     if (rung === stopped) continue;
     const isOursAndGone = !node.online && !node.pending && options.unmanaged === undefined;
-    if (isOursAndGone && cluster.fencing && !node.unclean && !node.maintenance)
+    if (isOursAndGone && cluster.fencing && !node.unclean && (!node.maintenance || failure !== undefined))
       condemn(node, reason('active-there', subject.name));
     // Of a node that was lost before nobody knows what else has failed there.
     const isTold = !node.unclean || (node.fence?.rule === 'failed-there' && node.fence.by === subject.name);
@@ -156,11 +170,13 @@ function runningOf(
     });
   }
   // Where something is going, or works without fencing, says more than where it comes from; least says where it failed to arrive.
-  const isLeft = ({ node }: Activity): boolean =>
-    found.get(node as NodeDraft)?.migration?.source === node.name || (!needsFencing(options) && node.unclean);
-  const leaves = (at: Activity): number => (at.failure?.operation === 'migrate_from' ? 2 : Number(isLeft(at)));
+  const leaves = ({ node }: Activity): number => {
+    const { failure, migration } = found.get(node as NodeDraft)!;
+    if (failure?.operation === 'migrate_from') return 2;
+    return Number(migration?.source === node.name || (!needsFencing(options) && node.unclean));
+  };
   active.sort((one, other) => leaves(one) - leaves(other));
-  const homes = active.filter(({ node, migrating }) => !hasLeft(node) && migrating?.arrived !== true);
+  const homes = active.filter(({ node, migrating }) => !isPassedOver(node, options) && migrating?.arrived !== true);
   if (homes.length > 1 && options.multipleActive === 'block') blocked ??= reason('multiple-active', subject.name);
   return { active, ...(blocked === undefined ? {} : { blocked }) };
 }

@@ -138,8 +138,9 @@ class ConstraintReader {
       return;
     }
     const readParams = (): ReadonlyMap<string, string> => this.#params(resource);
-    for (const written of rules) {
-      const rule = referred(written, this.#reading.context);
+    for (const rule of rules.map((written) => referred(written, this.#reading.context))) {
+      // Instances with roles are promoted or unpromoted, never just started.
+      if (rule.role === 'Started' && resource.kind === 'clone' && resource.promotable) continue;
       const points = new Map<Node, number>();
       for (const each of this.#nodes) {
         const about: RuleContext = {

@@ -22,8 +22,8 @@ export interface Subject {
 
 /** What the configuration says about the resource whose history is read. */
 export class Expectations {
-  /** Nobody but the monitor knows whether it runs. */
-  readonly isUnmanaged: boolean;
+  /** Nobody but the monitor knows whether it runs: it is not managed, or left alone on a node that has reported before. */
+  isUnmanaged: boolean;
   readonly hasFencing: boolean;
   readonly #subject: Subject;
   readonly #reading: Reading;
@@ -60,10 +60,8 @@ export class Expectations {
     if (tallies === undefined) return undefined;
     const count = tallies.reduce((sum, tally) => addScores(sum, tally.count), 0);
     const lastS = Math.max(0, ...tallies.map((tally) => tally.lastS));
-    const heals = tallies.every(
-      ({ operation, intervalMs }) => !this.#settingOf(operation, intervalMs, started)?.lasting,
-    );
-    const expired = heals && count > 0 && this.overdueS(lastS) > 0;
+    const lasts = tallies.some(({ operation, intervalMs }) => this.#settingOf(operation, intervalMs, started)?.lasting);
+    const expired = (!lasts || this.#subject.isCloned) && count > 0 && this.overdueS(lastS) > 0;
     const failCount = expired ? 0 : count;
     return { failCount, shownCount: failCount, expired, ...(lastS > 0 ? { lastFailureS: lastS } : {}) };
   }

@@ -1,8 +1,9 @@
 /** Layer 1: what is configured and what is so. */
 import type { Cib } from '../../cib/model.ts';
-import type { Environment, Facts, Location, Node, Primitive, Resource, TicketDemand } from '../model.ts';
+import type { Environment, Facts, Node, Primitive, Resource, TicketDemand } from '../model.ts';
 import { primitivesOf, stopped } from '../model.ts';
 import { readConstraints } from './constraints.ts';
+import { fitnessOf } from './fitness.ts';
 import { closedBecause, readNodes } from './nodes.ts';
 import { type Draft, Reading } from './reading.ts';
 import { TreeReader } from './resources.ts';
@@ -25,8 +26,8 @@ export function readFacts(written: Cib, environment: Environment): Facts {
   const canFence = options.fencing && (hasDevice || options.haveWatchdog);
   // Fencing is wanted and impossible: whatever is done now could be done twice.
   const isDefenceless = options.fencing && !canFence;
-  const surplus = tree.resources.flatMap((each) => surplusOf(each, constraints.locations, isDefenceless));
-  for (const primitive of tree.primitives) settle(primitive, nodes, isDefenceless && !surplus.includes(primitive));
+  const surplus = tree.resources.flatMap((each) => surplusOf(each, { options, ...constraints }, isDefenceless));
+  for (const primitive of tree.primitives) settle(primitive, isDefenceless && !surplus.includes(primitive));
   const quorum = /^(1|true|yes|y|on)$/i.test(cib.attributes['have-quorum'] ?? '1');
   return {
     cib,
@@ -61,28 +62,35 @@ function loseTickets(tickets: readonly TicketDemand[]): void {
  * Instances that are more than a clone may have, if it is anonymous or to have none: a second one on a node, one that does not
  * run, then the last; where nothing is seated for want of a fence device, the least well off.
  */
-function surplusOf(clone: Resource, locations: readonly Location[], isDefenceless: boolean): readonly Primitive[] {
+function surplusOf(clone: Resource, facts: Pick<Facts, 'options' | 'locations'>, isDefenceless: boolean): Primitive[] {
   if (clone.kind !== 'clone' || (clone.unique && clone.max > 0) || clone.instances.length <= clone.max) return [];
   const homes = new Map(clone.instances.map((each) => [each, primitivesOf(each).flatMap(({ active }) => active)[0]]));
-  const rows = locations.filter(({ resource }) => resource === clone);
+  const rows = facts.locations.filter(({ resource }) => resource === clone);
   const isUnwanted = (node: Node): boolean =>
     node.health < 0 ||
-    primitivesOf(clone).some(({ records }) => records.get(node)?.refused) ||
+    node.leaving ||
+    !(facts.options.symmetric || rows.some(({ points }) => points.has(node))) ||
+    primitivesOf(clone).some((each) => each.records.get(node)?.refused || hasFailedTooOften(each, node)) ||
     rows.some(({ points, discovery }) => (points.has(node) ? points.get(node)! < 0 : discovery === 'exclusive'));
   const order = ranked(clone.instances, (instance) => {
     const home = homes.get(instance);
     const isSecond = [...homes.values()].find((each) => each?.node === home?.node) !== home;
-    const node = isDefenceless ? home?.node : undefined;
-    return [isSecond, !home, !!node && isUnwanted(node), !!node?.closed, !!node && !!home?.failure];
+    const isIdle = !home && !primitivesOf(instance).some(({ pending }) => pending);
+    if (!home || !isDefenceless || isUnwanted(home.node)) return [isSecond, isIdle, !!home && isDefenceless, 0, 0, 0];
+    const fit = home.node.closed ? 0 : Math.max(0, fitnessOf(instance, home.node) ?? 0);
+    return [isSecond, isIdle, 0, -fit, !!home.node.closed, !!home.failure];
   });
   Object.assign(clone, { instances: order });
   return order.slice(clone.max).flatMap(primitivesOf);
 }
 
+const hasFailedTooOften = ({ failures, options: { migrationThreshold: limit } }: Primitive, node: Node): boolean =>
+  limit > 0 && (failures.get(node)?.failCount ?? 0) >= limit;
+
 /** What can be said of a resource only when all nodes and resources are known. */
-function settle(primitive: Draft<Primitive>, nodes: readonly Node[], isFrozen: boolean): void {
+function settle(primitive: Draft<Primitive>, isFrozen: boolean): void {
   const { active, options } = primitive;
-  const resting = nodes.find((node) => node.maintenance && active.some((each) => each.node === node));
+  const resting = active.find(({ node, migrating }) => node.maintenance && !migrating?.arrived)?.node;
   if (options.unmanaged === undefined && resting !== undefined)
     primitive.options = { ...options, maintenance: true, unmanaged: { rule: 'node-maintenance', by: resting.name } };
   else if (options.unmanaged === undefined && isFrozen)

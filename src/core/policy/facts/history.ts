@@ -22,6 +22,10 @@ export interface Trace {
 export interface Findings {
   rung: Rung;
   failure?: Failure;
+  /** A stop that found nothing installed: it blocks even when its failure is ignored or has expired. */
+  openStop?: Failure;
+  /** A failure is recorded that no longer counts. */
+  expired?: true;
   pending?: string;
   /** A live migration of which this node knows the beginning (`to`) or the end (`from`). */
   migration?: {
@@ -99,7 +103,10 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
     const wasStopped = !isExpected && meaning.is === 'stopped' && expectations.isUnmanaged;
     // As long as failures there are counted the last of them is not over, however old its record is.
     const isOver = expectations.overdueS(endedS) >= 0 && !expectations.failuresOn(node)?.failCount;
-    if (!isExpected && !isOpen && !wasStopped && isOver && !(probe && code === 0)) {
+    if (isOpen) found.openStop = { node, operation, intervalMs, code, remedy };
+    else if (operation === 'stop' || operation === 'start') delete found.openStop;
+    if (!isExpected && !wasStopped && isOver && !(probe && code === 0)) {
+      found.expired = true;
       // The failure is forgotten, but not the role that it has told of.
       if (meaning.is === 'promoted') Object.assign(found, { rung: promoted, known: true });
       continue;
@@ -129,13 +136,14 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
         operation,
         source: attributes['migrate_source'] ?? '',
         target: attributes['migrate_target'] ?? '',
-        failed: !isExpected,
+        failed: !isExpected && (remedy !== 'ignore' || operation !== 'migrate_to'),
         endedS,
       };
-    else if (operation === 'start') delete found.migration;
+    else if (operation === 'start' && found.migration?.operation === 'migrate_to') delete found.migration;
     else if (operation === 'monitor' && found.migration !== undefined) found.migration.isWatched = true;
   }
-  if (found.standby) Object.assign(node, { standby: true, standbyOnFail: true });
+  if (found.standby && (node.online || !expectations.hasFencing))
+    Object.assign(node, { standby: true, standbyOnFail: true });
   return found;
 }
 
@@ -201,17 +209,17 @@ function noteFailure(
   if (remedy === 'stop') found.halted = reason('failure', resource, { operation, code });
   // What a failure does to its node lasts as long as its record.
   if (remedy === 'fence') condemn(node, reason('failed-there', resource.replace(/:\d+$/, '')));
-  if (remedy === 'standby') found.standby = node.online && !node.unclean;
+  if (remedy === 'standby') found.standby = !node.unclean;
 }
 
 function notePending(found: Findings, operation: string): void {
   found.underWay = operation;
   // What is on its way to a node is not there yet.
   if (operation === 'monitor' || operation === 'migrate_from') return;
-  found.known = true;
+  found.known ||= operation === 'start' || operation === 'promote';
   found.pending = operation;
   if (operation === 'start') found.rung = started;
-  if (operation === 'promote') found.rung = promoted;
+  if (operation === 'promote') Object.assign(found, { rung: promoted, plain: false });
 }
 
 /** Parameters that the agent can take over while it runs make a reload enough. */

@@ -3,7 +3,7 @@ import type { ActionEntry, TransitionEntry } from '../answer.ts';
 import { append } from '../facts/sets.ts';
 import type { Activity, Decision, Primitive, Resource, Rung, Seat, Step, Verdict } from '../model.ts';
 import { handsOff, promoted, started } from '../model.ts';
-import { knownName } from '../tables.ts';
+import { isPassedOver, knownName } from '../tables.ts';
 import { cloneOf } from './draft.ts';
 import { fenceActionOf } from './fencing.ts';
 
@@ -38,17 +38,17 @@ function entriesOf(decision: Decision, primitive: Primitive, steps: readonly Ste
   const here = active.find(({ node }) => node === seat.node);
   // What a migration has left behind is stopped without a word.
   const leaving = active.filter(
-    ({ node, migrating }) => migrating?.arrived !== true && outcome('stop', node) !== 'unneeded',
+    ({ node, migrating }) => (!migrating?.arrived || node === seat.node) && outcome('stop', node) !== 'unneeded',
   );
   if (leaving.length === 0) return here === undefined ? [] : stay(name, primitive, here, seat, outcome);
-  // What is on its way to where it is wanted comes from the source.
+  const failed = active.some(({ failure }) => failure !== undefined);
+  // What is well on its way to where it is wanted comes from the source.
   const source = leaving.find(
-    ({ node, migrating }) => !node.unclean && migrating !== undefined && migrating.to === seat.node,
+    ({ node, migrating }) => !failed && !node.unclean && migrating !== undefined && migrating.to === seat.node,
   );
   if (seat.node !== undefined && outcome('start') === 'done') {
-    const from = source ?? (active[0] as Activity);
+    const from = source ?? active.find(({ node }) => !isPassedOver(node, primitive.options)) ?? (active[0] as Activity);
     const migrates = outcome('migrate_to') === 'done' || outcome('migrate_from') === 'done';
-    const failed = active.some(({ failure }) => failure !== undefined);
     const action = migrates ? 'migrate' : failed ? 'recover' : from.node === seat.node ? 'restart' : 'move';
     const path = { from: from.node.name, to: seat.node.name };
     return [{ action, ...name, ...path, ...change(primitive, seat.rung) }];
@@ -84,10 +84,9 @@ function begin(name: Names, primitive: Primitive, seat: Seat, outcome: OutcomeOf
 function stay(name: Names, primitive: Primitive, at: Activity, seat: Seat, outcome: OutcomeOf): ActionEntry[] {
   const { node, rung } = at;
   const task = seat.rung > rung ? 'promote' : seat.rung < rung ? 'demote' : 'reload';
-  const found = outcome(task);
-  if (found === 'unneeded') return [];
+  if (outcome(task) === 'unneeded') return [];
   const action = outcome('reload') === 'done' ? 'reload' : task;
-  const blocked = found === 'held' ? { blocked: true } : {};
+  const blocked = outcome(action) === 'held' ? { blocked: true } : {};
   return [{ action, ...name, from: node.name, to: node.name, ...change(primitive, seat.rung), ...blocked }];
 }
 

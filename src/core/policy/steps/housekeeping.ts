@@ -9,7 +9,14 @@ export function addRecordKeeping(draft: Draft, { primitive, stops, start }: Ladd
     bind(draft, start, 'after', [clear], why);
   }
   for (const [node, { forget }] of primitive.records) {
-    if (!forget || !node.online || (primitive.options.unmanaged !== undefined && stops.length > 0)) continue;
+    // The record may be what keeps its node in standby.
+    if (
+      !forget ||
+      !node.online ||
+      node.standbyOnFail ||
+      (primitive.options.unmanaged !== undefined && stops.length > 0)
+    )
+      continue;
     const why = { rule: 'removed' };
     const forgotten = addStep(draft, { task: 'delete', resource: primitive, node, wanted: true, why });
     bindAll(draft, forgotten, 'only-if', stops, why);

@@ -4,7 +4,7 @@
  */
 import type { Activity, Node, Primitive, Reason, Seat, Step, Verdict } from '../model.ts';
 import { handsOff, promoted, topOf } from '../model.ts';
-import { hasLeft, needsFencing } from '../tables.ts';
+import { isPassedOver } from '../tables.ts';
 import { addStep, bind, bindAll, cloneOf, type Draft, type Ladder } from './draft.ts';
 import { afterFencing, stopByFencing } from './fencing.ts';
 
@@ -54,9 +54,14 @@ function reasonToStop(primitive: Primitive, activity: Activity, seat: Seat): Rea
   if (seat.node !== node || migrating?.arrived) return seat.why ?? { rule: 'placement' };
   if (rung > seat.rung && cloneOf(primitive)?.promotable !== true) return { rule: 'placement' };
   if (failure !== undefined && failure.remedy !== 'demote') return { rule: 'failure', by: failure.operation };
+  if (primitive.active.some((each) => isGivenUp(each, seat))) return { rule: 'multiple-active' };
   if (isSpread(primitive) && primitive.options.multipleActive !== 'stop_unexpected') return { rule: 'multiple-active' };
   return isOther(primitive.records.get(node)?.definition) ? { rule: 'definition' } : undefined;
 }
+
+/** It is half moved, and cannot go on: it is wanted elsewhere, or the source is lost. */
+const isGivenUp = ({ migrating }: Activity, seat: Seat): boolean =>
+  migrating?.arrived === false && (migrating.to !== seat.node || migrating.from.unclean);
 
 const isOther = (definition?: string): boolean => definition === 'restart' || definition === 'unseen';
 
@@ -73,11 +78,9 @@ function quorumLost({ facts }: Draft, primitive: Primitive): { why: Reason; keep
   return { why: { rule: 'no-quorum' }, keeps: stays && runs };
 }
 
-/** Where it runs; while it runs elsewhere a node that has left is of no account, nor is a lost one for what is well and needs no fencing. */
+/** Where it runs; a node that is passed over counts only if it has failed there, or runs nowhere else. */
 function runningOn({ active, options }: Primitive): readonly Activity[] {
-  const isOver = ({ node, failure }: Activity): boolean =>
-    !needsFencing(options) && node.unclean && failure === undefined;
-  const present = active.filter((activity) => !hasLeft(activity.node) && !isOver(activity));
+  const present = active.filter(({ node, failure }) => failure !== undefined || !isPassedOver(node, options));
   return present.length > 0 ? present : active;
 }
 

@@ -27,8 +27,9 @@ const belongsToAnother = ({ primitive, seat }: Ladder, node: Node): boolean =>
 const lastingRung = ({ options, active }: Primitive, node: Node): Rung =>
   options.unmanaged === undefined ? 0 : (active.find((activity) => activity.node === node)?.rung ?? 0);
 
-/** In maintenance nobody looks, and what nobody may touch is watched only where it belongs. */
+/** In maintenance nobody looks, and an anonymous instance, or what nobody may touch, is watched only where it belongs. */
 const isWatched = ({ facts }: Draft, { primitive, seat }: Ladder, node: Node): boolean =>
+  (cloneOf(primitive)?.unique !== false || seat.node === node) &&
   ![primitive.options, node, facts.options].some(({ maintenance }) => maintenance) &&
   !primitive.removed &&
   (handsOff(primitive) === undefined || seat.node === node);
@@ -42,8 +43,10 @@ function addMonitor(draft: Draft, ladder: Ladder, node: Node, rung: Rung, operat
   const { name, intervalMs } = operation;
   const runs = primitive.active.some((activity) => activity.node === node);
   const known = runs === rung > 0 && runsAlready(primitive.records.get(node), operation);
+  // A new look would hide the failure for which its node is in standby or unclean.
+  const wanted = !known && !(rung > 0 && (node.standbyOnFail || node.unclean));
   const key = `${primitive.id}_${name}_${intervalMs} ${node.name}`;
-  const monitor = addStep(draft, { task: 'monitor', resource: primitive, node, intervalMs, wanted: !known, key });
+  const monitor = addStep(draft, { task: 'monitor', resource: primitive, node, intervalMs, wanted, key });
   const up = rung === 0 ? [] : [start, ...(rung === promoted && promote !== undefined ? [promote] : [])];
   const down = on(node, [...stops, ...demotes]);
   for (const change of up) bind(draft, monitor, 'only-if', [change], monitoring);

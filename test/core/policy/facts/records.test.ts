@@ -1,0 +1,304 @@
+import { expect, test } from 'vitest';
+import { actionsOf, answerOf, type Cluster, clone, dummy, location, meta, nowS, order, stepsOf } from '../cluster.ts';
+
+const left = 'in_ccm="false" crmd="offline" join="down" expected="down"';
+const lost = 'in_ccm="false" crmd="offline" join="member" expected="member"';
+const device = '<primitive id="f" class="stonith" type="fence_dummy"/>';
+const fencing = { 'stonith-enabled': 'true' };
+const promotable = { promotable: 'true' };
+const old = `@${nowS - 900}`;
+const forgetful = meta('a', { 'failure-timeout': '60s' });
+const movable = dummy('a', meta('a', { 'allow-migrate': 'true' }));
+const resting = { maintenance: 'true' };
+const running = { did: { a: 'start=0' } };
+const stopped = { 'target-role': 'Stopped' };
+const single = clone('c', dummy('a'), { 'clone-max': '1' });
+const operations = (...said: string[]): string =>
+  `<operations>${said.map((each, at) => `<op id="op-${at}" ${each}/>`).join('')}</operations>`;
+const standbyOnFail = 'name="monitor" interval="10s" on-fail="standby"';
+const grouped = (...members: string[]): string =>
+  clone('c', `<group id="g">${members.join('')}</group>`, { promotable: 'true' });
+
+test('a migration that is wanted back on its source begins anew there', () => {
+  const cluster: Cluster = {
+    resources: movable,
+    constraints: location('a', 'one', 50),
+    one: { did: { a: 'migrate_to=0' } },
+    two: { did: { a: `monitor=7${old}` } },
+  };
+  expect(stepsOf(cluster)).toBe('stop a one, stop a two, start a one');
+});
+
+test('a migration whose source is fenced begins anew on the target', () => {
+  const cluster: Cluster = {
+    resources: movable + device,
+    options: fencing,
+    one: { is: lost, did: { a: 'migrate_to=0' } },
+    two: { did: { a: `monitor=7${old}` } },
+  };
+  expect(stepsOf(cluster)).toBe('stop a two, monitor f two, fence one, start f two, start a two');
+});
+
+test('what has failed while half moved is recovered from the target', () => {
+  const cluster: Cluster = {
+    resources: movable,
+    constraints: location('a', 'two', 50),
+    one: { did: { a: 'migrate_to=0 monitor/10000=1' } },
+    two: { did: { a: `monitor=7${old}` } },
+  };
+  expect(actionsOf(cluster)).toBe('recover a two');
+});
+
+test('what has arrived has left its source, also after a start on the target', () => {
+  const cluster: Cluster = {
+    resources: movable,
+    constraints: location('a', 'one', 50),
+    one: { did: { a: `migrate_to=0${old}` } },
+    two: { did: { a: 'migrate_from=0 start=1' } },
+  };
+  expect(actionsOf(cluster)).toBe('recover a two one');
+});
+
+test('what has arrived has left its source, also when the target is gone', () => {
+  const cluster: Cluster = {
+    resources: movable,
+    one: { did: { a: 'migrate_to=0' } },
+    two: { is: left, did: { a: 'migrate_from=0' } },
+  };
+  expect(actionsOf(cluster)).toBe('restart a one');
+});
+
+test('a failed arrival on a lost node is a failure of the source', () => {
+  const cluster: Cluster = {
+    resources: movable + device,
+    options: fencing,
+    one: { did: { a: 'migrate_to=0' } },
+    two: { is: lost, did: { a: 'migrate_from=1' } },
+  };
+  expect(actionsOf(cluster)).toBe('fence two, recover a one, start f one');
+});
+
+test('a target with nothing but an expired failure may have taken it in', () => {
+  const cluster: Cluster = {
+    resources: dummy('a', forgetful),
+    options: { 'stop-all-resources': 'true' },
+    one: { did: { a: 'migrate_to=0' } },
+    two: { did: { a: `start=1${old}` } },
+  };
+  expect(actionsOf(cluster)).toBe('stop a two, stop a one');
+});
+
+test('a migration goes on when its failure is ignored', () => {
+  const cluster: Cluster = {
+    resources: dummy(
+      'a',
+      meta('a', { 'allow-migrate': 'true' }) + operations('name="migrate_to" interval="0" on-fail="ignore"'),
+    ),
+    constraints: location('a', 'two', 50),
+    one: { did: { a: 'migrate_to=1' } },
+    two: { did: { a: `monitor=7${old}` } },
+  };
+  expect(actionsOf(cluster)).toBe('migrate a one two');
+});
+
+test('maintenance of the source does not hold what has arrived', () => {
+  const cluster: Cluster = {
+    resources: dummy('a', meta('a', stopped)),
+    one: { attributes: resting, did: { a: 'migrate_to=0' } },
+    two: { did: { a: 'migrate_from=0' } },
+  };
+  expect(actionsOf(cluster)).toBe('stop a two');
+});
+
+test('an expired stop that found nothing installed blocks, and says nothing of where it runs', () => {
+  const cluster: Cluster = { resources: dummy('a', forgetful), one: { did: { a: `stop=5${old}` } } };
+  expect(answerOf(cluster).revised.resources).toEqual({ a: {} });
+});
+
+test('a clone forgets a failure with on-fail=block in time', () => {
+  const cluster: Cluster = {
+    resources: clone('c', dummy('a', forgetful + operations('name="start" interval="0" on-fail="block"'))),
+    one: {
+      did: { a: `start=1${old}` },
+      attributes: { 'fail-count-a#start_0': '1', 'last-failure-a#start_0': String(nowS - 900) },
+    },
+    two: running,
+  };
+  expect(actionsOf(cluster)).toBe('start a:0 one');
+});
+
+test('found stopped is no failure of what an earlier node has blocked', () => {
+  const cluster: Cluster = {
+    resources: dummy('a'),
+    one: { did: { a: 'start=0 stop=1' } },
+    two: { did: { a: 'start=7' } },
+  };
+  expect(answerOf(cluster).revised.resources).toEqual({ a: { one: 'Started' } });
+});
+
+test('found stopped is no failure of what runs on an earlier node in maintenance', () => {
+  const cluster: Cluster = {
+    resources: dummy('a'),
+    one: { ...running, attributes: resting },
+    two: { did: { a: 'start=7' } },
+  };
+  expect(answerOf(cluster).revised.resources).toEqual({ a: { one: 'Started' } });
+});
+
+test('a stop that is under way does not save the probe', () => {
+  const cluster: Cluster = { resources: dummy('a'), one: { did: { a: 'stop=-1' } }, two: running };
+  expect(stepsOf(cluster)).toBe('monitor a one');
+});
+
+test('a promotion that is under way leaves the other members of a group merely started', () => {
+  const cluster: Cluster = {
+    resources: grouped(dummy('a'), dummy('b')),
+    options: { 'stop-all-resources': 'true' },
+    one: { did: { a: 'start=0 promote=-1', b: 'start=0' } },
+  };
+  expect(answerOf(cluster).actions.map(({ fromRole }) => fromRole ?? 'Started')).toEqual(['Promoted', 'Started']);
+});
+
+test('a node in maintenance that has left with a failure is fenced', () => {
+  const cluster: Cluster = {
+    resources: dummy('a') + device,
+    options: fencing,
+    two: { is: left, attributes: resting, did: { a: 'start=1' } },
+  };
+  expect(actionsOf(cluster)).toBe('fence two, start f one');
+});
+
+test('a failure on a node that has left counts under shutdown-lock', () => {
+  const cluster: Cluster = {
+    resources: dummy('a', operations(standbyOnFail)),
+    options: { 'shutdown-lock': 'true' },
+    one: running,
+    two: { is: left, did: { a: 'start=0 monitor/10000=1' } },
+  };
+  expect(actionsOf(cluster)).toBe('stop a one');
+});
+
+test('without fencing a node that has left stays in standby for its failure', () => {
+  const cluster: Cluster = {
+    resources: dummy('a', operations(standbyOnFail)),
+    options: { 'shutdown-lock': 'true' },
+    two: { is: left, did: { a: 'start=0 monitor/10000=1' } },
+  };
+  expect(answerOf(cluster).nodes).toEqual({ one: 'online', two: 'offline+standby+standby_onfail' });
+});
+
+test('a lost node does not block what needs no fencing', () => {
+  const cluster: Cluster = {
+    resources: dummy('a', meta('a', { requires: 'quorum', 'multiple-active': 'block', ...stopped })) + device,
+    options: fencing,
+    one: { did: { a: 'start=0' } },
+    two: { ...running, is: lost },
+  };
+  expect(actionsOf(cluster)).toBe('fence two, stop a one, stop a two, start f one');
+});
+
+test('what needs no fencing is recovered from the node that is not fenced', () => {
+  const cluster: Cluster = {
+    resources: device + dummy('a'),
+    options: fencing,
+    one: { did: { f: 'monitor=1', a: 'start=0 stop=1' } },
+    two: { did: { f: 'start=0' } },
+  };
+  expect(actionsOf(cluster)).toBe('fence one, recover f two, recover a one two');
+});
+
+test('an instance that has failed anywhere is listed without a role', () => {
+  const cluster: Cluster = {
+    resources: clone('c', dummy('a'), { ...promotable, 'globally-unique': 'true', 'is-managed': 'false' }),
+    one: { did: { 'a:0': 'start=0' } },
+    two: { did: { 'a:0': 'start=1' } },
+  };
+  expect(answerOf(cluster).revised.resources).toEqual({ 'a:0': { one: 'Started', two: 'Started' }, 'a:1': {} });
+});
+
+test('no new monitor hides the failure that keeps a node in standby', () => {
+  const cluster: Cluster = {
+    resources: dummy('a', meta('a', { 'is-managed': 'false' }) + operations(standbyOnFail)),
+    one: { did: { a: 'start=0 monitor/10000=1' } },
+    two: { did: { a: 'monitor=7' } },
+  };
+  expect(stepsOf(cluster)).toBe('');
+});
+
+test('an anonymous clone is not watched where it is stopped', () => {
+  const cluster: Cluster = {
+    resources: clone('c', dummy('a', operations('name="monitor" interval="17s" role="Stopped"')), stopped),
+    one: running,
+    two: running,
+  };
+  expect(stepsOf(cluster)).toBe('stop a one, stop a two');
+});
+
+test('a record is kept on a node that is in standby for a failure', () => {
+  const cluster: Cluster = {
+    resources: dummy('a', operations(standbyOnFail)),
+    one: { did: { a: 'start=0 monitor/10000=1', gone: 'monitor=7' } },
+  };
+  expect(stepsOf(cluster)).toBe('monitor a two, stop a one, start a two, monitor a two');
+});
+
+test('a reload is not called blocked when only the promotion is', () => {
+  const cluster: Cluster = {
+    resources:
+      clone(
+        'c',
+        dummy('a', '<instance_attributes id="i"><nvpair id="n" name="x" value="new"/></instance_attributes>'),
+        promotable,
+      ) + dummy('b', meta('b', stopped)),
+    constraints: order('b', 'c', 'then-action="promote"'),
+    nodes: ['one'],
+    one: { did: { a: 'start=0~' }, attributes: { 'master-a': '5' } },
+  };
+  expect(actionsOf(cluster)).toBe('reload a:0 one');
+});
+
+test('without a fence device the instance on a leaving node is too many', () => {
+  const cluster: Cluster = {
+    resources: single,
+    options: fencing,
+    one: { did: { a: 'start=0 monitor/10000=5' } },
+    two: { ...running, attributes: { shutdown: '1' } },
+  };
+  expect(actionsOf(cluster)).toBe('stop a:1 two');
+});
+
+test('without a fence device the instance without a location in an opt-in cluster is too many', () => {
+  const cluster: Cluster = {
+    resources: single,
+    options: { ...fencing, 'symmetric-cluster': 'false' },
+    constraints: location('c', 'two', 5),
+    one: running,
+    two: running,
+  };
+  expect(actionsOf(cluster)).toBe('stop a:0 one');
+});
+
+test('without a fence device the instance that has failed too often is too many', () => {
+  const cluster: Cluster = {
+    resources: clone('c', dummy('a'), { 'clone-max': '1', 'migration-threshold': '1' }),
+    options: fencing,
+    one: { ...running, attributes: { 'fail-count-a#monitor_10000': '1' } },
+    two: running,
+  };
+  expect(actionsOf(cluster)).toBe('stop a:0 one');
+});
+
+test('without a fence device the instance that is less fit for promotion is too many', () => {
+  const cluster: Cluster = {
+    resources: clone('c', dummy('a'), { ...promotable, 'clone-max': '1' }),
+    options: fencing,
+    one: running,
+    two: { ...running, attributes: { 'master-a': '5' } },
+  };
+  expect(actionsOf(cluster)).toBe('stop a:0 one');
+});
+
+test('an instance whose stop is under way keeps its number', () => {
+  const cluster: Cluster = { resources: single, one: { did: { a: 'stop=-1' } }, two: running };
+  expect(actionsOf(cluster)).toBe('start a:0 one, stop a:1 two');
+});
