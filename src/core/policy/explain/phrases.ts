@@ -49,6 +49,7 @@ const words: Readonly<Record<string, Words>> = {
     cure: 'Remove the constraint {by} if it is left over ("crm configure delete {by}").',
   },
   colocation: { cause: 'the colocation {by} forbids it' },
+  'not-due': { cause: 'the order {by} has it wait for a {action} that is not due' },
   failures: {
     cause: 'it has failed {times} on {node}, and {allowed} allowed (migration-threshold)',
     cure: cleanup,
@@ -66,6 +67,7 @@ const words: Readonly<Record<string, Words>> = {
   definition: { cause: 'its parameters have changed' },
   'no-node': { cause: 'no node can run it' },
   'not-promoted': { cause: 'no node has a promotion score of 0 or more for it' },
+  'negative-priority': { cause: 'the priority of {by} is negative', cure: 'Give {by} a priority of 0 or more.' },
   'promotion-score': { cause: 'its agent has set no promotion score (crm_attribute --promotion)' },
   // Why a node has to be fenced.
   'membership-lost': { cause: 'it has left the cluster without a word' },

@@ -22,7 +22,7 @@ export class Capacity {
     const demand = new Map<string, number>();
     for (const member of party)
       for (const [what, amount] of member.demand) demand.set(what, (demand.get(what) ?? 0) + amount);
-    return [...demand].every(([what, amount]) => amount <= Math.max(0, this.#free[place]!.get(what) ?? 0));
+    return [...demand].every(([what, amount]) => amount <= (this.#free[place]!.get(what) ?? 0));
   }
 
   /**

@@ -1,12 +1,14 @@
 /** Layer 2: who is to be where, and how high. */
 import { addScores, infinity } from '../../cib/values.ts';
+import { fitnessOf } from '../facts/fitness.ts';
 import { ranked } from '../facts/sets.ts';
 import type { Clone, Colocation, Facts, Group, Node, Placement, Primitive, Reason, Resource, Seat } from '../model.ts';
 import { homeOf, primitivesOf, started, stopped, topOf } from '../model.ts';
+import { hasFailed } from '../tables.ts';
 import { added, type Board, isUsable, type Points } from './board.ts';
 import { Capacity, partyOf } from './capacity.ts';
 import { isAboutPromotion, Parties } from './parties.ts';
-import { fitnessOf, hasFailed, promote, promotionRank } from './promotion.ts';
+import { promote, promotionRank } from './promotion.ts';
 import { collectWishes, forbidden, ruled, type TicketRulings, ticketRulings } from './wishes.ts';
 
 export function place(facts: Facts): Placement {
@@ -161,7 +163,8 @@ export class Table {
     this.parties.prospects.set(primitive, points);
     const place = this.#settle(primitive, points, offer, first);
     if (place === undefined) return undefined;
-    if (offer?.isTaken(place) !== true) this.#guests[place]! += 1;
+    const isSurplus = offer?.clone.instances.slice(offer.clone.max).some((each) => primitivesOf(each)[0] === primitive);
+    if (!isSurplus) this.#guests[place]! += 1;
     this.#capacity?.take(place, primitive.demand);
     return place;
   }

@@ -1,13 +1,15 @@
 /** Which instances of a promotable clone are promoted. */
 import { addScores, infinity } from '../../cib/values.ts';
+import { fitnessOf } from '../facts/fitness.ts';
 import { optional } from '../facts/reading.ts';
 import { ranked } from '../facts/sets.ts';
 import type { Clone, Group, Node, Primitive, Reason, Resource, Seat } from '../model.ts';
 import { handsOff, primitivesOf, promoted, started } from '../model.ts';
+import { hasFailed } from '../tables.ts';
 import { added, isUsable, type Points } from './board.ts';
 import { isAboutPromotion } from './parties.ts';
 import type { Offer, Table } from './place.ts';
-import { fitness, ruled } from './wishes.ts';
+import { ruled } from './wishes.ts';
 
 interface Candidate {
   readonly instance: Primitive | Group;
@@ -63,6 +65,8 @@ function reasonAgainst(clone: Clone, { instance, score }: Candidate, count: numb
   // What one member of a group may not, none does.
   if (primitivesOf(instance).some(({ options }) => (options.targetRole ?? promoted) < promoted))
     return { rule: 'target-role', by: clone.id, fields: { role: 'Unpromoted' } };
+  const low = instance.kind === 'group' ? instance.members.find(({ options }) => options.priority < 0) : undefined;
+  if (low !== undefined && !isLeftPromoted(instance)) return { rule: 'negative-priority', by: low.name };
   if (score < 0) return { rule: 'promotion-score', fields: { score } };
   if (count >= clone.promotedMax) return { rule: 'promoted-max', by: clone.id };
   return there >= clone.promotedNodeMax ? { rule: 'promoted-node-max', by: clone.id } : undefined;
@@ -70,10 +74,8 @@ function reasonAgainst(clone: Clone, { instance, score }: Candidate, count: numb
 
 const isUntouched = (instance: Resource): boolean => primitivesOf(instance).some(handsOff);
 
-const isLeftPromoted = (instance: Resource): boolean => isUntouched(instance) && rungOf(instance) === promoted;
-
-export const hasFailed = (instance: Resource): boolean =>
-  primitivesOf(instance).some(({ active }) => active.some(({ failure }) => failure !== undefined));
+const isLeftPromoted = (instance: Resource): boolean =>
+  primitivesOf(instance).some((each) => isUntouched(each) && rungOf(each) === promoted);
 
 const rungOf = (instance: Resource): number =>
   Math.max(0, ...primitivesOf(instance).map(({ active }) => active[0]?.rung ?? 0));
@@ -88,6 +90,7 @@ function wordFor({ clone, ties }: Offer, instance: Primitive | Group, node: Node
   let score = fitnessOf(instance, node) ?? -1;
   for (const wish of board.notesOf(clone)) if (wish.where === node) score = addScores(score, wish.points);
   for (const tie of ties.filter(isAboutPromotion)) {
+    if (instance.kind === 'group' && tie.dependentRung !== promoted) continue;
     const near = table.placesOf(tie).flat();
     const pull = tie.dependentRung === promoted ? tie.points : -tie.points;
     // A clone may be anywhere: being with it is a matter of more or less, unless a role or an instance of it is meant.
@@ -122,10 +125,4 @@ function standings(clone: Clone, wanted: Points, words: readonly Candidate[], { 
     points = changed.map((each, place) => (each < 0 ? Math.min(points[place]!, 1) : each));
   }
   return points;
-}
-
-/** Of a group the members' scores are added up, as plain numbers. */
-export function fitnessOf(instance: Resource, node: Node): number | undefined {
-  const scores = primitivesOf(instance).flatMap((primitive) => fitness(primitive, node) ?? []);
-  return scores.length === 0 ? undefined : scores.reduce((sum, score) => sum + score);
 }

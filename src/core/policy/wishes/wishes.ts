@@ -1,5 +1,6 @@
 /** What speaks for and against each node before anybody is seated: one rule after the other, each leaving its rows. */
-import { addScores, infinity, parseScore } from '../../cib/values.ts';
+import { addScores, infinity } from '../../cib/values.ts';
+import { fitnessOf } from '../facts/fitness.ts';
 import { append } from '../facts/sets.ts';
 import type { Facts, Node, Primitive, Reason, Resource } from '../model.ts';
 import { primitivesOf, promoted, stopped, withParents } from '../model.ts';
@@ -79,33 +80,10 @@ function stickiness(primitive: Primitive, board: Board): void {
 function promotionWishes(primitive: Primitive, board: Board): void {
   if (primitive.parent?.kind !== 'clone') return;
   for (const [place, node] of board.nodes.entries()) {
-    const points = fitness(primitive, node) ?? 0;
+    const points = fitnessOf(primitive, node) ?? 0;
     if (points > 0 && isUsable(added(board.of(primitive.parent), board.of(primitive))[place]!))
       board.add(primitive, place, points, { rule: 'promotion-score', by: node.name });
   }
-}
-
-/**
- * What its agent has said about a member of a promotable clone. Of an instance that runs elsewhere, or a unique one that is
- * known anywhere, it counts only where the resource is known and no other instance runs.
- */
-export function fitness(primitive: Primitive, node: Node): number | undefined {
-  const clone = cloneAround(primitive);
-  if (clone?.promotable !== true) return undefined;
-  const runsHere = ({ active }: Primitive): boolean => active.some((each) => each.node === node);
-  const others = clone.unique ? [primitive] : primitivesOf(clone).filter(({ name }) => name === primitive.name);
-  const isKnown = primitive.records.has(node) && !others.some(runsHere);
-  const isFree = clone.unique ? primitive.records.size === 0 : primitive.active.length === 0;
-  return isFree || isKnown || runsHere(primitive) ? promotionAttribute(primitive, node) : undefined;
-}
-
-/** The agent says how fit it is with `crm_master`; of an anonymous instance old ones name any number. */
-function promotionAttribute(primitive: Primitive, node: Node): number | undefined {
-  const { id, name, records } = primitive;
-  const own = node.attributes.get(`master-${records.get(node)?.id ?? id}`);
-  if (own !== undefined || cloneAround(primitive)?.unique) return parseScore(own);
-  const numbered = () => [...node.attributes].find(([attribute]) => attribute.startsWith(`master-${name}:`))?.[1];
-  return parseScore(node.attributes.get(`master-${name}`) ?? numbered());
 }
 
 type Counts = ReadonlyMap<string, ReadonlyMap<Node, number>>;

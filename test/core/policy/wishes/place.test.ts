@@ -632,9 +632,9 @@ describe('capacities', () => {
     expect(seatsWith([3], { resources, nodes: ['one'], ...runsOnOne })['b']).toBe('-');
   });
 
-  it('what needs nothing fits on a node that is overfull', () => {
+  it('what asks for 0 of a capacity does not fit on a node that is overfull', () => {
     const resources = needing('a', 2, meta('a', { 'is-managed': 'false' })) + needing('b', 0);
-    expect(seatsWith([1], { resources, nodes: ['one'], ...runsOnOne })).toEqual({ a: 'one', b: 'one' });
+    expect(seatsWith([1], { resources, nodes: ['one'], ...runsOnOne })).toEqual({ a: 'one', b: '-' });
   });
 
   it('what runs on a closed node has its turn like what may stay', () => {
