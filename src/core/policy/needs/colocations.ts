@@ -21,7 +21,7 @@ function addRows(draft: Draft, { id, dependent, primary, primaryRung, dependentR
   const bases = parts.flatMap((part) => endOf(draft, part, actionFor(primaryRung)));
   if (bases.length === 0) return;
   for (const step of beginOf(draft, dependent, action)) bind(draft, step, 'given', bases, why);
-  for (const step of undoOf(draft, dependent, action)) bind(draft, step, 'instead', bases, why);
+  if (action === 'start') for (const step of undoOf(draft, dependent, action)) bind(draft, step, 'instead', bases, why);
 }
 
 const actionFor = (rung: Rung | undefined): 'start' | 'promote' => (rung === promoted ? 'promote' : 'start');

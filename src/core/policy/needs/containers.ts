@@ -1,5 +1,5 @@
 /** A resource inside a container starts after it and stops before it; where its failure says so, the container restarts. */
-import type { Activity, Step } from '../model.ts';
+import { type Activity, handsOff, type Step } from '../model.ts';
 import { bind, bindAll, type Draft, type Ladder } from '../steps/draft.ts';
 import { addDown } from '../steps/ladder.ts';
 
@@ -27,7 +27,7 @@ function contain(draft: Draft, outer: Ladder, inner: Ladder): void {
   // What did not stop ends with its container. It is asked once more only after that, and holds back nothing but its own start.
   const at = inner.stops.findIndex(({ node }) => node === failed?.node && failed?.failure?.operation === 'stop');
   if (at >= 0) bindAll(draft, inner.stops.splice(at, 1)[0] as Step, 'after', [...outer.stops, outer.start], why);
-  const bond = inner.primitive.options.unmanaged === undefined ? 'only-if' : 'after';
+  const bond = handsOff(inner.primitive) === undefined ? 'only-if' : 'after';
   for (const stop of outer.stops) bindAll(draft, stop, bond, inner.stops, why);
 }
 

@@ -1,6 +1,7 @@
 /** Order constraints, as rows: what has to be over before something else begins, and what falls or begins anew with it. */
 import type { Clone, Node, Order, OrderedAction, Reason, Resource, Step } from '../model.ts';
-import { bind, bindAll, cloneOf, type Draft, type Ladder, leavesOf } from '../steps/draft.ts';
+import { promoted } from '../model.ts';
+import { addStep, bind, bindAll, cloneOf, type Draft, type Ladder, leavesOf } from '../steps/draft.ts';
 import { beginOf, endOf, isUp, undoOf } from '../steps/ends.ts';
 import { hinderMigration, renewalOf } from './migration.ts';
 
@@ -17,16 +18,35 @@ export function addOrders(draft: Draft): void {
     const isBothWays = symmetrical.has(order.id) || (order.anyOne && order.firstAction === 'start');
     const binds = order.kind === 'mandatory' && !order.reverse && isBothWays;
     const [first] = order.first;
-    const isSideBySide = instancesOf(order.then)?.interleave === true && !order.anyOne;
-    if (first?.kind === 'clone' && isSideBySide) addNeighbours(draft, order, first, binds);
+    const isOfClones = first?.kind === 'clone' && order.then.kind === 'clone' && !order.anyOne;
+    // The clone that stands on the other says whether they are interleaved: on the way down that is the first.
+    if (isOfClones && (isUp(order.thenAction) ? order.then : first).interleave)
+      addNeighbours(draft, order, first, binds);
     else relate(draft, order, order.first, order.then, binds);
+    const insists = order.anyOne || (order.kind === 'mandatory' && !isBothWays);
+    if (insists && order.first.every((each) => hasNothingTo(order.firstAction, each))) holdBack(draft, order);
   }
+}
+
+/** What is promoted nowhere will not be demoted, and a clone that runs nowhere will not stop. */
+function hasNothingTo(action: OrderedAction, first: Resource): boolean {
+  const rungs = leavesOf(first).flatMap(({ active }) => active.map(({ rung }) => rung));
+  return action === 'demote' ? !rungs.includes(promoted) : action === 'stop' && first.kind === 'clone' && !rungs.length;
+}
+
+function holdBack(draft: Draft, order: Order): void {
+  const why = { rule: 'not-due', by: order.id, fields: { action: order.firstAction } };
+  const key = `${order.id} ${order.then.id} ${order.firstAction} not due`;
+  const never = addStep(draft, { task: 'mark', key, wanted: true, impossible: why });
+  for (const begin of beginOf(draft, order.then, order.thenAction)) bind(draft, begin, 'only-if', [never], why);
+  if (!order.anyOne || !isUp(order.thenAction)) return;
+  for (const undo of undoOf(draft, order.then, order.thenAction)) bind(draft, undo, 'instead', [never], why);
 }
 
 /** Interleaved: each instance has to do with the one beside it. The marks of both clones keep their order, and that is all. */
 function addNeighbours(draft: Draft, order: Order, first: Clone, binds: boolean): void {
   const { then, firstAction, thenAction } = order;
-  for (const instance of instancesOf(then)?.instances ?? []) {
+  for (const instance of (then as Clone).instances) {
     const node = isUp(firstAction) ? placeOf(draft, instance) : (homeOf(instance) ?? seatOf(draft, instance));
     const [beside] = instancesOn(draft, first, firstAction, node);
     if (beside !== undefined) relate(draft, order, [beside], instance, binds);
@@ -42,12 +62,13 @@ function relate(draft: Draft, order: Order, firsts: readonly Resource[], then: R
   const { kind, firstAction, thenAction, reverse } = order;
   const why = reasonOf(order);
   const least = (firstAction !== 'promote' && order.least) || 1;
-  const parts = least > 1 ? firsts.flatMap((first) => instancesOf(first)?.instances ?? []) : firsts;
+  const parts = least > 1 ? firsts.flatMap(regularOf) : firsts;
   const ends = parts.flatMap((first) => endOf(draft, first, firstAction));
   // What one resource has to do it has to do everywhere. Nothing comes after the promotion of what has no such role.
   const demands = firsts.length === 1 && least === 1 && firstAction !== 'promote' ? ends.map((end) => [end]) : [ends];
   // A stop waits for one that is held back only if that is the stop of a single resource, and ours to do.
-  const isLoose = reverse && (firstAction !== 'stop' || thenAction !== 'stop' || !firsts.every(isOurs));
+  const isOfStops = firstAction === 'stop' && thenAction === 'stop';
+  const isLoose = isOfStops ? (reverse || binds) && !firsts.every(isOurs) : reverse;
   const bond = kind === 'mandatory' && !isLoose ? 'only-if' : 'after';
   for (const begin of beginOf(draft, then, thenAction))
     for (const any of demands) bind(draft, begin, bond, any, why, least);
@@ -56,23 +77,30 @@ function relate(draft: Draft, order: Order, firsts: readonly Resource[], then: R
   for (const undo of undoOf(draft, then, thenAction)) {
     if (isUp(thenAction)) for (const any of demands) bind(draft, undo, 'instead', any, why, least);
     if (first === undefined || order.anyOne) continue;
-    bind(draft, undo, 'together', causesFor(draft, first, firstAction, undo, then), why);
+    // What is only to stop after the first has no reason to when that cannot be done.
+    const causes = causesFor(draft, first, firstAction, undo, then);
+    const isVain =
+      !isUp(thenAction) &&
+      leavesOf(first).every((leaf) => endOf(draft, leaf, firstAction).some((end) => end.impossible));
+    if (!isVain) bind(draft, undo, 'together', causes, why);
   }
   if (then.kind === 'primitive' && thenAction === 'start' && firstAction === 'start')
     for (const below of firsts) hinderMigration(draft, then, below, why);
 }
 
 /** What a lost ticket freezes is still ours, and so is what has failed to stop. */
-const isOurs = ({ kind, options, ...resource }: Resource): boolean =>
-  kind === 'primitive' && ('blocked' in resource || (options.unmanaged?.rule ?? 'ticket') === 'ticket');
+const isOurs = ({ kind, options }: Resource): boolean =>
+  kind === 'primitive' && (options.unmanaged?.rule ?? 'ticket') === 'ticket';
 
-const instancesOf = (resource: Resource): Clone | undefined => (resource.kind === 'clone' ? resource : undefined);
+/** Nothing stands on an instance beyond clone-max. */
+const regularOf = (each: Resource): Resource[] => (each.kind === 'clone' ? each.instances.slice(0, each.max) : []);
 
 /** The instances that would do it on that node: on the way up those that are to be there, on the way down those that are. */
-const instancesOn = (draft: Draft, clone: Clone, action: OrderedAction, node?: Node): readonly Resource[] =>
-  node === undefined
-    ? []
-    : clone.instances.filter((each) => (isUp(action) ? seatOf(draft, each) : homeOf(each)) === node);
+const instancesOn = (draft: Draft, clone: Clone, action: OrderedAction, node?: Node): readonly Resource[] => {
+  if (node === undefined) return [];
+  if (isUp(action)) return regularOf(clone).filter((each) => seatOf(draft, each) === node);
+  return clone.instances.filter((each) => homeOf(each) === node);
+};
 
 const seatOf = ({ ladders }: Draft, resource: Resource): Node | undefined =>
   leavesOf(resource).flatMap((leaf) => ladders.get(leaf)?.seat.node ?? [])[0];

@@ -1,0 +1,113 @@
+import { expect, test } from 'vitest';
+import { actionsOf, answerOf, type Cluster, clone, dummy, location, meta, order, together } from '../cluster.ts';
+
+const promotable = { promotable: 'true' };
+const resting = { maintenance: 'true' };
+const running = { did: { a: 'start=0' } };
+const both = { did: { a: 'start=0', b: 'start=0' } };
+const stopped = { 'target-role': 'Stopped' };
+const operations = (...said: string[]): string =>
+  `<operations>${said.map((each, at) => `<op id="op-${at}" ${each}/>`).join('')}</operations>`;
+
+test('on the way down the first clone says whether they are interleaved', () => {
+  const cluster: Cluster = {
+    resources: clone('c', dummy('a')) + clone('d', dummy('b'), { interleave: 'true' }),
+    constraints: order('c', 'd', 'then-action="stop"'),
+    one: { did: { a: 'monitor=7' } },
+    two: both,
+  };
+  expect(actionsOf(cluster)).toBe('start a:1 one, restart b:0 two, start b:1 one');
+});
+
+test('a one-way order after a demotion that is not due holds back', () => {
+  const cluster: Cluster = {
+    resources: clone('c', dummy('a'), promotable) + dummy('b'),
+    constraints: order('c', 'b', 'first-action="demote" then-action="start" symmetrical="false"'),
+    nodes: ['one'],
+    one: running,
+  };
+  expect(actionsOf(cluster)).toBe('start b one blocked');
+});
+
+test('nothing runs after some of a clone have stopped that runs nowhere', () => {
+  const cluster: Cluster = {
+    resources: clone('c', dummy('a'), stopped) + dummy('b'),
+    constraints: order('c', 'b', 'first-action="stop" then-action="start" require-all="false"'),
+    nodes: ['one'],
+    one: { did: { b: 'start=0' } },
+  };
+  expect(actionsOf(cluster)).toBe('stop b one');
+});
+
+test('what is to stop after a start that cannot be has no reason to', () => {
+  const cluster: Cluster = {
+    resources: dummy('a', meta('a', resting)) + dummy('b'),
+    constraints: order('a', 'b', 'then-action="stop"'),
+    nodes: ['one'],
+    one: { did: { b: 'start=0' } },
+  };
+  expect(actionsOf(cluster)).toBe('');
+});
+
+test('a clone that does not stop holds back no stop of a symmetrical order', () => {
+  const cluster: Cluster = {
+    resources: clone('c', dummy('a')) + dummy('b', meta('b', stopped)),
+    constraints: order('c', 'b', 'first-action="stop"'),
+    nodes: ['one'],
+    one: { did: { a: 'start=0 stop=1', b: 'start=0' } },
+  };
+  expect(actionsOf(cluster)).toBe('stop b one');
+});
+
+test('what is in maintenance holds back no stop, even if it is blocked', () => {
+  const cluster: Cluster = {
+    resources: dummy('a', meta('a', stopped)) + dummy('b', meta('b', { ...resting, 'multiple-active': 'block' })),
+    constraints: order('a', 'b'),
+    one: both,
+    two: { did: { b: 'start=0' } },
+  };
+  expect(actionsOf(cluster)).toBe('stop a one');
+});
+
+test('what is blocked inside a container does not keep that from stopping', () => {
+  const cluster: Cluster = {
+    resources:
+      dummy('a', meta('a', stopped)) +
+      dummy('b', meta('b', { container: 'a' }) + operations('name="start" interval="0" on-fail="block"')),
+    nodes: ['one'],
+    one: { did: { a: 'start=0', b: 'start=1' } },
+  };
+  expect(actionsOf(cluster)).toBe('stop a one');
+});
+
+test('an instance beyond clone-max does not count for clone-min', () => {
+  const cluster: Cluster = {
+    resources: clone('c', dummy('a'), { 'clone-max': '1', 'clone-min': '2', 'is-managed': 'false' }) + dummy('b'),
+    constraints: order('c', 'b') + location('b', 'one', 5),
+    one: both,
+    two: running,
+  };
+  expect(actionsOf(cluster)).toBe('stop b one');
+});
+
+test('an interleaved instance does not stand on one beyond clone-max', () => {
+  const cluster: Cluster = {
+    resources:
+      clone('c', dummy('a'), { 'clone-max': '1', 'is-managed': 'false' }) +
+      clone('d', dummy('b'), { interleave: 'true' }),
+    constraints: order('c', 'd'),
+    one: both,
+    two: both,
+  };
+  expect(actionsOf(cluster)).toBe('stop b:1 two');
+});
+
+test('what is promoted stays so beside a primary that is held back', () => {
+  const cluster: Cluster = {
+    resources: clone('c', dummy('a'), promotable) + dummy('b') + dummy('e', meta('e', stopped)),
+    constraints: together('c', 'b', 'INFINITY', 'rsc-role="Promoted"') + order('e', 'b'),
+    nodes: ['one'],
+    one: { did: { a: 'promote=0' }, attributes: { 'master-a': '5' } },
+  };
+  expect(answerOf(cluster).revised.resources).toEqual({ a: { one: 'Promoted' }, b: {}, e: {} });
+});
