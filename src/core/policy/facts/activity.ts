@@ -45,9 +45,7 @@ export function activitiesOf(
       continue;
     }
     const findings = readHistory(trace, expectations);
-    const isLeftAlone = findings.failure?.remedy === 'block' || (findings.rung > stopped && node.maintenance);
     if (trace.bystander) delete findings.underWay;
-    else expectations.isUnmanaged ||= isLeftAlone;
     const counted = failures.get(node);
     const failCount = subject.isCloned && !subject.isUnique ? (counted?.failCount ?? 0) : 0;
     if (findings.outdated && counted !== undefined) failures.set(node, { ...counted, failCount, expired: true });

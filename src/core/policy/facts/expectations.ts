@@ -22,8 +22,8 @@ export interface Subject {
 
 /** What the configuration says about the resource whose history is read. */
 export class Expectations {
-  /** Nobody but the monitor knows whether it runs: it is not managed, or left alone on a node that has reported before. */
-  isUnmanaged: boolean;
+  /** Nobody but the monitor knows whether it runs. */
+  readonly isUnmanaged: boolean;
   readonly hasFencing: boolean;
   readonly #subject: Subject;
   readonly #reading: Reading;

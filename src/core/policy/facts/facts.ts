@@ -27,7 +27,7 @@ export function readFacts(written: Cib, environment: Environment): Facts {
   // Fencing is wanted and impossible: whatever is done now could be done twice.
   const isDefenceless = options.fencing && !canFence;
   const surplus = tree.resources.flatMap((each) => surplusOf(each, { options, ...constraints }, isDefenceless));
-  for (const primitive of tree.primitives) settle(primitive, isDefenceless && !surplus.includes(primitive));
+  for (const primitive of tree.primitives) settle(primitive, nodes, isDefenceless && !surplus.includes(primitive));
   const quorum = /^(1|true|yes|y|on)$/i.test(cib.attributes['have-quorum'] ?? '1');
   return {
     cib,
@@ -88,9 +88,10 @@ const hasFailedTooOften = ({ failures, options: { migrationThreshold: limit } }:
   limit > 0 && (failures.get(node)?.failCount ?? 0) >= limit;
 
 /** What can be said of a resource only when all nodes and resources are known. */
-function settle(primitive: Draft<Primitive>, isFrozen: boolean): void {
+function settle(primitive: Draft<Primitive>, nodes: readonly Node[], isFrozen: boolean): void {
   const { active, options } = primitive;
-  const resting = active.find(({ node, migrating }) => node.maintenance && !migrating?.arrived)?.node;
+  const isOn = (node: Node): boolean => active.some((each) => each.node === node && !each.migrating?.arrived);
+  const resting = nodes.find((node) => node.maintenance && isOn(node));
   if (options.unmanaged === undefined && resting !== undefined)
     primitive.options = { ...options, maintenance: true, unmanaged: { rule: 'node-maintenance', by: resting.name } };
   else if (options.unmanaged === undefined && isFrozen)

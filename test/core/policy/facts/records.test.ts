@@ -127,22 +127,12 @@ test('a clone forgets a failure with on-fail=block in time', () => {
   expect(actionsOf(cluster)).toBe('start a:0 one');
 });
 
-test('found stopped is no failure of what an earlier node has blocked', () => {
-  const cluster: Cluster = {
-    resources: dummy('a'),
-    one: { did: { a: 'start=0 stop=1' } },
-    two: { did: { a: 'start=7' } },
-  };
-  expect(answerOf(cluster).revised.resources).toEqual({ a: { one: 'Started' } });
-});
-
-test('found stopped is no failure of what runs on an earlier node in maintenance', () => {
-  const cluster: Cluster = {
-    resources: dummy('a'),
-    one: { ...running, attributes: resting },
-    two: { did: { a: 'start=7' } },
-  };
-  expect(answerOf(cluster).revised.resources).toEqual({ a: { one: 'Started' } });
+test.each([
+  ['is blocked', { did: { a: 'start=0 stop=1' } }],
+  ['runs in maintenance', { ...running, attributes: resting }],
+])('found stopped is a failure also of what %s on the other node', (_, one) => {
+  const cluster: Cluster = { resources: dummy('a'), one, two: { did: { a: 'start=7' } } };
+  expect(answerOf(cluster).current.resources).toEqual({ a: { one: 'Started', two: 'Started' } });
 });
 
 test('a stop that is under way does not save the probe', () => {
