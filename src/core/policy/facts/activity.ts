@@ -45,7 +45,7 @@ export function activitiesOf(
       continue;
     }
     const findings = readHistory(trace, expectations);
-    if (trace.bystander) delete findings.underWay;
+    if (trace.bystander) for (const ofAnother of ['underWay', 'openStop'] as const) delete findings[ofAnother];
     const counted = failures.get(node);
     const failCount = subject.isCloned && !subject.isUnique ? (counted?.failCount ?? 0) : 0;
     if (findings.outdated && counted !== undefined) failures.set(node, { ...counted, failCount, expired: true });

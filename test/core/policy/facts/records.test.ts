@@ -292,3 +292,12 @@ test('an instance whose stop is under way keeps its number', () => {
   const cluster: Cluster = { resources: single, one: { did: { a: 'stop=-1' } }, two: running };
   expect(actionsOf(cluster)).toBe('start a:0 one, stop a:1 two');
 });
+
+test('a stop that found nothing installed blocks no other instance of its clone', () => {
+  const cluster: Cluster = {
+    resources: clone('c', dummy('a', operations('name="stop" interval="0" on-fail="ignore"'))),
+    one: { did: { a: 'start=0 stop=5' } },
+    two: { did: { a: 'start=0 monitor/10000=7' } },
+  };
+  expect(actionsOf(cluster)).toBe('recover a:1 two');
+});
