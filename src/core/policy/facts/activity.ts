@@ -111,7 +111,9 @@ function followMigrations(
     if (to === undefined) continue;
     const there = found.get(to);
     const end = there?.migration?.operation === 'migrate_from' ? there.migration : undefined;
-    const isLater = migration.endedS > 0 && (there?.sinceS ?? 0) > migration.endedS;
+    // One without a date has ended before what its source did next.
+    const endedS = migration.endedS || (source.sinceS ?? 0) - 1;
+    const isLater = endedS > 0 && (there?.sinceS ?? 0) > endedS;
     const wasFoundStopped = migration.failed && rung === stopped && unmanaged !== undefined;
     // Nobody has to look for it on a target that knows nothing of it, or starts it anew.
     const isUnexpected =

@@ -301,3 +301,13 @@ test('a stop that found nothing installed blocks no other instance of its clone'
   };
   expect(actionsOf(cluster)).toBe('recover a:1 two');
 });
+
+test('a failed migration without a date is over when both ends have stopped', () => {
+  const cluster: Cluster = {
+    resources: dummy('a', meta('a', stopped)),
+    one: { did: { a: 'migrate_to=1@0' } },
+    two: { did: { a: 'monitor=7@0' } },
+  };
+  expect(stepsOf(cluster)).toBe('stop a one, stop a two');
+  expect(answerOf(cluster).revised.resources).toEqual({ a: {} });
+});
