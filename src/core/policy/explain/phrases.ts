@@ -49,7 +49,6 @@ const words: Readonly<Record<string, Words>> = {
     cure: 'Remove the constraint {by} if it is left over ("crm configure delete {by}").',
   },
   colocation: { cause: 'the colocation {by} forbids it' },
-  'not-due': { cause: 'the order {by} has it wait for a {action} that is not due' },
   failures: {
     cause: 'it has failed {times} on {node}, and {allowed} allowed (migration-threshold)',
     cure: cleanup,

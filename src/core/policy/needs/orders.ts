@@ -1,7 +1,6 @@
 /** Order constraints, as rows: what has to be over before something else begins, and what falls or begins anew with it. */
 import type { Clone, Node, Order, OrderedAction, Reason, Resource, Step } from '../model.ts';
-import { promoted } from '../model.ts';
-import { addStep, bind, bindAll, cloneOf, type Draft, type Ladder, leavesOf } from '../steps/draft.ts';
+import { bind, bindAll, cloneOf, type Draft, type Ladder, leavesOf } from '../steps/draft.ts';
 import { beginOf, endOf, isUp, undoOf } from '../steps/ends.ts';
 import { hinderMigration, renewalOf } from './migration.ts';
 
@@ -23,24 +22,7 @@ export function addOrders(draft: Draft): void {
     if (isOfClones && (isUp(order.thenAction) ? order.then : first).interleave)
       addNeighbours(draft, order, first, binds);
     else relate(draft, order, order.first, order.then, binds);
-    const insists = order.anyOne || (order.kind === 'mandatory' && !isBothWays);
-    if (insists && order.first.every((each) => hasNothingTo(order.firstAction, each))) holdBack(draft, order);
   }
-}
-
-/** What is promoted nowhere will not be demoted, and a clone that runs nowhere will not stop. */
-function hasNothingTo(action: OrderedAction, first: Resource): boolean {
-  const rungs = leavesOf(first).flatMap(({ active }) => active.map(({ rung }) => rung));
-  return action === 'demote' ? !rungs.includes(promoted) : action === 'stop' && first.kind === 'clone' && !rungs.length;
-}
-
-function holdBack(draft: Draft, order: Order): void {
-  const why = { rule: 'not-due', by: order.id, fields: { action: order.firstAction } };
-  const key = `${order.id} ${order.then.id} ${order.firstAction} not due`;
-  const never = addStep(draft, { task: 'mark', key, wanted: true, impossible: why });
-  for (const begin of beginOf(draft, order.then, order.thenAction)) bind(draft, begin, 'only-if', [never], why);
-  if (!order.anyOne || !isUp(order.thenAction)) return;
-  for (const undo of undoOf(draft, order.then, order.thenAction)) bind(draft, undo, 'instead', [never], why);
 }
 
 /** Interleaved: each instance has to do with the one beside it. The marks of both clones keep their order, and that is all. */

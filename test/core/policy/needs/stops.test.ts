@@ -19,24 +19,24 @@ test('on the way down the first clone says whether they are interleaved', () => 
   expect(actionsOf(cluster)).toBe('start a:1 one, restart b:0 two, start b:1 one');
 });
 
-test('a one-way order after a demotion that is not due holds back', () => {
+test('a one-way order after a demotion that is not due holds nothing back', () => {
   const cluster: Cluster = {
     resources: clone('c', dummy('a'), promotable) + dummy('b'),
     constraints: order('c', 'b', 'first-action="demote" then-action="start" symmetrical="false"'),
     nodes: ['one'],
     one: running,
   };
-  expect(actionsOf(cluster)).toBe('start b one blocked');
+  expect(actionsOf(cluster)).toBe('start b one');
 });
 
-test('nothing runs after some of a clone have stopped that runs nowhere', () => {
+test('what is ordered after the stop of a clone that runs nowhere keeps running', () => {
   const cluster: Cluster = {
     resources: clone('c', dummy('a'), stopped) + dummy('b'),
     constraints: order('c', 'b', 'first-action="stop" then-action="start" require-all="false"'),
     nodes: ['one'],
     one: { did: { b: 'start=0' } },
   };
-  expect(actionsOf(cluster)).toBe('stop b one');
+  expect(actionsOf(cluster)).toBe('');
 });
 
 test('what is to stop after a start that cannot be has no reason to', () => {
