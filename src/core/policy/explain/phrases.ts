@@ -66,7 +66,6 @@ const words: Readonly<Record<string, Words>> = {
   definition: { cause: 'its parameters have changed' },
   'no-node': { cause: 'no node can run it' },
   'not-promoted': { cause: 'no node has a promotion score of 0 or more for it' },
-  'negative-priority': { cause: 'the priority of {by} is negative', cure: 'Give {by} a priority of 0 or more.' },
   'promotion-score': { cause: 'its agent has set no promotion score (crm_attribute --promotion)' },
   // Why a node has to be fenced.
   'membership-lost': { cause: 'it has left the cluster without a word' },

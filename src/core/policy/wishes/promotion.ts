@@ -65,8 +65,6 @@ function reasonAgainst(clone: Clone, { instance, score }: Candidate, count: numb
   // What one member of a group may not, none does.
   if (primitivesOf(instance).some(({ options }) => (options.targetRole ?? promoted) < promoted))
     return { rule: 'target-role', by: clone.id, fields: { role: 'Unpromoted' } };
-  const low = instance.kind === 'group' ? instance.members.find(({ options }) => options.priority < 0) : undefined;
-  if (low !== undefined && !isLeftPromoted(instance)) return { rule: 'negative-priority', by: low.name };
   if (score < 0) return { rule: 'promotion-score', fields: { score } };
   if (count >= clone.promotedMax) return { rule: 'promoted-max', by: clone.id };
   return there >= clone.promotedNodeMax ? { rule: 'promoted-node-max', by: clone.id } : undefined;

@@ -6,13 +6,13 @@ const running = { did: { a: 'start=0' } };
 const grouped = (...members: string[]): string =>
   clone('c', `<group id="g">${members.join('')}</group>`, { promotable: 'true' });
 
-test('a member with a negative priority keeps its group from being promoted', () => {
+test('a member with a negative priority does not keep its group from being promoted', () => {
   const cluster: Cluster = {
     resources: grouped(dummy('a', meta('a', { priority: '-3' }))),
     nodes: ['one'],
     one: { ...running, attributes: { 'master-a': '5' } },
   };
-  expect(actionsOf(cluster)).toBe('');
+  expect(actionsOf(cluster)).toBe('promote a:0 one');
 });
 
 test('a group is demoted when the member that is left alone is not promoted', () => {
