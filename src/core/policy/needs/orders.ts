@@ -32,7 +32,8 @@ function addNeighbours(draft: Draft, order: Order, first: Clone, binds: boolean)
     const node = isUp(firstAction) ? placeOf(draft, instance) : (homeOf(instance) ?? seatOf(draft, instance));
     const [beside] = instancesOn(draft, first, firstAction, node);
     if (beside !== undefined) relate(draft, order, [beside], instance, binds);
-    else if (binds && isUp(firstAction) && isUp(thenAction)) relate(draft, order, [], instance, binds);
+    else if (binds && isUp(firstAction) && isUp(thenAction))
+      for (const each of new Set([instance, ...leavesOf(instance)])) relate(draft, order, [], each, binds);
   }
   const ends = endOf(draft, first, firstAction);
   for (const begin of beginOf(draft, then, thenAction)) bindAll(draft, begin, 'after', ends, reasonOf(order));

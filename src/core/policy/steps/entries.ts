@@ -36,9 +36,10 @@ function entriesOf(decision: Decision, primitive: Primitive, steps: readonly Ste
   if (handsOff(primitive) !== undefined) return [];
   if (active.length === 0) return begin(name, primitive, seat, outcome);
   const here = active.find(({ node }) => node === seat.node);
-  // What a migration has left behind is stopped without a word.
+  // What a migration has left behind is stopped without a word, unless it begins anew there.
+  const anew = outcome('start') === 'done' ? seat.node : undefined;
   const leaving = active.filter(
-    ({ node, migrating }) => (!migrating?.arrived || node === seat.node) && outcome('stop', node) !== 'unneeded',
+    ({ node, migrating }) => (!migrating?.arrived || node === anew) && outcome('stop', node) !== 'unneeded',
   );
   if (leaving.length === 0) return here === undefined ? [] : stay(name, primitive, here, seat, outcome);
   const failed = active.some(({ failure }) => failure !== undefined);

@@ -311,3 +311,13 @@ test('a failed migration without a date is over when both ends have stopped', ()
   expect(stepsOf(cluster)).toBe('stop a one, stop a two');
   expect(answerOf(cluster).revised.resources).toEqual({ a: {} });
 });
+
+test('what a migration has left is stopped without a word when it cannot begin anew', () => {
+  const cluster: Cluster = {
+    resources: movable,
+    quorum: false,
+    one: { did: { a: 'migrate_to=0' } },
+    two: { is: left, did: { a: 'migrate_from=0' } },
+  };
+  expect([actionsOf(cluster), stepsOf(cluster)]).toEqual(['', 'stop a one']);
+});

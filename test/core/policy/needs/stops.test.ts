@@ -111,3 +111,13 @@ test('what is promoted stays so beside a primary that is held back', () => {
   };
   expect(answerOf(cluster).revised.resources).toEqual({ a: { one: 'Promoted' }, b: {}, e: {} });
 });
+
+test('an interleaved group with none beside it is not said to start', () => {
+  const cluster: Cluster = {
+    resources:
+      clone('c', dummy('a'), stopped) + clone('d', `<group id="g">${dummy('b')}</group>`, { interleave: 'true' }),
+    constraints: order('c', 'd'),
+    nodes: ['one'],
+  };
+  expect(actionsOf(cluster)).toBe('');
+});
