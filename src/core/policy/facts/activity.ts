@@ -111,9 +111,9 @@ function followMigrations(
     if (to === undefined) continue;
     const there = found.get(to);
     const end = there?.migration?.operation === 'migrate_from' ? there.migration : undefined;
-    // One without a date has ended before what its source did next.
-    const endedS = migration.endedS || (source.sinceS ?? 0) - 1;
-    const isLater = endedS > 0 && (there?.sinceS ?? 0) > endedS;
+    // One without a date has ended before the stop on its source, and so before any on the target since.
+    const isStoppedSince = (there?.stoppedS ?? 0) >= (source.stoppedS || Number.POSITIVE_INFINITY);
+    const isLater = migration.endedS > 0 ? (there?.sinceS ?? 0) > migration.endedS : isStoppedSince;
     const wasFoundStopped = migration.failed && rung === stopped && unmanaged !== undefined;
     // Nobody has to look for it on a target that knows nothing of it, or starts it anew.
     const isUnexpected =

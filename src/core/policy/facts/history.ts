@@ -56,6 +56,8 @@ export interface Findings {
   plain?: boolean;
   /** When it was last started, stopped or found stopped. */
   sinceS?: number;
+  /** When it was stopped, if that is the last that was done with it. */
+  stoppedS?: number;
 }
 
 const changesRole: Readonly<Record<string, Rung>> = {
@@ -117,6 +119,7 @@ export function readHistory({ node, history }: Trace, expectations: Expectations
     if (!isExpected && remedy === 'ignore') found.ignored = true;
     if (!isExpected && outcome.probe) found.probeFailure = code;
     if (operation !== 'monitor' || meaning.is === 'stopped') found.sinceS = endedS;
+    if (operation !== 'monitor') found.stoppedS = operation === 'stop' && isExpected ? endedS : 0;
     // An agent that does not know how to monitor is no reason to leave the node.
     const refusal = operation === 'monitor' && !probe && code === 3 ? undefined : meaning.refuses;
     const isAbsent = probe && (code === 2 || code === 5);
