@@ -1,7 +1,8 @@
 /** S18: slow, greedy and mad clients on every control socket and the FIFO. The daemon stays on time, and others are served. */
 import { join } from 'node:path';
-import { connect } from '../../../src/client/connection.ts';
-import { expectAtMost, expectEqual, expectTrue, patienceMs } from '../expect.ts';
+import { ask, connect } from '../../../src/client/connection.ts';
+import { defaultLimits } from '../../../src/daemon/control/limits.ts';
+import { eventually, expectAtMost, expectEqual, expectTrue, patienceMs } from '../expect.ts';
 import { sleep } from '../machine.ts';
 import { Pair } from '../pair.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
@@ -71,7 +72,14 @@ async function endure(context: LabTestContext, pair: Pair, { kinds, seconds, tol
   expectAtMost(grownKb, growthLimitKb, 'kB that the daemon grew by');
   expectAtMost(after.lines - before.lines, logLinesLimit, 'lines in its log');
   if (crowd === undefined) return;
-  expectTrue((await pair.status(node1)) !== undefined, 'who comes after the crowd is served');
+  // The crowd has gone when its process has, but the daemon knows only when it has read so from each socket.
+  await eventually(
+    'who comes after the crowd is served',
+    () => ask(node1.path('/run/heartbeat'), 'status', {}, { timeoutMs: patienceMs }),
+    ({ ok }) => ok,
+    // Before places that were never given back would fall free as idle.
+    defaultLimits.idleMs / 2,
+  );
 }
 
 export const socketTests: readonly LabTest[] = [
