@@ -3,7 +3,8 @@
  * alone. Only what mandatory orders and groups say; the things are named as the daemon knows them.
  */
 import { infinity } from '../core/cib/values.ts';
-import { type Facts, type Group, type Primitive, primitivesOf, type Resource } from '../core/policy/model.ts';
+import type { Facts, Group, Primitive, Resource } from '../core/policy/model.ts';
+import { primitivesOf } from '../core/policy/resource-queries.ts';
 import { keyOf, roleKey } from './things.ts';
 
 /** By thing: those that stop before it. */

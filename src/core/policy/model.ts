@@ -266,33 +266,6 @@ export interface NodeRecord {
   readonly refused?: { readonly where: 'here' | 'anywhere'; readonly why: Reason };
 }
 
-/** What a resource belongs to in the end: itself, its group or its clone. */
-export function topOf(resource: Resource): Resource {
-  return resource.parent === undefined ? resource : topOf(resource.parent);
-}
-
-/** The resource and what it is in: what is said of a group or clone is said of all that is inside. */
-export function withParents(resource: Resource): readonly Resource[] {
-  return resource.parent === undefined ? [resource] : [resource, ...withParents(resource.parent)];
-}
-
-/** The primitives inside a resource, in order. */
-export function primitivesOf(resource: Resource): readonly Primitive[] {
-  if (resource.kind === 'primitive') return [resource];
-  return resource.kind === 'group' ? resource.members : resource.instances.flatMap(primitivesOf);
-}
-
-/** Where a primitive is, as far as its place is concerned: what is half moved is still where it came from. */
-export function homeOf({ active }: Primitive): Activity | undefined {
-  return (
-    active.find(({ migrating }) => migrating?.arrived === false) ??
-    active.find(({ migrating }) => migrating === undefined)
-  );
-}
-
-/** Why nothing may be done with it. */
-export const handsOff = ({ blocked, options }: Primitive): Reason | undefined => blocked ?? options.unmanaged;
-
 // ---- Layer 2: wishes --------------------------------------------------------------------------------------------------
 
 /** One contribution to the placement of one resource. Minus infinity is a ban. */

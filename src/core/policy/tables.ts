@@ -1,7 +1,8 @@
 /** The state of a cluster in words: nodes, and where each resource has which role. */
 import { infinity, parseScore } from '../cib/values.ts';
 import type { ResourceTable } from './answer.ts';
-import { type Facts, type Node, type Primitive, primitivesOf, promoted, type Resource, topOf } from './model.ts';
+import { type Facts, type Node, type Primitive, promoted, type Resource } from './model.ts';
+import { primitivesOf, topOf } from './resource-queries.ts';
 
 export function nodeStates(facts: Facts): Record<string, string> {
   return Object.fromEntries(facts.nodes.map((node) => [node.name, stateOf(facts, node)]));

@@ -1,6 +1,7 @@
 /** Where things are, as the status of a configuration says it. */
 import type { Cib } from '../../core/cib/model.ts';
-import { type Facts, primitivesOf, promoted } from '../../core/policy/model.ts';
+import { type Facts, promoted } from '../../core/policy/model.ts';
+import { primitivesOf } from '../../core/policy/resource-queries.ts';
 import { outlookOn } from './outlook.ts';
 
 export interface Place {

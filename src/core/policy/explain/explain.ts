@@ -2,7 +2,8 @@
 import type { RawElement } from '../../cib/model.ts';
 import { infinity, printScore } from '../../cib/values.ts';
 import type { Decision, Need, Node, Primitive, Reason, Resource, Step, Wish } from '../model.ts';
-import { handsOff, primitivesOf, promoted, topOf, withParents } from '../model.ts';
+import { promoted } from '../model.ts';
+import { handsOff, primitivesOf, topOf, withParents } from '../resource-queries.ts';
 import { endings } from '../steps/ends.ts';
 import { cloneAround } from '../tables.ts';
 import { causeOf, cureOf } from './phrases.ts';

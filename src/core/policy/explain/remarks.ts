@@ -2,7 +2,8 @@
 import { odditiesIn } from '../../cib/oddities.ts';
 import { parseBoolean, parseInteger } from '../../cib/values.ts';
 import { optionNamed } from '../../cib/vocabulary.ts';
-import { type Decision, type Facts, type Primitive, primitivesOf, type Resource, type Warning } from '../model.ts';
+import type { Decision, Facts, Primitive, Resource, Warning } from '../model.ts';
+import { primitivesOf } from '../resource-queries.ts';
 import { causeOf } from './phrases.ts';
 
 export function remarksOn(decision: Decision): Warning[] {

@@ -21,7 +21,8 @@ import type {
   Rung,
   TicketDemand,
 } from '../model.ts';
-import { handsOff, promoted } from '../model.ts';
+import { promoted } from '../model.ts';
+import { handsOff } from '../resource-queries.ts';
 import { cloneAround } from '../tables.ts';
 import { rungs } from './operations.ts';
 import { optional, type Reading } from './reading.ts';

@@ -1,7 +1,8 @@
 /** Layer 1: what is configured and what is so. */
 import type { Cib } from '../../cib/model.ts';
 import type { Environment, Facts, Node, Primitive, Resource, TicketDemand } from '../model.ts';
-import { primitivesOf, stopped } from '../model.ts';
+import { stopped } from '../model.ts';
+import { primitivesOf } from '../resource-queries.ts';
 import { readConstraints } from './constraints.ts';
 import { fitnessOf } from './fitness.ts';
 import { closedBecause, readNodes } from './nodes.ts';

@@ -1,6 +1,7 @@
 /** The agent's word: how fit for promotion it has found an instance on a node. */
 import { parseScore } from '../../cib/values.ts';
-import { type Node, type Primitive, primitivesOf, type Resource } from '../model.ts';
+import type { Node, Primitive, Resource } from '../model.ts';
+import { primitivesOf } from '../resource-queries.ts';
 import { cloneAround } from '../tables.ts';
 
 /** Of a group the members' scores are added up, as plain numbers. */

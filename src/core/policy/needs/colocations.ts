@@ -1,6 +1,7 @@
 /** Where one must be with another, it does not start while the other is held back, and stops when the other has to. */
 import { infinity } from '../../cib/values.ts';
-import { type Colocation, handsOff, promoted, type Rung, topOf } from '../model.ts';
+import { type Colocation, promoted, type Rung } from '../model.ts';
+import { handsOff, topOf } from '../resource-queries.ts';
 import { bind, type Draft, leavesOf } from '../steps/draft.ts';
 import { beginOf, endOf, undoOf } from '../steps/ends.ts';
 

@@ -1,5 +1,6 @@
 /** A resource inside a container starts after it and stops before it; where its failure says so, the container restarts. */
-import { type Activity, handsOff, type Step } from '../model.ts';
+import type { Activity, Step } from '../model.ts';
+import { handsOff } from '../resource-queries.ts';
 import { bind, bindAll, type Draft, type Ladder } from '../steps/draft.ts';
 import { addDown } from '../steps/ladder.ts';
 

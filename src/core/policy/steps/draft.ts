@@ -75,6 +75,6 @@ export function bindAll(draft: Draft, step: Step, bond: Need['bond'], others: re
   for (const other of others) bind(draft, step, bond, [other], why);
 }
 
-export { primitivesOf as leavesOf } from '../model.ts';
+export { primitivesOf as leavesOf } from '../resource-queries.ts';
 
 export { cloneAround as cloneOf } from '../tables.ts';

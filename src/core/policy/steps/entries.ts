@@ -2,7 +2,8 @@
 import type { ActionEntry, TransitionEntry } from '../answer.ts';
 import { append } from '../facts/sets.ts';
 import type { Activity, Decision, Primitive, Resource, Rung, Seat, Step, Verdict } from '../model.ts';
-import { handsOff, promoted, started } from '../model.ts';
+import { promoted, started } from '../model.ts';
+import { handsOff } from '../resource-queries.ts';
 import { isPassedOver, knownName } from '../tables.ts';
 import { cloneOf } from './draft.ts';
 import { fenceActionOf } from './fencing.ts';

@@ -3,7 +3,8 @@
  * is not wanted for its own sake is there all the same, for what others may ask of it.
  */
 import type { Activity, Node, Primitive, Reason, Seat, Step, Verdict } from '../model.ts';
-import { handsOff, promoted, topOf } from '../model.ts';
+import { promoted } from '../model.ts';
+import { handsOff, topOf } from '../resource-queries.ts';
 import { isPassedOver } from '../tables.ts';
 import { addStep, bind, bindAll, cloneOf, type Draft, type Ladder } from './draft.ts';
 import { afterFencing, stopByFencing } from './fencing.ts';

@@ -1,6 +1,7 @@
 /** Marks of groups and clones: the moments that others can wait for, such as "all of them run". */
 import type { Clone, Group, OrderedAction, Reason, Resource, Step } from '../model.ts';
-import { promoted, started, withParents } from '../model.ts';
+import { promoted, started } from '../model.ts';
+import { withParents } from '../resource-queries.ts';
 import { addMark, bind, bindAll, type Draft, leavesOf, type Marks } from './draft.ts';
 import { beginOf, endings, endOf, isUp } from './ends.ts';
 

@@ -1,6 +1,7 @@
 /** Recurring operations: each role has its own, they begin when the role is reached and end with it. */
 import type { Node, NodeRecord, OperationSetting, Primitive, Rung, Step } from '../model.ts';
-import { handsOff, promoted, started } from '../model.ts';
+import { promoted, started } from '../model.ts';
+import { handsOff } from '../resource-queries.ts';
 import { addStep, bind, cloneOf, type Draft, type Ladder } from './draft.ts';
 
 const monitoring = { rule: 'monitoring' };

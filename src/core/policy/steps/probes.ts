@@ -1,6 +1,7 @@
 /** Probes: before a resource starts anywhere, every node is asked whether it already runs there. */
 import { append } from '../facts/sets.ts';
-import { type Node, type Primitive, type Resource, type Step, withParents } from '../model.ts';
+import type { Node, Primitive, Resource, Step } from '../model.ts';
+import { withParents } from '../resource-queries.ts';
 import { addStep, bind, cloneOf, type Draft } from './draft.ts';
 
 const unknownState = { rule: 'unknown-state' };

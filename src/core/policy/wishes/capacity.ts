@@ -1,6 +1,7 @@
 /** What nodes have room for, where the placement strategy asks for that. */
 import { infinity } from '../../cib/values.ts';
-import { type Facts, type Placement, type Primitive, primitivesOf } from '../model.ts';
+import type { Facts, Placement, Primitive } from '../model.ts';
+import { primitivesOf } from '../resource-queries.ts';
 import { isUsable, type Points } from './board.ts';
 import type { Parties } from './parties.ts';
 

@@ -5,7 +5,8 @@
 import { compareText } from '../../base/types.ts';
 import { infinity } from '../../cib/values.ts';
 import { append, ranked } from '../facts/sets.ts';
-import { type Colocation, type Facts, type Group, primitivesOf, type Resource, started } from '../model.ts';
+import { type Colocation, type Facts, type Group, type Resource, started } from '../model.ts';
+import { primitivesOf } from '../resource-queries.ts';
 import { added, type Board, isUsable, type Points } from './board.ts';
 
 /** Ties are colocations between what is really seated: members instead of their group. */

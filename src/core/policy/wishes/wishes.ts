@@ -3,7 +3,8 @@ import { addScores, infinity } from '../../cib/values.ts';
 import { fitnessOf } from '../facts/fitness.ts';
 import { append } from '../facts/sets.ts';
 import type { Facts, Node, Primitive, Reason, Resource } from '../model.ts';
-import { primitivesOf, promoted, stopped, withParents } from '../model.ts';
+import { promoted, stopped } from '../model.ts';
+import { primitivesOf, withParents } from '../resource-queries.ts';
 import { cloneAround } from '../tables.ts';
 import { added, Board, isUsable } from './board.ts';
 
