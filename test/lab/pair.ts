@@ -68,7 +68,9 @@ export class Pair {
 
   /** Waits until every running host sees all of them active and no group is on its way. */
   async settled(timeoutMs = patienceMs): Promise<void> {
-    for (const host of this.lab.hosts.filter((one) => one.running && this.daemons.has(one.name))) {
+    const hosts = this.lab.hosts.filter((one) => one.running && this.daemons.has(one.name));
+    // Twice: the first may have been asked just before it began something, and the second before it heard of that.
+    for (const host of [...hosts, ...hosts]) {
       await eventually(
         `${host.name} sees both nodes active and its groups at rest`,
         () => this.status(host),

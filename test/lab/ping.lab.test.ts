@@ -124,6 +124,11 @@ export const pingTests: readonly LabTest[] = [
     await pair.startBoth();
     const outdater = (host: Host, peer: string, resource: string) =>
       pair.run(host, 'drbd-peer-outdater', '-r', resource, '-p', peer, '-t', '5').then(({ code }) => code);
+    await eventually(
+      'node1 runs the group',
+      () => pair.status(node1),
+      (report) => report?.groups[0]?.holdings['node1'] === 'running',
+    );
     expectEqual(drbdCalls(node1), ['primary data0'], 'node1 owns the group: drbdadm there');
     expectEqual(await outdater(node1, 'node2', 'data0'), 4, 'node2 is secondary: outdated');
     expectEqual(drbdCalls(node2), ['outdate data0'], 'drbdadm on node2');
