@@ -170,13 +170,15 @@ it('ends what a dead host had in flight before it answers a daemon', async () =>
   const hand = await daemon();
   void hand.run('start', script('web')).catch(() => undefined);
   await until(() => harness.runs(script('web')));
-  const record = readFileSync(join(harness.runDir, 'host-inventory.ndjson'), 'utf8')
-    .trim()
-    .split('\n')
-    .map((line) => JSON.parse(line))
-    .at(-1);
-  const pid = record.process.pid as number;
-  expect(isAlive(pid)).toBe(true);
+  const notedPid = (): number | undefined =>
+    readFileSync(join(harness.runDir, 'host-inventory.ndjson'), 'utf8')
+      .split('\n')
+      .slice(0, -1)
+      .map((line) => JSON.parse(line))
+      .at(-1)?.process?.pid;
+  // The script may be under way before the host has written it down: until then the last process is its status.
+  await until(() => notedPid() !== undefined && isAlive(notedPid()!));
+  const pid = notedPid()!;
   process.kill(hand.hello.hostPid, 'SIGKILL');
   await until(() => hand.ready.length > 0);
   expect(isAlive(pid)).toBe(false);
