@@ -172,9 +172,12 @@ async function outOfDescriptors(context: LabTestContext): Promise<void> {
   const scene = await openScene(context, { pairbeatConf: 'monitor_interval 200ms\n' });
   const { pair, node1, node2, probe } = scene;
   const [daemon, agentHost] = [pair.daemon(node2).pid, agentHostOf(node2)];
-  for (const pid of [daemon, agentHost]) await limitDescriptors(node2, pid, firstFreeDescriptor(pid));
-  const answer = await ask(node2.path('/run/heartbeat'), 'status', {}, { timeoutMs: 500 });
-  expectTrue(!answer.ok, 'no descriptor is left for a client', answer);
+  // What is open while they are counted, such as the connection of the last question, may be free a moment later.
+  const askAtTheLimit = async () => {
+    for (const pid of [daemon, agentHost]) await limitDescriptors(node2, pid, firstFreeDescriptor(pid));
+    return ask(node2.path('/run/heartbeat'), 'status', {}, { timeoutMs: 500 });
+  };
+  await eventually('no descriptor is left for a client', askAtTheLimit, (answer) => !answer.ok);
   await sleep(500);
   const seen = await pair.status(node1);
   expectEqual(
