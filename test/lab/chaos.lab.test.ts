@@ -1,4 +1,5 @@
 /** The chaos lab in small: its observer sees what it must see, and a few seconds of faults leave the pair whole. */
+import { existsSync } from 'node:fs';
 import { groups, nodeNames } from '../chaos/configuration.ts';
 import type { Episode, PlannedFault } from '../chaos/plan.ts';
 import { spanOf } from '../chaos/report.ts';
@@ -20,11 +21,14 @@ export const chaosTests: readonly LabTest[] = [
       const [{ address, service }] = groups as [(typeof groups)[number]];
       for (const name of nodeNames) world.supervisors.get(name)!.holdDaemon();
       const hosts = nodeNames.map((name) => world.lab.host(name));
+      // A machine runs before it has its devices. The file is written after the boot, as the watcher is told of the machine.
       await eventually(
-        'both machines are watched',
-        () => world.watcher.holders(),
-        () => hosts.every((host) => host.running),
+        'both machines have booted',
+        () => hosts.every((host) => host.running && existsSync(host.path('/run/chaos-boot'))),
+        Boolean,
       );
+      // It answers in order: after this it watches both.
+      await world.watcher.holders();
       for (const host of hosts) {
         await host.exec(['/etc/ha.d/resource.d/writer', service, 'stop']);
         await host.exec(['ip', 'address', 'add', `${address}/24`, 'dev', 'eth0']);

@@ -8,7 +8,7 @@ import { openScene } from './scene.ts';
 
 export const differenceTests: readonly LabTest[] = [
   labTest('files that differ are told on both nodes, line by line, until they agree', async (context) => {
-    const { pair, node1, node2 } = await openScene(context, { start: false, deadtimeMs: 1000 });
+    const { pair, node1, node2 } = await openScene(context, { start: false });
     const file = join(node2.configurationDirectory, 'ha.cf');
     const right = readFileSync(file, 'utf8');
     writeFileSync(file, right.replace(/^warntime .*$/m, 'warntime 444ms'));

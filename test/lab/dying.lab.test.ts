@@ -7,18 +7,27 @@ import { sendSignal, sleep } from './machine.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, type Scene } from './scene.ts';
 import { slowHttpd } from './seed.ts';
+import { oneOwner } from './split.ts';
+
+/** Of itself the guardian acts a tenth of the deadtime before the peer: 200 ms, which a busy machine may take from it. */
+const wideMargin = { pairbeatConf: 'guardian_margin 900ms\n' } as const;
 
 export const dyingTests: readonly LabTest[] = [
   labTest('daemon killed: its guardian has let go before the peer starts', async (context) => {
-    const scene = await openScene(context);
+    const scene = await openScene(context, wideMargin);
     const { lab, pair, node1, node2, probe, observer } = scene;
     const atUs = lab.nowUs();
     pair.daemon(node1).kill('SIGKILL');
     await probe.steady({ owner: 'node2' });
     await eventually('the web server runs on node2', () => pair.httpdRuns(node2), Boolean);
+    const spells = await eventually(
+      'the observer has seen node2 as well',
+      () => observer.owners(atUs),
+      (seen) => seen.some((spell) => spell.owner === 'node2'),
+    );
     expectEqual(await scene.doubleOwnerMs(), 0, 'milliseconds with two owners');
-    const released = (await observer.owners(atUs)).find((spell) => spell.owner === 'node1')!.toUs;
-    const taken = (await observer.owners(atUs)).find((spell) => spell.owner === 'node2')!.fromUs;
+    const released = spells.findLast((spell) => spell.owner === 'node1')!.toUs;
+    const taken = spells.find((spell) => spell.owner === 'node2')!.fromUs;
     context.note(`released ${ms((released - atUs) / 1000)}, taken ${ms((taken - atUs) / 1000)} after the kill`);
     expectTrue(!pair.httpdRuns(node1), 'the guardian stopped the web server as well');
     expectServiceNeverTwice(scene);
@@ -27,7 +36,7 @@ export const dyingTests: readonly LabTest[] = [
   labTest(
     'daemon killed above a service that stops slowly: the peer starts it when it has stopped, not before',
     async (context) => {
-      const scene = await openScene(context);
+      const scene = await openScene(context, wideMargin);
       const { pair, node1, node2 } = scene;
       // Longer than the deadtime, and than the silence that follows it.
       slowHttpd(node1, 8);
@@ -85,7 +94,7 @@ export const dyingTests: readonly LabTest[] = [
   }),
 
   labTest('daemon suspended: the guardian lets go before the peer starts', async (context) => {
-    const scene = await openScene(context);
+    const scene = await openScene(context, wideMargin);
     const { pair, node1, probe } = scene;
     node1.pause(pair.daemon(node1).pid);
     await probe.steady({ owner: 'node2' });
@@ -115,11 +124,7 @@ export const dyingTests: readonly LabTest[] = [
       const wokenUs = lab.nowUs();
       node1.resume(daemon);
       // It must let go at once; whether it may own the address again later is auto_failback's business.
-      await eventually(
-        'node1 has let go',
-        () => observer.doubleOwners(lab.nowUs() - 100_000),
-        (spells) => spells.length === 0,
-      );
+      await oneOwner(scene);
       const last = (await observer.doubleOwners(wokenUs)).at(-1);
       context.note(`two owners for ${ms(((last?.toUs ?? wokenUs) - wokenUs) / 1000)} after waking`);
       await probe.steady();

@@ -2,12 +2,13 @@
  * Somebody on the service network who can listen and send, but does not know the key: records the pair's broadcasts,
  * then floods both nodes with replays, truncated and altered copies, noise and oversized datagrams. Prints what it did.
  *
- * Started as: hostile-main SECONDS
+ * Started as: hostile-main SECONDS DATAGRAMS; on a busy machine it goes on after the seconds until it has sent more than so many.
  */
 import { randomBytes } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 
 const seconds = Number(process.argv[2] ?? '4');
+const datagramsLeast = Number(process.argv[3] ?? '0');
 const port = 694;
 const targets = ['192.168.1.6', '192.168.1.8', '192.168.1.255'];
 const captured: Buffer[] = [];
@@ -24,14 +25,14 @@ socket.bind(port, () => {
 });
 
 function attack(): void {
-  const rounds = setInterval(() => {
+  const untilMs = performance.now() + seconds * 1000;
+  setInterval(() => {
+    if (performance.now() >= untilMs && datagrams > datagramsLeast) {
+      console.log(JSON.stringify({ captured: captured.length, datagrams }));
+      process.exit(0);
+    }
     for (let count = 0; count < 10; count += 1) for (const target of targets) send(hostileDatagram(), target);
   }, 10);
-  setTimeout(() => {
-    clearInterval(rounds);
-    console.log(JSON.stringify({ captured: captured.length, datagrams }));
-    process.exit(0);
-  }, seconds * 1000);
 }
 
 function send(bytes: Buffer, target: string): void {

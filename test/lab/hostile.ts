@@ -7,9 +7,13 @@ export interface HostileReport {
   readonly datagrams: number;
 }
 
-export async function startHostile(machine: Machine, options: { seconds: number }): Promise<HostileReport> {
+/** For so many seconds, and until it has sent more than so many datagrams. */
+export async function startHostile(
+  machine: Machine,
+  options: { seconds: number; datagrams: number },
+): Promise<HostileReport> {
   const script = join(import.meta.dirname, 'hostile-main.js');
-  const result = await machine.exec([process.execPath, script, String(options.seconds)]);
+  const result = await machine.exec([process.execPath, script, String(options.seconds), String(options.datagrams)]);
   if (result.code !== 0) throw new Error(`the attacker failed: ${result.stderr}`);
   return JSON.parse(result.stdout) as HostileReport;
 }

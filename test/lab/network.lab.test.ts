@@ -6,15 +6,16 @@ import { sleep } from './machine.ts';
 import { program } from './pair.ts';
 import { neighbourOf } from './probe.ts';
 import { type LabTest, labTest } from './runner.ts';
-import { ms, openScene, type Scene } from './scene.ts';
+import { ms, openScene } from './scene.ts';
 import { seedAddress } from './seed.ts';
+import { oneOwner, splitPair } from './split.ts';
 
 export const networkTests: readonly LabTest[] = [
   labTest(
     'links cut for three seconds and healed: one owner again, and the one before the split was never interrupted',
     async (context) => {
       // The keepalive link is a network of its own, so that the client sees both hosts all the time.
-      const scene = await openScene(context, { links: ['bcast eth1'], pairbeatConf: 'detour off\n' });
+      const scene = await openScene(context, splitPair);
       const { lab, pair, node1, node2, probe, observer } = scene;
       const removed = await watchRemovals(node1);
       await node2.cut({ device: 'eth1' });
@@ -120,7 +121,7 @@ export const networkTests: readonly LabTest[] = [
       const before = await pair.status(node2);
       const removed = await watchRemovals(node1);
       const atUs = lab.nowUs();
-      const sent = await startHostile(lab.client, { seconds: 4 });
+      const sent = await startHostile(lab.client, { seconds: 4, datagrams: 2000 });
       context.note(`${sent.datagrams} hostile datagrams`);
       expectTrue(sent.captured > 0 && sent.datagrams > 2000, 'the attack took place', sent);
       await sleep(500);
@@ -156,10 +157,12 @@ export const networkTests: readonly LabTest[] = [
     });
     const { lab, pair, node1, probe } = scene;
     const standbyUs = lab.nowUs();
-    await pair.run(node1, 'hb_standby');
+    expectEqual((await pair.run(node1, 'hb_standby')).code, 0, 'exit code of hb_standby');
     await probe.steady({ owner: 'node2' });
     const standby = await probe.outage(standbyUs);
-    await pair.run(node1, 'hb_takeover');
+    // The address answers before node1 has heard that the handover is over; until then it refuses another one.
+    await pair.settled();
+    expectEqual((await pair.run(node1, 'hb_takeover')).code, 0, 'exit code of hb_takeover');
     await probe.steady({ owner: 'node1' });
     await pair.settled();
     const atUs = node1.crash();
@@ -173,18 +176,13 @@ export const networkTests: readonly LabTest[] = [
       links: ['ucast eth0 192.168.1.6', 'ucast eth0 192.168.1.8', 'mcast eth1 225.0.0.1 694 1 0'],
     });
     const { pair, node1, node2, probe } = scene;
-    const report = await pair.status(node1);
-    const peer = report?.nodes.find((node) => node.name === 'node2');
-    expectTrue(
-      peer?.links.some((link) => link.link.startsWith('ucast/') && link.up) === true,
-      'the ucast link is up',
-      peer,
-    );
-    expectTrue(
-      peer?.links.some((link) => link.link.startsWith('mcast/') && link.up) === true,
-      'the mcast link is up',
-      peer,
-    );
+    // One link is enough for the pair to settle.
+    for (const kind of ['ucast', 'mcast'])
+      await eventually(
+        `the ${kind} link is up`,
+        async () => (await pair.status(node1))?.nodes.find((node) => node.name === 'node2'),
+        (peer) => peer?.links.some((link) => link.link.startsWith(`${kind}/`) && link.up) === true,
+      );
     node1.crash();
     await probe.steady({ owner: 'node2' });
     expectTrue(
@@ -193,15 +191,6 @@ export const networkTests: readonly LabTest[] = [
     );
   }),
 ];
-
-/** Waits until two hosts have no longer answered for the address. */
-async function oneOwner({ lab, observer }: Scene): Promise<void> {
-  await eventually(
-    'one owner',
-    () => observer.doubleOwners(lab.nowUs() - 200_000),
-    (spells) => spells.length === 0,
-  );
-}
 
 const total = (counters: Readonly<Record<string, number>>): number =>
   Object.entries(counters)

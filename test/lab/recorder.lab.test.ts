@@ -1,4 +1,5 @@
 /** The flight recorder of real daemons: what they wrote down is enough to make every decision again. */
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { MergedTimeline } from '../../src/core/journal/timeline/merged.ts';
 import { eventually, expectEqual, expectTrue } from './expect.ts';
@@ -7,7 +8,8 @@ import { keepJournals } from './keep-journals.ts';
 import { sleep } from './machine.ts';
 import type { Pair } from './pair.ts';
 import { type LabTest, labTest } from './runner.ts';
-import { openScene } from './scene.ts';
+import { openScene, type Scene } from './scene.ts';
+import { oneOwner, splitPair } from './split.ts';
 
 interface ReplayAnswer {
   readonly replay: {
@@ -71,22 +73,20 @@ export const recorderTests: readonly LabTest[] = [
   labTest(
     'a split that heals: the timeline of both journals says what both owned, and for how long',
     async (context) => {
-      const { lab, pair, node1, node2, observer } = await openScene(context, {
-        links: ['bcast eth1'],
-        pairbeatConf: 'detour off\n',
-      });
+      const scene = await openScene(context, splitPair);
+      const { pair, node1, node2, observer } = scene;
       await node2.cut({ device: 'eth1' });
-      await eventually(
-        'both run the web server',
-        () => [pair.httpdRuns(node1), pair.httpdRuns(node2)],
-        ([one, two]) => one === true && two === true,
-      );
+      // By the daemons' word: a journal knows of a start when the agent has answered.
+      for (const host of [node1, node2])
+        await eventually(
+          `${host.name} runs the group and takes its peer for dead`,
+          () => pair.status(host),
+          (status) =>
+            status?.groups[0]?.holdings[host.name] === 'running' && status.nodes.some((one) => one.status === 'dead'),
+        );
+      expectTrue(pair.httpdRuns(node1) && pair.httpdRuns(node2), 'both run the web server');
       await node2.heal({ device: 'eth1' });
-      await eventually(
-        'one owner',
-        () => observer.doubleOwners(lab.nowUs() - 200_000),
-        (spells) => spells.length === 0,
-      );
+      await oneOwner(scene);
       await pair.settled();
       const seenMs = (await observer.doubleOwners()).reduce(
         (sum, spell) => sum + (spell.toUs - spell.fromUs) / 1000,
@@ -94,19 +94,20 @@ export const recorderTests: readonly LabTest[] = [
       );
       // A second or so of quiet steps is held back.
       await sleep(1500);
+      // One message a second is noted as sent; its arrival is among the quiet steps of the other node, up to a second later.
+      const timeline = await eventually(
+        'both journals tell of messages in both directions, and of the end of the split',
+        () => timelineOf(scene),
+        ({ clocks, both }) => clocks?.by === 'messages' && both.every(({ end }) => end !== 'ends'),
+      );
       keepJournals(node1, node2);
-      const file = join(lab.host('node2').stateDirectory, 'for-the-other.ndjson');
-      const exported = await pair.run(node2, 'pairbeat', 'timeline', '--export', file);
-      expectEqual(exported.code, 0, `exit code of the export (${exported.stderr})`);
-      const { stdout, stderr } = await pair.run(node1, 'pairbeat', 'timeline', '--last', '--peer', file, '--json');
-      const { timeline } = JSON.parse(stdout || stderr) as { timeline: MergedTimeline };
       const address = timeline.both.filter(({ resource }) => resource.includes('192.168.1.100'));
       const toldMs = address.reduce((sum, { ms: each }) => sum + each, 0);
-      const { uncertaintyUs = 0, offsetUs = 0, by } = timeline.clocks ?? {};
+      const { uncertaintyUs = 0, offsetUs = 0 } = timeline.clocks ?? {};
       context.note(
         `both owned the address for ${toldMs.toFixed(1)} ms, the observer saw ${seenMs.toFixed(1)} ms; clocks within ${uncertaintyUs} us`,
       );
-      expectEqual([address.length, by], [1, 'messages'], 'times that both owned the address, clocks compared by');
+      expectEqual(address.length, 1, 'times that both owned the address');
       expectTrue(toldMs > 0, 'the time has a length', timeline.both);
       // Both hosts of the lab have one clock.
       expectTrue(
@@ -128,4 +129,14 @@ async function replay(pair: Pair, on: Host, of: Host): Promise<ReplayAnswer> {
   const { stdout, stderr } = await pair.run(on, 'pairbeat', 'replay', join(of.stateDirectory, 'journal'), '--json');
   if (stdout === '') throw new Error(stderr);
   return JSON.parse(stdout) as ReplayAnswer;
+}
+
+/** The last incident as node1 tells it, with what node2 has exported for it. */
+async function timelineOf({ pair, node1, node2 }: Scene): Promise<MergedTimeline> {
+  const file = join(node2.stateDirectory, 'for-the-other.ndjson');
+  rmSync(file, { force: true });
+  const exported = await pair.run(node2, 'pairbeat', 'timeline', '--export', file);
+  expectEqual(exported.code, 0, `exit code of the export (${exported.stderr})`);
+  const { stdout, stderr } = await pair.run(node1, 'pairbeat', 'timeline', '--last', '--peer', file, '--json');
+  return (JSON.parse(stdout || stderr) as { timeline: MergedTimeline }).timeline;
 }

@@ -50,7 +50,8 @@ export const returningTests: readonly LabTest[] = [
       const scene = await openScene(context, { links: ['bcast eth0', 'bcast eth1'], initdeadMs: 10_000 });
       const { pair, node1, node2 } = scene;
       const backup = join(node1.storage, 'backup');
-      cpSync(node1.stateDirectory, backup, { recursive: true, filter: (file) => !file.endsWith('fifo') });
+      // What is being written has another name a moment later.
+      cpSync(node1.stateDirectory, backup, { recursive: true, filter: (file) => !/(fifo|\.new)$/.test(file) });
       for (let restart = 0; restart < 2; restart++) {
         await pair.stop(node1);
         await pair.start(node1);
@@ -82,6 +83,9 @@ function restore(host: Host, backup: string): void {
 }
 
 async function expectOneServer({ pair, node1, node2, doubleOwnerMs }: Scene): Promise<void> {
-  expectTrue(pair.httpdRuns(node1) !== pair.httpdRuns(node2), 'the web server runs on exactly one node');
+  // Both nodes are at rest for a moment before a failback begins, and in the middle of it the web server runs nowhere.
+  await eventually('the web server runs on node1', () => pair.httpdRuns(node1), Boolean);
+  await pair.settled();
+  expectTrue(pair.httpdRuns(node1) && !pair.httpdRuns(node2), 'the web server runs on node1 only');
   expectEqual(await doubleOwnerMs(), 0, 'two owners');
 }

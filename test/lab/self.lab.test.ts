@@ -43,7 +43,12 @@ export const selfTests: readonly LabTest[] = [
     expectEqual(await observer.doubleOwners(), [], 'two owners before');
     const beganMs = performance.now();
     await own(node2);
-    await sleep(100);
+    // A tenth of a second in which the observer ran: it asks every 2 ms, but not while the machine holds it back.
+    await eventually(
+      'two hosts have answered fifty questions',
+      () => observer.doubleOwners(),
+      (seen) => seen.reduce((sum, { questions }) => sum + questions, 0) >= 50,
+    );
     await disown(node2);
     // A busy machine sleeps longer than it was told: what counts is how long there really were two.
     const plantedMs = performance.now() - beganMs;
@@ -51,6 +56,12 @@ export const selfTests: readonly LabTest[] = [
     expectEqual([...new Set(spells.map(({ owners }) => owners.join()))], ['node1,node2'], 'two owners');
     const seenMs = (spells.at(-1)!.toUs - spells[0]!.fromUs) / 1000;
     expectTrue(seenMs >= 90 && seenMs <= plantedMs + 100, 'for as long as they were planted', seenMs, plantedMs);
+    // Questions that are 10 ms apart make a spell each.
+    expectTrue(
+      spells.some(({ questions }) => questions > 1),
+      'it asks often enough for what is that short',
+      spells,
+    );
   }),
 
   labTest('the lab: cables can be cut in one direction', async (context) => {

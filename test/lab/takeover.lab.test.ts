@@ -1,7 +1,7 @@
 /** The main job: the address and the service move when they should, once, and quickly. */
 import { accountOf } from '../demo/failover-account.ts';
 import { watchRemovals } from './address-watch.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
+import { eventually, expectEqual, expectTrue, patienceMs } from './expect.ts';
 import { sleep } from './machine.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, quickTimers } from './scene.ts';
@@ -85,7 +85,8 @@ export const takeoverTests: readonly LabTest[] = [
   }),
 
   labTest('a graceful stop hands over before the daemon ends', async (context) => {
-    const { lab, pair, node1, node2, probe, doubleOwnerMs } = await openScene(context);
+    // Longer than any wait below: neither the peer nor the agent host may act on silence.
+    const { lab, pair, node1, node2, probe, doubleOwnerMs } = await openScene(context, { deadtimeMs: 3 * patienceMs });
     const atUs = lab.nowUs();
     expectEqual(await pair.stop(node1), 0, 'exit code of the daemon');
     await probe.steady({ owner: 'node2' });
@@ -94,8 +95,12 @@ export const takeoverTests: readonly LabTest[] = [
     await eventually('the web server follows', () => pair.httpdRuns(node2), Boolean);
     expectTrue(!pair.httpdRuns(node1), 'nothing is left running on node1');
     expectEqual(await doubleOwnerMs(), 0, 'two owners');
-    const left = node1.processes().map((process) => process.argv.join(' '));
-    expectEqual(left, [], 'no process is left on node1');
+    // The daemon dismisses its agent host, and does not wait for it.
+    await eventually(
+      'no process is left on node1',
+      () => node1.processes().map((process) => process.argv.join(' ')),
+      (left) => left.length === 0,
+    );
   }),
 
   labTest('auto_failback on: a node that returns gets its resources back', async (context) => {

@@ -30,6 +30,8 @@ const batch = Math.min(64, Math.ceil(packetsPerSecond / 50));
 const seconds = Number(secondsText ?? '2');
 const recordedMax = 64;
 const recordingUs = 400_000;
+/** For a first packet, when the machine holds both daemons back. */
+const patienceUs = 20_000_000;
 const port = 694;
 const noise = randomBytes(60_000);
 const kinds = ['garbage', 'replay', 'spoofed', 'forged', 'strangers'];
@@ -40,7 +42,8 @@ const nowUs = fastBootClock();
 const recorded: Recorded[] = [];
 let number = 0;
 
-record(nowUs() + recordingUs);
+const giveUpUs = nowUs() + patienceUs;
+while (recorded.length === 0 && nowUs() < giveUpUs) record(nowUs() + recordingUs);
 if (recorded.length === 0) throw new Error('nothing of the pair was heard');
 runAtRealTimePriority(60);
 const beganUs = nowUs();
@@ -64,12 +67,15 @@ function readOn(): void {
   }
 }
 
-/** Keeps to the rate: what the machine held back is made up for, at most a tenth of a second of it. */
+/**
+ * Keeps to the rate: what the machine held back is made up for, at most a tenth of a second of it. So much is sent in any case,
+ * however late it gets.
+ */
 function attack(fromUs: number, untilUs: number): { readonly datagrams: number; readonly frames: number } {
   let datagrams = 0;
   let frames = 0;
   let readUs = fromUs;
-  for (let now = fromUs; now < untilUs; now = nowUs()) {
+  for (let now = fromUs; now < untilUs || datagrams <= packetsPerSecond / 10; now = nowUs()) {
     const due = Math.min(((now - fromUs) * packetsPerSecond) / 1e6 - datagrams, packetsPerSecond / 10);
     if (due < batch) {
       wait(((batch - due) * 1e6) / packetsPerSecond);

@@ -2,13 +2,16 @@
  * Clients of the control sockets and of the FIFO as nobody should write them, all at once, for some seconds. Prints what they were told:
  * how often each problem code came, and how many answers.
  *
- * Started as: greedy-main RUN_DIRECTORY SECONDS KIND ...
+ * Started as: greedy-main RUN_DIRECTORY SECONDS CODE,CODE KIND ...; after the seconds it goes on until each of the codes has come.
  */
 import { createWriteStream } from 'node:fs';
 import { createConnection, type Socket } from 'node:net';
 import { join } from 'node:path';
 
-const [, , runDirectory = '/run/heartbeat', secondsText = '2', ...wanted] = process.argv;
+const [, , runDirectory = '/run/heartbeat', secondsText = '2', codesText = '', ...wanted] = process.argv;
+const awaited = codesText.split(',').filter(Boolean);
+/** Then it prints what it has. Before the daemon would close any of them as idle. */
+const patienceMs = 60_000;
 const fifo = '/var/lib/heartbeat/fifo';
 const sockets = ['status.sock', 'oper.sock', 'admin.sock'];
 const told: Record<string, number> = {};
@@ -76,6 +79,10 @@ const kinds: Readonly<Record<string, (socket: string) => void>> = {
 };
 
 for (const kind of wanted.length > 0 ? wanted : Object.keys(kinds)) for (const socket of sockets) kinds[kind]!(socket);
-setTimeout(() => {
-  process.stdout.write(JSON.stringify(told), () => process.exit(0));
-}, Number(secondsText) * 1000);
+setTimeout(endWhenTold, Number(secondsText) * 1000, performance.now() + patienceMs);
+
+function endWhenTold(giveUpMs: number): void {
+  if (awaited.some((code) => told[code] === undefined) && performance.now() < giveUpMs)
+    setTimeout(endWhenTold, 20, giveUpMs);
+  else process.stdout.write(JSON.stringify(told), () => process.exit(0));
+}

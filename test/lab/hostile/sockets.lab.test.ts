@@ -1,8 +1,10 @@
 /** S18: slow, greedy and mad clients on every control socket and the FIFO. The daemon stays on time, and others are served. */
 import { join } from 'node:path';
-import { ask, connect } from '../../../src/client/connection.ts';
+import { connect } from '../../../src/client/connection.ts';
 import { defaultLimits } from '../../../src/daemon/control/limits.ts';
+import type { RightsClass } from '../../../src/protocol/verbs.ts';
 import { eventually, expectAtMost, expectEqual, expectTrue, patienceMs } from '../expect.ts';
+import type { Host } from '../host.ts';
 import { sleep } from '../machine.ts';
 import { Pair } from '../pair.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
@@ -11,6 +13,8 @@ import { usageOf } from './flood.ts';
 const growthLimitKb = 64 * 1024;
 /** A hundred lines of one code at once, then one a second: what the log lets through of anything. */
 const logLinesLimit = 160;
+
+const everySocket: readonly RightsClass[] = ['read', 'operate', 'admin'];
 
 interface Greed {
   /** Of greedy-main.ts. */
@@ -40,11 +44,9 @@ async function endure(context: LabTestContext, pair: Pair, { kinds, seconds, tol
   const [node1, node2] = [pair.lab.host('node1'), pair.lab.host('node2')];
   const daemon = pair.daemon(node1);
   const before = { ...usageOf(daemon.pid), lines: daemon.output().split('\n').length };
-  const friends = await Promise.all(
-    (['read', 'operate', 'admin'] as const).map((rights) => connect(node1.path('/run/heartbeat'), rights)),
-  );
+  const friends = await Promise.all(everySocket.map((rights) => connect(node1.path('/run/heartbeat'), rights)));
   const script = join(import.meta.dirname, 'greedy-main.js');
-  const greedy = node1.exec([process.execPath, script, '/run/heartbeat', String(seconds), ...kinds]);
+  const greedy = node1.exec([process.execPath, script, '/run/heartbeat', String(seconds), told.join(), ...kinds]);
   await sleep(500);
   const waitsMs = await Promise.all(
     friends.map(async (friend) => {
@@ -73,13 +75,24 @@ async function endure(context: LabTestContext, pair: Pair, { kinds, seconds, tol
   expectAtMost(after.lines - before.lines, logLinesLimit, 'lines in its log');
   if (crowd === undefined) return;
   // The crowd has gone when its process has, but the daemon knows only when it has read so from each socket.
-  await eventually(
-    'who comes after the crowd is served',
-    () => ask(node1.path('/run/heartbeat'), 'status', {}, { timeoutMs: patienceMs }),
-    ({ ok }) => ok,
-    // Before places that were never given back would fall free as idle.
-    defaultLimits.idleMs / 2,
-  );
+  // The next case needs nearly every place on every socket.
+  for (const rights of everySocket)
+    await eventually(
+      `who comes after the crowd is served with the rights to ${rights}, and is the only client`,
+      () => clientsOf(node1, rights),
+      (clients) => clients === 1,
+      // Before places that were never given back would fall free as idle.
+      defaultLimits.idleMs / 2,
+    );
+}
+
+/** On all sockets, as somebody who connects to this one is told, or the problem. */
+async function clientsOf(host: Host, rights: RightsClass): Promise<number | string | undefined> {
+  const client = await connect(host.path('/run/heartbeat'), rights, patienceMs);
+  if (!client.ok) return client.problem.code;
+  const answer = await client.value.request('status', {}, { timeoutMs: patienceMs });
+  client.value.close();
+  return answer.ok ? answer.value.counters['controlClients'] : answer.problem.code;
 }
 
 export const socketTests: readonly LabTest[] = [

@@ -87,7 +87,10 @@ async function stopWhatIsForgotten(context: LabTestContext): Promise<void> {
   await probe.steady({ owner: 'node1' });
   await eventually('the web server runs', () => pair.httpdRuns(node1), Boolean);
   const before = pair.httpdActions(node1).length;
+  // The daemon first: it would start another host.
+  pair.daemon(node1).kill('SIGKILL');
   for (const { pid } of node1.processes()) sendSignal(pid, 'SIGKILL');
+  await pair.daemon(node1).exited;
   await eventually(
     'all are gone',
     () => node1.processes().length,
