@@ -65,7 +65,9 @@ export const agentTests: readonly LabTest[] = [
     await probe.steady({ owner: 'node1' });
     const files = ['/run/arguments-first-second', '/run/noted-state'];
     await eventually('node1 runs all of it', () => files.every((file) => existsSync(node1.path(file))), Boolean);
-    await pair.run(node1, 'hb_standby');
+    // The last file is there before its agent has ended, and a group that is starting is not handed over.
+    await pair.settled();
+    expectEqual((await pair.run(node1, 'hb_standby')).code, 0, 'exit code of hb_standby');
     await probe.steady({ owner: 'node2' });
     await eventually('node2 runs all of it', () => files.every((file) => existsSync(node2.path(file))), Boolean);
     expectTrue(

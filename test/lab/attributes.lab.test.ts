@@ -93,10 +93,12 @@ export const attributeTests: readonly LabTest[] = [
     expectEqual(score.stdout, '5\n', 'its promotion score');
     await pair.run(node1, 'crm_standby', '-N', home, '-l', 'reboot', '-v', 'on');
     const other = home === 'node1' ? 'node2' : 'node1';
-    await eventually('it moves, and its attributes with it', told, (text) =>
-      text.includes(`host="${other}" value="1"`),
+    // Attributes travel in messages of their own: the one that goes may be heard of after the one that comes.
+    await eventually(
+      'it moves with its attributes, and nothing is left behind',
+      told,
+      (text) => text.includes(`host="${other}" value="1"`) && !text.includes(`host="${home}"`),
     );
-    expectTrue(!(await told()).includes(`host="${home}"`), 'nothing is left behind', await told());
     for (const host of [node1, node2]) {
       const log = readFileSync(host.path('/var/log/ha-log'), 'utf8');
       expectTrue(!/attrd_updater .* asked: attribute/.test(log), 'no program has asked the daemon', log);

@@ -2,7 +2,15 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { StatusReport } from '../../src/protocol/status.ts';
-import { clientAddresses, expectOnce, giveAddresses, halves, serve, startLoad } from './agents/shares.ts';
+import {
+  clientAddresses,
+  expectOnce,
+  giveAddresses,
+  halves,
+  knowEachOther,
+  serve,
+  startLoad,
+} from './agents/shares.ts';
 import { eventually, expectEqual, expectTrue } from './expect.ts';
 import type { Host } from './host.ts';
 import { seedHosts } from './lab.ts';
@@ -109,6 +117,7 @@ export const cloneKindTests: readonly LabTest[] = [
       const bothSay = async (): Promise<string> => [await sharesOn(node1), await sharesOn(node2)].sort().join(' ');
       await eventually('each node has a share', bothSay, (words) => words === '1 2');
       await serve(lab.hosts, address);
+      await knowEachOther(lab.hosts);
       const report = await startLoad(lab.client, address, 100, few).end();
       expectOnce(report, 'at rest');
       const counts = halves(report);

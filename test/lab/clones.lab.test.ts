@@ -1,5 +1,5 @@
 /** Crm mode with a promotable clone of the stock agent `ocf:pacemaker:Stateful`, and an address that goes with the role. */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually, expectEqual } from './expect.ts';
 import type { Host } from './host.ts';
@@ -69,7 +69,8 @@ const isHost = (argv: readonly string[]): boolean => argv.some((word) => word.en
 function watchRoles(scene: Scene): () => number {
   let count = 0;
   const timer = setInterval(() => {
-    if (roles(scene) === 'Promoted Promoted') count++;
+    // node1 once more: the role may have moved between the first two looks.
+    if (roles(scene) === 'Promoted Promoted' && roleOn(scene.node1) === 'Promoted') count++;
   }, 20);
   return () => {
     clearInterval(timer);
@@ -80,8 +81,12 @@ function watchRoles(scene: Scene): () => number {
 /** What the agent has written down of itself. */
 function roleOn(host: Host): string {
   if (!host.running) return 'off';
-  const file = host.path('/run/db.state');
-  return existsSync(file) ? readFileSync(file, 'utf8').trim() : 'stopped';
+  try {
+    return readFileSync(host.path('/run/db.state'), 'utf8').trim();
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return 'stopped';
+    throw error;
+  }
 }
 
 const roles = ({ node1, node2 }: Scene): string => `${roleOn(node1)} ${roleOn(node2)}`;

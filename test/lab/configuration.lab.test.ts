@@ -73,23 +73,33 @@ export const configurationTests: readonly LabTest[] = [
     await pair.startBoth();
     const { home, other } = await homeOf(scene);
     let last = 0;
+    let commits = 0;
     let isOver = false;
     const committing = (async () => {
       for (let count = 1; !isOver; count += 1) {
         const answer = await change(other, withOption('count', count));
-        if (answer === 'committed' || answer === 'here') last = count;
+        if (answer === 'committed' || answer === 'here') [last, commits] = [count, commits + 1];
         await delay(200);
       }
     })();
-    await delay(1000);
+    const goOn = (when: string): Promise<number> => {
+      const before = commits;
+      return eventually(
+        `commits go on ${when}`,
+        () => commits,
+        (now) => now >= before + 2,
+      );
+    };
+    await goOn('before the crash');
     home.crash();
     await probe.steady({ owner: other.name });
+    await goOn('while a node is away');
     await home.boot();
     await pair.start(home);
     await pair.settled();
+    await goOn('when it is back');
     isOver = true;
     await committing;
-    expectTrue(last > 5, 'commits go on', last);
     const countOn = async (host: Host): Promise<number> => optionIn((await readFrom(host))?.text ?? '', 'count');
     const counts = async (): Promise<number[]> => [await countOn(home), await countOn(other)];
     await eventually('both nodes have the last one', counts, ([one, two]) => one === two && one === last);

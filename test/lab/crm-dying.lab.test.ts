@@ -83,6 +83,7 @@ export const crmDyingTests: readonly LabTest[] = [
     const scene = await openChains(context, { deadtimeMs: 60_000 }, clone);
     const { node1, node2, pair } = scene;
     await eventually('the clone runs on both', () => [node1, node2].every((host) => runs(host, 'both')), Boolean);
+    await pair.settled();
     const began = () => [node1, node2].map((host) => [...names, 'both'].map((name) => bornAt(host, name)));
     const before = began();
     for (const host of [node1, node2]) {
@@ -148,6 +149,8 @@ async function openChains(
     () => names.filter((name) => runs(scene.node1, name) || runs(scene.node2, name)),
     isAll,
   );
+  // A file is there before its start has ended, and a daemon that starts again stops what it finds half started.
+  await scene.pair.settled();
   return scene;
 }
 
@@ -200,8 +203,8 @@ async function allOn({ pair }: Scene, host: Host): Promise<void> {
 async function wishes(host: Host): Promise<string> {
   const { stdout: live } = await host.exec([command('cibadmin'), '--query']);
   const simulator = findCommand('crm_simulate') ?? command('crm_simulate');
-  const { stdout } = await host.exec([simulator, '--xml-pipe', '--simulate', '--quiet'], { input: live });
-  return stdout;
+  const { code, stdout, stderr } = await host.exec([simulator, '--xml-pipe', '--simulate', '--quiet'], { input: live });
+  return code === 0 ? stdout : `exit code ${code}: ${stderr}`;
 }
 
 /** Each that is started, until the returned function is called. */

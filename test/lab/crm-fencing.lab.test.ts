@@ -1,4 +1,5 @@
 /** Fencing in crm mode, by a device of the CIB and a switch that really cuts power. */
+import { ask } from '../../src/client/connection.ts';
 import { cib, homeOf, writeCib } from './crm.lab.test.ts';
 import { eventually, expectEqual, expectTrue } from './expect.ts';
 import { installPowerSwitch, type PowerSwitch } from './power-switch.ts';
@@ -88,8 +89,9 @@ export const crmFencingTests: readonly LabTest[] = [
       const { pair, probe } = scene;
       const { home, other } = await homeOf(scene);
       failHttpd(home, 'stop', true);
-      const standby = await pair.run(home, 'hb_standby');
-      expectEqual(standby.code, 0, 'exit code of standby');
+      // What hb_standby asks, from outside: a program on that machine may lose its power before it has ended.
+      const standby = await ask(home.path('/run/heartbeat'), 'standby', { scope: 'all', wait: false });
+      expectTrue(standby.ok, 'standby is accepted', standby);
       await probe.steady({ owner: other.name });
       await eventually('the service follows', () => pair.httpdRuns(other), Boolean);
       expectEqual(strikes(scene).join(), `${other.name} ${home.name}`, 'who struck whom');
@@ -103,7 +105,7 @@ export const crmFencingTests: readonly LabTest[] = [
     await scene.pair.startBoth();
     const { home, other } = await homeOf(scene);
     failHttpd(home, 'stop', true);
-    await scene.pair.run(home, 'hb_standby');
+    expectEqual((await scene.pair.run(home, 'hb_standby')).code, 0, 'exit code of hb_standby');
     await eventually(
       'the failed stop is known on both nodes',
       () => Promise.all([scene.pair.status(home), scene.pair.status(other)]),

@@ -11,11 +11,12 @@ import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, type Scene } from './scene.ts';
 import { seedAddress } from './seed.ts';
 
-/** A real process with a pid file, as most daemons are. */
+/** A real process with a pid file, as most daemons are. Its calls wait while there is a /run/web.hold. */
 const webScript = `#!/bin/sh
 pidfile=/run/web.pid
 alive() { [ -s $pidfile ] && kill -0 "$(cat $pidfile)" 2>/dev/null; }
 echo "$1" >> /var/log/web-actions
+while [ -e /run/web.hold ]; do : > /run/web.held; sleep 0.05; done
 case "$1" in
   start) alive || { setsid sleep 100000 > /dev/null 2>&1 < /dev/null & echo $! > $pidfile; } ;;
   stop) alive || exit 1; kill -9 "$(cat $pidfile)"; rm -f $pidfile ;;
@@ -156,14 +157,19 @@ export const monitoringTests: readonly LabTest[] = [
       const { node1, node2, pair, probe } = scene;
       await isTrusted(scene, node1);
       const group = `${seedAddress}/24/eth0`;
+      // A resource is asked once at a time: while this call waits, no other is on its way to be counted below.
+      await node1.exec(['touch', '/run/web.hold']);
+      await eventually('a call of the script waits', () => existsSync(node1.path('/run/web.held')), Boolean);
       const answer = await pair.run(node1, 'pairbeat', 'unmanage', group);
       expectTrue(answer.code === 0 && answer.stdout.includes('is unmanaged'), 'the answer', answer);
       await killWeb(node1);
       const before = actions(node1, 'web').length;
+      await node1.exec(['rm', '/run/web.hold']);
       await sleep(800);
       expectEqual(actions(node1, 'web').length, before, 'calls of the script while nobody manages it');
       expectEqual((await pair.run(node1, 'hb_standby')).code, 1, 'hb_standby is refused');
       pair.daemon(node1).kill('SIGKILL');
+      await pair.daemon(node1).exited;
       await pair.start(node1);
       await eventually(
         'the new daemon keeps its hands off as well',
@@ -213,7 +219,9 @@ export const monitoringTests: readonly LabTest[] = [
       await isTrusted(scene, node1);
       setUnit(node1.logDirectory, 'web.service', { ActiveState: 'failed', SubState: 'failed', Result: 'signal' });
       await eventually('it is started again', () => active(node1), Boolean);
-      await pair.run(node1, 'hb_standby', '--wait');
+      // The unit is active before its start has ended, and a group that is starting is not handed over.
+      await pair.settled();
+      expectEqual((await pair.run(node1, 'hb_standby', '--wait')).code, 0, 'exit code of hb_standby');
       await probe.steady({ owner: 'node2' });
       expectTrue(active(node2) && !active(node1), 'it runs on node2 and nowhere else');
       expectEqual(await pair.stop(node1), 0, 'exit code');

@@ -17,31 +17,35 @@ const keepaliveMs = 100;
 /** From the built test to the example configuration of the package. */
 const ownDrbddisk = join(import.meta.dirname, '../../../ha.d/resource.d/drbddisk');
 
-const withIpfail: SceneOptions = {
+const withIpfail = (deadMs: number): SceneOptions => ({
   links: ['bcast eth0', 'bcast eth1'],
-  extra: [`deadping ${deadpingMs}ms`, `ping ${gateway}`, 'respawn root /usr/lib/heartbeat/ipfail'],
+  extra: [`deadping ${deadMs}ms`, `ping ${gateway}`, 'respawn root /usr/lib/heartbeat/ipfail'],
   keepaliveMs,
-};
+});
 
 export const pingTests: readonly LabTest[] = [
   labTest(
     'ipfail: the owner loses the service network, the resources move, and go home when it is back',
     async (context) => {
-      const { pair, node1, node2, probe, doubleOwnerMs } = await openScene(context, withIpfail);
+      const { lab, pair, node1, node2, probe, doubleOwnerMs } = await openScene(context, withIpfail(deadpingMs));
       await eventually(
         'both nodes reach the gateway',
         () => pair.status(node1),
         (status) => status?.nodes.every((node) => node.livePingNodes === 1) === true,
       );
+      // Deadping counts from the last answer, which is more than a keepalive old when the daemon is late with a question.
+      const askedUs = lab.nowUs();
+      const heard = (await pair.status(node1))?.pingNodes?.find((node) => node.name === gateway);
+      const heardUs = askedUs - heard!.lastHeardMs! * 1000;
       const cutUs = await node1.cut({ device: 'eth0' });
       await probe.steady({ owner: 'node2' });
       const outage = await probe.outage(cutUs);
-      // The last answer came up to a keepalive before the cut; two keepalives of patience, then the handover itself.
       context.note(`moved after ${ms(outage.ms)} (deadping ${deadpingMs} ms, keepalive ${keepaliveMs} ms)`);
       expectTrue(
-        outage.ms >= deadpingMs - keepaliveMs + 2 * keepaliveMs,
+        outage.toUs - heardUs >= (deadpingMs + 2 * keepaliveMs) * 1000,
         'not before deadping and two keepalives',
         outage,
+        heardUs,
       );
       await eventually('the web server follows', () => pair.httpdRuns(node2) && !pair.httpdRuns(node1), Boolean);
       const report = await pair.status(node1);
@@ -74,12 +78,15 @@ export const pingTests: readonly LabTest[] = [
   }),
 
   labTest('ipfail: both nodes lose the gateway: nothing moves', async (context) => {
-    const scene = await openScene(context, { ...withIpfail, start: false });
+    // The nodes find the loss up to a keepalive apart, and ipfail waits for two: one is left for a daemon that is late.
+    const timers = { keepaliveMs: 500, deadtimeMs: 5000 };
+    const scene = await openScene(context, { ...withIpfail(3 * timers.keepaliveMs), ...timers, start: false });
     const { lab, pair, node1, node2, probe, doubleOwnerMs } = scene;
     // node2 may use ping sockets, node1 must do with a raw one.
     await node2.exec(['sysctl', '-qw', 'net.ipv4.ping_group_range=0 0']);
     await pair.startBoth();
     await probe.steady({ owner: 'node1' });
+    await pair.settled();
     await eventually(
       'both nodes reach the gateway',
       () => pair.status(node1),
@@ -95,7 +102,7 @@ export const pingTests: readonly LabTest[] = [
       () => pair.status(node1),
       (status) => status?.nodes.every((node) => node.livePingNodes === 0) === true,
     );
-    await sleep(1000);
+    await sleep(3 * timers.keepaliveMs);
     expectEqual(
       (await probe.owners(atUs)).map((spell) => spell.owner),
       ['node1'],

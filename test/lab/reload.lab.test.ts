@@ -34,6 +34,8 @@ export const reloadTests: readonly LabTest[] = [
     // It belongs to the group now: the other node takes both.
     expectEqual((await pair.run(node1, 'hb_standby')).code, 0, 'exit code of hb_standby');
     await added.steady({ owner: 'node2' });
+    // The web server starts behind the address, and a group that is starting is not handed over.
+    await pair.settled();
     expectEqual((await pair.run(node2, 'hb_standby')).code, 0, 'exit code of hb_standby back');
     await added.steady({ owner: 'node1' });
     await probe.steady({ owner: 'node1' });
@@ -131,7 +133,11 @@ export const reloadTests: readonly LabTest[] = [
         before?.configuration,
         'what holds after a refused reload',
       );
-      expectTrue(logOf(node1).includes('deadtime'), 'the error is in the log', logOf(node1).slice(-2000));
+      await eventually(
+        'the error is in the log',
+        () => logOf(node1),
+        (log) => /ERROR: .*deadtime 10 ms/.test(log),
+      );
       node1.writeConfiguration({
         ...seedConfiguration({
           ...quickTimers,

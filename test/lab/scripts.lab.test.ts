@@ -1,7 +1,7 @@
 /** What scripts and fingers that know Heartbeat do: write into the FIFO, call its internal scripts by their names. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
+import { eventually, expectEqual } from './expect.ts';
 import type { Host } from './host.ts';
 import { type Pair, program } from './pair.ts';
 import { type LabTest, labTest } from './runner.ts';
@@ -25,6 +25,8 @@ echo "$1 from $HA_src: $HA_words" >> /var/log/heard
 
 const fifo = '/var/lib/heartbeat/fifo';
 
+const textOf = (file: string): string => (existsSync(file) ? readFileSync(file, 'utf8') : '');
+
 async function write(host: Host, text: string): Promise<void> {
   const { code } = await host.exec(['sh', '-c', `printf '${text}' > ${fifo}`]);
   expectEqual(code, 0, 'writing into the FIFO');
@@ -45,17 +47,18 @@ async function open(context: Parameters<LabTest['run']>[0]): Promise<Scene> {
     for (const name of ['first', 'second']) host.writeFile(`resource.d/${name}`, plainScript, 0o755);
     host.writeFile('rc.d/hello', hook, 0o755);
   }
-  await scene.pair.startBoth();
+  const { pair, node1, node2 } = scene;
+  await pair.startBoth();
+  // A pair is at rest before its first start as well.
+  for (const group of ['httpd', 'first']) await holding(pair, node1, group, 'running');
+  await holding(pair, node2, 'second', 'running');
   return scene;
 }
 
 export const scriptTests: readonly LabTest[] = [
   labTest('scripts that write into the FIFO reach both nodes, and cannot forge anything', async (context) => {
     const { pair, node1, node2 } = await open(context);
-    const heard = (host: Host): string => {
-      const file = join(host.logDirectory, 'heard');
-      return existsSync(file) ? readFileSync(file, 'utf8') : '';
-    };
+    const heard = (host: Host): string => textOf(join(host.logDirectory, 'heard'));
     const mode = await node1.exec(['stat', '-c', '%F %a', fifo]);
     expectEqual(mode.stdout.trim(), 'fifo 600', 'the FIFO');
     // A forged message, half of one, and a writer that never ends its line, before the one that counts.
@@ -74,8 +77,11 @@ export const scriptTests: readonly LabTest[] = [
     expectEqual(words, ['active', 'active'], 'both nodes after a forged shutdone');
     await write(node1, '>>>\\nt=ask_resources\\nrsc_hold=all\\ninfo=me\\n<<<\\n');
     for (const group of ['httpd', 'first']) await holding(pair, node2, group, 'running');
-    const log = readFileSync(join(node1.logDirectory, 'ha-log'), 'utf8');
-    expectTrue(/type shutdone from the FIFO was not sent/.test(log), 'the log says what was refused', log.slice(-2000));
+    await eventually(
+      'the log says what was refused',
+      () => textOf(join(node1.logDirectory, 'ha-log')),
+      (log) => log.includes('type shutdone from the FIFO was not sent'),
+    );
   }),
 
   labTest("Heartbeat's internal scripts move one group, through the daemon", async (context) => {
@@ -117,7 +123,11 @@ export const scriptTests: readonly LabTest[] = [
     await run(node1, 0, 'mach_down', 'node2');
     await run(node1, 0, 'hb_delnode', 'node2');
     expectEqual(await run(node1, 0, 'cl_status', 'nodeweight', 'node2'), '100\n', 'the weight of a removed node');
-    const removed = readFileSync(join(node1.stateDirectory, 'delhostcache'), 'utf8');
-    expectTrue(/^node2\t[0-9a-f-]{36}\t/.test(removed), 'it is among the removed', removed);
+    // The answer does not wait for the disk.
+    await eventually(
+      'it is among the removed',
+      () => textOf(join(node1.stateDirectory, 'delhostcache')),
+      (removed) => /^node2\t[0-9a-f-]{36}\t/.test(removed),
+    );
   }),
 ];

@@ -5,6 +5,7 @@ import { currentLabMode } from './enter.ts';
 import { eventually, expectEqual, expectTrue } from './expect.ts';
 import type { Host } from './host.ts';
 import { sendSignal, sleep } from './machine.ts';
+import type { LabProcess } from './processes.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { openScene } from './scene.ts';
 
@@ -37,7 +38,8 @@ export const serviceTests: readonly LabTest[] = [
       ],
     });
     const { pair, node1, node2 } = scene;
-    for (const host of [node1, node2]) await prepare(host);
+    await prepare(node1);
+    const standIn = await prepare(node2);
     await pair.startBoth();
     const [first] = await eventually(
       'it runs',
@@ -56,6 +58,11 @@ export const serviceTests: readonly LabTest[] = [
     await pair.daemon(node1).exited;
     await pair.start(node1);
     await pair.settled();
+    await eventually(
+      'the host has told the new daemon of programs and watchdog',
+      () => pair.status(node1),
+      (status) => status?.services !== undefined && status.watchdog !== undefined,
+    );
     await sleep(500);
     expectEqual(lives(node1, 'first').length, 2, 'lives after the daemon was restarted');
     expectTrue(existsSync(node1.path(`/proc/${again!.pid}`)), 'the restarted daemon left it running');
@@ -72,8 +79,13 @@ export const serviceTests: readonly LabTest[] = [
       'watchdog in status',
     );
 
+    const { hostPid } = (await pair.status(node2))!;
     node2.pause(pair.daemon(node2).pid);
     await sleep(200);
+    // A last sign may still be on its way: from the daemon through its host to the stand-in.
+    await reaches(`/proc/${pair.daemon(node2).pid}`, 'stopped');
+    await reaches(node2.path(`/proc/${hostPid}`), 'sleeping');
+    await reaches(`/proc/${standIn.pid}`, 'sleeping');
     const frozen = signs(node2);
     await sleep(800);
     expectEqual(signs(node2), frozen, 'signs of life while the daemon is suspended');
@@ -86,7 +98,11 @@ export const serviceTests: readonly LabTest[] = [
 
     expectEqual(await pair.stop(node1), 0, 'exit code of the stop');
     expectEqual(ended(node1), ['second', 'first'], 'order of the stop');
-    const said = signs(node1);
+    const said = await eventually(
+      'the stand-in has copied the last word',
+      () => signs(node1),
+      (text) => text.endsWith('V'),
+    );
     context.note(`${said.length - 1} signs of life, then ${JSON.stringify(said.at(-1))}`);
     expectTrue(/^\0+V$/.test(said), 'zeros while keepalives went out, V when nothing was held', said);
 
@@ -155,9 +171,10 @@ export const serviceTests: readonly LabTest[] = [
       expectEqual(report?.protection.state, 'CANNOT FAIL OVER', 'protection');
       const said = await pair.run(node1, 'cl_status', 'hbstatus', '-v');
       expectTrue(said.stdout.includes('managed by:\t"crm"'), 'cl_status', said.stdout);
-      expectTrue(
-        /Crm mode has no configuration/.test(readFileSync(join(node1.logDirectory, 'ha-log'), 'utf8')),
+      await eventually(
         'the log says so',
+        () => readFileSync(join(node1.logDirectory, 'ha-log'), 'utf8'),
+        (log) => log.includes('Crm mode has no configuration'),
       );
       // Its key is a checksum: without a better one the nodes take no configuration from each other.
       const refused = await pair.run(node1, 'pairbeat', 'import', 'haresources');
@@ -185,11 +202,26 @@ export const serviceTests: readonly LabTest[] = [
   ),
 ];
 
-async function prepare(host: Host): Promise<void> {
+/** Answers the stand-in for the watchdog. */
+async function prepare(host: Host): Promise<LabProcess> {
   host.writeFile('lab-program', program, 0o755);
   await host.exec(['mkdir', '-m', '777', '-p', '/run/lives']);
-  await host.spawn(['sh', '-c', 'mkfifo /run/watchdog && exec 3<>/run/watchdog && exec cat <&3 >/var/log/watchdog']);
+  const standIn = await host.spawn([
+    'sh',
+    '-c',
+    'mkfifo /run/watchdog && exec 3<>/run/watchdog && exec cat <&3 >/var/log/watchdog',
+  ]);
   await eventually('the stand-in is there', () => existsSync(host.path('/run/watchdog')), Boolean);
+  return standIn;
+}
+
+/** Of the process with this directory in /proc. One that has something to read does not sleep. */
+async function reaches(directory: string, state: 'stopped' | 'sleeping'): Promise<void> {
+  await eventually(
+    `${directory} is ${state}`,
+    () => /^State:.*\((.*)\)$/m.exec(readFileSync(join(directory, 'status'), 'utf8'))?.[1],
+    (now) => now === state,
+  );
 }
 
 interface Life {
@@ -207,9 +239,10 @@ function lives(host: Host, name: string): Life[] {
 
 const ended = (host: Host): string[] => lines(host, 'order').map((line) => line.split(' ')[0]!);
 
+/** Whole ones: the file is there before its first line. */
 function lines(host: Host, name: string): string[] {
   const file = host.path(`/run/lives/${name}`);
-  return existsSync(file) ? readFileSync(file, 'utf8').trim().split('\n') : [];
+  return existsSync(file) ? readFileSync(file, 'utf8').split('\n').slice(0, -1) : [];
 }
 
 /** Everything that was written to the stand-in. */

@@ -11,6 +11,8 @@ import {
   halves,
   holdConnections,
   holdersOf,
+  knowEachOther,
+  rulesOf,
   serve,
   startLoad,
 } from './shares.ts';
@@ -37,6 +39,7 @@ export const clusterAddressTests: readonly LabTest[] = [
       await pair.startBoth();
       await allHeld(pair, node1, address, 'every part has a node', bothNodes);
       await serve(lab.hosts, address);
+      await knowEachOther(lab.hosts);
       const quiet = startLoad(lab.client, address, rate, few);
       const held = await holdConnections(lab.client, address, few.slice(0, 20));
       await eventually('connections on both nodes', held.output, (text) => /node1/.test(text) && /node2/.test(text));
@@ -52,6 +55,7 @@ export const clusterAddressTests: readonly LabTest[] = [
       await allHeld(pair, node1, address, 'shares are at rest', bothNodes);
       expectEqual((await pair.run(node1, 'hb_standby')).code, 0, 'exit code of hb_standby');
       await allHeld(pair, node2, address, 'node2 has everything', all('node2'));
+      await pair.settled();
       expectEqual((await pair.run(node1, 'hb_takeover', 'local')).code, 0, 'exit code of hb_takeover');
       await eventually(
         'node1 is the director again',
@@ -98,7 +102,7 @@ export const clusterAddressTests: readonly LabTest[] = [
     await allHeld(pair, node1, address, 'every part has a node', bothNodes);
     await serve(lab.hosts, address);
     for (const host of [node1, node2]) {
-      const rules = async (): Promise<string> => (await host.exec(['nft', '--stateless', 'list', 'ruleset'])).stdout;
+      const rules = (): Promise<string> => rulesOf(host);
       const before = await eventually('the rules know the other node', rules, (text) => text.includes('dup to'));
       await host.exec(['nft', 'flush', 'ruleset']);
       await eventually('the rules are back', rules, (text) => text === before);
@@ -142,6 +146,7 @@ export const clusterAddressTests: readonly LabTest[] = [
     await pair.startBoth();
     await allHeld(pair, node1, address6, 'every part has a node', bothNodes);
     await serve(lab.hosts, address6);
+    await knowEachOther(lab.hosts);
     const quiet = await askAll(lab.client, clients, address6);
     expectOnce(quiet, 'at rest');
     expectEqual(Object.keys(halves(quiet)).sort(), ['node1', 'node2'], 'servers');

@@ -39,6 +39,19 @@ export async function serve(hosts: readonly Host[], address: string): Promise<vo
   }
 }
 
+export const rulesOf = async (host: Host): Promise<string> =>
+  (await host.exec(['nft', '--stateless', 'list', 'ruleset'])).stdout;
+
+/** A part runs before its node has found the other one on the network; until then the director answers every client itself. */
+export async function knowEachOther(hosts: readonly Host[]): Promise<void> {
+  for (const host of hosts)
+    await eventually(
+      `the rules of ${host.name} know the other node`,
+      () => rulesOf(host),
+      (text) => text.includes('dup to'),
+    );
+}
+
 export interface Load {
   end(): Promise<LoadReport>;
 }

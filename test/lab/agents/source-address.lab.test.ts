@@ -112,6 +112,8 @@ export const sourceAddressTests: readonly LabTest[] = [
       );
       await pair.startBoth();
       await probe.steady({ owner: 'node1' });
+      // The first address answers before the rest of its group has started.
+      await pair.settled();
       await expectActive(node1);
       await expectPassive(node2);
       // The other node, and a ping node of ha.cf.
