@@ -145,6 +145,11 @@ export function isAlive(pid: number): boolean {
   }
 }
 
+/** In the middle of an `exec`, and so just after `spawn` has returned, a process shows no environment. */
+export function showsVariable(pid: number, name: string): boolean {
+  return `\0${readFileSync(`/proc/${pid}/environ`, 'latin1')}`.includes(`\0${name}=`);
+}
+
 /** A host that still holds something stays on purpose: tests end it by its recorded id. */
 async function endHost(runDir: string): Promise<void> {
   const pid = hostPid(runDir);

@@ -16,6 +16,8 @@ export interface FenceBench {
   device(type: string, parameters: string, script: string): FenceDevice;
   /** Instead of the last one that was made. */
   use(device: FenceDevice): void;
+  /** Instead of the real one. Each call of a device gets the time that is left by it as the call begins. */
+  useClock(nowMs: () => number): void;
   /** An empty file, for a script to find. */
   note(name: string): void;
   fence(action?: 'reset' | 'off', timeoutMs?: number): Promise<FenceResult>;
@@ -33,8 +35,9 @@ export function openFenceBench(): FenceBench {
   const logged: FenceBench['logged'] = [];
   let device: FenceDevice | undefined;
   let attempt = 0;
+  let nowMs = (): number => performance.now();
   const fencer = createFencer({
-    nowMs: () => performance.now(),
+    nowMs: () => nowMs(),
     devices: () => (device === undefined ? [] : [device]),
     haDir: () => directory,
     toolsDir: () => join(directory, 'tools'),
@@ -56,6 +59,9 @@ export function openFenceBench(): FenceBench {
     },
     use(other) {
       device = other;
+    },
+    useClock(other) {
+      nowMs = other;
     },
     note: (name) => writeFileSync(join(directory, name), ''),
     fence(action = 'off', timeoutMs = 60_000) {

@@ -62,7 +62,9 @@ describe('external/NAME', () => {
     ['exec sleep 100', 'unknown', 'reset: no end in time, killed'],
   ])('reset that ends with %j: %s', async (end, outcome, detail) => {
     bench.device('external/a', 'node2 10.0.0.2 secret', script(end));
-    expect(await bench.fence('reset', 800)).toMatchObject({ outcome, detail });
+    // The time runs out only for the reset that hangs, not for the calls before it.
+    bench.useClock(() => (end.includes('sleep') && bench.lines('calls').includes('gethosts') ? 59_500 : 0));
+    expect(await bench.fence('reset', 60_000)).toMatchObject({ outcome, detail });
   });
 
   test('asked: its status, and the target in its list', async () => {

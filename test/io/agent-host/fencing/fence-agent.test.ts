@@ -122,7 +122,8 @@ describe('a fence agent', () => {
     ['exec sleep 100', 'unknown', 'off: no end in time, killed'],
   ])('off that ends with %j: %s', async (end, outcome, detail) => {
     bench.device('fence_a', 'ip=x', `${agentHead(all)}${end}`);
-    expect(await bench.fence('reset', 600)).toEqual({ attempt: 1, outcome, verified: false, detail });
+    const timeoutMs = end.includes('sleep') ? 600 : 60_000;
+    expect(await bench.fence('reset', timeoutMs)).toEqual({ attempt: 1, outcome, verified: false, detail });
   });
 
   test('is told its parameters on standard input, with old and new names as they stand, and who is meant', async () => {

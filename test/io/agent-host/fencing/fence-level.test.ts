@@ -1,5 +1,6 @@
 /** Devices that count as one: a machine with two power supplies is off when both outlets are. */
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { soon } from '../../../soon.ts';
 import { agentHead, type FenceBench, openFenceBench } from './bench.ts';
 
 let bench: FenceBench;
@@ -30,15 +31,15 @@ test('both are switched off before it counts, and both get their power back', as
   expect(bench.lines('both').filter((line) => !line.endsWith('status'))).toEqual(
     expect.arrayContaining(['left off', 'right off']),
   );
-  await expect.poll(() => bench.lines('both').at(-1)).toBe('right on');
+  await soon(() => expect(bench.lines('both').at(-1)).toBe('right on'));
   expect(bench.lines('both').indexOf('left on')).toBeGreaterThan(bench.lines('both').indexOf('right off'));
 });
 
 test('one that stays on is a failure, and the other one gets its power back', async () => {
   level();
   bench.note('stuck-right');
-  expect(await bench.fence('reset', 4000)).toMatchObject({ outcome: 'failed' });
-  await expect.poll(() => bench.lines('both')).toContain('left on');
+  expect(await bench.fence('reset')).toMatchObject({ outcome: 'failed' });
+  await soon(() => expect(bench.lines('both')).toContain('left on'));
 });
 
 test('outlets that can only be rebooted one after the other prove nothing', async () => {

@@ -11,6 +11,7 @@ import { reapFencing } from '../../../../src/io/agent-host/fencing/fencer.ts';
 import { missingFenceProgram } from '../../../../src/io/agent-host/fencing/find-device.ts';
 import type { FenceResult } from '../../../../src/ports/agents.ts';
 import { soon } from '../../../soon.ts';
+import { showsVariable } from '../real-harness.ts';
 import { agentHead, type FenceBench, openFenceBench, target } from './bench.ts';
 
 let bench: FenceBench;
@@ -147,18 +148,20 @@ describe('the fencer', () => {
   );
 
   test('gives power back once more where the device carries out late what was called back', async () => {
-    // Its off takes a second after it was said; power that is given back before that changes nothing.
     bench.device(
       'fence_a',
       'ip=x',
-      `${agentHead(all)}case $action in off) setsid sh -c "touch $D/taken; sleep 1; touch $D/gone" > /dev/null 2>&1 & until [ -e $D/taken ]; do sleep 0.01; done; echo begun > $D/hangs; sleep 100 ;;
+      `${agentHead(all)}case $action in off) echo begun > $D/hangs; sleep 100 ;;
  on) rm -f $D/gone ;; status) [ -e $D/gone ] && exit 2; exit 0 ;; esac`,
     );
-    void bench.fence('reset', 5000);
+    void bench.fence('reset');
     await soon(() => expect(bench.lines('hangs')).toEqual(['begun']));
     bench.fencer.end(1);
-    const done = ['fence-left-on', 'fence-power-on-done'];
-    await soon(() => expect(bench.logged.map(({ message }) => message.code)).toEqual(done));
+    const codes = (): string[] => bench.logged.map(({ message }) => message.code);
+    await soon(() => expect(codes()).toEqual(['fence-left-on']));
+    // Only now its off takes effect: the power that was given back before has changed nothing.
+    bench.note('gone');
+    await soon(() => expect(codes()).toEqual(['fence-left-on', 'fence-power-on-done']));
   });
 
   test('gives power back to the end when whoever wanted the attempt is gone', async () => {
@@ -177,15 +180,27 @@ describe('the fencer', () => {
     bench.device('fence_a', 'ip=x', `${agentHead(all)}while :; do (sleep 0.001; :) & done`);
     const attempt = bench.fence('off', 60_000);
     await soon(() => expect(bench.lines('actions')).toEqual(['off']));
-    expect(reapFencing(bench.directory).length).toBeGreaterThan(0);
+    const killed = reapFencing(bench.directory);
+    expect(killed.length).toBeGreaterThan(0);
     expect(await attempt).toMatchObject({ outcome: 'unknown' });
-    expect(reapFencing(bench.directory)).toEqual([]);
+    // One that was killed is still found until it has had its turn to end.
+    expect(reapFencing(bench.directory).filter((pid) => !killed.includes(pid))).toEqual([]);
   });
 
   test('what a dead host left running is found by its mark and ended', async () => {
-    bench.device('fence_a', 'ip=x', `${agentHead(all)}env | grep ${fenceMarker} > $D/mark; exec sleep 1000`);
+    bench.device(
+      'fence_a',
+      'ip=x',
+      `${agentHead(all)}env | grep ${fenceMarker} > $D/mark; echo $$ > $D/pid; exec sleep 1000`,
+    );
     const attempt = bench.fence('off', 60_000);
     await soon(() => expect(bench.lines('mark')).toEqual([`${fenceMarker}=${bench.directory}`]));
+    // Until `env` and `grep` have ended and the shell has become `sleep`, more processes show the mark, or none.
+    await soon(() => {
+      const pid = Number(bench.lines('pid')[0]);
+      expect(readFileSync(`/proc/${pid}/comm`, 'latin1')).toBe('sleep\n');
+      expect(showsVariable(pid, fenceMarker)).toBe(true);
+    });
     expect(reapFencing(`${bench.directory} other`)).toEqual([]);
     expect(reapFencing(bench.directory).length).toBe(1);
     expect(await attempt).toMatchObject({ outcome: 'unknown' });
