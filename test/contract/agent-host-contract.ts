@@ -199,12 +199,15 @@ export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
   });
 
   it('stops everything when the daemon falls silent, and tells it', async () => {
-    const hand = await daemon(quickTerms);
-    await hand.run('start', script('database'), 0);
-    await hand.run('start', script('web'), 1);
+    const hand = await daemon();
+    expect(await hand.run('start', script('database'), 0)).toMatchObject({ outcome: 'done' });
+    expect(await hand.run('start', script('web'), 1)).toMatchObject({ outcome: 'done' });
+    hand.host.reconfigure({ terms: quickTerms });
     await harness!.until(() => !harness!.runs(script('database')) && !harness!.runs(script('web')));
     await harness!.until(() => hand.acted.length > 0);
     hand.host.reconfigure({ terms: patientTerms });
+    // Once the host goes by these terms: a keepalive that it sees before them counts by the short deadtime.
+    expect(await hand.run('status', script('web'), 1)).toMatchObject({ outcome: 'not-running' });
     hand.host.beat(harness!.nowUs());
     // The daemon knows, so that its starts are welcome again.
     expect(await hand.run('start', script('web'), 1)).toMatchObject({ outcome: 'done' });

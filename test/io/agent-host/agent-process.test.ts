@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { type AgentCommand, type AgentEnd, runAgentProcess } from '../../../src/io/agent-host/agent-process.ts';
 import { isAlive, until } from './real-harness.ts';
 
@@ -144,6 +144,9 @@ it('ends an agent that writes without end at its deadline', async () => {
 it('can be ended at once, with its group', async () => {
   const process = begin('sleep 1000 & echo $! > $WHERE/child; echo ready > $WHERE/ready; wait');
   await until(() => existsSync(join(directory, 'ready')));
+  // The time stands still: a killed process that is slow to get its turn is not taken for one that hangs in the kernel.
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => clock.mockRestore());
   process.kill();
   expect((await process.ended).kind).toBe('timeout');
   expect(isAlive(pidIn('child'))).toBe(false);

@@ -21,7 +21,7 @@ import type {
   OperationResult,
 } from '../../../src/ports/agents.ts';
 import { script } from '../../contract/agent-host-contract.ts';
-import { isAlive, openRealHarness, type RealHarness, until } from './real-harness.ts';
+import { isAlive, openRealHarness, type RealHarness, showsVariable, until } from './real-harness.ts';
 
 interface Hand {
   readonly host: AgentHost;
@@ -417,6 +417,7 @@ it('ends, before anything else, the attempt that a daemon made itself and did no
   const left = spawn('sleep', ['1000'], { env: { [fenceMarker]: daemonMarker(identity) }, detached: true });
   const others = spawn('sleep', ['1000'], { env: { [fenceMarker]: daemonMarker(`${identity}x`) }, detached: true });
   try {
+    await until(() => [left, others].every(({ pid }) => showsVariable(pid!, fenceMarker)));
     await daemon();
     await until(() => !isAlive(left.pid!));
     expect(isAlive(others.pid!)).toBe(true);
@@ -430,6 +431,7 @@ it('ends what a daemon made itself also when a host is there as the daemon goes'
   const gone = await daemon();
   const identity = join(harness.runDir, 'host.pid');
   const left = spawn('sleep', ['1000'], { env: { [fenceMarker]: daemonMarker(identity) }, detached: true });
+  await until(() => showsVariable(left.pid!, fenceMarker));
   gone.host.dismiss(true);
   await until(() => !isAlive(left.pid!));
 });

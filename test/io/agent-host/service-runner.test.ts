@@ -11,6 +11,7 @@ import { createServiceRecord } from '../../../src/io/agent-host/service-record.t
 import { createServiceRunner, type ServiceRunner } from '../../../src/io/agent-host/service-runner.ts';
 import { createClock } from '../../../src/io/system/clock.ts';
 import type { User } from '../../../src/io/system/users.ts';
+import type { Clock } from '../../../src/ports/clock.ts';
 import { soon } from '../../soon.ts';
 import { isAlive } from './real-harness.ts';
 
@@ -29,10 +30,10 @@ afterEach(async () => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-function createRunner(users: Partial<User> = {}): ServiceRunner {
+function createRunner(users: Partial<User> = {}, clock: Clock = createClock()): ServiceRunner {
   const uid = process.geteuid?.() ?? 0;
   const runner = createServiceRunner({
-    clock: createClock(),
+    clock,
     record: createServiceRecord(join(directory, 'services.json')),
     environment: () => ({ PATH: '/usr/bin:/bin', HA_test: 'yes' }),
     log: (_level, problem) => void logged.push(problem),
@@ -97,7 +98,8 @@ describe('a program', () => {
   });
 
   it('that cannot be run says why', async () => {
-    const runner = createRunner();
+    // The time stands still, or each would be tried again after a second.
+    const runner = createRunner({}, { nowUs: () => 1, wallSeconds: () => 1 });
     runner.configure([{ kind: 'respawn', user: 'root', file: join(directory, 'none'), args: [] }]);
     await soon(() => expect(logged[0]).toMatchObject({ code: 'service-not-started', fields: { reason: 'ENOENT' } }));
     runner.configure([{ kind: 'respawn', user: 'nobody-here', file: '/bin/true', args: [] }]);
