@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
@@ -174,7 +175,7 @@ describe('heartbeat -k', () => {
         pauses += 1;
         if (pauses < 800) return;
         child.kill('SIGKILL');
-        await new Promise((resolve) => setTimeout(resolve, 5));
+        await once(child, 'exit');
       },
     });
     golden('heartbeat-stop-slow', transcribe('heartbeat -k', answer, { [String(child.pid)]: 'PID' }));

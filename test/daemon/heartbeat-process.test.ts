@@ -6,6 +6,7 @@ import { chmodSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, wr
 import { createServer } from 'node:net';
 import { getPriority } from 'node:os';
 import { join } from 'node:path';
+import type { Readable } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { ask } from '../../src/client/connection.ts';
 import type { HeartbeatOptions } from '../../src/daemon/heartbeat-options.ts';
@@ -70,11 +71,26 @@ const directories = (): string[] => [
   ...['--run-dir', runDir],
 ];
 
+const wordsOf = (command: string, argv: readonly string[]): string[] => [join(bin, `${command}.js`), ...argv];
+const environment = (): NodeJS.ProcessEnv => ({ ...process.env, PAIRBEAT_RUN_DIR: runDir, NODE_OPTIONS: '' });
+
 function start(command: string, argv: readonly string[]): Started {
-  const child = spawn(process.execPath, [join(bin, `${command}.js`), ...argv], {
-    stdio: ['ignore', 'pipe', 'pipe'],
-    env: { ...process.env, PAIRBEAT_RUN_DIR: runDir, NODE_OPTIONS: '' },
-  });
+  return follow(
+    spawn(process.execPath, wordsOf(command, argv), { stdio: ['ignore', 'pipe', 'pipe'], env: environment() }),
+  );
+}
+
+/** The command begins only when the reader of that output has gone. */
+async function endUnread(output: 'stdout' | 'stderr', command: string, argv: readonly string[]): Promise<Ended> {
+  const gated = ['-c', 'read -r _; exec "$@" < /dev/null', 'sh', process.execPath, ...wordsOf(command, argv)];
+  const child = spawn('/bin/sh', gated, { env: environment() });
+  const { ended } = follow(child);
+  await once(child[output].destroy(), 'close');
+  child.stdin.end();
+  return ended;
+}
+
+function follow(child: ChildProcess & { readonly stdout: Readable; readonly stderr: Readable }): Started {
   children.add(child);
   let [out, error] = ['', ''];
   child.stdout.on('data', (chunk) => {
@@ -132,6 +148,15 @@ function livingHosts(): number[] {
   return readdirSync('/proc')
     .map(Number)
     .filter((pid) => pid > 1 && commandOf(pid).includes(runDir) && commandOf(pid).includes('agent-host.js'));
+}
+
+function parentOf(pid: number): number | undefined {
+  try {
+    const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
+    return Number(stat.slice(stat.lastIndexOf(')') + 2).split(' ')[1]);
+  } catch {
+    return undefined;
+  }
 }
 
 function commandOf(pid: number): string {
@@ -194,7 +219,8 @@ describe('heartbeat -f', () => {
     });
     expect(readFileSync(join(runDir, 'heartbeat.pid'), 'utf8')).toBe(`${child.pid}\n`);
     expect(readFileSync(`${runDir}.pid`, 'utf8')).toBe(`${child.pid}\n`);
-    expect(livingHosts()).toEqual([hostPid]);
+    // Between its fork and its exec a script has the command line of the host.
+    expect(livingHosts().filter((pid) => ![hostPid, undefined].includes(parentOf(pid)))).toEqual([hostPid]);
     // Nobody else is there: after initdead the node starts what it owns.
     await until(() => existsSync(join(directory, 'runs')));
     child.kill('SIGTERM');
@@ -353,9 +379,7 @@ describe('a reader that goes away early', () => {
     ['pairbeat', ['--help'], 141],
     ['agent-face', ['IPaddr', 'meta-data'], 0],
   ])('gets no stack trace from %s %j', async (command, argv, expected) => {
-    const { child, ended } = start(command, argv);
-    child.stdout?.destroy();
-    expect(await ended).toEqual({ code: expected, out: '', error: '' });
+    expect(await endUnread('stdout', command, argv)).toEqual({ code: expected, out: '', error: '' });
   });
 
   it.each([
@@ -366,8 +390,6 @@ describe('a reader that goes away early', () => {
     ['pairbeat', ['nonsense'], 64],
     ['agent-face', ['nosuch'], 2],
   ])('of the errors of %s %j changes nothing', async (command, argv, expected) => {
-    const { child, ended } = start(command, argv);
-    child.stderr?.destroy();
-    expect(await ended).toMatchObject({ code: expected });
+    expect(await endUnread('stderr', command, argv)).toMatchObject({ code: expected });
   });
 });
