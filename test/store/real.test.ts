@@ -18,4 +18,4 @@ it('a real round loses nothing', async () => {
   } finally {
     rmSync(directory, { recursive: true });
   }
-}, 60_000);
+});

@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { appendFile, mkdir, mkdtemp, readdir, readFile, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -46,7 +47,7 @@ describe('journal', () => {
   it('reaches the disk by itself, without touching it inside append', async () => {
     const journal = open({ flushIntervalMs: 1 });
     journal.append(event(1));
-    expect(await readdir(directory)).toEqual([]);
+    expect(readdirSync(directory)).toEqual([]);
     await soon(async () => expect(await readRecords(directory)).toHaveLength(2));
     journal.append(event(2));
     await soon(async () => expect(await readRecords(directory)).toHaveLength(3));

@@ -54,7 +54,10 @@ describe('clock', () => {
 
   it('tells the wall clock in whole seconds', () => {
     const { wallSeconds } = createClock();
-    expect(Math.abs(wallSeconds() - Date.now() / 1000)).toBeLessThan(2);
+    const before = Math.floor(Date.now() / 1000);
+    const seconds = wallSeconds();
+    expect(seconds).toBeGreaterThanOrEqual(before);
+    expect(seconds).toBeLessThanOrEqual(Date.now() / 1000);
     expect(Number.isInteger(wallSeconds())).toBe(true);
   });
 });

@@ -93,12 +93,18 @@ class Round {
       this.#judge(node);
     }
     this.#meet();
-    let passedMs = 0;
-    while (passedMs < restMs && !this.#isEqual()) {
+    // A slow disk may have confirmed nothing in those short lives, and there would be nothing to look for.
+    for (let passedMs = 0; passedMs < restMs && this.#confirmed.length === 0; passedMs += 50) {
+      if (passedMs % 1000 === 0) this.#commitSomewhere();
       await sleep(50);
-      passedMs += 50;
     }
-    if (!this.#isEqual()) this.#object('the nodes do not become equal');
+    // Not asked again afterwards: a node that lived on may still be working through its commits.
+    let isEqual = this.#isEqual();
+    for (let passedMs = 0; passedMs < restMs && !isEqual; passedMs += 50) {
+      await sleep(50);
+      isEqual = this.#isEqual();
+    }
+    if (!isEqual) this.#object('the nodes do not become equal');
     for (const node of this.#nodes) {
       await node.kill();
       this.#judge(node);
