@@ -9,7 +9,15 @@ import { basename, join } from 'node:path';
 import type { Readable, Writable } from 'node:stream';
 import { bootTimeUs } from './libc.ts';
 import { machineInit } from './machine-init.ts';
-import { type ExecResult, exec, execOrThrow, type LabProcess, type SpawnOptions, spawnInside } from './processes.ts';
+import {
+  type ExecResult,
+  exec,
+  execOrThrow,
+  type LabProcess,
+  type SpawnOptions,
+  spawnInside,
+  waiterOf,
+} from './processes.ts';
 import { storageDirectory } from './storage.ts';
 import { isPort, setPortsForwarding } from './switch-port.ts';
 
@@ -208,8 +216,11 @@ export class Machine {
   }
 
   resume(pid?: number): void {
-    for (const target of pid === undefined ? this.processes().map((one) => one.pid) : [pid])
+    for (const target of pid === undefined ? this.processes().map((one) => one.pid) : [pid]) {
+      const waiter = waiterOf(target);
       sendSignal(target, 'SIGCONT');
+      if (waiter !== undefined) sendSignal(waiter, 'SIGCONT');
+    }
   }
 
   /** Name of the bridge port that a device is plugged into. */

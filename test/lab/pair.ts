@@ -6,7 +6,7 @@ import type { StatusReport } from '../../src/protocol/status.ts';
 import { eventually, patienceMs } from './expect.ts';
 import type { Host } from './host.ts';
 import type { Lab } from './lab.ts';
-import type { ExecResult, LabProcess } from './processes.ts';
+import { type ExecResult, type LabProcess, pidInside } from './processes.ts';
 import { installSeed, type SeedOptions } from './seed.ts';
 
 const bin = join(import.meta.dirname, '..', '..', 'bin');
@@ -46,6 +46,12 @@ export class Pair {
     return daemon;
   }
 
+  /** As the lab sees it. Not by its arguments: a child that it has just forked has the same. */
+  async agentHostPid(host: Host): Promise<number> {
+    const { hostPid } = (await this.status(host))!;
+    return host.processes().find(({ pid }) => pidInside(pid) === hostPid)!.pid;
+  }
+
   /** SIGTERM, as a service manager does; answers the daemon's exit code. */
   async stop(host: Host): Promise<number | null> {
     const daemon = this.daemon(host);
@@ -66,7 +72,10 @@ export class Pair {
     return answer.ok ? (answer.value as StatusReport) : undefined;
   }
 
-  /** Waits until every running host sees all of them active and no group is on its way. */
+  /**
+   * Waits until every running host sees all of them active and no group is on its way. That is also so just before a first start,
+   * a failback or a planner's answer: wait for what is to happen first, then for this.
+   */
   async settled(timeoutMs = patienceMs): Promise<void> {
     const hosts = this.lab.hosts.filter((one) => one.running && this.daemons.has(one.name));
     // Twice: the first may have been asked just before it began something, and the second before it heard of that.

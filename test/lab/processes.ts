@@ -113,3 +113,23 @@ function firstOutput(stream: Readable, child: ChildProcess): Promise<void> {
     child.once('exit', (code) => reject(new Error(`the process did not start in the machine (exit code ${code})`)));
   });
 }
+
+/** The pid of a process as its machine counts it; `undefined` when it has just ended. */
+export function pidInside(pid: number): number | undefined {
+  const found = /^NSpid:.*\s(\d+)$/m.exec(statusOf(pid));
+  return found === null ? undefined : Number(found[1]);
+}
+
+/** The `nsenter` that waits for a process of `spawnInside`. It stops when that does, and reaps nothing until it is woken too. */
+export function waiterOf(pid: number): number | undefined {
+  const parent = Number(/^PPid:\s(\d+)$/m.exec(statusOf(pid))?.[1]);
+  return statusOf(parent).startsWith('Name:\tnsenter\n') ? parent : undefined;
+}
+
+function statusOf(pid: number): string {
+  try {
+    return readFileSync(`/proc/${pid}/status`, 'latin1');
+  } catch {
+    return '';
+  }
+}

@@ -1,9 +1,6 @@
 /** S18, F9: agents that write without end, never end, or leave everything behind. Host and daemon stay on time. */
-import { readFileSync } from 'node:fs';
 import { eventually, expectAtMost, expectEqual, expectTrue } from '../expect.ts';
-import type { Host } from '../host.ts';
 import { sleep } from '../machine.ts';
-import type { Pair } from '../pair.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { openScene } from '../scene.ts';
 import { usageOf } from './flood.ts';
@@ -48,7 +45,7 @@ async function endure(context: LabTestContext, wanted: readonly Trick[], millise
   for (const host of lab.hosts) host.writeFile('resource.d/monster', monster, 0o755);
   await pair.startBoth();
   await probe.steady({ owner: 'node1' });
-  const host = await hostPidOf(pair, node1);
+  const host = await pair.agentHostPid(node1);
   const before = usageOf(host);
   const fromUs = lab.nowUs();
   for (const trick of wanted) {
@@ -73,27 +70,12 @@ async function endure(context: LabTestContext, wanted: readonly Trick[], millise
   context.note(
     `${wanted.length} tricks, host ${grownMb.toFixed(0)} MB more, ${node1.processes().length} processes left`,
   );
-  expectEqual(await hostPidOf(pair, node1), host, 'the agent host, the same as before');
+  expectEqual(await pair.agentHostPid(node1), host, 'the agent host, the same as before');
   expectEqual(
     (await probe.owners(fromUs)).map(({ owner }) => owner),
     ['node1'],
     'owners',
   );
-}
-
-/** As the lab sees it. Not by its arguments: a child that it has just forked has the same. */
-async function hostPidOf(pair: Pair, host: Host): Promise<number> {
-  const { hostPid } = (await pair.status(host))!;
-  return host.processes().find(({ pid }) => pidInside(pid) === hostPid)!.pid;
-}
-
-function pidInside(pid: number): number | undefined {
-  try {
-    return Number(/^NSpid:.*\s(\d+)$/m.exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1]);
-  } catch {
-    // It has just ended.
-    return undefined;
-  }
 }
 
 export const hostileAgentTests: readonly LabTest[] = [

@@ -2,7 +2,7 @@
  * S18, S19, F16: a machine that has run out of something. Keepalives go on, the takeover works, what was lost is said, and
  * the alarm ends when the trouble does.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { ask } from '../../../src/client/connection.ts';
 import { readRecords } from '../../../src/io/agent-host/record-file.ts';
 import { eventually, expectEqual, expectTrue } from '../expect.ts';
@@ -10,6 +10,7 @@ import type { Host } from '../host.ts';
 import { sleep } from '../machine.ts';
 import type { Pair } from '../pair.ts';
 import { program } from '../pair.ts';
+import { pidInside } from '../processes.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { openScene } from '../scene.ts';
 import { limitProcesses } from './process-limit.ts';
@@ -161,17 +162,10 @@ async function limitDescriptors(host: Host, pid: number, limit: number): Promise
   expectEqual(done.code, 0, `prlimit (${done.stderr})`);
 }
 
-/** The pid of a process of the machine as the machine itself counts it. */
-const pidInside = (pid: number): number =>
-  Number(/^NSpid:.*\s(\d+)$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]);
-
-const agentHostOf = (host: Host): number =>
-  host.processes().find(({ argv }) => argv.some((word) => word.endsWith('agent-host.js')))!.pid;
-
 async function outOfDescriptors(context: LabTestContext): Promise<void> {
   const scene = await openScene(context, { pairbeatConf: 'monitor_interval 200ms\n' });
   const { pair, node1, node2, probe } = scene;
-  const [daemon, agentHost] = [pair.daemon(node2).pid, agentHostOf(node2)];
+  const [daemon, agentHost] = [pair.daemon(node2).pid, await pair.agentHostPid(node2)];
   // What is open while they are counted, such as the connection of the last question, may be free a moment later.
   const askAtTheLimit = async () => {
     for (const pid of [daemon, agentHost]) await limitDescriptors(node2, pid, firstFreeDescriptor(pid));
@@ -202,7 +196,7 @@ async function outOfDescriptors(context: LabTestContext): Promise<void> {
 async function outOfProcesses(context: LabTestContext): Promise<void> {
   const scene = await openScene(context, { pairbeatConf: 'monitor_interval 200ms\nmonitor_failures 3\n' });
   const { pair, node1, probe } = scene;
-  const limit = limitProcesses(agentHostOf(node1));
+  const limit = limitProcesses(await pair.agentHostPid(node1));
   if (limit === undefined) context.skip('no control group for processes here');
   try {
     const before = pair.httpdActions(node1).length;
