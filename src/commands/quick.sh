@@ -169,6 +169,10 @@ owed=''
 look() {
   found=''
   if [ -n "$owed" ] && [ -e "$owed" ] && { read -r _ && IFS= read -r found; } 2>/dev/null <"$owed"; then return 0; fi
+  inForce
+}
+inForce() {
+  found=''
   [ -e "$file" ] || return 1
   { IFS= read -r found; while IFS= read -r line; do found="$found
 $line"; done; } 2>/dev/null <"$file"
@@ -263,7 +267,7 @@ spins=200 tries=0 triesMax=400
 taken=''
 while [ $tries -lt $triesMax ]; do
   if [ -n "$owed" ] && [ -e "$owed" ]; then taken=1
-  elif look && [ "$task" = update ] && [ "$found" = "$value" ]; then exit 0
+  elif inForce && [ "$task" = update ] && [ "$found" = "$value" ]; then exit 0
   elif [ "$task" = delete ] && [ ! -e "$file" ]; then exit 0
   elif [ -n "$taken" ]; then break
   elif isReceived; then exit 0; fi

@@ -86,7 +86,7 @@ afterEach(() => {
 });
 
 /** `db` is the resource whose agent calls. */
-function call(line: string, path = '/usr/bin:/bin'): Promise<string> {
+function call(line: string, path = '/usr/bin:/bin', shell = ['/bin/sh']): Promise<string> {
   const [name = '', ...argv] = line.split(' ');
   const env = {
     PATH: path,
@@ -96,7 +96,7 @@ function call(line: string, path = '/usr/bin:/bin'): Promise<string> {
     OCF_RESOURCE_INSTANCE: 'db',
   };
   return new Promise((resolve) => {
-    const child = spawn('/bin/sh', [join(folder, 'bin', name), ...argv], { env });
+    const child = spawn(shell[0]!, [...shell.slice(1), join(folder, 'bin', name), ...argv], { env });
     let said = '';
     for (const output of [child.stdout, child.stderr]) output.on('data', (bytes) => (said += String(bytes)));
     child.on('close', (code) => resolve(`${said}${code}`));
@@ -197,6 +197,23 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     const path = `${join(folder, 'bin')}:/usr/bin:/bin`;
     expect(await call('crm_attribute -N node1 -l forever -n site -v south', path)).toBe('whole crm_attribute.js\n99');
     expect(readFileSync(refused, 'utf8')).toBe('');
+  });
+
+  it('does not take for committed what the daemon has taken between two looks', async () => {
+    mkdirSync(join(folder, 'known/forever/node1'), { recursive: true });
+    mkdirSync(join(folder, 'owed/forever/node1'), { recursive: true });
+    fifo?.close();
+    fifo = undefined;
+    rmSync(join(folder, 'fifo'), { force: true });
+    writeFileSync(join(folder, 'fifo'), '');
+    // In the daemon's place, between the commands of the script: taken right after its first look, refused after the next.
+    const daemon = `if [[ \${taken+waits} && $last == *'-e "$owed"'* ]]; then
+      if [ -z "$looked" ]; then looked=1; printf '\\nsouth\\n' >"$owed"; elif [ -n "$taken" ]; then rm -f "$owed"; fi
+    fi; last=$BASH_COMMAND`;
+    writeFileSync(join(folder, 'daemon'), `trap -- '${daemon.replaceAll("'", `'\\''`)}' DEBUG\n`);
+    const shell = ['/usr/bin/env', `BASH_ENV=${join(folder, 'daemon')}`, 'bash'];
+    const said = await call('crm_attribute -N node1 -l forever -n site -v south', undefined, shell);
+    expect(said).toBe('whole crm_attribute.js\n99');
   });
 
   it('reads what redis and mysql keep among the options of the cluster', async () => {
