@@ -261,9 +261,12 @@ export function reapFencing(marker: string): number[] {
   const wanted = `${fenceMarker}=${marker}`;
   const reaped = new Set<number>();
   for (let round = 0; round < reapRoundsMax; round += 1) {
-    const pids = allProcesses()
-      .map(({ pid }) => pid)
-      .filter((pid) => pid !== process.pid && !reaped.has(pid) && environmentOf(pid).includes(wanted));
+    const present = allProcesses().filter(({ pid, state }) => pid !== process.pid && state !== 'Z' && !reaped.has(pid));
+    const marked = new Set(present.map(({ pid }) => pid).filter((pid) => environmentOf(pid).includes(wanted)));
+    // A device leads a session of its own. What is in it may show no mark: no process does in the middle of an exec.
+    const pids = present
+      .filter(({ pid, session }) => marked.has(pid) || marked.has(session) || reaped.has(session))
+      .map(({ pid }) => pid);
     if (pids.length === 0) break;
     for (const pid of pids) {
       signal(pid, 'SIGKILL');

@@ -187,6 +187,18 @@ describe('the fencer', () => {
     expect(reapFencing(bench.directory).filter((pid) => !killed.includes(pid))).toEqual([]);
   });
 
+  test('a child that shows no mark, as none does in the middle of an exec, ends with the device', async () => {
+    bench.device('fence_a', 'ip=x', `${agentHead(all)}env -i /bin/sleep 1000 & echo $! > $D/pid; wait`);
+    const attempt = bench.fence('off', 60_000);
+    const child = await soon(() => {
+      const pid = Number(bench.lines('pid')[0]);
+      expect(readFileSync(`/proc/${pid}/comm`, 'latin1')).toBe('sleep\n');
+      return pid;
+    });
+    expect(reapFencing(bench.directory)).toContain(child);
+    expect(await attempt).toMatchObject({ outcome: 'unknown' });
+  });
+
   test('what a dead host left running is found by its mark and ended', async () => {
     bench.device(
       'fence_a',
