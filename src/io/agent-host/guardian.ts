@@ -105,6 +105,8 @@ export function createGuardian(system: GuardianSystem): Guardian {
   };
 
   const decide = (): void => {
+    // Terms that came during the last reading have set the timer once more.
+    if (silent) return;
     readNote();
     if (!isDue(clockwork, system.clock.nowUs())) {
       arm();

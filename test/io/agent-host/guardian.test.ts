@@ -190,3 +190,13 @@ it('releases addresses first, then stops each chain from its end, also past what
   await vi.advanceTimersByTimeAsync(15_000);
   expect(deeds.filter((deed) => deed.startsWith('stop'))).toEqual(['stop IPaddr', 'stop database', 'stop disk']);
 });
+
+it('acts once when a daemon greets while it reads its socket for the last time', async () => {
+  guardian.terms(1000, 100);
+  guardian.beat(1000);
+  vi.advanceTimersToNextTimer();
+  guardian.terms(1000, 100);
+  await vi.advanceTimersByTimeAsync(1000);
+  // A second time it would kill its own stops, and report that they have failed.
+  expect(deeds.filter((deed) => deed === 'kill')).toEqual(['kill']);
+});
