@@ -2,7 +2,7 @@
  * Writes lines to a file or to stderr without ever blocking: lines wait in a bounded queue, one asynchronous write is
  * under way at a time, and what does not fit is counted and told later.
  */
-import { fstatSync, openSync, write, writeSync } from 'node:fs';
+import { fdatasync, fstatSync, openSync, write, writeSync } from 'node:fs';
 import { createLogFile, openFlags, openMode } from './log-file.ts';
 
 export interface Sink {
@@ -11,6 +11,8 @@ export interface Sink {
   reopen(): void;
   /** For the last moments of the process: everything that waits, synchronously. */
   flushSync(): void;
+  /** Resolves when the lines so far are on the disk, or lost; never, while the disk hangs. */
+  save(): Promise<void>;
 }
 
 const queueLimitLines = 2000;
@@ -25,6 +27,7 @@ export function createDescriptorSink(target: string | number, nowMs: () => numbe
   let dropped = 0;
   /** A write is scheduled or under way. Lines of one turn of the event loop go out together. */
   let busy = false;
+  let written = Promise.resolve();
 
   const take = (): string => {
     if (dropped > 0) queue.push(`... ${dropped} lines lost here: the log could not be written\n`);
@@ -51,7 +54,12 @@ export function createDescriptorSink(target: string | number, nowMs: () => numbe
       else queue.push(line);
       if (busy) return;
       busy = true;
-      setImmediate(() => void writeQueue());
+      written = new Promise((resolve) => setImmediate(() => resolve(writeQueue())));
+    },
+    async save() {
+      await written;
+      const fd = await file?.descriptor();
+      if (fd !== undefined) await new Promise((resolve) => fdatasync(fd, resolve));
     },
     reopen: () => file?.lookAgain(),
     flushSync() {

@@ -30,6 +30,8 @@ export interface Logger extends Log {
   reopen(): void;
   /** Everything that waits is written now. Only for the end of the process. */
   flushSync(): void;
+  /** Before the machine is reset. See `Sink.save`. */
+  save(): Promise<void>;
   /** A reload: other files, another facility, another level. */
   configure(configuration: LoggingConfiguration): void;
   /** `debug` of ha.cf, raised and lowered at run time. */
@@ -43,7 +45,7 @@ const debugLevelMax = 255;
 /** The line that `log_badpack off` keeps away. */
 const badPacketCode = 'packet-refused';
 
-type Output = Pick<Sink, 'flushSync' | 'reopen'> & { readonly put: (line: LogLine) => void };
+type Output = Pick<Sink, 'flushSync' | 'reopen' | 'save'> & { readonly put: (line: LogLine) => void };
 
 export function createLogger(options: LoggerOptions): Logger {
   let outputs = chooseOutputs(options);
@@ -64,6 +66,7 @@ export function createLogger(options: LoggerOptions): Logger {
     },
     reopen: () => outputs.forEach((output) => void output.reopen()),
     flushSync: () => outputs.forEach((output) => void output.flushSync()),
+    save: async () => void (await Promise.all(outputs.map((output) => output.save()))),
     configure(configuration) {
       const wanted = JSON.stringify(configuration);
       if (wanted === chosen) return;
@@ -90,7 +93,8 @@ function chooseOutputs(options: LoggerOptions): Output[] {
   if (logfile !== undefined) outputs.push(fileOutput(logfile, origin, form, (level) => level !== 'debug'));
   if (debugfile !== undefined && debugfile !== logfile) outputs.push(fileOutput(debugfile, origin, form, () => true));
   const syslog = facility === undefined ? undefined : createSyslogSink(facility, origin, options.syslogSocket);
-  if (syslog !== undefined) outputs.push({ put: syslog.put, reopen: () => {}, flushSync: () => {} });
+  if (syslog !== undefined)
+    outputs.push({ put: syslog.put, reopen: () => {}, flushSync: () => {}, save: async () => {} });
   const standardError = options.standardError ?? 2;
   const { JOURNAL_STREAM: journalStream } = options.environment ?? process.env;
   const toJournal = isJournalStream(standardError, journalStream);
@@ -112,13 +116,13 @@ function fileOutput(
   const put = (line: LogLine): void => {
     if (wants(line.level)) sink.write(form(line, origin));
   };
-  return { put, reopen: sink.reopen, flushSync: sink.flushSync };
+  return { put, reopen: sink.reopen, flushSync: sink.flushSync, save: sink.save };
 }
 
 function standardErrorOutput(fd: number, origin: LineOrigin, form: typeof fileLine): Output {
   const sink = createDescriptorSink(fd);
   const put = (line: LogLine): void => sink.write(form(line, origin));
-  return { put, reopen: sink.reopen, flushSync: sink.flushSync };
+  return { put, reopen: sink.reopen, flushSync: sink.flushSync, save: sink.save };
 }
 
 /** A gap in the catalogue must not cost the line. */

@@ -1,4 +1,4 @@
-import { closeSync, openSync, statSync } from 'node:fs';
+import { closeSync, openSync, readFileSync, statSync } from 'node:fs';
 import { mkdir, mkdtemp, readFile, rename, rm } from 'node:fs/promises';
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -30,6 +30,13 @@ describe('logger', () => {
       `Nov  5 08:06:01 ${host} heartbeat: [${process.pid}]: WARN: late-heartbeat of node2\n` +
         `Nov  5 08:06:01 ${host} heartbeat: [${process.pid}]: CRIT: own-pause of undefined\n`,
     );
+  });
+
+  it('has written every line, once, when it has saved them for a reset', async () => {
+    const log = logger({ logfile: path('ha-log') });
+    log.write('critical', { code: 'own-pause', fields: {} });
+    await log.save();
+    expect(readFileSync(path('ha-log'), 'utf8')).toMatch(/^[^\n]*CRIT: own-pause of undefined\n$/);
   });
 
   it('writes one JSON object a line where that is wanted, whatever is in the text', async () => {
