@@ -8,7 +8,6 @@ import type { Configuration } from '../core/config/configuration.ts';
 import type { Engine, EngineEvent } from '../core/engine.ts';
 import { hasClient } from '../core/node/client-questions.ts';
 import { peerStatus } from '../core/node/cluster-events.ts';
-import type { NodeEvent } from '../core/node/events.ts';
 import type { Journal } from '../io/journal/journal.ts';
 import type { Logger } from '../io/log/logger.ts';
 import { endProcess } from '../io/system/end-process.ts';
@@ -41,6 +40,7 @@ import { guardianTerms, hostVoice } from './guardian-terms.ts';
 import { createHooks, type Hooks } from './hooks/hooks.ts';
 import { createStartStop, type StartStop } from './hooks/start-stop.ts';
 import { createHostCache, type HostCache } from './host-cache.ts';
+import { createHostNews, type HostNews } from './host-news.ts';
 import { createLinkTester } from './link-test.ts';
 import { createMachineCare, type MachineCare } from './machine-care.ts';
 import { createNetworkEvents, type NetworkEvents } from './network-events.ts';
@@ -84,6 +84,7 @@ export class RunningNode {
   readonly #hooks: Hooks;
   readonly #startStop: StartStop;
   readonly #hostCache: HostCache;
+  readonly #hostNews: HostNews;
   readonly #administration: Administration;
   readonly #failedLinks = new Set<string>();
   readonly #pidFiles: readonly string[];
@@ -135,6 +136,7 @@ export class RunningNode {
       exit: (code, keepHost) => void this.#leave(code, keepHost),
       fault: (error) => this.#fault(error),
     });
+    this.#hostNews = createHostNews((event) => this.#driver.feed({ to: 'node', event }), parts.clock);
     this.#networkEvents = createNetworkEvents({ ...parts, watch: parts.networkWatch, driver: this.#driver });
     this.#change = createConfigurationChange({
       ...parts,
@@ -183,6 +185,7 @@ export class RunningNode {
     this.#driver.boot(connected.value, this.#parts.records, this.#networkEvents.open());
     if (isLonger) this.#change.advertise(this.#parts.configuration.timing.deadtimeMs);
     this.#booted = true;
+    this.#hostNews.begin();
     this.#parts.crm?.connect({ ...this.#parts, driver: this.#driver });
     this.#hearScripts();
     if (this.#stopAsked) void this.#startStop.run('pre-stop').then(() => this.#driver.requestStop());
@@ -252,21 +255,16 @@ export class RunningNode {
   }
 
   async #connectHost(): Promise<Result<HostHello>> {
-    const { host, clock, configuration } = this.#parts;
-    const tell = (event: NodeEvent): void => this.#driver.feed({ to: 'node', event });
+    const { host, clock, configuration, log } = this.#parts;
     const handlers: AgentHostHandlers = {
-      result: (result, isFollowed) =>
-        tell({ type: 'operationResult', nowUs: clock.nowUs(), result, ...(isFollowed === true ? { isFollowed } : {}) }),
-      lost: (reason) => tell({ type: 'hostLost', nowUs: clock.nowUs(), reason }),
+      ...this.#hostNews.handlers,
       ready: (hello) => {
         this.#hostPid = hello.hostPid;
-        tell({ type: 'hostReady', nowUs: clock.nowUs(), hello });
+        this.#hostNews.handlers.ready(hello);
       },
       ...this.#care.handlers,
-      conflict: (conflict) => tell({ type: 'addressConflict', nowUs: clock.nowUs(), conflict }),
-      outdated: (id, exitCode) => tell({ type: 'outdateDone', nowUs: clock.nowUs(), id, exitCode }),
-      ...this.#fenceProber.handlers(tell, clock),
-      guardianActed: (inventory) => tell({ type: 'guardianActed', nowUs: clock.nowUs(), inventory }),
+      ...this.#fenceProber.handlers((event) => this.#driver.feed({ to: 'node', event }), clock),
+      saveLog: () => log.save(),
     };
     try {
       const hello = await host.connect(guardianTerms(configuration), handlers);

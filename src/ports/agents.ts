@@ -175,6 +175,8 @@ export interface AgentHostHandlers {
   ready(hello: HostHello): void;
   /** The guardian has released and stopped what this daemon held (the daemon was stalled). */
   guardianActed(inventory: readonly InventoryEntry[]): void;
+  /** The machine is about to be reset: resolves when what has been logged is on the disk. */
+  saveLog?(): Promise<void>;
   /** How the programs are, after each change. Empty: none runs. */
   services?(services: readonly ServiceView[]): void;
   /** How the watchdog device is; undefined without one. */

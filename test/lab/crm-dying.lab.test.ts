@@ -14,7 +14,8 @@ import { openScene, type Scene, type SceneOptions } from './scene.ts';
 
 export const crmDyingTests: readonly LabTest[] = [
   labTest('crm mode: the coordinator is killed in the middle of a transition', async (context) => {
-    const scene = await openChains(context);
+    // Back before its guardian acts, on any machine.
+    const scene = await openChains(context, { deadtimeMs: 60_000 });
     const twice = watch(scene);
     for (const [round, moved] of [1, 4, 7, 2].entries()) {
       const [from, to] = round % 2 === 0 ? [scene.node1, scene.node2] : [scene.node2, scene.node1];

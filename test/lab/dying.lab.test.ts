@@ -1,5 +1,5 @@
 /** Daemons that die, come back, or hang while the machine under them lives on (design.md, section 4). */
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { watchRemovals } from './address-watch.ts';
 import { eventually, expectEqual, expectTrue } from './expect.ts';
 import type { Host } from './host.ts';
@@ -92,6 +92,38 @@ export const dyingTests: readonly LabTest[] = [
     expectEqual(report?.groups[0]?.holdings['node1'], 'running', 'the new daemon knows that the group');
     expectTrue(pair.httpdActions(node2).length === 0, 'node2 did nothing');
   }),
+
+  labTest(
+    'the guardian acts just when it has greeted the next daemon: that one starts everything anew',
+    async (context) => {
+      // The guardian is due after 3 s; the peer waits for as long as this takes.
+      const scene = await openScene(context, { deadtimeMs: 60_000, pairbeatConf: 'guardian_margin 57\n' });
+      const { pair, node1 } = scene;
+      const [killed, starts] = [
+        pair.daemon(node1),
+        () => pair.httpdActions(node1).filter(({ action }) => action === 'start'),
+      ];
+      const agentHost = await pair.agentHostPid(node1);
+      node1.pause(agentHost);
+      killed.kill('SIGKILL');
+      await killed.exited;
+      const sockets = () => readFileSync(`/proc/${agentHost}/net/unix`, 'latin1').split('host.sock').length;
+      const before = sockets();
+      await sleep(3000);
+      const daemon = await pair.start(node1);
+      await eventually('the next daemon knocks', sockets, (count) => count > before);
+      await sleep(100);
+      // So it reads the greeting and the guardian's word in one piece.
+      node1.pause(daemon.pid);
+      node1.resume(agentHost);
+      await eventually('the guardian has stopped the web server', () => !pair.httpdRuns(node1), Boolean);
+      node1.resume(daemon.pid);
+      await eventually('the web server is started again on node1', starts, (all) => all.length > 1);
+      await eventually('one owner, at rest', () => atRest(scene), Boolean);
+      expectEqual(await scene.doubleOwnerMs(), 0, 'milliseconds with two owners');
+      expectServiceNeverTwice(scene);
+    },
+  ),
 
   labTest('daemon suspended: the guardian lets go before the peer starts', async (context) => {
     const scene = await openScene(context, wideMargin);

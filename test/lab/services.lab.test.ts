@@ -138,7 +138,12 @@ export const serviceTests: readonly LabTest[] = [
     );
     const pid = node1.processes().find(({ argv }) => argv.includes('/etc/ha.d/lab-program'))?.pid;
     expectTrue(pid !== undefined, 'the program is found', vital, node1.processes());
+    // A daemon that is late is waited for: only it writes the log.
+    const daemon = pair.daemon(node1).pid;
+    node1.pause(daemon);
     sendSignal(pid!, 'SIGSEGV');
+    await sleep(400);
+    if (node1.running) node1.resume(daemon);
     await eventually(
       'node1 has been reset',
       () => node1.running,

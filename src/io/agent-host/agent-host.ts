@@ -129,7 +129,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
           return hello;
         }
         // It listens and does not answer: it hangs, or belongs to a version that speaks otherwise.
-        killHost(recordedHost(files));
+        if (killHost(recordedHost(files))) launched = false;
       } else if (!launched) {
         launched = true;
         launchHost(options.hostEntry ?? builtHostEntry, options.runDir, files, (reason) => {
@@ -151,10 +151,8 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
 
   const lineHandlers = (handlers: AgentHostHandlers) => ({
     result: pending.answer,
-    guardianActed(inventory: Parameters<AgentHostHandlers['guardianActed']>[0]) {
-      handlers.guardianActed(inventory);
-      line?.send({ type: 'guardianSeen' });
-    },
+    guardianActed: (inventory: Parameters<AgentHostHandlers['guardianActed']>[0]) => handlers.guardianActed(inventory),
+    saveLog: async () => handlers.saveLog?.(),
     outdated: (id: number, exitCode: number | undefined) => handlers.outdated?.(id, exitCode),
     conflict: (conflict: Parameters<NonNullable<AgentHostHandlers['conflict']>>[0]) => handlers.conflict?.(conflict),
     watchdog: (view: Parameters<NonNullable<AgentHostHandlers['watchdog']>>[0]) => handlers.watchdog?.(view),

@@ -42,6 +42,7 @@ export interface HostLineHandlers {
   services(services: readonly ServiceView[]): void;
   watchdog(watchdog: WatchdogView | undefined): void;
   log(level: LogLevel, message: Problem): void;
+  saveLog(): Promise<void>;
   /** Once, and not before a hello has been answered. `superseded`: the host lives and serves another daemon. */
   closed(reason: string, superseded: boolean): void;
 }
@@ -82,7 +83,8 @@ export function openHostLine(
     answerHello = resolve;
   });
   const watch = createWatch(
-    terms,
+    // A host at normal priority may wait 200 ms for its turn on a busy machine.
+    Math.min(5000, Math.max(1000, terms.deadtimeMs)),
     clock,
     (number) => send({ type: 'ping', number }),
     () => give('the agent host hangs'),
@@ -95,13 +97,19 @@ export function openHostLine(
   const give = (reason: string, superseded = false): void => {
     watch.stop();
     beats.close();
-    clearTimeout(patience);
+    patience.stop();
     socket.destroy();
     answerHello(undefined);
     if (greeted) handlers.closed(reason, superseded);
     greeted = false;
   };
-  const patience = setTimeout(() => give('no answer'), helloPatienceMs);
+  const patience = createWatch(
+    helloPatienceMs,
+    clock,
+    () => undefined,
+    () => give('no answer'),
+  );
+  patience.start();
 
   let inARow = 0;
   const read = lineReader<FromHost>((message, isFollowed) => {
@@ -110,7 +118,7 @@ export function openHostLine(
         if (message.version !== hostProtocolVersion) return give('the agent host speaks another version');
         // It would find no agent, and after a change of names say that something has stopped which has not.
         if (settings.calls !== undefined && message.crm !== true) return give('the agent host knows no crm mode');
-        clearTimeout(patience);
+        patience.stop();
         greeted = true;
         fences = message.fences === true;
         tellsPower = message.power === true;
@@ -127,7 +135,11 @@ export function openHostLine(
         inARow = isFollowed ? (inARow + 1) % resultsTogetherMax : 0;
         return handlers.result(message.result, inARow > 0);
       case 'guardianActed':
-        return handlers.guardianActed(message.inventory);
+        handlers.guardianActed(message.inventory);
+        // Here, since it may have come with the hello: until this is said the host refuses every start.
+        return send({ type: 'guardianSeen' });
+      case 'saveLog':
+        return void handlers.saveLog().then(() => send({ type: 'logSaved' }));
       case 'outdated':
         return handlers.outdated(message.id, message.exitCode);
       case 'fenced':
@@ -174,9 +186,8 @@ interface Watch {
   stop(): void;
 }
 
-/** Pings four times within the limit; a host at normal priority may wait 200 ms for its turn on a busy machine. */
-function createWatch(terms: GuardianTerms, clock: Clock, ping: (number: number) => void, hangs: () => void): Watch {
-  const limitMs = Math.min(5000, Math.max(1000, terms.deadtimeMs));
+/** Pings four times within the limit. */
+function createWatch(limitMs: number, clock: Clock, ping: (number: number) => void, hangs: () => void): Watch {
   const intervalMs = limitMs / 4;
   let answeredUs = 0;
   let tickedUs = 0;

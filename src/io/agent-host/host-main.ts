@@ -19,13 +19,13 @@ import { createClock } from '../system/clock.ts';
 import { endProcess } from '../system/end-process.ts';
 import { nodeHashes } from '../system/hashes.ts';
 import { collectGarbage } from '../system/heap.ts';
-import { rebootMachine } from '../system/reboot.ts';
 import { keepPaceToOurselves } from '../system/start-priority.ts';
 import { openWatchdogDevice } from '../system/watchdog-device.ts';
 import { agentEnvironment } from './agent-environment.ts';
 import { type BeatWord, createBeatWord } from './beat-word.ts';
 import { createCallMemory } from './call-memory.ts';
 import { createExecutor } from './executor.ts';
+import { createFailfast } from './failfast.ts';
 import { createFencer, daemonMarker, reapFencing } from './fencing/fencer.ts';
 import { createGuardian } from './guardian.ts';
 import { openMouth } from './guardian-mouth.ts';
@@ -57,8 +57,6 @@ const lastTasksMs = 1500;
 const bridgeSeconds = 30;
 /** A stop may take an hour; a host that is broken has not that long. */
 const longestFaultMs = 60_000;
-/** Between the log line of a failfast program's death and the reboot: the daemon writes it to its files meanwhile. */
-const lastWordsMs = 200;
 
 export async function runAgentHost(runDir: string): Promise<void> {
   keepPaceToOurselves();
@@ -132,6 +130,10 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
     fencer.endAll();
     if ((settings?.fenceDevices ?? []).length > 0) reportReaped(log, reapFencing(daemonMarker(files.identity)));
   };
+  const failfast = createFailfast(() => {
+    sessions.current()?.send({ type: 'saveLog' });
+    return sessions.current() !== undefined;
+  });
   const services = createServiceRunner({
     clock,
     record: createServiceRecord(files.services),
@@ -141,12 +143,10 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
     reboot: (failed) => {
       // The addresses first: whatever the reboot takes, nobody is served by half a machine.
       guardian.act();
-      setTimeout(() => {
-        const done = rebootMachine();
-        if (done.ok) return;
-        log('critical', done.problem);
+      void failfast.reboot((problem) => {
+        log('critical', problem);
         failed();
-      }, lastWordsMs);
+      });
     },
   });
   /** Programs end with their host, unless a daemon comes back meanwhile. */
@@ -298,6 +298,9 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
         break;
       case 'guardianSeen':
         guardian.seen();
+        break;
+      case 'logSaved':
+        failfast.logSaved();
         break;
       case 'dismiss':
         fencer.endAll();

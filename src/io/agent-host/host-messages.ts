@@ -98,6 +98,7 @@ export type ToHost =
   | { readonly type: 'ping'; readonly number: number }
   /** The daemon knows that the guardian acted: starts are welcome again. */
   | { readonly type: 'guardianSeen' }
+  | { readonly type: 'logSaved' }
   | { readonly type: 'dismiss'; readonly keep: boolean };
 
 export type FromHost =
@@ -122,6 +123,8 @@ export type FromHost =
   | { readonly type: 'services'; readonly services: readonly ServiceView[] }
   | { readonly type: 'watchdog'; readonly watchdog?: WatchdogView }
   | { readonly type: 'log'; readonly level: LogLevel; readonly message: Problem }
+  /** The machine is about to be reset. A daemon of an older version does not answer. */
+  | { readonly type: 'saveLog' }
   /** Another daemon has introduced itself: the last message of this session. */
   | { readonly type: 'superseded' }
   /** The hook of that number is over. */

@@ -25,6 +25,7 @@ async function isTaken(settings: Partial<HostSettings>, abilities: object): Prom
   const handlers = {
     ...{ result: nothing, guardianActed: nothing, conflict: nothing, outdated: nothing, fenced: nothing, log: nothing },
     ...{ fenceDeviceProbed: nothing, hookEnded: nothing, services: nothing, watchdog: nothing, closed: nothing },
+    saveLog: async () => undefined,
   };
   const terms = { deadtimeMs: 60_000, marginMs: 100, realtime: false, realtimePriority: 1 };
   const line = openHostLine(connect(path), terms, { ...unsetSettings, ...settings }, createClock(), handlers);

@@ -1,0 +1,88 @@
+/** The first moments between a daemon and its agent host. Runs from dist. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { createAgentHost } from '../../../src/io/agent-host/agent-host.ts';
+import { hostFiles } from '../../../src/io/agent-host/host-files.ts';
+import { builtHostEntry, killHost, recordedHost } from '../../../src/io/agent-host/host-launch.ts';
+import { hostProtocolVersion } from '../../../src/io/agent-host/host-messages.ts';
+import { emptyHello } from '../../core/node/lone-node.ts';
+import { soon } from '../../soon.ts';
+
+const terms = { deadtimeMs: 600_000, marginMs: 1000, realtime: false, realtimePriority: 1 };
+const nothing = () => undefined;
+const handlers = { result: nothing, lost: nothing, ready: nothing, guardianActed: nothing };
+const greeting = { type: 'hello', version: hostProtocolVersion, hello: emptyHello };
+let directory = '';
+let afterwards: (() => void)[] = [];
+
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), 'pairbeat-greeting-'));
+  afterwards = [];
+});
+
+afterEach(() => {
+  for (const end of afterwards.toReversed()) end();
+  killHost(recordedHost(hostFiles(directory)));
+  rmSync(directory, { recursive: true, force: true, maxRetries: 10 });
+});
+
+function connect(hostEntry = '/nonexistent') {
+  const places = { runDir: directory, haDir: directory, stateDir: directory };
+  const host = createAgentHost({ ...places, environment: {}, hostEntry, log: { write: nothing } });
+  afterwards.push(() => host.dismiss(true));
+  return host.connect(terms, handlers);
+}
+
+/** Answers every daemon with these messages in one piece, after `first`. Returns what they have said, one text each. */
+async function playHost(messages: object[], first: () => void = nothing): Promise<string[]> {
+  const heard: string[] = [];
+  const server = createServer((socket) => {
+    const number = heard.push('') - 1;
+    socket.on('error', nothing);
+    socket.on('data', (bytes) => (heard[number] += String(bytes)));
+    socket.once('data', () => {
+      first();
+      socket.write(messages.map((message) => `${JSON.stringify(message)}\n`).join(''));
+    });
+  });
+  await new Promise<void>((resolve) => void server.listen(hostFiles(directory).socket, resolve));
+  afterwards.push(() => server.close());
+  return heard;
+}
+
+test('a guardian whose word comes with the greeting is told that the daemon knows', async () => {
+  const heard = await playHost([greeting, { type: 'guardianActed', inventory: [] }]);
+  await connect();
+  await soon(() => expect(heard[0]).toContain('"guardianSeen"'));
+});
+
+test('a daemon that stood still while it waited for the greeting does not blame the host', async () => {
+  const heard = await playHost(
+    [greeting],
+    () => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1100),
+  );
+  await connect();
+  expect(heard).toHaveLength(1);
+});
+
+test('a new host that hangs before it greets is replaced', async () => {
+  const [entry, once] = [join(directory, 'entry.mjs'), join(directory, 'once')];
+  writeFileSync(
+    entry,
+    `import { existsSync, writeFileSync } from 'node:fs';
+    import { Server } from 'node:net';
+    if (!existsSync('${once}')) {
+      writeFileSync('${once}', '');
+      const { emit } = Server.prototype;
+      Server.prototype.emit = function (name, ...rest) {
+        if (name === 'connection') process.kill(process.pid, 'SIGSTOP');
+        return emit.call(this, name, ...rest);
+      };
+    }
+    await import('${builtHostEntry}');`,
+  );
+  expect(await connect(entry)).toMatchObject({ adopted: false });
+});
