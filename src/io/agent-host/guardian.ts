@@ -80,6 +80,8 @@ export function createGuardian(system: GuardianSystem): Guardian {
   let operationIds = 0;
   /** Starts that were let through. */
   let starts = 0;
+  /** While it is stopping things. */
+  let waitingForEnd: (() => void)[] | undefined;
 
   const arm = (): void => {
     clearTimeout(timer);
@@ -139,9 +141,13 @@ export function createGuardian(system: GuardianSystem): Guardian {
   const tell = (): void => void setImmediate(() => system.speech.look());
 
   const act = (done: () => void = () => undefined): void => {
-    acted = true;
     // Before anything else: the peer is about to count this node as dead.
     system.speech.begin();
+    // Nothing was started since it began, and all that is in flight are its own stops.
+    if (acted && waitingForEnd !== undefined) return void waitingForEnd.push(done);
+    acted = true;
+    const waiting = [done];
+    waitingForEnd = waiting;
     const entries = system.inventory.entries();
     const addresses = entries.filter(system.servesAddress);
     system.executor.release(addresses.map(stopOperation), (result) => {
@@ -154,7 +160,10 @@ export function createGuardian(system: GuardianSystem): Guardian {
       system.log('warning', { code: 'guardian-acted', fields: { held: entries.length, addresses: addresses.length } });
       system.acted(system.inventory.entries());
       tell();
-      void stopInOrder(byGroup(system.inventory.entries())).then(done);
+      void stopInOrder(byGroup(system.inventory.entries())).then(() => {
+        if (waitingForEnd === waiting) waitingForEnd = undefined;
+        for (const then of waiting) then();
+      });
     });
   };
 
@@ -188,8 +197,8 @@ export function createGuardian(system: GuardianSystem): Guardian {
       if (result.outcome === 'done') return;
       report(result, 'guardian-stop-failed', entry);
       await new Promise((resolve) => setTimeout(resolve, stopRetryMs));
-      // A daemon that came back takes over from here: it knows the entry from its inventory.
-      if (!acted) return;
+      // A daemon that came back takes over from here: it knows the entry from its inventory. One that has only greeted may give up.
+      if (!acted && !silent) return;
     }
     system.speech.gaveUp(entry.group);
     system.couldNotLetGo();

@@ -200,3 +200,26 @@ it('acts once when a daemon greets while it reads its socket for the last time',
   // A second time it would kill its own stops, and report that they have failed.
   expect(deeds.filter((deed) => deed === 'kill')).toEqual(['kill']);
 });
+
+it('goes on trying a stop after a daemon has greeted that never sends a keepalive', async () => {
+  stuck = new Set(['web']);
+  guardian.terms(1000, 100);
+  guardian.beat(1000);
+  await vi.advanceTimersByTimeAsync(1000);
+  guardian.seen();
+  await vi.advanceTimersByTimeAsync(3000);
+  stuck = new Set();
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(deeds).toContain('stop web');
+});
+
+it('does not kill its own stops when the deadline passes after it was told to act', async () => {
+  stuck = new Set(['web']);
+  guardian.terms(1000, 100);
+  guardian.beat(1000);
+  guardian.act();
+  await vi.advanceTimersByTimeAsync(2000);
+  guardian.act(() => deeds.push('done'));
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(deeds).toEqual(['stop IPaddr', 'kill', 'acted', 'silent', 'could not let go', 'done']);
+});
