@@ -56,6 +56,8 @@ export interface AgentHostOptions {
 }
 
 const launchPatienceMs = 10_000;
+/** Within that time: a second one in the place of one that did not greet. */
+const launchesMax = 2;
 const reachPollMs = 5;
 /** Answers of the host to a release come within a millisecond; then this process's own release counts. */
 const releasePatienceMs = 50;
@@ -118,6 +120,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     mkdirSync(options.runDir, { recursive: true });
     const until = clock.nowUs() + launchPatienceMs * 1000;
     let launchFailure: string | undefined;
+    let launches = 0;
     for (let launched = false; clock.nowUs() < until && launchFailure === undefined; ) {
       const socket = await reachHost(files);
       if (socket !== undefined) {
@@ -129,9 +132,10 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
           return hello;
         }
         // It listens and does not answer: it hangs, or belongs to a version that speaks otherwise.
-        if (killHost(recordedHost(files))) launched = false;
+        if (killHost(recordedHost(files)) && launches < launchesMax) launched = false;
       } else if (!launched) {
         launched = true;
+        launches += 1;
         launchHost(options.hostEntry ?? builtHostEntry, options.runDir, files, (reason) => {
           launchFailure = reason;
         });

@@ -1,5 +1,5 @@
 /** The first moments between a daemon and its agent host. Runs from dist. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -53,6 +53,18 @@ async function playHost(messages: object[], first: () => void = nothing): Promis
   return heard;
 }
 
+/** The real host, which stops at its first connection if the condition holds at its start. */
+const hostThatHangs = (condition: string) => `import { appendFileSync, existsSync } from 'node:fs';
+  import { Server } from 'node:net';
+  if (${condition}) {
+    const { emit } = Server.prototype;
+    Server.prototype.emit = function (name, ...rest) {
+      if (name === 'connection') process.kill(process.pid, 'SIGSTOP');
+      return emit.call(this, name, ...rest);
+    };
+  }
+  await import('${builtHostEntry}');`;
+
 test('a guardian whose word comes with the greeting is told that the daemon knows', async () => {
   const heard = await playHost([greeting, { type: 'guardianActed', inventory: [] }]);
   await connect();
@@ -68,21 +80,16 @@ test('a daemon that stood still while it waited for the greeting does not blame 
   expect(heard).toHaveLength(1);
 });
 
+test('hosts that all hang before they greet are not launched without end', async () => {
+  const [entry, launches] = [join(directory, 'entry.mjs'), join(directory, 'launches')];
+  writeFileSync(launches, '');
+  writeFileSync(entry, hostThatHangs(`appendFileSync('${launches}', 'x') ?? true`));
+  await expect(connect(entry)).rejects.toThrow('the agent host does not start');
+  expect(readFileSync(launches, 'utf8').length).toBeLessThanOrEqual(2);
+});
+
 test('a new host that hangs before it greets is replaced', async () => {
   const [entry, once] = [join(directory, 'entry.mjs'), join(directory, 'once')];
-  writeFileSync(
-    entry,
-    `import { existsSync, writeFileSync } from 'node:fs';
-    import { Server } from 'node:net';
-    if (!existsSync('${once}')) {
-      writeFileSync('${once}', '');
-      const { emit } = Server.prototype;
-      Server.prototype.emit = function (name, ...rest) {
-        if (name === 'connection') process.kill(process.pid, 'SIGSTOP');
-        return emit.call(this, name, ...rest);
-      };
-    }
-    await import('${builtHostEntry}');`,
-  );
+  writeFileSync(entry, hostThatHangs(`!existsSync('${once}') && (appendFileSync('${once}', '') ?? true)`));
   expect(await connect(entry)).toMatchObject({ adopted: false });
 });
