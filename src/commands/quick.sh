@@ -224,7 +224,8 @@ case $task in
 esac
 
 # There is nothing to change: most monitors say the same again and again.
-if look; then [ "$task" = update ] && [ "$found" = "$value" ] && [ -z "$keep" ] && [ ! -e "$owed" ] && exit 0
+if [ -e "$owed" ]; then :
+elif inForce; then [ "$task" = update ] && [ "$found" = "$value" ] && [ -z "$keep" ] && exit 0
 elif [ "$task" = delete ]; then exit 0; fi
 # What is taken out of the configuration is named by its id.
 [ "$kind" = reboot ] || [ "$task" = update ] || whole "$@"
