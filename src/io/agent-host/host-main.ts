@@ -19,6 +19,7 @@ import { createClock } from '../system/clock.ts';
 import { endProcess } from '../system/end-process.ts';
 import { nodeHashes } from '../system/hashes.ts';
 import { collectGarbage } from '../system/heap.ts';
+import { rebootMachine } from '../system/reboot.ts';
 import { keepPaceToOurselves } from '../system/start-priority.ts';
 import { openWatchdogDevice } from '../system/watchdog-device.ts';
 import { agentEnvironment } from './agent-environment.ts';
@@ -130,9 +131,12 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
     fencer.endAll();
     if ((settings?.fenceDevices ?? []).length > 0) reportReaped(log, reapFencing(daemonMarker(files.identity)));
   };
-  const failfast = createFailfast(() => {
-    sessions.current()?.send({ type: 'saveLog' });
-    return sessions.current() !== undefined;
+  const failfast = createFailfast({
+    askToSaveLog() {
+      sessions.current()?.send({ type: 'saveLog' });
+      return sessions.current() !== undefined;
+    },
+    rebootMachine,
   });
   const services = createServiceRunner({
     clock,
@@ -209,7 +213,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
   const run = (session: Session, operation: Operation): void => {
     if (operation.action === 'start' || operation.action === 'migrate_from') {
       guardian.startBegins();
-      if (guardian.hasActed() || speech.isOver()) {
+      if (guardian.hasActed() || speech.isOver() || failfast.isPending()) {
         session.refuse(operation, 'the guardian has stopped everything', clock.nowUs());
         return;
       }
