@@ -101,16 +101,21 @@ export const networkTests: readonly LabTest[] = [
   }),
 
   labTest('one direction of the only link cut: the owner is not disturbed after the heal', async (context) => {
-    const scene = await openScene(context, { links: ['bcast eth1'] });
+    const scene = await openScene(context, { ...splitPair, autoFailback: 'off' });
     const { pair, node1, node2, probe } = scene;
     await node2.cut({ device: 'eth1', direction: 'in' });
-    await sleep(1500);
+    await eventually(
+      'the node that hears nothing has taken over, and the one that hears of that has let go',
+      () => [pair.httpdRuns(node1), pair.httpdRuns(node2)],
+      ([one, two]) => !one && two === true,
+    );
+    const removed = await watchRemovals(node2);
     await node2.heal({ device: 'eth1' });
-    await sleep(1500);
     await pair.settled();
     await oneOwner(scene);
-    await probe.steady({ steadyMs: 300 });
-    expectTrue(pair.httpdRuns(node1) !== pair.httpdRuns(node2), 'the web server runs on exactly one node');
+    expectEqual(await probe.steady({ steadyMs: 300 }), 'node2', 'owner');
+    expectTrue(!pair.httpdRuns(node1) && pair.httpdRuns(node2), 'the web server runs on node2 only');
+    expectEqual(removed(), [], 'removals of the address from node2');
   }),
 
   labTest(
