@@ -1,0 +1,41 @@
+/** What cannot come down keeps its place: nothing goes up instead of it. */
+import { expect, test } from 'vitest';
+import { actionsOf, clone, dummy, location, order, stepsOf } from '../cluster.ts';
+
+const stopThenDemote = order('x', 'c', 'first-action="stop" then-action="demote"');
+const handOver = (inside: string, options: Record<string, string> = {}) => ({
+  resources: dummy('x') + clone('c', inside, { promotable: 'true', ...options }),
+  constraints: stopThenDemote,
+  one: { did: { x: 'start=0 stop=1', a: 'start=0 promote=0' }, attributes: { 'master-a': '-1' } },
+  two: { did: { x: 'monitor=7', a: 'start=0' }, attributes: { 'master-a': '10' } },
+});
+
+test.each([dummy('a'), `<group id="g">${dummy('a')}</group>`])(
+  'nobody is promoted instead of one whose demotion is held back: %s',
+  (inside) => {
+    expect(actionsOf(handOver(inside))).toBe('demote a:0 one blocked, promote a:1 two blocked');
+    expect(stepsOf({ ...handOver(inside), constraints: '' })).toBe('demote a one, promote a two');
+  },
+);
+
+test('nor instead of one that is to stop and cannot be demoted', () => {
+  const constraints = stopThenDemote + location('c', 'one', '-INFINITY');
+  expect(actionsOf({ ...handOver(dummy('a')), constraints })).toBe('stop a:0 one blocked, promote a:1 two blocked');
+});
+
+test('a demotion that is held back prevents no promotion within promoted-max', () => {
+  expect(actionsOf(handOver(dummy('a'), { 'promoted-max': '2' }))).toBe('demote a:0 one blocked, promote a:1 two');
+});
+
+const left = 'in_ccm="false" crmd="offline" join="down" expected="down"';
+const locked = { 'shutdown-lock': 'true' };
+
+test('nobody is promoted beside one that is out of reach', () => {
+  const cluster = {
+    resources: clone('c', dummy('a'), { promotable: 'true' }),
+    options: locked,
+    one: { did: { a: 'start=0' }, attributes: { 'master-a': '10' } },
+    two: { did: { a: 'start=0 promote=0' }, is: left },
+  };
+  expect(stepsOf(cluster)).toBe('');
+});
