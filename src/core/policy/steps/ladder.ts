@@ -19,15 +19,18 @@ export function addLadder(draft: Draft, primitive: Primitive): Ladder {
     const why = reasonToStop(primitive, activity, seat) ?? (lost?.keeps === false ? lost.why : undefined);
     return addDown(draft, primitive, activity.node, 'stop', why);
   });
+  // Where nothing stops it and nobody is fenced it may still be: it goes on elsewhere, but neither starts nor takes over.
+  const aside = primitive.active.find(({ node }) => !draft.fences.has(node) && stops.every((stop) => stop.node !== node));
+  const gone = aside && { rule: 'offline', by: aside.node.name };
   const demotes = primitive.active
     .filter(({ rung }) => rung === promoted)
-    .map((activity) => addDown(draft, primitive, activity.node, 'demote', reasonToDemote(activity, seat)));
+    .map((each) => addDown(draft, primitive, each.node, 'demote', each === aside ? gone : reasonToDemote(each, seat)));
   // Where everything is frozen another definition is something new, unless its node has to be left anyway.
   const isNew = primitive.active.some(
     ({ node }) => !node.closed && primitive.records.get(node)?.definition === 'restart',
   );
   const isBarred = lost?.keeps === false || (isNew && draft.facts.options.noQuorumPolicy === 'freeze');
-  const start = addStart(draft, primitive, seat, stops, isBarred ? lost?.why : undefined);
+  const start = addStart(draft, primitive, seat, stops, (isBarred ? lost?.why : undefined) ?? gone);
   const promote = addPromote(draft, primitive, seat);
   const ladder: Ladder = { primitive, seat, stops, demotes, start, promote };
   draft.ladders.set(primitive, ladder);
@@ -94,8 +97,8 @@ function reasonToDemote({ node, failure }: Activity, seat: Seat): Reason | undef
   return seat.node === node && seat.rung < promoted ? (seat.why ?? { rule: 'placement' }) : undefined;
 }
 
-function addStart(draft: Draft, resource: Primitive, seat: Seat, stops: readonly Step[], noQuorum?: Reason): Step {
-  const barred = handsOff(resource) ?? noQuorum;
+function addStart(draft: Draft, resource: Primitive, seat: Seat, stops: readonly Step[], obstacle?: Reason): Step {
+  const barred = handsOff(resource) ?? obstacle;
   const { node } = seat;
   if (node === undefined) {
     const impossible = barred ?? seat.why ?? { rule: 'no-node' };

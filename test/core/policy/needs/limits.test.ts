@@ -39,3 +39,23 @@ test('nobody is promoted beside one that is out of reach', () => {
   };
   expect(stepsOf(cluster)).toBe('');
 });
+
+test.each([dummy('a'), `<group id="g">${dummy('a')}</group>`])(
+  'what is still listed on a node that has left does not begin anew on the other: %s',
+  (resources) => {
+    const cluster = { resources, options: locked, two: { did: { a: 'start=0' }, is: left } };
+    expect(stepsOf({ ...cluster, one: { did: { a: 'start=1' } } })).toBe('stop a one');
+    expect(actionsOf({ ...cluster, one: { did: { a: 'start=1' } } })).toBe('stop a one');
+    expect(stepsOf({ ...cluster, one: { did: { a: 'start=0' } } })).toBe('');
+  },
+);
+
+test('what is still listed as promoted on a node that has left is not promoted on the other', () => {
+  const cluster = {
+    resources: clone('c', dummy('a'), { promotable: 'true', 'globally-unique': 'true', 'clone-max': '1' }),
+    options: locked,
+    one: { did: { 'a:0': 'start=0' }, attributes: { 'master-a:0': '10' } },
+    two: { did: { 'a:0': 'start=0 promote=0' }, is: left },
+  };
+  expect(stepsOf(cluster)).toBe('');
+});

@@ -3,11 +3,11 @@ import { actionsOf, clone, dummy, meta, order } from '../cluster.ts';
 
 const left = 'in_ccm="false" crmd="offline" join="down" expected="down"';
 
-test('what a node did before it left is of no account while the resource runs elsewhere', () => {
+test('what a node did before it left does not disturb what runs elsewhere, but keeps it from a new start', () => {
   const cluster = { resources: dummy('a'), options: { 'shutdown-lock': 'true' } };
   const two = { is: left, did: { a: 'start=0' } };
   expect(actionsOf({ ...cluster, two, one: { did: { a: 'start=0' } } })).toBe('');
-  expect(actionsOf({ ...cluster, two, one: { did: { a: 'start=0 monitor/10000=7' } } })).toBe('recover a one');
+  expect(actionsOf({ ...cluster, two, one: { did: { a: 'start=0 monitor/10000=7' } } })).toBe('stop a one');
 });
 
 test('what has failed on a node that is fenced is recovered; of a lost node nobody knows that', () => {
