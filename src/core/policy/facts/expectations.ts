@@ -43,9 +43,10 @@ export class Expectations {
     const setting = this.#settingOf(operation, intervalMs, rung);
     const said = setting?.writtenOnFail === undefined ? this.#remedyOfDemote(operation) : setting.onFail;
     const remedy = said ?? usualRemedy(operation, this.#reading.options.fencing);
-    // Whatever does not stop inside a container stops with it.
+    // Whatever does not stop inside a container stops with it, unless something else was asked for.
     const isContained = operation === 'stop' && this.#subject.options.meta.has('container');
-    return isContained && (remedy === 'block' || remedy === 'fence') ? 'restart-container' : remedy;
+    const isUsual = (remedy === 'block' || remedy === 'fence') && remedy !== setting?.writtenOnFail;
+    return isContained && isUsual ? 'restart-container' : remedy;
   }
 
   /** A failed demote is dealt with as the monitor of the promoted role says. */

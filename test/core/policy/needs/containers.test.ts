@@ -23,3 +23,18 @@ test.each(['', order('box', 'a')])(
 test('a container in which something has failed is not said to start when it may only stop', () => {
   expect(actionsOf({ ...stuck, one: { did: { box: 'monitor=7', a: 'start=1' } }, quorum: false })).toBe('stop a one');
 });
+
+test.each([
+  ['', 'start f one, restart box two, start a two'],
+  ['on-fail="fence"', 'fence two, start f one, move box two one, recover a two one'],
+  ['on-fail="block"', 'start f one'],
+])('a failed stop restarts the container unless on-fail says otherwise: %s', (onFail, actions) => {
+  const stop = `<operations><op id="stop" name="stop" interval="0" ${onFail}/></operations>`;
+  const fencer = '<primitive id="f" class="stonith" type="fence_dummy"/>';
+  const cluster = {
+    resources: fencer + dummy('box') + dummy('a', meta('a', { container: 'box' }) + stop),
+    options: { 'stonith-enabled': 'true' },
+    two: { did: { box: 'start=0', a: 'start=0 stop=1' } },
+  };
+  expect(actionsOf(cluster)).toBe(actions);
+});
