@@ -17,7 +17,7 @@ export interface Answer {
 
 /** What becomes of one instance, or of a node (`fence`, with `op` and `node`). */
 export interface ActionEntry {
-  /** start, stop, move, migrate, restart, recover, reload, promote, demote; fence */
+  /** start, stop, move, migrate, restart, recover, reload, promote, demote, re-promote; fence */
   action: string;
   op?: string;
   node?: string;

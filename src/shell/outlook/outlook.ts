@@ -57,6 +57,7 @@ export function actionText(entry: ActionEntry): string {
     reload: `${name} takes over its new parameters on ${from ?? to} without a stop`,
     promote: `${name} is promoted on ${to ?? from}`,
     demote: `${name} is demoted on ${from ?? to}`,
+    're-promote': `${name} is demoted and promoted again on ${from ?? to}`,
     fence: `${node} is fenced (${op ?? 'off'})`,
   };
   const roles = action === 'move' && toRole !== undefined && fromRole !== toRole ? `, then ${toRole}` : '';

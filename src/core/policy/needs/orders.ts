@@ -55,7 +55,8 @@ function relate(draft: Draft, order: Order, firsts: readonly Resource[], then: R
   const bond = kind === 'mandatory' && !isLoose ? 'only-if' : 'after';
   for (const begin of beginOf(draft, then, thenAction))
     for (const any of demands) bind(draft, begin, bond, any, why, least);
-  if (!binds) return;
+  // A promotion that has come about is not taken back.
+  if (!binds || thenAction === 'promote') return;
   const [first] = firsts;
   for (const undo of undoOf(draft, then, thenAction)) {
     if (isUp(thenAction)) for (const any of demands) bind(draft, undo, 'instead', any, why, least);

@@ -28,7 +28,7 @@ const listed = (step: Step | undefined): readonly Step[] => (step === undefined 
 export function undoOf(draft: Draft, resource: Resource, action: OrderedAction): readonly Step[] {
   const undoing = (leaf: Primitive): readonly Step[] => {
     const { demotes, stops } = draft.ladders.get(leaf) as Ladder;
-    return action === 'promote' || action === 'demote' ? demotes : stops;
+    return action === 'demote' ? demotes : stops;
   };
   if (resource.kind === 'primitive') return undoing(resource);
   const steps = leavesOf(resource).flatMap(undoing);

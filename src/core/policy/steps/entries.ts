@@ -84,12 +84,14 @@ function begin(name: Names, primitive: Primitive, seat: Seat, outcome: OutcomeOf
 }
 
 function stay(name: Names, primitive: Primitive, at: Activity, seat: Seat, outcome: OutcomeOf): ActionEntry[] {
-  const { node, rung } = at;
+  const [here, rung] = [at.node.name, at.rung];
+  const entry = (action: string, to: Rung) => ({ action, ...name, from: here, to: here, ...change(primitive, to) });
+  if (seat.rung === rung && outcome('demote') === 'done')
+    return [outcome('promote') === 'done' ? entry('re-promote', promoted) : entry('demote', started)];
   const task = seat.rung > rung ? 'promote' : seat.rung < rung ? 'demote' : 'reload';
   if (outcome(task) === 'unneeded') return [];
   const action = outcome('reload') === 'done' ? 'reload' : task;
-  const blocked = outcome(action) === 'held' ? { blocked: true } : {};
-  return [{ action, ...name, from: node.name, to: node.name, ...change(primitive, seat.rung), ...blocked }];
+  return [{ ...entry(action, seat.rung), ...(outcome(action) === 'held' ? { blocked: true } : {}) }];
 }
 
 const words = ['Stopped', 'Unpromoted', 'Promoted'] as const;
