@@ -206,10 +206,7 @@ function linkOf({ task, resource, key }: Step, { rule, by }: Reason): string {
   return `it needs ${resource?.name ?? key} ${done}${constraint}`;
 }
 
-interface Ban {
-  readonly node: Node;
-  readonly why: Reason;
-}
+type Ban = Pick<Wish, 'where' | 'why'>;
 
 /** What speaks against each node (or against promotion there), where the cause is no more than that no node is left. */
 function bansOn({ facts, placement }: Decision, primitive: Primitive, root: Reason | undefined): Ban[] {
@@ -224,7 +221,7 @@ function bansOn({ facts, placement }: Decision, primitive: Primitive, root: Reas
       ({ where, promotedOnly }) => where === node && (promotedOnly === true) === (risen !== undefined),
     );
     const why = risen === undefined ? (node.closed ?? ban?.why) : ban?.why;
-    return why === undefined ? [] : [{ node, why }];
+    return why === undefined ? [] : [{ where: node, why }];
   });
 }
 
@@ -233,7 +230,7 @@ const vague: ReadonlySet<string> = new Set(['no-node', 'placement', 'promotion-s
 
 /** One cause where all nodes have the same; otherwise node by node. */
 function listed(decision: Decision, bans: readonly Ban[]): string {
-  const causes = bans.map(({ node, why }) => ({ node: node.name, cause: nestedCause(decision, why) }));
+  const causes = bans.map(({ where, why }) => ({ node: where.name, cause: nestedCause(decision, why) }));
   const [first] = causes;
   if (first !== undefined && causes.every(({ cause }) => cause === first.cause)) return first.cause;
   return causes.map(({ node, cause }) => (cause.includes(node) ? cause : `on ${node} ${cause}`)).join('; ');

@@ -13,7 +13,6 @@ import { addContainers } from './containers.ts';
 import { addGroupOrder } from './groups.ts';
 import { addMigration, orderMigrations } from './migration.ts';
 import { addOrders } from './orders.ts';
-import { limitPromotions } from './promotions.ts';
 import { solve } from './solve.ts';
 import { sequence } from './transition.ts';
 
@@ -46,5 +45,4 @@ function addCollective(draft: Draft, resource: Resource): void {
   const marks = addMarks(draft, resource);
   if (resource.kind === 'group') addGroupOrder(draft, resource);
   else if (resource.notify) addNotifications(draft, resource, marks);
-  if (resource.kind === 'clone' && resource.promotable) limitPromotions(draft, resource);
 }

@@ -20,7 +20,7 @@ export function addLadder(draft: Draft, primitive: Primitive): Ladder {
     return addDown(draft, primitive, activity.node, 'stop', why);
   });
   // Where nothing stops it and nobody is fenced it may still be: it goes on elsewhere, but neither starts nor takes over.
-  const aside = primitive.active.find(({ node }) => !draft.fences.has(node) && stops.every((stop) => stop.node !== node));
+  const aside = primitive.active.find(({ node }) => !draft.fences.has(node) && !stops.some((at) => at.node === node));
   const gone = aside && { rule: 'offline', by: aside.node.name };
   const demotes = primitive.active
     .filter(({ rung }) => rung === promoted)

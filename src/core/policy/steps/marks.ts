@@ -1,7 +1,8 @@
 /** Marks of groups and clones: the moments that others can wait for, such as "all of them run". */
+import { ranked } from '../facts/sets.ts';
 import type { Clone, Group, OrderedAction, Reason, Resource, Step } from '../model.ts';
 import { promoted, started } from '../model.ts';
-import { withParents } from '../resource-queries.ts';
+import { handsOff, withParents } from '../resource-queries.ts';
 import { addMark, bind, bindAll, type Draft, leavesOf, type Marks } from './draft.ts';
 import { beginOf, endings, endOf, isUp } from './ends.ts';
 
@@ -19,9 +20,24 @@ export function addMarks(draft: Draft, resource: Group | Clone): Marks {
     bind(draft, promote, 'given', [start], why);
     bindAll(draft, promote, 'after', [running, stopped, demoted], why);
     for (const later of [stop, start]) bind(draft, later, 'after', [demoted], why);
+    if (resource.kind === 'clone') limitPromotions(draft, resource);
   }
   draft.marks.set(resource, marks);
   return marks;
+}
+
+/** An instance is promoted only after so many others are demoted that promoted-max holds; what is left alone never is. */
+function limitPromotions(draft: Draft, clone: Clone): void {
+  const holders = (each: Resource) => leavesOf(each).filter(({ active }) => active.some((at) => at.rung === promoted));
+  const chosen = ranked(partsFor(draft, clone, 'promote'), (each) => [holders(each).length === 0]);
+  const others = clone.instances.filter((each) => holders(each).length > 0 && !chosen.includes(each));
+  const kept = others.filter((each) => holders(each).some(handsOff));
+  const demotions = others.flatMap((each) => (kept.includes(each) ? [] : endOf(draft, each, 'demote')));
+  let excess = kept.length + demotions.length - clone.promotedMax;
+  for (const instance of chosen)
+    if (++excess > 0 && others.length > 0)
+      for (const step of beginOf(draft, instance, 'promote'))
+        bind(draft, step, 'only-if', demotions, { rule: 'promoted-max', by: clone.id }, excess);
 }
 
 /** The members or instances that are to do it. Instances beyond clone-max are there only to be stopped. */

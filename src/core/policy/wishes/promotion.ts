@@ -45,7 +45,7 @@ export function promote(offer: Offer, wanted: Points, table: Table): void {
     const seat: Seat = { node, rung: why === undefined ? promoted : started, ...optional('why', why) };
     for (const primitive of primitivesOf(instance)) {
       table.promotionScores.set(primitive, score);
-      if (table.seats.get(primitive)?.node !== undefined && !isUntouched(primitive)) table.seats.set(primitive, seat);
+      if (table.seats.get(primitive)?.node !== undefined && !handsOff(primitive)) table.seats.set(primitive, seat);
     }
     // Who is demoted for want of quorum leaves its role to nobody.
     if ((table.facts.options.noQuorumPolicy === 'demote' ? against : why) && !isLeftPromoted(instance)) continue;
@@ -71,10 +71,8 @@ function reasonAgainst(clone: Clone, { instance, score }: Candidate, count: numb
   return there >= clone.promotedNodeMax ? { rule: 'promoted-node-max', by: clone.id } : undefined;
 }
 
-const isUntouched = (instance: Resource): boolean => primitivesOf(instance).some(handsOff);
-
 const isLeftPromoted = (instance: Resource): boolean =>
-  primitivesOf(instance).some((each) => isUntouched(each) && rungOf(each) === promoted);
+  primitivesOf(instance).some((each) => handsOff(each) && rungOf(each) === promoted);
 
 const rungOf = (instance: Resource): number =>
   Math.max(0, ...primitivesOf(instance).map(({ active }) => active[0]?.rung ?? 0));
@@ -85,7 +83,7 @@ function wordFor({ clone, ties }: Offer, instance: Primitive | Group, node: Node
   const members = primitivesOf(instance);
   if (members.some(({ active }) => active.some(({ failure }) => failure?.operation === 'promote'))) return -infinity;
   if (members.some((each) => seats.get(each)?.node === undefined)) return -infinity;
-  if (isUntouched(instance)) return isLeftPromoted(instance) ? infinity : -infinity;
+  if (members.some(handsOff)) return isLeftPromoted(instance) ? infinity : -infinity;
   let score = fitnessOf(instance, node) ?? -1;
   for (const wish of board.notesOf(clone)) if (wish.where === node) score = addScores(score, wish.points);
   for (const tie of ties.filter(isAboutPromotion)) {

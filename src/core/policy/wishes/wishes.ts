@@ -22,7 +22,7 @@ export function collectWishes(facts: Facts): Board {
   }
   for (const resource of facts.resources)
     for (const [place, node] of facts.nodes.entries()) {
-      const health = healthFor(resource, node);
+      const health = resource.options.allowUnhealthy ? Math.max(0, node.health) : node.health;
       board.add(resource, place, health, { rule: 'health', by: node.name });
       // Points for health open a node as well.
       if (facts.options.symmetric || health !== 0) continue;
@@ -32,9 +32,6 @@ export function collectWishes(facts: Facts): Board {
   for (const primitive of facts.primitives) promotionWishes(primitive, board);
   return board;
 }
-
-const healthFor = ({ options }: Resource, { health }: Node): number =>
-  options.allowUnhealthy ? Math.max(0, health) : health;
 
 type Nodes = ReadonlyMap<Resource, readonly Node[]>;
 
@@ -133,10 +130,7 @@ export type TicketRulings = ReturnType<typeof ticketRulings>;
 
 /** Without its ticket a resource stops, or is only not promoted where the ticket is for that. In standby nothing else counts. */
 export function ticketRulings({ tickets }: Facts) {
-  const rulings = {
-    stopped: new Map<Resource, Reason>(),
-    unpromoted: new Map<Resource, Reason>(),
-  };
+  const rulings = { stopped: new Map<Resource, Reason>(), unpromoted: new Map<Resource, Reason>() };
   for (const { ticket, resource, rung, granted, standby, onLoss } of tickets) {
     if (granted && !standby) continue;
     const why: Reason = { rule: standby ? 'ticket-standby' : 'ticket', by: ticket };
