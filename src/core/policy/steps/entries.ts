@@ -60,8 +60,10 @@ function entriesOf(decision: Decision, primitive: Primitive, steps: readonly Ste
   const told = isEach ? leaving : [source ?? (leaving[0] as Activity)];
   const { fromRole } = change(primitive, seat.rung);
   const role = fromRole === undefined || (fromRole === 'Started' && seat.rung < promoted) ? {} : { fromRole };
+  // That one entry stands for all its stops, and so for one that is held back where it has failed.
+  const isStuck = !isEach && leaving.some(({ node, failure }) => failure && outcome('stop', node) === 'held');
   return told.map(({ node }) => {
-    const blocked = outcome('stop', node) === 'held' ? { blocked: true } : {};
+    const blocked = isStuck || outcome('stop', node) === 'held' ? { blocked: true } : {};
     return { action: 'stop', ...name, from: node.name, to: null, ...role, ...blocked };
   });
 }

@@ -165,7 +165,7 @@ test('a failure on a node that has left counts under shutdown-lock', () => {
     one: running,
     two: { is: left, did: { a: 'start=0 monitor/10000=1' } },
   };
-  expect(actionsOf(cluster)).toBe('stop a one');
+  expect(actionsOf(cluster)).toBe('stop a one blocked');
 });
 
 test('without fencing a node that has left stays in standby for its failure', () => {

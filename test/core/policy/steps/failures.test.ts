@@ -151,3 +151,13 @@ test('what is frozen without quorum begins anew although a lost node cannot be f
   const states = { one: { did: { a: 'start=0 monitor/10000=1' } }, two: { is: lost } };
   expect(actionsOf({ resources: dummy('a') + device, options, quorum: false, ...states })).toContain('recover a one');
 });
+
+test('the one stop that is told of what runs twice is blocked when it cannot be stopped where it has failed', () => {
+  const cluster: Cluster = {
+    resources: dummy('a'),
+    options: { 'shutdown-lock': 'true' },
+    one: { did: { a: 'start=0' } },
+    two: { is: left, did: { a: 'start=1' } },
+  };
+  expect(actionsOf(cluster)).toBe('stop a one blocked');
+});
