@@ -43,7 +43,7 @@ function entriesOf(decision: Decision, primitive: Primitive, steps: readonly Ste
     ({ node, migrating }) => (!migrating?.arrived || node === anew) && outcome('stop', node) !== 'unneeded',
   );
   if (leaving.length === 0) return here === undefined ? [] : stay(name, primitive, here, seat, outcome);
-  const failed = active.some(({ failure }) => failure !== undefined);
+  const failed = active.some(({ node, failure }) => failure && (node.online || failure.operation !== 'stop'));
   // What is well on its way to where it is wanted comes from the source.
   const source = leaving.find(
     ({ node, migrating }) => !failed && !node.unclean && migrating !== undefined && migrating.to === seat.node,

@@ -161,3 +161,9 @@ test('the one stop that is told of what runs twice is blocked when it cannot be 
   };
   expect(actionsOf(cluster)).toBe('stop a one blocked');
 });
+
+test('what failed to stop on a node that has left is said to move', () => {
+  const two = { is: left, did: { a: 'start=0 stop=1' } };
+  const cluster: Cluster = { resources: dummy('a') + device, options: fencing, two };
+  expect(actionsOf(cluster)).toBe('fence two, move a two one, start f one');
+});
