@@ -218,7 +218,8 @@ export class Table {
       return present === undefined ? undefined : this.facts.nodes.indexOf(present.node);
     }
     const never = forbidden(primitive, this.facts) ?? ruled(this.tickets.stopped, primitive);
-    const place = never === undefined ? this.#best(points, present?.node, offer !== undefined, first) : undefined;
+    const wasAsked = offer !== undefined && !hasFailed(primitive);
+    const place = never === undefined ? this.#best(points, present?.node, wasAsked, first) : undefined;
     if (place === undefined) {
       const full = offer === undefined ? { rule: 'no-node' } : { rule: 'clone-node-max', by: offer.clone.id };
       this.seats.set(primitive, { rung: stopped, why: never ?? this.board.lastBan(primitive) ?? full });
@@ -230,15 +231,15 @@ export class Table {
 
   /**
    * The highest score; of equal ones where it runs, if anything speaks for that, else where fewer have been seated. Instances
-   * that are to keep their node have been asked before.
+   * that are well have been asked before whether they keep their node.
    */
-  #best(points: Points, present: Node | undefined, isInstance: boolean, first?: number): number | undefined {
+  #best(points: Points, present: Node | undefined, wasAsked: boolean, first?: number): number | undefined {
     const best = Math.max(...points);
     if (!isUsable(best)) return undefined;
     const equal = [...points.keys()].filter((place) => points[place] === best);
     if (equal.includes(first ?? -1)) return first;
     const here = equal.find((place) => this.facts.nodes[place] === present);
-    if (here !== undefined && best > 0 && !isInstance) return here;
+    if (here !== undefined && best > 0 && !wasAsked) return here;
     const strategy = this.facts.options.placementStrategy;
     if (strategy === 'minimal') return equal[0];
     const byLoad = ranked(equal, (place) => [this.#guests[place]!, place !== here]);

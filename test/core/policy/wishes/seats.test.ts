@@ -20,6 +20,15 @@ type Row = [string, Cluster, string];
 
 const instances: Row[] = [
   [
+    'one that has failed stays on the busier of two equal nodes if anything speaks for that',
+    {
+      resources: dummy('b') + clone('c', dummy('a'), single),
+      constraints: location('c', 'one', 'INFINITY') + location('c', 'two', 'INFINITY'),
+      one: { did: { b: 'start=0', a: 'start=0 monitor/1000=1' } },
+    },
+    'recover a:0 one',
+  ],
+  [
     'one that has failed is seated after the others, which may take its node',
     {
       resources: clone('c', dummy('a')),
