@@ -105,12 +105,12 @@ export class Table {
       return [-fit, here < 0, this.facts.nodes[here]?.closed !== undefined, hasFailed(instance)];
     });
     const share = Math.max(1, Math.floor(clone.max / Math.max(1, wanted.filter(isUsable).length)));
-    // Whoever runs well in a place that is as good as any other keeps it, as long as its node has no more than its share.
+    // A place that is as good as any other is kept, up to the node's share: by what runs well, and by a group in any case.
     const later = queue.filter((instance) => {
       const here = this.#here(instance);
       const { points } = this.#view(primitivesOf(instance)[0]!, offer);
       const isBest = here >= 0 && isUsable(points[here]!) && points[here] === Math.max(...points);
-      const stays = isBest && !hasFailed(instance) && taken[here]! < share;
+      const stays = isBest && (instance.kind === 'group' || !hasFailed(instance)) && taken[here]! < share;
       return !stays || !sit(instance, (place) => offer.isTaken(place) || place !== here);
     });
     for (const instance of later) sit(instance);

@@ -166,6 +166,14 @@ const instances: Row[] = [
 
 const members: Row[] = [
   [
+    'a cloned group keeps a node that is as good as the other although one has failed',
+    {
+      resources: dummy('b') + clone('c', group('g', dummy('a')), { ...single, 'resource-stickiness': '0' }),
+      one: { did: { b: 'start=0', a: 'start=0 monitor/1000=1' } },
+    },
+    'recover a:0 one',
+  ],
+  [
     'one stops where its clone may not be, although the one before it is left there',
     {
       resources: clone('c', group('g', left('a'), dummy('b'))),
