@@ -14,6 +14,9 @@ export function isMeantForUs(turn: Turn, peer: PeerState, packet: VerifiedPacket
   if (said === turn.state.generation && isThisLife(turn, packet)) return true;
   refuse(turn, 'stale-incarnation', packet.link);
   noteUseless(turn, peer, packet);
+  // Each has accepted an earlier incarnation of the other, from a recording, say. While both name it they refuse each other for ever.
+  const isNewer = packet.uuid === peer.uuid && packet.generation > peer.generation;
+  if (isNewer && packet.type === 'status' && peer.heard === 'silent') peer.accepted = false;
   return false;
 }
 
