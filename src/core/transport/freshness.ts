@@ -4,6 +4,7 @@
  * hear us; neither may move anything here (S16). A real Heartbeat says nothing of the kind, so its messages pass.
  */
 import { logLimited, refuse } from './accounts.ts';
+import { textOf } from './message.ts';
 import type { VerifiedPacket } from './packet-header.ts';
 import type { PeerState, Turn } from './state.ts';
 
@@ -16,7 +17,9 @@ export function isMeantForUs(turn: Turn, peer: PeerState, packet: VerifiedPacket
   noteUseless(turn, peer, packet);
   // Each has accepted an earlier incarnation of the other, from a recording, say. While both name it they refuse each other for ever.
   const isNewer = packet.uuid === peer.uuid && packet.generation > peer.generation;
-  if (isNewer && packet.type === 'status' && peer.heard === 'silent') peer.accepted = false;
+  // A peer that refuses us as old shows the way back itself (refused-life.ts).
+  const isRefusing = textOf(packet.message, 'pbold') !== undefined;
+  if (isNewer && !isRefusing && packet.type === 'status' && peer.heard === 'silent') peer.accepted = false;
   return false;
 }
 
