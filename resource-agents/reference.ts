@@ -8,7 +8,7 @@ export function agentReference(): string {
   const lines = [
     '# Built-in resource agents',
     '',
-    'Made from their descriptions (`resource-agents/`); `UPDATE_GOLDEN=1 npx vitest run test/resource-agents` writes it anew. How they are written in haresources: [addresses.md](../addresses.md).',
+    'Made from their descriptions (`resource-agents/`); `UPDATE_GOLDEN=1 npx vitest run test/resource-agents` writes it anew. How they are written in haresources: [addresses.md](../configure/addresses.md).',
   ];
   for (const agent of [...agents, ...spares]) {
     const { name, description, parameters } = agent.description;

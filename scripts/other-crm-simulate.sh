@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Unpacks the `crm_simulate` of another Debian release into a folder, with everything it needs, and prints the path of a program
-# that runs it. Nothing is installed. The tests of the policy ask it when PAIRBEAT_CRM_SIMULATE names it (docs/policy-agreement.md).
+# that runs it. Nothing is installed. The tests of the policy ask it when PAIRBEAT_CRM_SIMULATE names it (docs/internals/scheduler-agreement.md).
 #
 #   scripts/other-crm-simulate.sh FOLDER [RELEASE]     RELEASE: sid, trixie, ...; without it sid
 set -euo pipefail

@@ -191,7 +191,7 @@ export const manualPages: readonly ManualPage[] = [
     section: 8,
     summary: 'fence-peer handler of DRBD for a pair of nodes',
     synopsis: ['drbd-peer-outdater -r RESOURCE -p PEER [-t SECONDS]'],
-    reference: { page: '../ping.md', heading: 'dopd' },
+    reference: { page: '../configure/drbd.md', heading: 'dopd' },
     tables: 'EXIT STATUS',
     examples: [
       ['In the resource of drbd.conf:', 'handlers {\n  fence-peer "/usr/lib/heartbeat/drbd-peer-outdater -t 5";\n}'],

@@ -18,7 +18,7 @@ export interface CibLine {
   close(): void;
 }
 
-/** A commit is answered within 35 s: see the store's limits (docs/configuration-store.md). */
+/** A commit is answered within 35 s: see the store's limits (docs/internals/configuration-store.md). */
 const answerMs = 60_000;
 
 export function askOver({ input, output, close }: CibLine, question: CibQuestion): Promise<Result<unknown>> {

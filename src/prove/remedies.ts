@@ -40,7 +40,7 @@ function fenceDevices({ names, setup }: UserPair): Remedy[] {
   });
   return [
     {
-      what: 'a fence device for each node: whoever falls silent is switched off before anything of it starts (docs/fencing.md)',
+      what: 'a fence device for each node: whoever falls silent is switched off before anything of it starts (docs/configure/fencing.md)',
       lines: [
         line(first, second),
         line(second, first),

@@ -52,7 +52,7 @@ export function userPair(views: readonly [Configuration, Configuration]): UserPa
       guardianMarginMs: tuning.guardianMarginMs || guardianMarginMs(timing.deadtimeMs),
       autoFailback: first.autoFailback !== 'off',
       links: links.map(({ id }) => id),
-      // Where no heartbeat goes, the nodes still find each other when all links are silent (docs/links.md).
+      // Where no heartbeat goes, the nodes still find each other when all links are silent (docs/configure/links.md).
       serviceNetwork: tuning.detour && hasOtherNetwork,
       groups: groups.map((group) => simulatedGroup(group, names)),
       pingNodes: first.pingNodes.map(({ name }) => name),

@@ -1,6 +1,6 @@
 /**
  * `npm run chaos -- --minutes M`: real daemons, agents and links under faults, and an observer who belongs to neither
- * node. docs/testing.md tells what is done and what is measured.
+ * node. docs/internals/testing.md tells what is done and what is measured.
  */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';

@@ -91,7 +91,7 @@ describe('pairbeat check', () => {
     expect(code).toBe(6);
   });
 
-  const device = 'a fence device (a stonith_host line in ha.cf, docs/fencing.md);';
+  const device = 'a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md);';
   test.each([
     [['bcast eth0'], `${device} with eth0 alone, one cable splits the pair: add a link over another network`],
     [

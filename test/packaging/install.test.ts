@@ -1,5 +1,5 @@
 /**
- * The commands of README.md and docs/install.md, typed as they stand, as far as that goes without a network: what `npm ci` would fetch is
+ * The commands of README.md and docs/start/install.md, typed as they stand, as far as that goes without a network: what `npm ci` would fetch is
  * there, and what `npm pack` would build is in dist (`npm run build`).
  */
 import { spawnSync } from 'node:child_process';
@@ -41,13 +41,13 @@ function type(command: string) {
 
 it('installs, runs and uninstalls', () => {
   const line = /^npm ci && (npm pack && npm install -g .*)$/m.exec(read('README.md'))?.[1] ?? '';
-  expect(read('docs/install.md')).toContain(line);
+  expect(read('docs/start/install.md')).toContain(line);
   expect(type(line)).toMatchObject({ code: 0 });
   for (const name of Object.keys(bin)) expect(existsSync(join(prefix, 'bin', name)), name).toBe(true);
   expect(type('heartbeat -V')).toMatchObject({ code: 0, out: `${version} (pairbeat)\n`, error: '' });
   expect(type('pairbeat unit').out).toContain(`ExecStart=${process.execPath} ${prefix}`);
   expect(existsSync(join(prefix, 'share/man/man8/heartbeat.8'))).toBe(true);
-  const removal = /^npm uninstall -g .*$/m.exec(read('docs/install.md'))?.[0] ?? '';
+  const removal = /^npm uninstall -g .*$/m.exec(read('docs/start/install.md'))?.[0] ?? '';
   expect(type(removal)).toMatchObject({ code: 0 });
   expect(existsSync(join(prefix, 'bin/heartbeat'))).toBe(false);
 });

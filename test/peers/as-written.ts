@@ -1,5 +1,5 @@
 /**
- * docs/migrate-from-heartbeat.md, typed as it stands by a machine: two real nodes become Pairbeat, and real again. With
+ * docs/start/from-heartbeat.md, typed as it stands by a machine: two real nodes become Pairbeat, and real again. With
  * auto_failback off, because then nothing moves by itself and every command of the page is needed.
  */
 import { readFileSync } from 'node:fs';
@@ -16,13 +16,13 @@ import { configurationOf, groupOf } from './setup.ts';
 import { installStandIns } from './stand-ins.ts';
 
 /** The compiled program lies one level deeper than its source. */
-const page = join(import.meta.dirname, '../../..', 'docs/migrate-from-heartbeat.md');
+const page = join(import.meta.dirname, '../../..', 'docs/start/from-heartbeat.md');
 
 /** A real node may take 10 s of rest and some retries before it does what it is asked. */
 const patienceMs = 240_000;
 
 export const asWrittenTests: readonly LabTest[] = [
-  labTest('docs/migrate-from-heartbeat.md, as written', (context) => followThePage(context), 600_000),
+  labTest('docs/start/from-heartbeat.md, as written', (context) => followThePage(context), 600_000),
 ];
 
 async function followThePage(context: LabTestContext): Promise<void> {

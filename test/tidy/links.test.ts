@@ -34,10 +34,10 @@ describe('pages', () => {
 
   it.each([
     ['[x](nowhere.md)', ['nowhere.md']],
-    ['[x](architecture.md#no-such-heading)', ['architecture.md#no-such-heading']],
+    ['[x](internals/architecture.md#no-such-heading)', ['internals/architecture.md#no-such-heading']],
     ['[x](#no-such-heading)', ['#no-such-heading']],
     ['[x][1]\n\n[1]: ../nowhere.png', ['../nowhere.png']],
-    ['[x](architecture.md#the-pure-core) [y](https://example.org/nowhere.md) `[z](nowhere.md)`', []],
+    ['[x](internals/architecture.md#architecture) [y](https://example.org/nowhere.md) `[z](nowhere.md)`', []],
     ['```\n[x](nowhere.md)\n```', []],
   ])('a planted %j is noticed when it is broken', (text, broken) => {
     expect(brokenLinks('docs/planted.md', text)).toEqual(broken.map((link) => `docs/planted.md: ${link}`));

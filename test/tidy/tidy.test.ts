@@ -122,7 +122,7 @@ describe('size', () => {
 });
 
 describe('invariants', () => {
-  const text = readFileSync(join(root, 'docs/invariants.md'), 'utf8');
+  const text = readFileSync(join(root, 'docs/internals/invariants.md'), 'utf8');
   const numbers = [...text.matchAll(/^\| ([SL]\d+) \|([^|]*)\|([^|]*)\|([^|]*)\|$/gm)];
 
   it('are all listed', () => {

@@ -37,8 +37,8 @@ export function configuredProtection(configuration: Configuration, hasCib = fals
       'no fence device: after deadtime of silence the groups of the other node are started without proof that it stopped',
     advice:
       devices.length > 1
-        ? `a fence device (a stonith_host line in ha.cf, docs/fencing.md); links over ${devices.length} devices make a split unlikely, keep them on separate cables and switches`
-        : `a fence device (a stonith_host line in ha.cf, docs/fencing.md); with ${devices.join()} alone, one cable splits the pair: add a link over another network`,
+        ? `a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md); links over ${devices.length} devices make a split unlikely, keep them on separate cables and switches`
+        : `a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md); with ${devices.join()} alone, one cable splits the pair: add a link over another network`,
   };
 }
 
@@ -51,14 +51,14 @@ function withFencing(
     return {
       state: 'CANNOT FAIL OVER',
       reason: `ha.cf names fence devices, and none with which ${localNode} can switch ${peer} off: when ${peer} falls silent, its groups wait for an operator (\`pairbeat confirm-off ${peer}\`)`,
-      advice: `a stonith_host line for ${localNode} in ha.cf, with the device of ${peer} (docs/fencing.md)`,
+      advice: `a stonith_host line for ${localNode} in ha.cf, with the device of ${peer} (docs/configure/fencing.md)`,
     };
   }
   if (!peerCanFence) {
     return {
       state: 'CANNOT FAIL OVER',
       reason: `ha.cf names no fence device with which ${peer} can switch ${localNode} off: when ${localNode} falls silent, its groups wait for an operator (\`pairbeat confirm-off ${localNode}\`)`,
-      advice: `a stonith_host line for ${peer} in ha.cf, with the device of ${localNode} (docs/fencing.md)`,
+      advice: `a stonith_host line for ${peer} in ha.cf, with the device of ${localNode} (docs/configure/fencing.md)`,
     };
   }
   const names = devices.map(({ name }) => name).join(', then ');

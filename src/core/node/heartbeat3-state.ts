@@ -1,8 +1,8 @@
 /**
  * What a real Heartbeat 3 node has said of its resources. It sends no report and knows no letters; it claims classes:
  * its own groups (`local`), the other node's (`foreign`), both or none. Everything here is seen from this node: `ours`
- * are the groups that haresources gives to us, `theirs` those of the peer. docs/beside-heartbeat.md
- * has the argument why that is enough; docs/wire-protocol.md the messages.
+ * are the groups that haresources gives to us, `theirs` those of the peer. docs/internals/heartbeat-interop.md
+ * has the argument why that is enough; docs/internals/wire-protocol.md the messages.
  */
 
 import type { Microseconds } from '../base/types.ts';

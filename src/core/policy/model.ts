@@ -1,5 +1,5 @@
 /**
- * The shapes between the four layers of the policy: facts, wishes, steps, needs (docs/policy.md). Each layer is a pure
+ * The shapes between the four layers of the policy: facts, wishes, steps, needs (docs/internals/scheduler-rules.md). Each layer is a pure
  * function of the ones before it and leaves its reasons behind as data.
  *
  * Resources and nodes are compared by identity and may be keys of maps. Lists are in the order of the configuration;

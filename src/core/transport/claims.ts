@@ -19,7 +19,7 @@ const latin1 = new TextDecoder('latin1');
 const farAhead = 1000;
 
 /**
- * Sender, number and generation follow what a node has to say, and little follows them (docs/wire-protocol.md). So the
+ * Sender, number and generation follow what a node has to say, and little follows them (docs/internals/wire-protocol.md). So the
  * end of a packet is enough, and to look at the largest takes 1 µs; to decode all of it would take longer than its MAC.
  */
 const tailBytes = 2_048;

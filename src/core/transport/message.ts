@@ -1,6 +1,6 @@
 /**
  * A message as Heartbeat 3 knows it: an ordered list of named fields. Order matters only for the MAC; unknown fields
- * are carried and ignored. docs/wire-protocol.md lists types and fields.
+ * are carried and ignored. docs/internals/wire-protocol.md lists types and fields.
  */
 export type FieldValue = string | Uint8Array;
 

@@ -1,6 +1,6 @@
 /**
  * Everything this node puts on the wire. A message gets its sender, number, generation and time here, is signed, kept
- * for retransmission, and leaves on every link at once. docs/wire-protocol.md has the order of the fields.
+ * for retransmission, and leaves on every link at once. docs/internals/wire-protocol.md has the order of the fields.
  */
 
 import { success } from '../base/result.ts';

@@ -1,6 +1,6 @@
 /**
  * One operation on a unit of the service manager. A start has succeeded when the unit is active after its job, a stop when
- * nothing of it is left; what lies between two states is neither running nor stopped (docs/systemd-units.md).
+ * nothing of it is left; what lies between two states is neither running nor stopped (docs/configure/systemd-units.md).
  */
 import { isUnitName } from '../../core/config/parse-resource.ts';
 import type { Operation } from '../../ports/agents.ts';

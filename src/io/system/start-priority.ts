@@ -1,6 +1,6 @@
 /**
  * Processes of ours start before ordinary programs. Where twenty of those want the processor, a daemon that was killed would come back
- * after a minute, long after the deadtime. Not at real-time priority: two nodes that start on one machine would use it up (docs/architecture.md).
+ * after a minute, long after the deadtime. Not at real-time priority: two nodes that start on one machine would use it up (docs/internals/architecture.md).
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { constants, getPriority, setPriority } from 'node:os';

@@ -64,7 +64,7 @@ export const administrationWords = {
   },
   'script-message-refused': {
     what: 'A message of type {messageType} from the FIFO was not sent: {reason}.',
-    advice: 'docs/fifo.md lists what a script may say.',
+    advice: 'docs/reference/fifo.md lists what a script may say.',
     values: {
       reason: {
         protocol: 'only heartbeat itself may say that',

@@ -14,7 +14,7 @@ export const agentWords: WordTable = {
   'hook-failed': {
     what: 'The hook {hook} failed: {how}[, saying: {said}].',
     meaning: 'A hook has no influence on resources: nothing else was changed by this.',
-    advice: 'Run the script by hand with the variables that docs/hooks.md lists.',
+    advice: 'Run the script by hand with the variables that docs/configure/hooks.md lists.',
   },
   'hook-dropped': {
     what: 'The hook {hook} was not run: {limit} others wait already.',

@@ -44,7 +44,7 @@ export const crmWords: WordTable = {
   'crm-left-out-fence-no-proof': {
     what: 'The fence device {resource} is not used: what it says does not prove that the other node is off.',
     meaning: 'Without another device nothing of a lost node is started here.',
-    advice: 'Configure one that cuts the power (docs/fencing.md lists those that prove nothing).',
+    advice: 'Configure one that cuts the power (docs/configure/fencing.md lists those that prove nothing).',
   },
   'crm-left-out-fence-type': {
     what: 'The fence device {resource} is not used: its type is none that could be installed.',

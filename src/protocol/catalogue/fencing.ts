@@ -61,7 +61,7 @@ export const fencingWords: WordTable = {
   'fencing-not-configured': {
     what: 'There is no fence device in ha.cf.',
     meaning: 'The pair is UNPROTECTED: it takes over on silence alone.',
-    advice: 'docs/fencing.md tells how one is configured.',
+    advice: 'docs/configure/fencing.md tells how one is configured.',
   },
   'fence-status-configuration-invalid': {
     what: 'The configuration in {directory} has {errors} error(s): it is not certain which fence devices there are.',

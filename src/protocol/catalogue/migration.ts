@@ -71,6 +71,6 @@ export const migrationWords: WordTable = {
   'import-no-fencing': {
     what: 'Nothing may run with this configuration: no fence device is defined, and crm mode starts nothing without one.',
     advice:
-      'Write a stonith_host line for each node into ha.cf (docs/fencing.md). Or take over on silence, as in haresources mode, with the risk that both nodes run everything when only the cables are cut: "{crm} configure property stonith-enabled=false".',
+      'Write a stonith_host line for each node into ha.cf (docs/configure/fencing.md). Or take over on silence, as in haresources mode, with the risk that both nodes run everything when only the cables are cut: "{crm} configure property stonith-enabled=false".',
   },
 };

@@ -11,7 +11,7 @@ export const protectionWords: WordTable = {
   'protection-none': {
     what: 'Each node takes over when the other falls silent; nothing proves that the other one has stopped.',
     advice:
-      'A fence device would prove it: a stonith_host line in ha.cf, docs/fencing.md. Without one keep two links that share no cable, switch or device.',
+      'A fence device would prove it: a stonith_host line in ha.cf, docs/configure/fencing.md. Without one keep two links that share no cable, switch or device.',
   },
   'protection-peer-untold': {
     what: '{self} can fence {peer}; {peer} does not tell whether it can fence {self}, or takes over on silence alone.',

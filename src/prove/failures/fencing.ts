@@ -1,6 +1,6 @@
 /**
  * Fence devices that do not answer, or say something else than what they have done. One thing is not tried: a device that says OFF
- * of a machine that runs. No manager can see that, and no line of a configuration prevents it (docs/fencing.md).
+ * of a machine that runs. No manager can see that, and no line of a configuration prevents it (docs/configure/fencing.md).
  */
 import type { FenceBehaviour } from '../../simulator/world/fence-devices.ts';
 import { type FailureKind, seconds } from '../failure.ts';

@@ -14,7 +14,7 @@ const secret = 'a key that nobody can guess';
 const nonce = { salt: Uint8Array.from({ length: 16 }, (_, index) => index), counter: 258 };
 const message = messageOf('status', { st: 'up' });
 
-/** Made by Python's `cryptography` from the description in docs/wire-protocol.md. */
+/** Made by Python's `cryptography` from the description in docs/internals/wire-protocol.md. */
 const frozen = {
   aes256gcm:
     '4040400a37363a0107000102030405060708090a0b0c0d0e0f0000000000000102af74beeb26abb687fb3c207b7ceb4cc3f69d315529bcda4cd59bce387504dd9d8d8e4b8e2c179664e60ee89fd83c1c4f0cd52c',

@@ -1,6 +1,6 @@
 /**
  * The configuration store: `createStore` from what the disk holds, then one `stepStore` for each event. See state.ts for events and
- * effects, and docs/configuration-store.md for what is promised. The caller carries out effects in their order, tells the outcome of
+ * effects, and docs/internals/configuration-store.md for what is promised. The caller carries out effects in their order, tells the outcome of
  * each write, delivers messages between members, and sends `tick` when `dueUs` has come.
  */
 import { failure, type Problem } from '../../base/result.ts';

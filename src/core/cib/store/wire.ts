@@ -1,5 +1,5 @@
 /**
- * The store's messages as messages of the cluster: one type for each kind, its fields with the names of docs/wire-protocol.md.
+ * The store's messages as messages of the cluster: one type for each kind, its fields with the names of docs/internals/wire-protocol.md.
  * The transport has verified who sent them; still nothing is believed that is not of the expected form and size.
  */
 import { parseDecimalNumber } from '../../transport/bytes.ts';

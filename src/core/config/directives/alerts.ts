@@ -10,7 +10,7 @@ export const alertDirectives: readonly Directive[] = [
     shape: { kind: 'line' },
     usage: 'address ...',
     summary:
-      'Who gets a mail when a node is lost or back, a group has moved, a fence device was used, a resource fails or an alarm begins or ends. docs/monitoring.md.',
+      'Who gets a mail when a node is lost or back, a group has moved, a fence device was used, a resource fails or an alarm begins or ends. docs/configure/alerts.md.',
   },
   {
     ...common,

@@ -11,7 +11,7 @@ export const fencingDirectives: readonly Directive[] = [
     usage: 'reset|off',
     default: 'reset',
     summary:
-      'What is done to a silent node before its groups start here: reset (with a fence agent: off, the proof that it is off, the takeover, then on again), or off for good. docs/fencing.md.',
+      'What is done to a silent node before its groups start here: reset (with a fence agent: off, the proof that it is off, the takeover, then on again), or off for good. docs/configure/fencing.md.',
   },
   {
     ...common,

@@ -96,7 +96,7 @@ export const tuningDirectives: readonly Directive[] = [
     usage: 'on|off',
     default: 'on',
     summary:
-      'When no heartbeat link brings anything of the other node any more, look for it by unicast at all of its own addresses before it counts as dead. docs/links.md.',
+      'When no heartbeat link brings anything of the other node any more, look for it by unicast at all of its own addresses before it counts as dead. docs/configure/links.md.',
   },
   {
     ...common,
@@ -113,7 +113,7 @@ export const tuningDirectives: readonly Directive[] = [
     usage: 'time',
     default: '10',
     summary:
-      'How often each running resource is asked for its status; what has stopped is started again here. 0 turns it off. docs/monitoring.md.',
+      'How often each running resource is asked for its status; what has stopped is started again here. 0 turns it off. docs/configure/resource-monitoring.md.',
   },
   {
     ...common,

@@ -177,6 +177,6 @@ export const fencingTexts = {
     severity: 'note',
     heartbeat: 'ignores',
     problem: () => 'there is no stonith or stonith_host line in ha.cf, so this says nothing',
-    advice: () => 'docs/fencing.md tells how a fence device is configured.',
+    advice: () => 'docs/configure/fencing.md tells how a fence device is configured.',
   },
 } as const satisfies Record<string, FindingText>;

@@ -217,7 +217,7 @@ export const haresourcesTexts = {
     heartbeat: 'accepts',
     problem: ({ resource }) =>
       `resource.d or init.d has a script named systemd, so "${resource}" runs that script, as under Heartbeat, and not the unit itself`,
-    advice: () => 'Remove the script to have the unit started directly: docs/systemd-units.md.',
+    advice: () => 'Remove the script to have the unit started directly: docs/configure/systemd-units.md.',
   },
   'resource-unit-heartbeat': {
     severity: 'warning',
@@ -225,6 +225,6 @@ export const haresourcesTexts = {
     onlyAsHeartbeat: true,
     problem: ({ unit }) =>
       `Heartbeat knows no units of systemd: it would look for a script resource.d/systemd to start ${unit}`,
-    advice: () => 'Put such a script there before you go back; docs/systemd-units.md has one.',
+    advice: () => 'Put such a script there before you go back; docs/configure/systemd-units.md has one.',
   },
 } as const satisfies Record<string, FindingText>;

@@ -1,7 +1,7 @@
 /**
  * Crm mode's part of the node's state. Each resource of the configuration is a group of its own with one resource, so that
  * ownership, marks, splits, the guardian and what was found running work as they do for haresources; only what is to run where is
- * decided elsewhere, by the planner (docs/crm-mode.md).
+ * decided elsewhere, by the planner (docs/configure/crm-resources.md).
  */
 import type { Microseconds, NodeName } from '../../base/types.ts';
 import type { CrmFailure, CrmPlan } from '../crm-plan.ts';

@@ -1,7 +1,7 @@
 /**
  * Monitoring: every running resource is asked for its status now and then, and what has died is started again here,
  * with everything to the right of it in its group. After so many failures within a time the group is given up: stopped
- * here, and offered to the peer. The rules in a few words (docs/monitoring.md):
+ * here, and offered to the peer. The rules in a few words (docs/configure/resource-monitoring.md):
  *
  * - Only a clear answer counts. No answer, a timeout, an answer that means nothing: not "not running".
  * - The first answer after a start is never acted upon: a service may take its time. A script whose status says "stopped"

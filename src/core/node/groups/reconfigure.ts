@@ -11,7 +11,7 @@
  *   (brought into force while they did not hear each other), the one with the higher name gives it up.
  *
  * So nothing runs twice while only one of the two nodes has been reloaded, and what both files agree upon runs once both
- * have (docs/changing-the-configuration.md). Who starts the groups themselves is none of this file's business.
+ * have (docs/operate/change-configuration.md). Who starts the groups themselves is none of this file's business.
  */
 
 import { arm, disarm } from '../../base/timers.ts';

@@ -2,7 +2,7 @@
  * Hands off a group for as long as somebody works on its services (`pairbeat unmanage`, S21). It is the node that runs
  * the group that takes its hands off: no monitoring, no restart, no handover, no failback. The state ends when the group
  * does not run here any more, whatever the reason: this node has died, stopped, paused or had to yield, and the peer may
- * start the group as always. So no start ever has to ask whether something is unmanaged (docs/monitoring.md has the table).
+ * start the group as always. So no start ever has to ask whether something is unmanaged (docs/configure/resource-monitoring.md has the table).
  */
 
 import type { Problem } from '../../base/result.ts';

@@ -1,5 +1,5 @@
 /**
- * The R1 standby handshake, as a diagram (docs/diagrams/handover.md is generated from it; docs/wire-protocol.md lists
+ * The R1 standby handshake, as a diagram (docs/diagrams/handover.md is generated from it; docs/internals/wire-protocol.md lists
  * the messages). The giver asks `me`, the taker answers `other`, the giver stops and says `done`, the taker starts and
  * says `done`. Between two Pairbeat nodes the groups' letters carry the offer itself; the handshake makes sure that
  * nothing is stopped before the other side has agreed.

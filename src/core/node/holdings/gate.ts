@@ -1,7 +1,7 @@
 /**
  * The ownership gate. Nothing in Pairbeat can start a resource except through `authorizeStart`, and that demands
  * evidence that the other node does not run it, freshly derived here from facts, not from what a manager believes
- * (S2). The safety argument, step by step, is docs/handover.md.
+ * (S2). The safety argument, step by step, is docs/internals/safety.md.
  *
  * With the other node in contact, the evidence rests on three rules:
  * 1. The owner may start a group that the peer's report does not hold; the other node only one that the peer offers.

@@ -1,6 +1,6 @@
 /**
  * What a node says of a group, in one letter, in every keepalive. The letters are a level, not an event: a lost
- * message loses nothing, the next keepalive says it again. docs/handover.md carries the safety argument.
+ * message loses nothing, the next keepalive says it again. docs/internals/safety.md carries the safety argument.
  */
 export type GroupLetter = '-' | 'o' | 'x' | 's' | 'r' | 'p' | 'f' | 'u' | 'm' | 'a';
 

@@ -1,5 +1,5 @@
 /**
- * A Heartbeat 3.0.6 node as far as its peer can tell, after docs/wire-protocol.md and packets of real nodes: what it
+ * A Heartbeat 3.0.6 node as far as its peer can tell, after docs/internals/wire-protocol.md and packets of real nodes: what it
  * claims, what it asks, and when it starts and stops what. It never yields, and restarts itself when it hears a node
  * again that it had declared dead. Scripts take their time here as there; nothing ever fails.
  */
