@@ -10,6 +10,7 @@
  *   node scripts/bootstrap.mjs --with-pacemaker FILE [...]   also with the real Pacemaker and Corosync
  *   node scripts/bootstrap.mjs --with-agents FILE [...]   also with the resource agents of the distribution
  *   node scripts/bootstrap.mjs --with-ipmi FILE [...]   also with a simulator of management boards and what drives them
+ *   node scripts/bootstrap.mjs --with-hosts FILE [...]   also with the tools that build the test hosts' image and the package
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, lstatSync, readSync, statSync } from 'node:fs';
@@ -58,7 +59,15 @@ const stockAgents = [
 /** Other cluster managers that a benchmark measures beside ours with `--peers`. */
 const peerCommands = [['keepalived', 'keepalived']];
 
+/** Tools that build the image of the test hosts (test/hosts) and the Debian package that is installed on them. */
+export const hostsCommands = [
+  ['debootstrap', 'debootstrap'],
+  ['dpkg-buildpackage', 'dpkg-dev'],
+  ['dh', 'debhelper'],
+];
+
 const packageOptions = new Map([
+  ['--with-hosts', hostsCommands],
   ['--with-agents', stockAgents],
   ['--with-ipmi', ipmiCommands],
   ['--with-pacemaker', pacemakerCommands],

@@ -1,0 +1,240 @@
+/** One Debian host with systemd as its pid 1. Its disk is an overlay of the image, kept in memory; it survives a power cut. */
+import { spawn } from 'node:child_process';
+import { randomUUID } from 'node:crypto';
+import { EventEmitter } from 'node:events';
+import * as fs from 'node:fs';
+import { dirname, join } from 'node:path';
+import { must, type Outcome, outputOf, type RunOptions, run, script, within } from './commands.ts';
+import { addressOf, type Network } from './network.ts';
+
+export interface HostPlan {
+  readonly name: string;
+  readonly number: number;
+  readonly image: readonly string[];
+  /** A folder for the disk. */
+  readonly folder: string;
+  /** The folder that the host sees as /mnt/shared. */
+  readonly shared: string;
+  readonly cgroup: string;
+}
+
+export interface HostProcess {
+  /** The pid as the client sees it, for `process.kill` and /proc. */
+  readonly pid: number;
+  readonly command: string;
+}
+
+interface Boot {
+  readonly init: number;
+  readonly ended: Promise<void>;
+}
+
+const diskSize = '2g';
+const environment = ['HOME=/root', 'LANG=C.UTF-8', 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin'];
+/** Units that would change the real machine's kernel, or that only cost time. */
+const maskedUnits = [
+  ...['systemd-sysctl', 'systemd-binfmt', 'systemd-modules-load', 'systemd-pstore', 'systemd-random-seed'],
+  ...['console-getty', 'getty@', 'getty-static', 'ldconfig', 'e2scrub_reap', 'systemd-journal-catalog-update'],
+]
+  .map((name) => `${name}.service`)
+  .concat('timers.target', 'proc-sys-fs-binfmt_misc.automount');
+
+/** Emits `down` when the last process of a boot has ended, for whatever reason, and `up` when systemd answers. */
+export class Host extends EventEmitter {
+  readonly name: string;
+  readonly number: number;
+  /** The address on eth0. */
+  readonly address: string;
+  readonly #plan: HostPlan;
+  readonly #network: Network;
+  readonly #root: string;
+  #boot: Boot | undefined;
+  #hasPower = false;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  private constructor(plan: HostPlan, network: Network) {
+    super();
+    this.name = plan.name;
+    this.number = plan.number;
+    this.address = addressOf(plan.number, 'eth0');
+    this.#plan = plan;
+    this.#network = network;
+    this.#root = join(plan.folder, 'root');
+  }
+
+  /** Makes the disk. The host has no power yet. */
+  static async create(plan: HostPlan, network: Network): Promise<Host> {
+    const { folder, image } = plan;
+    fs.mkdirSync(folder);
+    await must(['mount', '-t', 'tmpfs', '-o', `size=${diskSize}`, 'disk', folder]);
+    for (const name of ['upper', 'work', 'root']) fs.mkdirSync(join(folder, name));
+    const layers = `lowerdir=${image.join(':')},upperdir=${folder}/upper,workdir=${folder}/work`;
+    await must(['mount', '-t', 'overlay', '-o', layers, 'overlay', join(folder, 'root')]);
+    const host = new Host(plan, network);
+    for (const name of ['/outside', '/mnt/shared']) fs.mkdirSync(host.path(name), { recursive: true });
+    host.write('/etc/hostname', `${plan.name}\n`);
+    host.write('/etc/machine-id', `${randomUUID().replaceAll('-', '')}\n`);
+    host.write('/etc/resolv.conf', '');
+    host.remove('/usr/sbin/policy-rc.d');
+    for (const unit of maskedUnits) {
+      host.remove(`/etc/systemd/system/${unit}`);
+      fs.symlinkSync('/dev/null', host.path(`/etc/systemd/system/${unit}`));
+    }
+    return host;
+  }
+
+  /** The state of the outlet. A host that reboots has power. */
+  get hasPower(): boolean {
+    return this.#hasPower;
+  }
+
+  get isUp(): boolean {
+    return this.#boot !== undefined;
+  }
+
+  /** Boots the host unless it has power, and returns when systemd answers. */
+  powerOn(): Promise<void> {
+    return this.#inOrder(async () => {
+      this.#hasPower = true;
+      await this.#start();
+    });
+  }
+
+  /** Ends all processes at once. None of them sends another packet. */
+  powerOff(): Promise<void> {
+    return this.#inOrder(async () => {
+      const boot = this.#boot;
+      if (boot !== undefined) {
+        this.freeze();
+        await this.#network.detach(this.number);
+        if (this.#boot === boot) process.kill(boot.init, 'SIGKILL');
+        this.thaw();
+        await boot.ended;
+      }
+      this.#hasPower = false;
+    });
+  }
+
+  /** Stops every process, as in a hang. The kernel still answers ARP and ping. A power cut ends the hang. */
+  freeze(): void {
+    if (this.isUp) fs.writeFileSync(join(this.#plan.cgroup, 'cgroup.freeze'), '1');
+  }
+
+  thaw(): void {
+    if (this.isUp) fs.writeFileSync(join(this.#plan.cgroup, 'cgroup.freeze'), '0');
+  }
+
+  /** Runs a program on the host as root. The exit code is 255 if the host is down. */
+  async run(argv: readonly string[], options?: RunOptions): Promise<Outcome> {
+    if (this.#boot === undefined) return { code: 255, stdout: '', stderr: `${this.name} is down` };
+    const visit = join(this.#plan.cgroup, 'visit');
+    fs.mkdirSync(visit, { recursive: true });
+    const enter = ['nsenter', '-t', String(this.#boot.init), '-m', '-u', '-i', '-n', '-p', '-C', '-r', '-w'];
+    return run([script('in-cgroup.sh'), visit, ...enter, 'env', '-i', ...environment, ...argv], options);
+  }
+
+  /** Returns the standard output of a program that must succeed. */
+  async must(argv: readonly string[], options?: RunOptions): Promise<string> {
+    return outputOf(`${argv.join(' ')} on ${this.name}`, await this.run(argv, options));
+  }
+
+  /** Where the client finds a file of the host. The path must not lead through an absolute link, such as /var/run. */
+  path(file: string): string {
+    const isVolatile = /^\/(run|tmp)(\/|$)/.test(file) && this.#boot !== undefined;
+    return isVolatile ? `/proc/${this.#boot?.init}/root${file}` : join(this.#root, file);
+  }
+
+  /** Returns the text of a file, or '' if there is none. */
+  read(file: string): string {
+    return textOf(this.path(file));
+  }
+
+  write(file: string, text: string, mode = 0o644): void {
+    fs.mkdirSync(dirname(this.path(file)), { recursive: true });
+    this.remove(file);
+    fs.writeFileSync(this.path(file), text, { mode });
+  }
+
+  remove(file: string): void {
+    fs.rmSync(this.path(file), { force: true });
+  }
+
+  /** Returns a file of the host's /proc/net, or '' if the host is down. */
+  procNet(name: string): string {
+    return this.#boot === undefined ? '' : textOf(`/proc/${this.#boot.init}/net/${name}`);
+  }
+
+  hasAddress(ipv4: string): boolean {
+    return this.procNet('fib_trie').includes(`-- ${ipv4}\n`);
+  }
+
+  /** The processes of a systemd service. */
+  processesOf(service: string): HostProcess[] {
+    const pids = textOf(join(this.#plan.cgroup, 'system.slice', service, 'cgroup.procs')).split('\n');
+    return pids
+      .filter((pid) => pid !== '')
+      .map((pid) => ({ pid: Number(pid), command: textOf(`/proc/${pid}/cmdline`).replaceAll('\0', ' ').trim() }));
+  }
+
+  /** Leaves no free block on the disk. /run, /tmp and /mnt/shared are not on it. */
+  async fillDisk(): Promise<void> {
+    const { blocks, bfree, bsize } = fs.statfsSync(this.#plan.folder);
+    const spare = 4 << 20;
+    await must(['mount', '-o', `remount,size=${(blocks - bfree) * bsize + spare}`, this.#plan.folder]);
+    await run(['dd', 'if=/dev/zero', `of=${join(this.#plan.folder, 'ballast')}`, 'bs=64k']);
+  }
+
+  async freeDisk(): Promise<void> {
+    await must(['mount', '-o', `remount,size=${diskSize}`, this.#plan.folder]);
+    fs.rmSync(join(this.#plan.folder, 'ballast'), { force: true });
+  }
+
+  async #start(): Promise<void> {
+    if (this.#boot !== undefined || !this.#hasPower) return;
+    const { cgroup, shared } = this.#plan;
+    await this.#network.detach(this.number);
+    await run(['find', cgroup, '-depth', '-type', 'd', '-delete']);
+    fs.mkdirSync(cgroup, { recursive: true });
+    const net = await this.#network.attach(this.number);
+    const namespaces = ['nsenter', `--net=${net}`, 'unshare', '-m', '-u', '-i', '-p', '-C', '--fork', '--kill-child'];
+    const argv = [cgroup, ...namespaces, script('boot.sh'), this.#root, this.name, shared, randomUUID()];
+    const child = spawn(script('in-cgroup.sh'), argv, { stdio: ['ignore', 'ignore', 'pipe'], detached: true });
+    let complaints = '';
+    child.stderr.on('data', (chunk: Buffer) => {
+      complaints = `${complaints}${chunk}`.slice(-2000);
+    });
+    const ended = new Promise<void>((resolve) => {
+      child.on('exit', (code, signal) => {
+        this.#boot = undefined;
+        this.emit('down');
+        resolve();
+        // The kernel reports a reboot of a pid namespace as SIGHUP, and a poweroff as SIGINT.
+        if (signal === 'SIGHUP' || code === 129) void this.#inOrder(() => this.#start());
+        else this.#hasPower = false;
+        if (signal === 'SIGINT' || code === 130) void this.#network.detach(this.number);
+      });
+    });
+    const init = (): number => Number(textOf(`/proc/${child.pid}/task/${child.pid}/children`));
+    const answers = (): boolean =>
+      textOf(`/proc/${init()}/comm`) === 'systemd\n' && fs.existsSync(`/proc/${init()}/root/run/systemd/private`);
+    await within(300_000, () => child.exitCode !== null || answers(), 20);
+    if (!answers()) throw new Error(`${this.name} did not boot: ${complaints}`);
+    this.#boot = { init: init(), ended };
+    this.emit('up');
+  }
+
+  #inOrder(work: () => Promise<void>): Promise<void> {
+    const result = this.#queue.then(work);
+    this.#queue = result.catch(() => {});
+    return result;
+  }
+}
+
+/** Returns the text of a file, or '' if the file or its process is gone. */
+export function textOf(path: string): string {
+  try {
+    return fs.readFileSync(path, 'utf8');
+  } catch {
+    return '';
+  }
+}

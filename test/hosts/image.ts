@@ -1,0 +1,62 @@
+/** The disk image of the test hosts: Debian 13 from debootstrap, and layers with more packages. Both are built once and cached. */
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { script } from './commands.ts';
+
+const cache = '/var/tmp/pairbeat-hosts';
+const basePackages = ['systemd', 'systemd-sysv', 'dbus', 'iproute2', 'procps', 'nodejs'];
+
+/** The folder of the base image. `PAIRBEAT_HOSTS_IMAGE` names another one. Nothing writes to an image that exists. */
+export function baseImage(): string {
+  return process.env['PAIRBEAT_HOSTS_IMAGE'] || join(cache, 'debian13');
+}
+
+export function hasBaseImage(): boolean {
+  return existsSync(join(baseImage(), 'usr/lib/systemd/systemd'));
+}
+
+/** Builds what is missing, and returns the folders of the image, the uppermost first. It needs the machine's network. */
+export function ensureImage(packages: readonly string[]): string[] {
+  const base = baseImage();
+  if (!hasBaseImage()) {
+    const include = `--include=${basePackages.join(',')}`;
+    build(base, 'Debian 13', (folder) => ['debootstrap', '--variant=minbase', include, 'trixie', folder, ...mirror()]);
+  }
+  if (packages.length === 0) return [base];
+  const key = createHash('sha256').update([base, ...packages.toSorted()].join(' '));
+  const layer = join(cache, `layer-${key.digest('hex').slice(0, 12)}`);
+  if (!existsSync(layer))
+    build(layer, packages.join(', '), (folder) => [script('add-packages.sh'), base, folder, ...packages]);
+  return [join(layer, 'upper'), base];
+}
+
+/** The Debian mirror that this machine uses. On another distribution debootstrap takes its default. */
+function mirror(): string[] {
+  const query = ['indextargets', '--format', '$(REPO_URI)', 'Label: Debian'];
+  const found = spawnSync('apt-get', query, { encoding: 'utf8' }).stdout?.split('\n')[0];
+  return found ? [found] : [];
+}
+
+/** Builds in a temporary folder and renames it, so that no run sees half an image. The namespaces take the mounts with them. */
+function build(target: string, what: string, command: (folder: string) => string[]): void {
+  process.stderr.write(`Installing ${what} into ${target} for the test hosts. This is done once and takes minutes.\n`);
+  mkdirSync(dirname(target), { recursive: true });
+  const scratch = mkdtempSync(`${target}.partial-`);
+  const folder = join(scratch, 'image');
+  mkdirSync(folder, { mode: 0o755 });
+  try {
+    const argv = ['--mount', '--pid', '--fork', '--kill-child', '--mount-proc', ...command(folder)];
+    const { status, stdout, stderr } = spawnSync('unshare', argv, { encoding: 'utf8', maxBuffer: 1 << 26 });
+    if (status !== 0) throw new Error(`${what} could not be installed:\n${`${stdout}${stderr}`.slice(-2000)}`);
+    try {
+      renameSync(folder, target);
+    } catch (error) {
+      // Another run has built the same image meanwhile.
+      if ((error as NodeJS.ErrnoException).code !== 'ENOTEMPTY') throw error;
+    }
+  } finally {
+    rmSync(scratch, { recursive: true, force: true });
+  }
+}

@@ -1,0 +1,119 @@
+/**
+ * The two switches. Host N has 192.168.122.10N/24 on eth0 and 10.9.9.N/24 on eth1. The program that runs the hosts is the
+ * client, 192.168.122.1. A fault of a cable or a switch lasts over reboots.
+ */
+import { must, run } from './commands.ts';
+
+export type Link = 'eth0' | 'eth1';
+export const links: readonly Link[] = ['eth0', 'eth1'];
+export const clientAddress = '192.168.122.1';
+
+export function addressOf(host: number, link: Link): string {
+  return link === 'eth0' ? `192.168.122.10${host}` : `10.9.9.${host}`;
+}
+
+interface Numbered {
+  readonly number: number;
+}
+
+const portOf = (host: number, link: Link): string => `h${host}${link}`;
+const switchOf = (link: Link): string => `sw-${link}`;
+
+function ip(lines: readonly string[], ...options: string[]): Promise<string> {
+  return must(['ip', ...options, '-batch', '-'], { input: `${lines.join('\n')}\n` });
+}
+
+export class Network {
+  readonly #attached = new Set<number>();
+  readonly #pulled = new Set<string>();
+  readonly #blocked = new Set<Link>();
+  #queue: Promise<unknown> = Promise.resolve();
+
+  static async up(): Promise<Network> {
+    await ip([
+      'link set lo up',
+      ...links.flatMap((link, index) => [
+        `link add ${switchOf(link)} address 02:00:00:0${index}:00:fe type bridge mcast_snooping 0`,
+        `link set ${switchOf(link)} up`,
+      ]),
+      `address add ${clientAddress}/24 dev ${switchOf('eth0')}`,
+    ]);
+    return new Network();
+  }
+
+  /** Pulls a cable: the host loses the carrier. */
+  pull(host: Numbered, link: Link): Promise<void> {
+    return this.#change(() => this.#pulled.add(portOf(host.number, link)));
+  }
+
+  plug(host: Numbered, link: Link): Promise<void> {
+    return this.#change(() => this.#pulled.delete(portOf(host.number, link)));
+  }
+
+  /** Drops all packets between the hosts, by default on both links. They keep the carrier, the client and the power strip. */
+  block(which: readonly Link[] = links): Promise<void> {
+    return this.#change(() => which.map((link) => this.#blocked.add(link)));
+  }
+
+  unblock(which: readonly Link[] = links): Promise<void> {
+    return this.#change(() => which.map((link) => this.#blocked.delete(link)));
+  }
+
+  /** Makes the switches drop IPv4 fragments, or pass them again. */
+  async dropFragments(isDropping: boolean): Promise<void> {
+    const rule = 'chain forward { type filter hook forward priority 0; ip frag-off & 0x3fff != 0 drop; }';
+    const table = isDropping ? `table bridge fragments { ${rule}; }\n` : '';
+    await must(['nft', '-f', '-'], { input: `table bridge fragments\ndelete table bridge fragments\n${table}` });
+  }
+
+  /** Gives a booting host a new network namespace with both cables, and returns the path of the namespace. */
+  attach(host: number): Promise<string> {
+    return this.#inOrder(async () => {
+      const name = `host${host}`;
+      await ip([
+        `netns add ${name}`,
+        ...links.flatMap((link, index) => [
+          `link add ${portOf(host, link)} type veth peer name ${link} address 02:00:00:0${index}:00:0${host} netns ${name}`,
+          `link set ${portOf(host, link)} master ${switchOf(link)}`,
+        ]),
+        ...this.#portSettings(host),
+      ]);
+      const inside = links.flatMap((link) => [
+        `link set ${link} up`,
+        `address add ${addressOf(host, link)}/24 dev ${link}`,
+      ]);
+      await ip(['link set lo up', ...inside, `route add default via ${clientAddress}`], '-netns', name);
+      this.#attached.add(host);
+      return `/run/netns/${name}`;
+    });
+  }
+
+  detach(host: number): Promise<void> {
+    return this.#inOrder(async () => {
+      if (!this.#attached.delete(host)) return;
+      const lines = [...links.map((link) => `link delete ${portOf(host, link)}`), `netns delete host${host}`];
+      // The host may have deleted a device itself.
+      await run(['ip', '-force', '-batch', '-'], { input: `${lines.join('\n')}\n` });
+    });
+  }
+
+  #portSettings(host: number): string[] {
+    return links.flatMap((link) => [
+      `link set ${portOf(host, link)} type bridge_slave isolated ${this.#blocked.has(link) ? 'on' : 'off'}`,
+      `link set ${portOf(host, link)} ${this.#pulled.has(portOf(host, link)) ? 'down' : 'up'}`,
+    ]);
+  }
+
+  #change(change: () => unknown): Promise<void> {
+    return this.#inOrder(async () => {
+      change();
+      await ip([...this.#attached].flatMap((host) => this.#portSettings(host)));
+    });
+  }
+
+  #inOrder<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(work);
+    this.#queue = result.catch(() => {});
+    return result;
+  }
+}

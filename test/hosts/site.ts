@@ -1,0 +1,108 @@
+/** Two hosts, their networks and their power strip. `enterHosts` in enter.ts makes one. */
+import { randomBytes } from 'node:crypto';
+import { copyFileSync, cpSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { must, script } from './commands.ts';
+import { Host } from './host.ts';
+import { addressOf, Network } from './network.ts';
+import { PowerStrip } from './power-strip.ts';
+
+export interface SitePlan {
+  readonly image: readonly string[];
+  readonly packageFile: string;
+  readonly cgroup: string;
+}
+
+const names = ['node1', 'node2'] as const;
+/** On a file system that only the lab sees. */
+const home = '/run/hosts';
+
+export class Site {
+  /** The folder that every host sees as /mnt/shared. */
+  readonly shared = join(home, 'shared');
+  readonly packageFile: string;
+  readonly hosts: readonly [Host, Host];
+  readonly network: Network;
+  readonly strip: PowerStrip;
+
+  private constructor(packageFile: string, hosts: readonly [Host, Host], network: Network, strip: PowerStrip) {
+    this.packageFile = packageFile;
+    this.hosts = hosts;
+    this.network = network;
+    this.strip = strip;
+  }
+
+  static async up({ image, packageFile, cgroup }: SitePlan): Promise<Site> {
+    await must(['mount', '-t', 'tmpfs', 'hosts', '/run']);
+    const shared = join(home, 'shared');
+    const cgroups = join(home, 'cgroup');
+    for (const folder of [shared, cgroups]) mkdirSync(folder, { recursive: true });
+    await must(['mount', '-t', 'cgroup2', 'cgroup2', cgroups]);
+    const network = await Network.up();
+    const create = async (number: 1 | 2): Promise<Host> => {
+      const name = names[number - 1]!;
+      const plan = { name, number, image, shared, folder: join(home, name), cgroup: join(cgroups, cgroup, name) };
+      const host = await Host.create(plan, network);
+      const known = names.map((other, index) => `${addressOf(index + 1, 'eth0')} ${other}\n`);
+      host.write('/etc/hosts', `127.0.0.1 localhost\n${known.join('')}`);
+      installFenceAgent(host);
+      return host;
+    };
+    const hosts = [await create(1), await create(2)] as const;
+    await Promise.all(hosts.map((host) => host.powerOn()));
+    return new Site(packageFile, hosts, network, await PowerStrip.up(hosts));
+  }
+
+  peerOf(host: Host): Host {
+    return host === this.hosts[0] ? this.hosts[1] : this.hosts[0];
+  }
+
+  /** Does the same on both hosts at once. */
+  both<T>(work: (host: Host) => T | Promise<T>): Promise<T[]> {
+    return Promise.all(this.hosts.map(work));
+  }
+
+  /** Copies a file of the client to /mnt/shared, and returns its path on the hosts. */
+  share(file: string): string {
+    copyFileSync(file, join(this.shared, basename(file)));
+    return `/mnt/shared/${basename(file)}`;
+  }
+
+  /** Installs or upgrades the package with dpkg, and puts its crm commands into the PATH. */
+  async install(file = this.packageFile, hosts: readonly Host[] = this.hosts): Promise<void> {
+    const shared = this.share(file);
+    const install = async (host: Host): Promise<void> => {
+      await host.must(['dpkg', '--force-confold', '-i', shared]);
+      await host.must(['cp', '-srf', '/usr/lib/pairbeat/bin/.', '/usr/local/bin/']);
+    };
+    await Promise.all(hosts.map(install));
+  }
+
+  /** Writes a new key, and a ha.cf with both nodes, both links, a log file and the given lines. */
+  configure(haCfLines: readonly string[]): void {
+    const key = randomBytes(32).toString('hex');
+    const lines = ['logfile /var/log/ha-log', 'bcast eth0', 'bcast eth1', `node ${names.join(' ')}`, ...haCfLines];
+    for (const host of this.hosts) {
+      host.write('/etc/ha.d/authkeys', `auth 1\n1 sha256 ${key}\n`, 0o600);
+      host.write('/etc/ha.d/ha.cf', `${lines.join('\n')}\n`);
+    }
+  }
+
+  /** Copies the logs, the configuration and the state of both hosts to a folder of the client. */
+  keepLogs(folder: string): void {
+    for (const host of this.hosts)
+      for (const path of ['/var/log/ha-log', '/var/log/journal', '/var/lib/heartbeat', '/etc/ha.d']) {
+        if (!existsSync(host.path(path))) continue;
+        try {
+          cpSync(host.path(path), join(folder, host.name, basename(path)), { recursive: true });
+        } catch (error) {
+          // A running host renames and removes files during the copy.
+          process.stderr.write(`The copy of ${path} of ${host.name} is incomplete: ${(error as Error).message}\n`);
+        }
+      }
+  }
+}
+
+export function installFenceAgent(host: Host): void {
+  host.write('/usr/sbin/fence_strip', readFileSync(script('fence_strip'), 'utf8'), 0o755);
+}
