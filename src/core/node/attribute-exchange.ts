@@ -4,6 +4,7 @@
  * all; the answer says up to which number the peer has them.
  */
 
+import { type BackOff, pauseAfter } from '../base/back-off.ts';
 import { arm, disarm } from '../base/timers.ts';
 import { type NodeName, usPerSecond } from '../base/types.ts';
 import { type Message, messageOf, textOf } from '../transport/message.ts';
@@ -23,7 +24,7 @@ interface Told {
 }
 
 const charactersMax = 16_384;
-const sayAgainUs = usPerSecond;
+const sayAgain: BackOff = { firstUs: usPerSecond, longestUs: 8 * usPerSecond, doublesEvery: 2 };
 /** A release that does not know these messages will never answer. */
 const attemptsMax = 8;
 const timerName = 'tell attributes';
@@ -37,6 +38,7 @@ export function tellAttributes(state: NodeState): void {
   const { telling, heard } = attributes;
   const isMember = peer.presence === 'up';
   if (telling.isThere !== isMember) tell(state, state.options.peer, memberAttribute, isMember ? '1' : undefined);
+  const hasReturned = isMember && !telling.isThere && peer.returnedUs !== undefined;
   telling.isThere = isMember;
   const isQuorate = isMember || quorumOf(state).isQuorate;
   if (telling.isQuorate !== isQuorate) tell(state, state.options.self, quorumAttribute, isQuorate ? '1' : undefined);
@@ -45,6 +47,8 @@ export function tellAttributes(state: NodeState): void {
   if (!isThere || telling.generation !== peer.generation)
     Object.assign(telling, { generation: peer.generation, confirmed: 0, said: 0, attempts: 0 });
   if (!isThere || heard.generation !== peer.generation) forgetPeer(state, peer.generation);
+  // This node dropped the peer's attributes during the silence, which the peer may not have noticed.
+  if (isThere && hasReturned) acknowledge(state);
   if (!isThere || telling.confirmed >= telling.lastChange) return disarm(timers, timerName);
   const isWaiting = timers.armed.has(timerName) || telling.attempts >= attemptsMax;
   if (telling.said <= telling.confirmed || !isWaiting) say(state);
@@ -100,12 +104,15 @@ function say(state: NodeState): void {
     told.push(one);
     upTo = number;
   }
+  // Confirmed deletions are no longer listed. If the last change was one, the peer must still confirm its number: otherwise
+  // every acknowledgement would cause another update.
+  if (told.length === open.length) upTo = telling.lastChange;
   const numbers = { after: String(telling.confirmed), upto: String(upTo) };
   const message = messageOf('pbattrs', { ...numbers, told: JSON.stringify(told) });
   state.effects.push({ type: 'send', message, dest: options.peer });
   telling.attempts = telling.said === upTo ? telling.attempts + 1 : 1;
   telling.said = upTo;
-  arm(timers, timerName, nowUs + sayAgainUs);
+  arm(timers, timerName, nowUs + pauseAfter(telling.attempts, sayAgain));
 }
 
 function toldOf({ own, pending, hidden }: AttributeStore, name: string): Told {
@@ -133,10 +140,12 @@ function confirm(state: NodeState, upTo: number): void {
 }
 
 function hear(state: NodeState, message: Message): void {
-  const { attributes, peer, options } = state;
+  const { attributes, peer } = state;
   if (attributes.heard.generation !== peer.generation) forgetPeer(state, peer.generation);
   const after = numberOf(message, 'after');
   const upTo = numberOf(message, 'upto');
+  // An earlier release can repeat an empty update in reply to every acknowledgement, without end.
+  if (after === upTo && upTo === attributes.heard.upTo) return;
   if (after <= attributes.heard.upTo && upTo > attributes.heard.upTo) {
     const told = parsed(textOf(message, 'told'));
     if (Array.isArray(told)) {
@@ -146,8 +155,12 @@ function hear(state: NodeState, message: Message): void {
       attributes.heard = { generation: peer.generation, upTo };
     }
   }
-  const answer = messageOf('pbattrsheard', { upto: String(attributes.heard.upTo) });
-  state.effects.push({ type: 'send', message: answer, dest: options.peer });
+  acknowledge(state);
+}
+
+function acknowledge({ attributes, effects, options }: NodeState): void {
+  const message = messageOf('pbattrsheard', { upto: String(attributes.heard.upTo) });
+  effects.push({ type: 'send', message, dest: options.peer });
 }
 
 function note(state: NodeState, told: readonly Told[]): void {
