@@ -40,6 +40,7 @@ export class Room {
   /** Programs that were to be started, and what they answer. */
   readonly started: string[] = [];
   programCode = 0;
+  hasSystemd = false;
   /** Of programs whose output is read; they get what `input` says. */
   programOutput: Surroundings['programOutput'] = async () => ({ code: 1, output: '' });
 
@@ -60,7 +61,7 @@ export class Room {
       interrupt: () => {},
       directories: { haDir: join(home, 'ha.d'), stateDir: home, runDir: join(home, 'run'), logDir: home },
       ownNode: 'alpha',
-      hasSystemd: false,
+      hasSystemd: this.hasSystemd,
       interfaces: () => ['eth0'],
       openCib: async (file) => success(cibFile(file ?? this.cib)),
       askAgent: agents,

@@ -113,6 +113,15 @@ export const shellWords: WordTable = {
     what: 'There is no systemd here that could {verb} heartbeat.',
     advice: 'Have it started as this machine starts its other services.',
   },
+  'crm-node-unreachable': {
+    what: 'The command cannot {verb} the cluster service on {node}, because ssh to {node} failed.',
+    meaning: 'Nothing was changed on either node.',
+    advice: 'Make "ssh {node}" work, or run "crm cluster {verb}" on {node} itself.',
+  },
+  'crm-service-failed': {
+    what: 'The cluster service did not {verb} on {node}: the command ended with code {code}.',
+    advice: 'Run "crm cluster {verb}" on {node} itself, and read its log.',
+  },
   'crm-pair-there': {
     what: '{path} exists already: this machine belongs to a pair.',
     meaning: 'Nothing was changed.',

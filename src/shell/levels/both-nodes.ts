@@ -3,13 +3,12 @@
  * shell here reads it, and the one over there gets each word in quotation marks.
  */
 import { readFileSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { ask } from '../../client/connection.ts';
-import { readText } from '../../core/config/decode-text.ts';
+import { resolve } from 'node:path';
 import { exitCodes } from '../../protocol/exit-codes.ts';
 import { quote } from '../../tools/push/push.ts';
 import { wordsOf } from '../configure/words.ts';
 import type { Call, Command } from '../desk/command.ts';
+import { nodesOfPair, ownNodeOf, runOverSsh } from './pair-nodes.ts';
 
 const copiedBytesMax = 64 << 20;
 
@@ -37,34 +36,6 @@ export const bothNodes: readonly Command[] = [
   },
 ];
 
-interface Answered {
-  readonly code: number;
-  readonly output: string;
-}
-
-/**
- * @param command - for the shell over there: its words are in quotation marks.
- * @param input - nothing unless something is given: ssh would read the rest of the script in which this stands.
- */
-const over = ({ desk }: Call, host: string, command: string, input: string | Uint8Array = ''): Promise<Answered> =>
-  desk.around.programOutput('ssh', ['-o', 'ConnectTimeout=10', '--', host, command], input);
-
-/** Names of nodes are the same in capitals. */
-const ownNodeOf = ({ desk }: Call): string => desk.around.ownNode.toLowerCase();
-
-/** As heartbeat knows them, or where it does not run, as ha.cf names them. */
-async function nodesOfPair({ desk }: Call): Promise<readonly string[]> {
-  const { runDir, haDir } = desk.around.directories;
-  const status = await ask(runDir, 'status', {});
-  if (status.ok) return status.value.nodes.map(({ name }) => name);
-  try {
-    const lines = readText(readFileSync(join(haDir, 'ha.cf'))).matchAll(/^\s*node\s+([^#\r\n]+)/gm);
-    return [...lines].flatMap(([, names = '']) => names.trim().toLowerCase().split(/\s+/));
-  } catch {
-    return [desk.around.ownNode.toLowerCase()];
-  }
-}
-
 async function runOnNodes(call: Call): Promise<number> {
   const [command = '', ...others] = call.words;
   const named = others.map((name) => name.toLowerCase());
@@ -83,7 +54,7 @@ async function runOnNodes(call: Call): Promise<number> {
       const { code, output } =
         node === ownNode
           ? await call.desk.around.programOutput(program, argv, '')
-          : await over(call, node, words.map(quote).join(' '));
+          : await runOverSsh(call, node, words.map(quote).join(' '));
       return { node, code, output };
     }),
   );
@@ -122,7 +93,7 @@ async function copyFile(call: Call): Promise<number> {
   if (call.desk.options.dryRun) return call.answer({ node, path }, `Would copy ${path} to ${node}.\n`);
   // Whole or not at all over there too, and under a name that nobody else has.
   const command = `new=$(mktemp ${quote(`${path}.XXXXXX`)}) && { cat > "$new" && chmod ${mode} "$new" && mv -T "$new" ${quote(path)} || { rm -f "$new"; false; }; }`;
-  const { code } = await over(call, node, command, bytes);
+  const { code } = await runOverSsh(call, node, command, bytes);
   if (code !== exitCodes.ok) return call.refuse({ code: 'crm-not-copied', fields: { path, node } });
   return call.answer({ node, path, bytes: bytes.length }, `${path} is on ${node} now.\n`);
 }
@@ -135,7 +106,7 @@ async function diffFile(call: Call): Promise<number> {
   if (node === undefined)
     return call.refuse({ code: 'crm-no-such-object', fields: { id: named ?? 'the other node', kind: 'node' } });
   const path = resolve(file);
-  const theirs = await over(call, node, `cat ${quote(path)}`);
+  const theirs = await runOverSsh(call, node, `cat ${quote(path)}`);
   if (theirs.code !== exitCodes.ok) return call.refuse({ code: 'crm-not-fetched', fields: { path, node } });
   const labels = ['--label', `${node}:${path}`, '--label', `${around.ownNode}:${path}`];
   const { code, output } = await around.programOutput('diff', ['-u', ...labels, '--', '-', path], theirs.output);

@@ -1,54 +1,24 @@
-/** `cluster`: heartbeat itself on this node, and how two machines become a pair. */
-import { ask } from '../../client/connection.ts';
+/** The `cluster` level: commands that control the cluster service and that set up a pair. */
 import { success } from '../../core/base/result.ts';
 import { setProperty } from '../../core/cib/edit.ts';
-import { exitCodes } from '../../protocol/exit-codes.ts';
-import { pause } from '../../tools/pause.ts';
-import type { Call, Command, Level } from '../desk/command.ts';
+import type { Level } from '../desk/command.ts';
 import { bothNodes } from './both-nodes.ts';
 import { change } from './change.ts';
+import { clusterServiceCommands, waitForStart } from './cluster-service.ts';
 import { crashTest } from './crash-test.ts';
 import { borrowed } from './pair-programs.ts';
 import { initCluster, joinCluster } from './set-up.ts';
 
-/** By systemd where it runs, which knows of boots too; else heartbeat itself. */
-function service(
-  keyword: 'start' | 'stop' | 'restart' | 'enable' | 'disable',
-  summary: string,
-  option?: string,
-): Command {
-  return {
-    keyword,
-    usage: '',
-    summary,
-    examples: [keyword],
-    run: async (call) => {
-      const { around, options } = call.desk;
-      if (options.dryRun) return call.answer({}, `Would ${keyword} heartbeat on this node.\n`);
-      const code = around.hasSystemd
-        ? await around.runProgram('systemctl', [keyword, 'heartbeat'])
-        : option === undefined
-          ? call.refuse({ code: 'crm-no-systemd', fields: { verb: keyword } })
-          : await around.runProgram('heartbeat', option === '' ? [] : [option]);
-      return code === 0 && options.wait && keyword !== 'stop' ? waitForStart(call, 60_000) : code;
-    },
-  };
-}
-
 export const cluster: Level = {
   name: 'cluster',
-  summary: 'heartbeat on this node: start, stop, set up, join',
+  summary: 'start, stop and set up the cluster service',
   commands: [
     borrowed({
       keyword: 'status',
       summary: 'the pair as heartbeat sees it: nodes, links, protection',
       argv: ['status'],
     }),
-    service('start', 'starts heartbeat on this node', ''),
-    service('stop', 'stops heartbeat on this node; what runs here moves to the other one first', '-k'),
-    service('restart', 'starts heartbeat anew, and keeps what runs', '-R'),
-    service('enable', 'has heartbeat started at each boot'),
-    service('disable', 'has heartbeat no longer started at boot'),
+    ...clusterServiceCommands,
     {
       keyword: 'wait_for_startup',
       aliases: ['wait-for-startup'],
@@ -100,14 +70,3 @@ export const cluster: Level = {
     crashTest,
   ],
 };
-
-async function waitForStart(call: Call, limitMs: number): Promise<number> {
-  const { directories, terminal } = call.desk.around;
-  const endMs = Date.now() + limitMs;
-  while (Date.now() < endMs && !terminal.interrupted.aborted) {
-    const answer = await ask(directories.runDir, 'status', {});
-    if (answer.ok) return call.answer({ node: answer.value.node }, `Heartbeat runs on ${answer.value.node}.\n`);
-    await pause(200, terminal.interrupted);
-  }
-  return call.refuse({ code: 'crm-not-started', fields: { seconds: limitMs / 1000 } }, exitCodes.timeout);
-}
