@@ -49,7 +49,7 @@ await runAsProcess((argv, terminal) =>
     },
     async loadLinks(haDir) {
       const { loadConfiguration } = await import('../daemon/load-configuration.ts');
-      const { configuration, findings } = await loadConfiguration({ haDir });
+      const { configuration, findings } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
       if (configuration !== undefined) return { ok: true, value: configuration };
       const errors = findings.filter(({ severity }) => severity === 'error').length;
       return { ok: false, problem: { code: 'observe-configuration-invalid', fields: { directory: haDir, errors } } };
@@ -57,7 +57,7 @@ await runAsProcess((argv, terminal) =>
     async testLinksAlone(haDir, options) {
       const { loadConfiguration } = await import('../daemon/load-configuration.ts');
       const { testLinksAlone } = await import('../daemon/link-test-alone.ts');
-      const { configuration, findings } = await loadConfiguration({ haDir });
+      const { configuration, findings } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
       if (configuration !== undefined) return testLinksAlone(configuration, options);
       const errors = findings.filter(({ severity }) => severity === 'error').length;
       return { ok: false, problem: { code: 'observe-configuration-invalid', fields: { directory: haDir, errors } } };
@@ -65,7 +65,7 @@ await runAsProcess((argv, terminal) =>
     async probeFenceDevices({ haDir, stateDir }) {
       const { loadConfiguration } = await import('../daemon/load-configuration.ts');
       const { probeFenceDevicesAlone } = await import('../daemon/fence-probe.ts');
-      const { configuration, findings } = await loadConfiguration({ haDir });
+      const { configuration, findings } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
       if (configuration !== undefined)
         return probeFenceDevicesAlone(configuration, join(stateDir, 'fencing'), tmpdir());
       const errors = findings.filter(({ severity }) => severity === 'error').length;

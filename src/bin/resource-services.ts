@@ -10,7 +10,7 @@ export async function resourceServices(): Promise<ResourceServices> {
   return {
     resourceNamed,
     async loadGroups({ haDir }) {
-      const { configuration, findings } = await loadConfiguration({ haDir });
+      const { configuration, findings } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
       if (configuration !== undefined)
         return { ok: true, value: { self: configuration.localNode, groups: configuration.groups } };
       const errors = findings.filter(({ severity }) => severity === 'error').length;

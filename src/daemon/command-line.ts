@@ -20,6 +20,9 @@ export interface Loaded {
   readonly configuration?: Configuration;
 }
 
+/** The purpose decides whether warnings are printed, and which missing link devices are errors. */
+export type LoadPurpose = 'start' | 'reload' | 'print';
+
 export interface DaemonRequests {
   status(runDir: string): Promise<Result<StatusReport>>;
   reload(runDir: string): Promise<Result<ReloadReport>>;
@@ -34,7 +37,7 @@ export interface HeartbeatServices {
   /** `heartbeat -t`: every finding and what would run, on stdout; 0 or 6. */
   check(directories: Directories): Promise<number>;
   /** Reads the files and prints what is wrong with them on stderr. Without a configuration there were errors. */
-  load(directories: Directories, output: 'findings' | 'errors'): Promise<Loaded>;
+  load(directories: Directories, purpose: LoadPurpose): Promise<Loaded>;
   /** The running daemon, for -r and -R. */
   readonly daemon: DaemonRequests;
   /** Every directive with its default and meaning, for -D. */
@@ -87,7 +90,7 @@ async function start(options: HeartbeatOptions, services: HeartbeatServices): Pr
     services.out(`heartbeat: already running [pid ${daemon.pid}].\n`);
     return lsb.ok;
   }
-  const loaded = await services.load(options.directories, 'findings');
+  const loaded = await services.load(options.directories, 'start');
   if (loaded.configuration === undefined) {
     services.error('heartbeat: not started: configuration error.\n');
     return loaded.exitCode;
@@ -167,7 +170,7 @@ function status({ directories }: HeartbeatOptions, services: HeartbeatServices):
 async function reload(options: HeartbeatOptions, services: HeartbeatServices): Promise<number> {
   const { directories } = options;
   if (findDaemon(directories.runDir).state !== 'running') return start(options, services);
-  const loaded = await services.load(directories, 'findings');
+  const loaded = await services.load(directories, 'reload');
   if (loaded.configuration === undefined) {
     services.error('heartbeat: not reloaded: the running daemon keeps the configuration it has.\n');
     return loaded.exitCode;
@@ -182,7 +185,7 @@ async function reload(options: HeartbeatOptions, services: HeartbeatServices): P
 async function restart(options: HeartbeatOptions, services: HeartbeatServices): Promise<number> {
   const { directories } = options;
   if (findDaemon(directories.runDir).state !== 'running') return start(options, services);
-  const loaded = await services.load(directories, 'findings');
+  const loaded = await services.load(directories, 'reload');
   if (loaded.configuration === undefined) {
     services.error('heartbeat: not restarted: the running daemon keeps the configuration it has.\n');
     return loaded.exitCode;
@@ -215,7 +218,7 @@ function refuseRequest(services: HeartbeatServices, problem: Problem): number {
 }
 
 async function effective({ directories }: HeartbeatOptions, services: HeartbeatServices): Promise<number> {
-  const loaded = await services.load(directories, 'errors');
+  const loaded = await services.load(directories, 'print');
   if (loaded.configuration === undefined) return loaded.exitCode;
   services.out(effectiveValuesText(loaded.configuration));
   return lsb.ok;

@@ -9,8 +9,9 @@ import { renderFinding } from '../core/config/render-finding.ts';
 import { realtimeNodeFlags } from '../io/system/replace-process.ts';
 import type { Directories } from '../protocol/directories.ts';
 import { lsb } from '../protocol/exit-codes.ts';
-import type { DaemonRequests, HeartbeatServices } from './command-line.ts';
+import type { DaemonRequests, HeartbeatServices, LoadPurpose } from './command-line.ts';
 import type { HeartbeatOptions } from './heartbeat-options.ts';
+import type { LoadedConfiguration } from './load-configuration.ts';
 import { findDaemon } from './running-daemon.ts';
 import { productVersion } from './version.ts';
 
@@ -19,10 +20,12 @@ const heavy = {
   daemon: () => import('./start-daemon.ts'),
   check: () => import('./check-command.ts'),
   configuration: () => import('./load-configuration.ts'),
+  lateDevices: () => import('./late-devices.ts'),
 } as const;
 
 /** For who becomes the daemon: what cannot be read is to be known before anything begins. */
-export const loadDaemon = (): Promise<unknown> => Promise.all([heavy.daemon(), heavy.configuration()]);
+export const loadDaemon = (): Promise<unknown> =>
+  Promise.all([heavy.daemon(), heavy.configuration(), heavy.lateDevices()]);
 
 /** How long `heartbeat` without -f waits for its child to be up before it says that it does not know. */
 const backgroundWaitMs = 15_000;
@@ -33,6 +36,8 @@ export function heartbeatServices(script: string, daemon: DaemonRequests): Heart
     daemon,
     async startDaemon(options, configuration) {
       const { startDaemon } = await heavy.daemon();
+      const { waitForLinkDevice } = await heavy.lateDevices();
+      if (isSupervised()) await waitForLinkDevice(configuration.links);
       return startDaemon({ directories: options.directories, configuration, warnings });
     },
     startInBackground: (options) => startInBackground(script, options),
@@ -40,11 +45,10 @@ export function heartbeatServices(script: string, daemon: DaemonRequests): Heart
       const { runCheck } = await heavy.check();
       return runCheck({ directory: directories.haDir, asHeartbeat: false, json: false }, write);
     },
-    async load(directories, output) {
-      const { loadConfiguration } = await heavy.configuration();
-      const loaded = await loadConfiguration(directories);
+    async load(directories, purpose) {
+      const loaded = await loadFor(purpose, directories, daemon);
       const shown = loaded.findings.filter(
-        (finding) => finding.severity === 'error' || (output === 'findings' && finding.severity === 'warning'),
+        (finding) => finding.severity === 'error' || (purpose !== 'print' && finding.severity === 'warning'),
       );
       for (const finding of shown) process.stderr.write(`${renderFinding(finding)}\n`);
       warnings = loaded.findings.filter((finding) => finding.severity === 'warning').map(asProblem);
@@ -58,6 +62,23 @@ export function heartbeatServices(script: string, daemon: DaemonRequests): Heart
     kill: (pid, signal) => void process.kill(pid, signal),
     pause: async (milliseconds) => void (await pause(milliseconds)),
   };
+}
+
+/** A service manager such as systemd has started this process, and repeats a start that fails. */
+const isSupervised = (): boolean => (process.env['NOTIFY_SOCKET'] ?? '') !== '';
+
+async function loadFor(
+  purpose: LoadPurpose,
+  directories: Directories,
+  daemon: DaemonRequests,
+): Promise<LoadedConfiguration> {
+  if (purpose === 'start') return (await heavy.lateDevices()).loadForStart(directories, isSupervised());
+  const { loadConfiguration } = await heavy.configuration();
+  if (purpose === 'print') return loadConfiguration(directories, { awaitedDevices: 'any' });
+  // The daemon already waits for the devices of its links. A missing device of a new link is probably a typing mistake.
+  const status = await daemon.status(directories.runDir);
+  const links = status.ok ? (status.value.nodes.find(({ self }) => self)?.links ?? []) : [];
+  return loadConfiguration(directories, { awaitedDevices: links.map(({ device }) => device) });
 }
 
 function loadResult(

@@ -8,7 +8,7 @@ import { open } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { decodeText } from '../core/config/decode-text.ts';
-import type { AuthkeysFile } from '../core/config/host-facts.ts';
+import type { AuthkeysFile, AwaitedDevices } from '../core/config/host-facts.ts';
 import type {
   ConfigurationTexts,
   FileText,
@@ -25,6 +25,8 @@ export interface LoadOptions {
   readonly node?: string;
   /** To try out, not to run with: who owns authkeys and who may read it does not matter. */
   readonly isCopy?: boolean;
+  /** Link devices that need not exist yet. Default: none. */
+  readonly awaitedDevices?: AwaitedDevices;
 }
 
 export interface LoadedConfiguration extends ParsedConfiguration {
@@ -52,6 +54,7 @@ export async function loadConfiguration(
     nodeName: node,
     directory,
     examples: productFile('ha.d'),
+    awaitedDevices: options.awaitedDevices ?? [],
     sha256: (text) => createHash('sha256').update(text).digest('hex'),
     ...(authkeys.file === undefined || options.isCopy === true ? {} : { authkeysFile: authkeys.file }),
     ...(options.node === undefined ? machineFacts(directory) : {}),

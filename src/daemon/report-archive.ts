@@ -54,7 +54,7 @@ export async function collectReport({
 }: ReportOptions): Promise<Result<ReportArchive>> {
   const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-report-'));
   try {
-    const { configuration, node } = await loadConfiguration(directories);
+    const { configuration, node } = await loadConfiguration(directories, { awaitedDevices: 'any' });
     const folder = `pairbeat-${node}`;
     const inside = join(scratch, folder);
     mkdirSync(inside);

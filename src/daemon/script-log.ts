@@ -16,7 +16,7 @@ export interface ScriptLine {
 const otherwise: LoggingConfiguration = { facility: 'daemon', debug: 0, syslogFormat: true, badPackets: true };
 
 export async function writeScriptLog(haDir: string, { tag, debug, message }: ScriptLine): Promise<Result<void>> {
-  const { configuration } = await loadConfiguration({ haDir });
+  const { configuration } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
   const { logfile, debugfile, ...logging } = configuration?.logging ?? otherwise;
   // A debug message has only the debug file to go to; where there is none, the log is better than nowhere.
   const debugTarget = debugfile ?? (debug ? logfile : undefined);

@@ -13,6 +13,8 @@ export interface HostFacts {
   readonly examples?: string;
   readonly sha256: (text: string) => string;
   readonly interfaces?: readonly string[];
+  /** Link devices that may appear later. If one of them is missing, that is a warning instead of an error. */
+  readonly awaitedDevices?: AwaitedDevices;
   /** The addresses of this machine; IPv6 in the spelling of `printIPv6`, without the zone. */
   readonly addresses?: readonly string[];
   /** Those that the machine has by itself, and not from the cluster, with their devices. */
@@ -47,6 +49,8 @@ export interface HostFacts {
   readonly fenceProgramMissing?: (type: string) => { readonly places: string; readonly agent: boolean } | undefined;
   readonly fenceFile?: (path: string) => FenceFile;
 }
+
+export type AwaitedDevices = 'any' | readonly string[];
 
 export interface StandInHere {
   /** In words. */

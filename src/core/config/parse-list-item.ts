@@ -61,7 +61,7 @@ export function addLink({ result, reporter }: ParserContext, link: LinkConfigura
   }
 }
 
-/** False when the machine is known not to have the device and Heartbeat would refuse the line for it. */
+/** Reports a device that this machine does not have. Returns false if that is an error, so that the link is dropped. */
 export function checkDevice(
   context: ParserContext,
   word: Word,
@@ -74,10 +74,17 @@ export function checkDevice(
     devices: interfaces.join(', '),
     nearest: nearestWord(word.text, interfaces) ?? '',
   };
-  context.reporter.report(code, word, fields);
-  if (code === 'device-missing-later') return true;
-  context.result.linkErrors += 1;
-  return false;
+  const mayAppear = code === 'device-missing-later' || (isDeviceName(word.text) && isAwaited(context, word.text));
+  context.reporter.report(mayAppear ? 'device-missing-later' : 'device-missing', word, fields);
+  if (!mayAppear) context.result.linkErrors += 1;
+  return mayAppear;
+}
+
+/** Linux allows 15 characters, without a slash. A name made of digits and dots is an address written by mistake. */
+const isDeviceName = (text: string): boolean => /^[^/]{1,15}$/.test(text) && !/^[\d.]+$/.test(text);
+
+function isAwaited({ host: { awaitedDevices = [] } }: ParserContext, device: string): boolean {
+  return awaitedDevices === 'any' || awaitedDevices.includes(device);
 }
 
 /** Order matters: a link is opened on the port that the lines above it name. */
@@ -91,7 +98,9 @@ function parseSerial(context: ParserContext, word: Word): void {
   const { result, reporter, host } = context;
   const device = word.text;
   const kind = host.fileKind?.(device) ?? 'device';
-  if (kind !== 'device') {
+  if (kind === 'missing' && isAwaited(context, device)) {
+    reporter.report('serial-device-later', word, { device });
+  } else if (kind !== 'device') {
     reporter.report('serial-device', word, { device, kind });
     result.linkErrors += 1;
     return;

@@ -63,7 +63,8 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
 
   /** In crm mode the resources are those of the cluster's configuration, which a reload has the planner read again. */
   async function load(): ReturnType<typeof loadConfiguration> {
-    const loaded = await loadConfiguration(directories);
+    const awaitedDevices = parts.live.configuration.links.map(({ device }) => device);
+    const loaded = await loadConfiguration(directories, { awaitedDevices });
     if (parts.crm === undefined || loaded.configuration === undefined) return loaded;
     return { ...loaded, configuration: parts.crm.apply(loaded.configuration) };
   }

@@ -68,7 +68,7 @@ export const linkTexts = {
     heartbeat: 'misreads',
     problem: ({ device }) => `this machine has no network device ${device}: this link is down until there is one`,
     advice: ({ devices, nearest }) =>
-      `It has: ${devices}.${nearest ? ` Did you mean ${nearest}?` : ''} (Heartbeat starts, reports success, and dies.)`,
+      `It has: ${devices}.${nearest ? ` Did you mean ${nearest}?` : ''} (Heartbeat does not run without the device.)`,
   },
   'address-abbreviated': {
     severity: 'error',
@@ -143,6 +143,12 @@ export const linkTexts = {
       kind === 'missing' ? `there is no serial line ${device} on this machine` : `${device} is no device`,
     advice: () =>
       'The first serial port is /dev/ttyS0, a USB one /dev/ttyUSB0. `dmesg | grep tty` shows what there is.',
+  },
+  'serial-device-later': {
+    severity: 'warning',
+    heartbeat: 'refuses',
+    problem: ({ device }) => `this machine has no serial device ${device}: this link is down until the device appears`,
+    advice: () => 'Plug the adapter in, or correct the name. `dmesg | grep tty` lists the serial devices.',
   },
   'serial-too-many': {
     severity: 'error',
