@@ -100,10 +100,14 @@ function haCfMode(haDirectory: string): Pick<HostFacts, 'haCfMode' | 'haCfOpenTo
   const status = statusOf(join(haDirectory, 'ha.cf'));
   if (status === undefined) return {};
   const { mode, uid, gid } = status;
-  const trusted = (uid === 0 || uid === process.geteuid?.()) && (mode & 0o002) === 0;
+  const isWorldWritable = (mode & 0o002) !== 0;
+  const trusted = (uid === 0 || uid === process.geteuid?.()) && !isWorldWritable;
   const groupWrites = (mode & 0o020) !== 0 && gid !== 0 && gid !== process.getegid?.();
   if (trusted && !groupWrites) return { haCfMode: mode };
-  return { haCfMode: mode, haCfOpenTo: { mode: (mode & 0o777).toString(8).padStart(4, '0'), owner: uid } };
+  return {
+    haCfMode: mode,
+    haCfOpenTo: { mode: (mode & 0o777).toString(8).padStart(4, '0'), owner: uid, isWorldWritable },
+  };
 }
 
 /** IPv6 in the spelling of `printIPv6`, without the zone. */

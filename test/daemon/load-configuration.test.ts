@@ -1,5 +1,14 @@
 /** Reading a real directory: file kinds and modes, nodeinfo, the seed configuration, the example that we ship. */
-import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  chownSync,
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -54,6 +63,21 @@ describe('loading a directory', () => {
     writeAll();
     chmodSync(join(directory, 'ha.cf'), 0o666);
     expect(await codes()).toContain('ha.cf file-writable-by-others');
+  });
+
+  test.runIf(process.geteuid?.() === 0).each([
+    ['that its group may write', 0, 4, 0o664],
+    ['of another owner', 1000, 0, 0o644],
+  ])('a ha.cf %s is loaded with a warning', async (_what, owner, group, mode) => {
+    writeAll();
+    write('nodeinfo', 'alpha\n');
+    chownSync(join(directory, 'ha.cf'), owner, group);
+    chmodSync(join(directory, 'ha.cf'), mode);
+    const { configuration, findings } = await load();
+    expect(configuration).toBeDefined();
+    expect(findings).toContainEqual(
+      expect.objectContaining({ code: 'file-writable-by-non-root', severity: 'warning' }),
+    );
   });
 
   test('a key file that others can read or write, a link, and a directory are refused', async () => {

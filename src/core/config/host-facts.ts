@@ -43,8 +43,8 @@ export interface HostFacts {
   readonly authkeysFile?: AuthkeysFile;
   /** Permissions of ha.cf, which may name passwords of fence devices. */
   readonly haCfMode?: number;
-  /** Who else may change ha.cf; absent when nobody but root and this process's user. */
-  readonly haCfOpenTo?: { readonly mode: string; readonly owner: number };
+  /** Present if a user other than root and the user of this process can change ha.cf. */
+  readonly haCfOpenTo?: { readonly mode: string; readonly owner: number; readonly isWorldWritable: boolean };
   /** Where a fence device of this type was looked for and not found; undefined when it is installed. */
   readonly fenceProgramMissing?: (type: string) => { readonly places: string; readonly agent: boolean } | undefined;
   readonly fenceFile?: (path: string) => FenceFile;

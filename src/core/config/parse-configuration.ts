@@ -94,8 +94,11 @@ function parseTexts(texts: ConfigurationTexts, host: HostFacts, reporter: Report
     texts.pairbeatConf === undefined ? '' : textOf('pairbeat.conf', texts.pairbeatConf, host, reporter);
   const tuning = parsePairbeatConf(tuningText ?? '', host, reporter);
   if (haCfText !== undefined) checkWhole(haCf, tuning, host, reporter);
-  if (host.haCfOpenTo !== undefined)
-    reporter.report('file-writable-by-others', wholeFile('ha.cf'), { ...host.haCfOpenTo, path: pathOf('ha.cf', host) });
+  if (host.haCfOpenTo !== undefined) {
+    const { mode, owner, isWorldWritable } = host.haCfOpenTo;
+    const code = isWorldWritable ? 'file-writable-by-others' : 'file-writable-by-non-root';
+    reporter.report(code, wholeFile('ha.cf'), { mode, owner, path: pathOf('ha.cf', host) });
+  }
 
   const authentication = readAuthentication(texts.authkeys, host, reporter);
 

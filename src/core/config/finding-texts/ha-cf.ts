@@ -21,8 +21,15 @@ export const haCfTexts = {
     severity: 'error',
     heartbeat: 'accepts',
     problem: ({ mode, owner, path }) =>
-      `${path} (mode ${mode}, owner ${owner}) can be changed by others than root, and names programs that root runs`,
-    advice: ({ path }) => `Look whether it is as you left it, then: chown root ${path} && chmod go-w ${path}`,
+      `${path} (mode ${mode}, owner ${owner}) can be changed by every user, and it can name programs that root runs`,
+    advice: ({ path }) => `Check that nobody has changed the file, then run: chown root ${path} && chmod go-w ${path}`,
+  },
+  'file-writable-by-non-root': {
+    severity: 'warning',
+    heartbeat: 'accepts',
+    problem: ({ mode, owner, path }) =>
+      `${path} (mode ${mode}, owner ${owner}) can be changed by users other than root, and it can name programs that root runs`,
+    advice: ({ path }) => `Unless those users may act as root, run: chown root ${path} && chmod go-w ${path}`,
   },
   'directive-in-other-file': {
     severity: 'error',
