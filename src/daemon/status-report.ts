@@ -64,6 +64,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
       keepaliveMs: configuration.timing.keepaliveMs,
       deadtimeMs: configuration.timing.deadtimeMs,
       autoFailback: configuration.autoFailback,
+      ...(configuration.tuning.statusExitCode === 'zero' ? { statusExitCode: 'zero' } : {}),
     },
     condition: conditionReport(
       engine,

@@ -23,6 +23,8 @@ export interface StatusReport {
     readonly keepaliveMs: number;
     readonly deadtimeMs: number;
     readonly autoFailback: string;
+    /** Present if pairbeat.conf has `status_exit_code zero`. */
+    readonly statusExitCode?: 'zero';
   };
   /** Whether anything has failed; an older daemon does not say. */
   readonly condition?: ConditionReport;

@@ -53,6 +53,12 @@ const peerOf = (status: StatusReport): NodeReport => status.nodes.find(({ self }
 const theirs = (status: StatusReport): string[] => status.groups.map(({ holdings }) => holdings['node2'] ?? '(none)');
 
 describe('status', () => {
+  it('passes status_exit_code on to the command', async () => {
+    const nodes = await bootPair({ node2: { texts: { pairbeatConf: 'status_exit_code zero\n' } } });
+    started.push(...nodes);
+    expect(nodes.map((node) => statusOf(node).configuration.statusExitCode)).toEqual([undefined, 'zero']);
+  });
+
   it('says on both nodes what keeps them from meeting, as plainly as the log', async () => {
     const other = { texts: { authkeys: 'auth 1\n1 sha256 another-key-on-this-node-77aa\n' } };
     const nodes = await bootPair({ node2: other });

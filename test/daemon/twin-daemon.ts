@@ -30,6 +30,7 @@ export interface Texts {
   readonly timing?: string;
   readonly haresources?: string;
   readonly authkeys?: string;
+  readonly pairbeatConf?: string;
   readonly autoFailback?: string;
 }
 
@@ -46,6 +47,7 @@ export function configurationOf(node: string, texts: Texts = {}): Configuration 
     {
       haCf: `${haCf}\n`,
       haresources: texts.haresources ?? haresources,
+      pairbeatConf: texts.pairbeatConf ?? '',
       authkeys: texts.authkeys ?? `auth 1\n1 sha256 ${secret}\n`,
     },
     { nodeName: node, directory: '/etc/ha.d', sha256: (text) => createHash('sha256').update(text).digest('hex') },

@@ -495,3 +495,14 @@ describe('pairbeat quorum', () => {
     await golden(`quorum-${name}`, ['quorum', 'quorum --json'], await daemonWith({ status: success(status) }));
   });
 });
+
+describe('status_exit_code zero', () => {
+  const withZero = { ...troubled, configuration: { ...troubled.configuration, statusExitCode: 'zero' as const } };
+
+  it('makes status exit with 0 whenever the daemon answers', async () => {
+    expect((await pairbeat('status', await daemonWith({ status: success(troubled) }))).code).not.toBe(0);
+    const daemon = await daemonWith({ status: success(withZero) });
+    expect((await pairbeat('status', daemon)).code).toBe(0);
+    expect((await pairbeat('status --json', daemon)).code).toBe(0);
+  });
+});

@@ -143,6 +143,7 @@ export function effectiveTuning({ scalars, monitorIntervals }: HaCf): Tuning {
     fenceProbeIntervalMs: number('fence_probe_interval', defaultFenceProbeIntervalMs),
     detour: scalars.get('detour')?.value !== false,
     conflictCheck: scalars.get('conflict_check')?.value !== false,
+    ...(scalars.get('status_exit_code')?.value === 'zero' ? { statusExitCode: 'zero' } : {}),
     monitoring: {
       intervalMs: number('monitor_interval', 10_000),
       intervalsMs: Object.fromEntries(monitorIntervals.map(({ name, intervalMs }) => [name, intervalMs])),

@@ -295,5 +295,7 @@ export interface Tuning {
   readonly conflictCheck: boolean;
   /** While no heartbeat link carries, look for the peer by unicast at all of its own addresses. */
   readonly detour: boolean;
+  /** `zero`: `pairbeat status` exits with 0 whenever the daemon answers. Absent: it exits by the condition of the pair. */
+  readonly statusExitCode?: 'zero';
   readonly monitoring: MonitoringOptions;
 }

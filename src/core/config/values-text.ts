@@ -109,6 +109,7 @@ function tuningLines({ tuning, alerting }: Configuration): string[] {
     `fence_probe_interval ${printTime(tuning.fenceProbeIntervalMs)}`,
     `detour ${tuning.detour ? 'on' : 'off'}`,
     `conflict_check ${tuning.conflictCheck ? 'on' : 'off'}`,
+    `status_exit_code ${tuning.statusExitCode ?? 'condition'}`,
     `monitor_interval ${printTime(tuning.monitoring.intervalMs)}`,
     ...Object.entries(tuning.monitoring.intervalsMs).map(([of, ms]) => `monitor_interval_of ${of} ${printTime(ms)}`),
     `monitor_failures ${tuning.monitoring.failuresMax}`,

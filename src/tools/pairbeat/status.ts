@@ -13,7 +13,8 @@ import { statusText } from './status-text.ts';
 
 const exitCodesHelp = `
 Exit codes: 0 all is well; 190 everything serves, and something is wrong (the other
-node is dead, an alarm); 7 a group serves nobody; 102 heartbeat does not run here.`;
+node is dead, an alarm); 7 a group serves nobody; 102 heartbeat does not run here.
+With "status_exit_code zero" in pairbeat.conf, it is 0 whenever heartbeat answers.`;
 
 export function addStatus(program: Command, session: Session): void {
   const command = program
@@ -32,7 +33,8 @@ async function once(invocation: Invocation, runDir: string): Promise<number> {
   const answer = await ask(runDir, 'status', {});
   if (!answer.ok) return fail(invocation, answer.problem);
   const status = answer.value;
-  const code = conditionCodes[status.condition?.state ?? 'healthy'];
+  const isAlwaysZero = status.configuration.statusExitCode === 'zero';
+  const code = isAlwaysZero ? exitCodes.ok : conditionCodes[status.condition?.state ?? 'healthy'];
   return succeed(invocation, status, () => statusText(invocation.terminal, status), code);
 }
 

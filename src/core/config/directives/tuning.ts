@@ -75,6 +75,15 @@ export const tuningDirectives: readonly Directive[] = [
   },
   {
     ...common,
+    name: 'status_exit_code',
+    shape: { kind: 'choice', choices: ['condition', 'zero'], ignoreCase: true },
+    usage: 'condition|zero',
+    default: 'condition',
+    summary:
+      'condition: `pairbeat status` exits with 190 when the pair is degraded and with 7 when a resource is down. zero: it exits with 0 whenever the daemon answers, as in the first release.',
+  },
+  {
+    ...common,
     name: 'journal_max_bytes',
     shape: { kind: 'integer', minimum: 65_536, maximum: 1_073_741_824 },
     usage: 'bytes',
