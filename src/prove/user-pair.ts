@@ -3,6 +3,7 @@
  * service takes to start, a fence device to act) is as on ordinary machines.
  */
 
+import { mapNonEmpty } from '../core/base/non-empty.ts';
 import type { NodeName } from '../core/base/types.ts';
 import type { Configuration, GroupConfiguration } from '../core/config/configuration.ts';
 import { guardianMarginMs } from '../core/config/guardian-margin.ts';
@@ -99,7 +100,7 @@ function simulatedGroup(group: GroupConfiguration, names: readonly NodeName[]): 
   return {
     ...group,
     owner: nodeNames[names.indexOf(group.owner)]!,
-    resources: group.resources.map((resource) =>
+    resources: mapNonEmpty(group.resources, (resource) =>
       isAddress(resource) ? { ...resource, kind: 'script', type: 'IPaddr' } : resource,
     ),
   };

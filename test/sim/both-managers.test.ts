@@ -1,8 +1,10 @@
 /** The same story under both managers: what haresources says, and the configuration that `pairbeat import haresources` makes of it. */
+
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { nonEmpty } from '../../src/core/base/non-empty.ts';
 import { groupKey } from '../../src/core/base/types.ts';
 import { setProperty } from '../../src/core/cib/edit.ts';
 import type { Cib, Primitive } from '../../src/core/cib/model.ts';
@@ -67,7 +69,7 @@ function inCrmMode(setup: Setup, cib: Cib): Setup {
     ...group,
     key: groupKey(primitives[index]!.id),
     index,
-    resources: [resource],
+    resources: nonEmpty([resource]),
   }));
   return { ...setup, groups, crm: true };
 }

@@ -1,5 +1,6 @@
 /** What the pairs of `crm-lives.ts` run: as groups for the simulated world, and as a CIB for the policy. */
 
+import { nonEmpty } from '../../src/core/base/non-empty.ts';
 import { groupKey } from '../../src/core/base/types.ts';
 import { parseCib } from '../../src/core/cib/xml.ts';
 import type { GroupConfiguration } from '../../src/core/config/configuration.ts';
@@ -19,7 +20,9 @@ export const primitive = (id: string): string =>
 /** Their agents answer by a contract, other than scripts. */
 function group(id: string, kind: ResourceKind, index: number): GroupConfiguration {
   const made = makeGroup(id, nodeNames[0], [kind], index);
-  return kind === 'address' ? made : { ...made, resources: made.resources.map((each) => ({ ...each, kind: 'ocf' })) };
+  return kind === 'address'
+    ? made
+    : { ...made, resources: nonEmpty(made.resources.map((each) => ({ ...each, kind: 'ocf' }))) };
 }
 
 export const inTurn = (names: readonly string[]): NonNullable<Setup['orders']> =>

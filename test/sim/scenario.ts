@@ -3,6 +3,7 @@
  * come of it. Nothing in them is random. The trace is written by the same code as `npm run sim -- --seed N --trace`.
  */
 
+import { nonEmpty } from '../../src/core/base/non-empty.ts';
 import { groupKey, linkId, type NodeName, nodeName } from '../../src/core/base/types.ts';
 import type { OperationOutcome } from '../../src/core/node/agents.ts';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
@@ -134,7 +135,7 @@ const actions: Readonly<Record<string, Action>> = {
   adds: (machine, [group = '', at = '1', name = 'added']) => {
     const added = { written: name, kind: 'script' as const, type: name, args: [] };
     const groups = machine.files.groups.map((each) =>
-      each.key === group ? { ...each, resources: each.resources.toSpliced(Number(at), 0, added) } : each,
+      each.key === group ? { ...each, resources: nonEmpty(each.resources.toSpliced(Number(at), 0, added)) } : each,
     );
     machine.write({ ...machine.files, groups });
   },

@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { nonEmpty } from '../../src/core/base/non-empty.ts';
 import { failure, success } from '../../src/core/base/result.ts';
 import { groupKey, nodeName } from '../../src/core/base/types.ts';
 import type { GroupConfiguration, ResourceConfiguration } from '../../src/core/config/configuration.ts';
@@ -34,7 +35,7 @@ const group = (owner: string, ...words: string[]): GroupConfiguration => ({
   key: groupKey(words[0] ?? ''),
   index: 0,
   owner: nodeName(owner),
-  resources: words.map(resource),
+  resources: nonEmpty(words.map(resource)),
 });
 const groups = [group('node1', '192.168.1.100', 'httpd'), group('node2', '192.168.1.101', 'mailto')];
 

@@ -2,9 +2,11 @@
  * Heartbeat's own scripts as recorded on a real pair (see cl-status-recorded.test.ts): ours under the same names print the
  * same answers and end with the same codes, except where the original ends with 0 although it did nothing.
  */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { nonEmpty } from '../../src/core/base/non-empty.ts';
 import { failure, success } from '../../src/core/base/result.ts';
 import { groupKey, nodeName } from '../../src/core/base/types.ts';
 import type { GroupConfiguration, ResourceConfiguration } from '../../src/core/config/configuration.ts';
@@ -64,7 +66,7 @@ const groups: readonly GroupConfiguration[] = [
 ].map(([owner = '', ...words], index) => ({
   ...{ key: groupKey(words[0] ?? ''), index },
   owner: nodeName(owner),
-  resources: words.map(resource),
+  resources: nonEmpty(words.map(resource)),
 }));
 
 function services(when: string): ResourceServices {

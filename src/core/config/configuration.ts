@@ -3,6 +3,7 @@
  * (daemon, tools, lab, simulator) speaks this type; nothing else knows the syntax of ha.cf.
  */
 
+import type { NonEmpty } from '../base/non-empty.ts';
 import type { GroupKey, LinkId, NodeName } from '../base/types.ts';
 import type { CrmConfiguration } from './crm-configuration.ts';
 import type { FencingConfiguration } from './fencing/fence-device.ts';
@@ -222,13 +223,16 @@ export interface Authentication {
   readonly weaknesses: readonly string[];
 }
 
+/** The resources of a group, in start order. */
+export type ResourceList = NonEmpty<ResourceConfiguration>;
+
 export interface GroupConfiguration {
   readonly key: GroupKey;
   /** Position of the line in haresources; both nodes must agree, the digest tells. */
   readonly index: number;
   /** The node that the line names: the group is "local" there and "foreign" on the other. */
   readonly owner: NodeName;
-  readonly resources: readonly ResourceConfiguration[];
+  readonly resources: ResourceList;
   /** Crm mode: an instance of a clone that may run on both nodes at once. */
   readonly isShared?: true;
   /** Crm mode: not a resource of its own but the Promoted role of this one: started is promoted, stopped is demoted. */

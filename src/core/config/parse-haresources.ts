@@ -3,6 +3,7 @@
  * starts a comment that runs to the end of the whole logical line (tried out on 3.0.6, whose shell script joins first).
  */
 
+import { isNonEmpty } from '../base/non-empty.ts';
 import type { NodeName } from '../base/types.ts';
 import { groupKey, nodeName } from '../base/types.ts';
 import { checkSourceAddresses } from './check-source-address.ts';
@@ -118,6 +119,8 @@ function parseGroup(
     .filter((resource) => resource !== undefined);
   checkSourceAddresses(words, resources, reporter);
   if (!twice) checkShared(words, owner, groups, reporter);
+  // Each word of the line has been reported as an error.
+  if (!isNonEmpty(resources)) return undefined;
   return { group: { key: groupKey(key.text), index: groups.length, owner, resources }, words };
 }
 

@@ -17,7 +17,7 @@ import { adoptProof } from './fencing/proof.ts';
 import { standDownFencing } from './fencing/workflow.ts';
 import { armPeriodicAnnounce, releaseAddresses } from './groups/addresses.ts';
 import { askAgain, forgetFound, foundResult, lookFor } from './groups/found.ts';
-import type { GroupState } from './groups/group-state.ts';
+import { type GroupState, isListSettled } from './groups/group-state.ts';
 import { adoptInventory, groupResult, sendToGroup } from './groups/groups.ts';
 import { findLeftovers } from './groups/leftovers.ts';
 import { adoptMarks, adoptStuck } from './groups/marks.ts';
@@ -100,12 +100,10 @@ function isFirstStart(state: NodeState, { firstStart, peerNeverHeard, hello }: E
  * started or stopped when its host died, and what the guardian is letting go of, is stopped whatever it says.
  */
 function isOpen(state: NodeState, group: NodeState['groups'][number], hello: HostHello): boolean {
-  const { configuration, wanted } = group;
   // Without a configuration nobody knows what rests on it: what ran before an earlier host died is asked, and not simply stopped.
   if (state.options.unmanaged === true)
     return group.letter === 'u' && wasGuarded(state, hello) && hasRun(entriesOf(group, hello));
-  if (wanted === undefined || configuration.resources !== wanted.resources || configuration.resources.length === 0)
-    return false;
+  if (!isListSettled(group)) return false;
   const entries = entriesOf(group, hello);
   if (entries.length === 0) return group.letter === '-' && !hello.inventory.some((entry) => isCalled(entry, group.key));
   if (hello.guardianActed || group.letter === 'f') return false;

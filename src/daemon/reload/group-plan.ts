@@ -1,7 +1,9 @@
 /** What a reload would do to the groups of this node, before it is done: from the lists that are in force. */
+
 import type { GroupConfiguration, ResourceConfiguration } from '../../core/config/configuration.ts';
 import type { Engine } from '../../core/engine.ts';
 import { planChange } from '../../core/node/groups/change-plan.ts';
+import { resourcesInForce } from '../../core/node/groups/group-state.ts';
 import { goesOnMeanwhile } from '../../core/node/groups/other-first-word.ts';
 import { isHeld } from '../../core/node/holdings/letters.ts';
 import type { GroupPlanReport } from '../../protocol/schemas.ts';
@@ -9,7 +11,8 @@ import type { GroupPlanReport } from '../../protocol/schemas.ts';
 export function groupPlan({ node }: Engine, wanted: readonly GroupConfiguration[]): GroupPlanReport[] {
   const plans: GroupPlanReport[] = [];
   for (const group of node.groups) {
-    const { key, resources } = group.configuration;
+    const { key } = group.configuration;
+    const resources = resourcesInForce(group);
     const next = wanted.find((candidate) => candidate.key === key);
     const runs = isHeld(group.letter);
     const plan = next === undefined ? undefined : planChange(resources, next.resources);

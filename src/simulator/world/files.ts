@@ -1,4 +1,5 @@
 /** What an administrator writes into the files of a pair while it runs: one change at a time, of every kind that a reload knows. */
+import { nonEmpty } from '../../core/base/non-empty.ts';
 import type { GroupConfiguration, ResourceConfiguration } from '../../core/config/configuration.ts';
 import type { Draw } from './draw.ts';
 import { makeGroup, nodeNames, type Setup } from './setup.ts';
@@ -48,7 +49,7 @@ function moveResource(files: Setup, draw: Draw): Setup {
 function reorder(files: Setup, draw: Draw): Setup {
   const group = draw.pick(files.groups);
   const [first, ...rest] = group.resources;
-  return withGroup(files, group, [first!, ...draw.shuffled(rest)]);
+  return withGroup(files, group, [first, ...draw.shuffled(rest)]);
 }
 
 function addGroup(files: Setup, draw: Draw): Setup {
@@ -90,7 +91,9 @@ function newResource(draw: Draw): ResourceConfiguration {
 function withGroup(files: Setup, changed: GroupConfiguration, resources: readonly ResourceConfiguration[]): Setup {
   return {
     ...files,
-    groups: files.groups.map((group) => (group.key === changed.key ? { ...group, resources } : group)),
+    groups: files.groups.map((group) =>
+      group.key === changed.key ? { ...group, resources: nonEmpty(resources) } : group,
+    ),
   };
 }
 

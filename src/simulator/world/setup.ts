@@ -1,5 +1,6 @@
 /** What a simulated pair is like: timing, links, groups, how its agents and disks behave. Drawn per seed or written in a scenario. */
 
+import { nonEmpty } from '../../core/base/non-empty.ts';
 import { groupKey, type LinkId, linkId, type NodeName, nodeName } from '../../core/base/types.ts';
 import type { GroupConfiguration } from '../../core/config/configuration.ts';
 import type { LettingGoTable } from '../../core/config/letting-go.ts';
@@ -103,7 +104,7 @@ export function makeGroup(
       ? { written: `10.0.${index}.${at}`, kind: 'script' as const, type: 'IPaddr', args: [`10.0.${index}.${at}`] }
       : { written: `service-${key}-${at}`, kind: 'script' as const, type: `service-${key}-${at}`, args: [] },
   );
-  return { key: groupKey(key), index, owner, resources };
+  return { key: groupKey(key), index, owner, resources: nonEmpty(resources) };
 }
 
 /** For a trace. */

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { nonEmpty } from '../../../src/core/base/non-empty.ts';
 import { groupKey } from '../../../src/core/base/types.ts';
 import { addressesToTell } from '../../../src/core/node/own-addresses.ts';
 import { LoneNode, vip } from './lone-node.ts';
@@ -9,12 +10,14 @@ function nodeWith(...resources: readonly (readonly string[])[]): LoneNode {
   const group = {
     ...vip,
     key: groupKey('addresses'),
-    resources: resources.map(([type = '', ...args]) => ({
-      written: [type, ...args].join('::'),
-      kind: 'script' as const,
-      type,
-      args,
-    })),
+    resources: nonEmpty(
+      resources.map(([type = '', ...args]) => ({
+        written: [type, ...args].join('::'),
+        kind: 'script' as const,
+        type,
+        args,
+      })),
+    ),
   };
   const node = new LoneNode({ groups: [group] }).boot();
   node.give({ type: 'ownAddresses', port: 694, addresses: own });

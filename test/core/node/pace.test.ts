@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { nonEmpty } from '../../../src/core/base/non-empty.ts';
 import { groupKey } from '../../../src/core/base/types.ts';
 import type { Operation } from '../../../src/core/node/agents.ts';
 import { textOf } from '../../../src/core/transport/message.ts';
@@ -10,7 +11,7 @@ const groups = Array.from({ length: count }, (_, index) => ({
   key: groupKey(`g${index}`),
   index,
   owner: node1,
-  resources: [resourceOf(`10.0.0.${index + 1}`)],
+  resources: nonEmpty([resourceOf(`10.0.0.${index + 1}`)]),
 }));
 const all = (letter: string): string => letter.repeat(count);
 const saying = <Letter extends string>(letter: Letter) => Object.fromEntries(groups.map(({ key }) => [key, letter]));

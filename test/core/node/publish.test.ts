@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { nonEmpty } from '../../../src/core/base/non-empty.ts';
 import { changeOwner } from '../../../src/core/node/groups/group-state.ts';
 import { changeLetter } from '../../../src/core/node/holdings/holding.ts';
 import { decodeReport } from '../../../src/core/node/holdings/report.ts';
@@ -115,7 +116,7 @@ describe('that a group is being stopped for the other node', () => {
   const saidOf = (node: LoneNode) =>
     node.ofType('advertise').map(({ immediately }, at) => `${reportsOf(node)[at]!.groups[0]!.letter} ${immediately}`);
   function giving(...resources: string[]): LoneNode {
-    const node = LoneNode.settled({ groups: [{ ...vip, resources: resources.map(resourceOf) }] });
+    const node = LoneNode.settled({ groups: [{ ...vip, resources: nonEmpty(resources.map(resourceOf)) }] });
     node.answer = () => 'hold';
     return node.command({ verb: 'standby', scope: 'all' }).forget().asks('other', 'vip');
   }

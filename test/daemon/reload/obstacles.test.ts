@@ -1,5 +1,7 @@
 /** What haresources names from now on must be able to start here; what is in force already is not asked about. */
+
 import { expect, it } from 'vitest';
+import { nonEmpty } from '../../../src/core/base/non-empty.ts';
 import type { ResourceConfiguration } from '../../../src/core/config/configuration.ts';
 import { findObstacle } from '../../../src/daemon/reload/obstacles.ts';
 import { LoneNode, resourceOf, vip, web } from '../../core/node/lone-node.ts';
@@ -8,7 +10,7 @@ const never = ({ written }: ResourceConfiguration): Promise<string> => Promise.r
 
 it('finds a new resource that cannot start, with its group and the reason', async () => {
   const { state } = LoneNode.settled();
-  const typo = { ...vip, resources: [vip.resources[0]!, resourceOf('apahce')] };
+  const typo = { ...vip, resources: nonEmpty([vip.resources[0]!, resourceOf('apahce')]) };
   const obstacle = { group: 'vip', resource: 'apahce', reason: 'no apahce here' };
   expect(await findObstacle(state, [typo, web], never)).toEqual(obstacle);
 });
@@ -17,8 +19,8 @@ it('does not ask about what is in force, in another spelling or in another group
   const { state } = LoneNode.settled();
   const spelled = { ...vip.resources[0]!, written: 'IPaddr::10.0.0.1' };
   const groups = [
-    { ...vip, resources: [spelled] },
-    { ...web, resources: [...web.resources, vip.resources[1]!] },
+    { ...vip, resources: nonEmpty([spelled]) },
+    { ...web, resources: nonEmpty([...web.resources, vip.resources[1]!]) },
   ];
   expect(await findObstacle(state, groups, never)).toBeUndefined();
 });
@@ -27,10 +29,14 @@ it('says whether the machine has the address because a group of this node holds 
   const { state } = LoneNode.settled();
   const asked: [string, boolean][] = [];
   const moved = { ...resourceOf('10.0.0.1'), args: ['10.0.0.1/24/eth1'], written: '10.0.0.1/24/eth1' };
-  await findObstacle(state, [{ ...vip, resources: [moved, resourceOf('10.0.0.9')] }], ({ written }, isHeldHere) => {
-    asked.push([written, isHeldHere]);
-    return Promise.resolve(undefined);
-  });
+  await findObstacle(
+    state,
+    [{ ...vip, resources: nonEmpty([moved, resourceOf('10.0.0.9')]) }],
+    ({ written }, isHeldHere) => {
+      asked.push([written, isHeldHere]);
+      return Promise.resolve(undefined);
+    },
+  );
   expect(asked).toEqual([
     ['10.0.0.1/24/eth1', true],
     ['10.0.0.9', false],

@@ -2,7 +2,9 @@
  * The node machine's state at one moment, from which it can be resumed: restored, it behaves as the original would have.
  * Taken between two steps only.
  */
+
 import { createCrm } from '../../node/crm/crm-state.ts';
+import { setResources } from '../../node/groups/change.ts';
 import { letterOfState } from '../../node/groups/group-machine.ts';
 import type { GroupState } from '../../node/groups/group-state.ts';
 import { createNode, type NodeState } from '../../node/state.ts';
@@ -18,7 +20,7 @@ export function dumpNode(state: NodeState): unknown {
 export function restoreNode(plain: unknown): NodeState {
   const held = restoreGraph(plain) as ReturnType<typeof recorded>;
   const fresh = createNode(held.options, held.generation);
-  const state = { ...fresh, ...held, groups: held.groups.map(withHolding) };
+  const state = { ...fresh, ...held, groups: held.groups.map(withHolding).flatMap(withResources) };
   for (const part of parts) Object.assign(state, { [part]: { ...fresh[part], ...held[part] } });
   return held.crm === undefined ? state : { ...state, crm: { ...createCrm(), ...held.crm } };
 }
@@ -47,4 +49,14 @@ function recorded({
 function withHolding(group: RecordedGroup): GroupState {
   const { configuration, snapshot } = group;
   return { ...group, key: configuration.key, owner: configuration.owner, letter: letterOfState[snapshot.value] ?? 'u' };
+}
+
+/** Earlier releases recorded a pending group with an empty list. One that is no longer configured has nothing to restore. */
+function withResources(group: GroupState): GroupState[] {
+  group.isPending ??= false;
+  if (group.configuration.resources.length > 0) return [group];
+  if (group.wanted === undefined) return [];
+  setResources(group, group.wanted.resources);
+  group.isPending = true;
+  return [group];
 }

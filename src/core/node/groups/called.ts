@@ -13,7 +13,7 @@ import type { GroupState } from './group-state.ts';
 /** `undefined`: by its own. */
 function formerNameOf({ key, configuration }: GroupState): string | undefined {
   const [resource] = configuration.resources;
-  return resource?.kind === 'call' && resource.written !== key ? resource.written : undefined;
+  return resource.kind === 'call' && resource.written !== key ? resource.written : undefined;
 }
 
 /** Its agent would call it as it calls something else that runs here, and is told apart by nothing but that name. */

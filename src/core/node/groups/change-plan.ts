@@ -7,21 +7,19 @@
  *   before and started after it. An address comes and goes by itself, and is never restarted for a neighbour's sake;
  * - another order alone stops nothing. It counts from the next stop or start on.
  */
-import type { ResourceConfiguration } from '../../config/configuration.ts';
+import { mapNonEmpty } from '../../base/non-empty.ts';
+import type { ResourceConfiguration, ResourceList } from '../../config/configuration.ts';
 import { isAddress } from './addresses.ts';
 import { sameResource } from './change.ts';
 import type { GroupChange } from './group-machine.ts';
 
 export interface ChangePlan extends Omit<GroupChange, 'size'> {
   /** The list while the change lasts: what comes and what goes; the indexes of the change count in it. */
-  readonly merged: readonly ResourceConfiguration[];
+  readonly merged: ResourceList;
 }
 
 /** `undefined`: nothing is to be stopped or started. */
-export function planChange(
-  present: readonly ResourceConfiguration[],
-  wanted: readonly ResourceConfiguration[],
-): ChangePlan | undefined {
+export function planChange(present: readonly ResourceConfiguration[], wanted: ResourceList): ChangePlan | undefined {
   const goes = (resource: ResourceConfiguration): boolean => !has(wanted, resource);
   const comes = (resource: ResourceConfiguration): boolean => !has(present, resource);
   if (!present.some(goes) && !wanted.some(comes)) return undefined;
@@ -38,11 +36,10 @@ export function planChange(
 }
 
 /** The wanted order; what goes stays behind the neighbour that it had. What both have is what runs already. */
-function mergeLists(
-  present: readonly ResourceConfiguration[],
-  wanted: readonly ResourceConfiguration[],
-): ResourceConfiguration[] {
-  const merged = wanted.map((resource) => present.find((other) => sameResource(other, resource)) ?? resource);
+function mergeLists(present: readonly ResourceConfiguration[], wanted: ResourceList): ResourceList {
+  const merged: [ResourceConfiguration, ...ResourceConfiguration[]] = [
+    ...mapNonEmpty(wanted, (resource) => present.find((other) => sameResource(other, resource)) ?? resource),
+  ];
   for (const [at, resource] of present.entries()) {
     if (has(wanted, resource)) continue;
     const neighbour = at === 0 ? -1 : merged.indexOf(present[at - 1]!);

@@ -5,21 +5,25 @@
  * comes up beside its missing file system writes to the wrong disk.
  */
 
-import type { ResourceConfiguration } from '../../config/configuration.ts';
+import { isNonEmpty, mapNonEmpty } from '../../base/non-empty.ts';
+import type { ResourceConfiguration, ResourceList } from '../../config/configuration.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeState } from '../state.ts';
 import type { GroupState } from './group-state.ts';
 import { followResources } from './watch.ts';
 
-/** The change is over: only what runs stays in the list. */
-export function changeDone(state: NodeState, group: GroupState): void {
+/** The change is over: only the resources that run stay in the list. Returns false if none runs; the list is then kept. */
+export function changeDone(state: NodeState, group: GroupState): boolean {
   const stays = (resource: ResourceConfiguration): boolean =>
     !group.leftOut.includes(resource.written) && !group.going.includes(resource);
-  setResources(group, group.configuration.resources.filter(stays));
+  const running = group.configuration.resources.filter(stays);
   group.going = [];
+  if (!isNonEmpty(running)) return false;
+  setResources(group, running);
   if (group.leftOut.length === 0) group.lastFailure = undefined;
   const fields = { group: group.configuration.key, resources: group.configuration.resources.length };
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-changed', fields } });
+  return true;
 }
 
 /** `behind`: what was to be started after it. Some of that may have run before, and been stopped for the change. */
@@ -52,7 +56,7 @@ export function tryLeftOutAgain(state: NodeState, group: GroupState): void {
 }
 
 /** Only where no operation of the group is on its way. */
-export function setResources(group: GroupState, resources: readonly ResourceConfiguration[]): void {
+export function setResources(group: GroupState, resources: ResourceList): void {
   group.configuration = { ...group.configuration, resources };
   followResources(group.monitor, resources);
   const { value, context } = group.snapshot;
@@ -64,7 +68,7 @@ export function takeName(group: GroupState, name: string): void {
   const { resources } = group.configuration;
   const isOther = ({ kind, written }: ResourceConfiguration): boolean => kind === 'call' && written !== name;
   if (!resources.some(isOther)) return;
-  const named = resources.map((resource) => (isOther(resource) ? { ...resource, written: name } : resource));
+  const named = mapNonEmpty(resources, (resource) => (isOther(resource) ? { ...resource, written: name } : resource));
   if (group.wanted?.resources === resources) group.wanted = { ...group.wanted, resources: named };
   setResources(group, named);
 }

@@ -12,7 +12,7 @@ import { isHeld } from '../holdings/letters.ts';
 import type { SaidResource } from '../holdings/report-state.ts';
 import { type NodeState, needsProof } from '../state.ts';
 import { sameResource } from './change.ts';
-import type { GroupState } from './group-state.ts';
+import { type GroupState, isListSettled, resourcesInForce } from './group-state.ts';
 import { areTwins, digestOfLists, elsewhereAtPeer, resourceId, saidOf } from './resource-lists.ts';
 
 /** Good until the list or the letter of a group changes. */
@@ -26,10 +26,10 @@ export interface Look {
 export function lookAround(state: NodeState): Look {
   const leaving = new Map<string, GroupState[]>();
   for (const group of state.groups) {
-    const { letter, configuration, wanted } = group;
-    if (!isHeld(letter) || configuration.resources === wanted?.resources) continue;
+    const { letter, wanted } = group;
+    if (!isHeld(letter) || isListSettled(group)) continue;
     const staying = new Set(wanted?.resources.map(resourceId));
-    for (const id of new Set(configuration.resources.map(resourceId)))
+    for (const id of new Set(resourcesInForce(group).map(resourceId)))
       if (!staying.has(id)) leaving.set(id, [...(leaving.get(id) ?? []), group]);
   }
   return { state, leaving };
@@ -41,14 +41,14 @@ export function saidLists(state: NodeState): {
   readonly lists: readonly (readonly SaidResource[])[] | undefined;
 } {
   const theirs = state.peer.presence === 'up' ? state.peer.report?.lists : undefined;
-  const settled = isAllInForce(state);
+  const settled = state.groups.every(isListSettled);
   // Asked for in every step, and hardly ever another answer.
   const known = settled ? knownDigest(state) : undefined;
   const isUnasked = theirs === undefined && !mayBeOverheard(state);
   if (known !== undefined)
     return { digest: known, lists: isUnasked || theirs === known ? undefined : listsInForce(state.listsMemo!) };
   const look = lookAround(state);
-  const said = state.groups.map((group) => saidOf(group.configuration.resources, claimsOf(look, group)));
+  const said = state.groups.map((group) => saidOf(resourcesInForce(group), claimsOf(look, group)));
   const digest = digestOfLists(state.groups.map(({ configuration: { key } }, at) => ({ key, said: said[at]! })));
   const present = state.groups.map(({ configuration }) => configuration.resources);
   state.listsMemo = settled ? { present, digest } : undefined;
@@ -63,11 +63,6 @@ const listsInForce = derived(({ present }: NonNullable<NodeState['listsMemo']>):
   present.map((resources) => saidOf(resources, [])),
 );
 
-function isAllInForce({ groups }: NodeState): boolean {
-  for (const { configuration, wanted } of groups) if (configuration.resources !== wanted?.resources) return false;
-  return true;
-}
-
 /** Of these very lists, if they are those of the last time. */
 function knownDigest({ groups, listsMemo }: NodeState): string | undefined {
   if (listsMemo === undefined || listsMemo.present.length !== groups.length) return undefined;
@@ -78,8 +73,8 @@ function knownDigest({ groups, listsMemo }: NodeState): string | undefined {
 
 /** Named by haresources, not in force, and nothing known that speaks against it or against what stands before it. */
 export function claimsOf(look: Look, group: GroupState): ResourceConfiguration[] {
-  const { wanted, configuration } = group;
-  if (wanted === undefined || wanted.resources === configuration.resources) return [];
+  const { wanted } = group;
+  if (wanted === undefined || isListSettled(group)) return [];
   const missing = wanted.resources.filter((resource) => inForce(group, resource) === undefined);
   const barred = missing.findIndex(
     (resource) =>
@@ -152,5 +147,5 @@ export function knowsOtherNames(state: NodeState): boolean {
 }
 
 export function inForce(group: GroupState, resource: ResourceConfiguration): ResourceConfiguration | undefined {
-  return group.configuration.resources.find((other) => sameResource(other, resource));
+  return resourcesInForce(group).find((other) => sameResource(other, resource));
 }

@@ -13,7 +13,7 @@ import { isHeld } from '../holdings/letters.ts';
 import type { GroupStatement } from '../holdings/report-state.ts';
 import type { NodeState } from '../state.ts';
 import { groupNamed } from './group-named.ts';
-import type { FormerGroup, GroupState } from './group-state.ts';
+import { type FormerGroup, type GroupState, resourcesInForce } from './group-state.ts';
 import { areTwins, elsewhereAtPeer, isSameList, placesAtPeer, resourceId } from './resource-lists.ts';
 
 const formerGroupsMax = 1000;
@@ -82,8 +82,9 @@ export function heedFormerNames(state: NodeState, before: readonly GroupConfigur
 }
 
 /** The names under which the peer has resources of this group, by what it said last or by a configuration that both had. */
-function namesAtPeer(state: NodeState, { key, configuration, wanted }: GroupState): readonly string[] {
-  const ids = new Set([...configuration.resources, ...(wanted?.resources ?? [])].map(resourceId));
+function namesAtPeer(state: NodeState, group: GroupState): readonly string[] {
+  const { key, wanted } = group;
+  const ids = new Set([...resourcesInForce(group), ...(wanted?.resources ?? [])].map(resourceId));
   const isFormer = (former: FormerGroup): boolean =>
     former.key !== key && former.ids.some((id) => ids.has(id) && !areTwins(state, id, key, former.key));
   return [
@@ -129,7 +130,7 @@ export function noteStuckByOtherNames(state: NodeState): void {
 
 /** Crm mode: the other node holds it by another name, since only one of the two has read the configuration that says so. */
 export function heldByOtherName(state: NodeState, group: GroupState): GroupStatement | undefined {
-  const [resource] = group.configuration.resources;
+  const [resource] = resourcesInForce(group);
   if (state.crm === undefined || group.isShared || resource === undefined) return undefined;
   const places = placesAtPeer(state, group.key, resourceId(resource));
   const place = places.find(({ letter, claimed }) => !claimed && isHeld(letter));
@@ -144,7 +145,7 @@ export function claimByOtherName(state: NodeState, group: GroupState): GroupStat
 
 /** The same for what a peer says that does not hear us: by a name that this node has given up, or by one that it has never read of. */
 export function isOverheardAs(state: NodeState, group: GroupState, theirs: GroupStatement): boolean {
-  const [resource] = group.configuration.resources;
+  const [resource] = resourcesInForce(group);
   if (state.crm === undefined || resource === undefined || !(theirs.marked || group.marked)) return false;
   if (groupNamed(state, theirs.key)?.wanted !== undefined) return false;
   const id = resourceId(resource);

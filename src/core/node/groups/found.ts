@@ -46,6 +46,8 @@ const brokenButThere: ReadonlySet<number> = new Set([1, 9]);
 
 /** At boot: nobody knows whether any of it runs here. */
 export function lookFor(state: NodeState, group: GroupState, entries: readonly InventoryEntry[]): void {
+  // The agent of a pending group would report a resource that still belongs to another group.
+  if (group.isPending) return;
   sendToGroup(state, group, { type: 'look' });
   const { nowUs } = state;
   const unproven = entries.flatMap(({ resource, statusSeenRunning }) => {

@@ -109,7 +109,6 @@ const begun = setup({
   guards: {
     isLast: ({ context }) => context.at + 1 >= context.size,
     isFirst: ({ context }) => context.at <= 0,
-    isEmpty: ({ context }) => context.size === 0,
     mayRetry: ({ context }) => context.attempts + 1 < context.stopRetryMax,
     thenOffered: ({ context }) => context.after === 'offered',
     thenFailed: ({ context }) => context.after === 'failed',
@@ -237,10 +236,7 @@ export const groupMachine = begun.createMachine({
     },
     running: {
       on: {
-        stop: [
-          { guard: 'isEmpty', target: 'finishing', actions: rememberAfter },
-          { target: 'stopping', actions: [fromEnd, rememberAfter, runStop] },
-        ],
+        stop: { target: 'stopping', actions: [fromEnd, rememberAfter, runStop] },
         change: [
           { guard: 'stopsSomething', target: 'trimming', actions: [takeStops, runStop] },
           { guard: 'startsSomething', target: 'filling', actions: [takeStarts, runStart] },
@@ -373,10 +369,7 @@ export const groupMachine = begun.createMachine({
     /** Left by `stop` as soon as a host is there to run it. */
     unknown: {
       on: {
-        stop: [
-          { guard: 'isEmpty', target: 'finishing', actions: rememberAfter },
-          { target: 'stopping', actions: [fromEnd, rememberAfter, runStop] },
-        ],
+        stop: { target: 'stopping', actions: [fromEnd, rememberAfter, runStop] },
         sticky: 'stopFailed',
         adopt: 'running',
         look: 'found',

@@ -3,7 +3,7 @@
 import type { StoredSnapshot } from '../../base/machine.ts';
 import { begin } from '../../base/machine.ts';
 import type { Microseconds, NodeName } from '../../base/types.ts';
-import type { GroupConfiguration, ResourceConfiguration } from '../../config/configuration.ts';
+import type { GroupConfiguration, ResourceConfiguration, ResourceList } from '../../config/configuration.ts';
 import type { Message } from '../../transport/message.ts';
 import type { Operation } from '../agents.ts';
 import { createHolding, type Holding, unpublished } from '../holdings/holding.ts';
@@ -38,6 +38,11 @@ export interface Found {
 export interface GroupState extends Holding {
   /** In force: what is started and stopped as this group. While a part of it changes, also what is on its way out. */
   configuration: GroupConfiguration;
+  /**
+   * None of its resources is in force yet, because they may still run in another group on either node (reconfigure.ts). A pending
+   * group is not started or probed. Its `configuration` keeps the last known list, so that it can always be stopped.
+   */
+  isPending: boolean;
   /** What haresources says now; `undefined` once it does not name the group any more. */
   wanted: GroupConfiguration | undefined;
   /** No line has this name any more, and it goes on until the other node has read that too (other-first-word.ts). */
@@ -67,7 +72,7 @@ export interface GroupState extends Holding {
   told?: Readonly<Record<string, string>> | undefined;
   readonly monitor: Monitor;
   /** Crm mode: offered to its agent while it runs. `operation`: it has not answered yet. */
-  newParameters?: { readonly resources: readonly ResourceConfiguration[]; readonly operation?: number } | undefined;
+  newParameters?: { readonly resources: ResourceList; readonly operation?: number } | undefined;
   /** Not asked for its status: a plan is about to take its role, or to stop it. */
   isLeftAlone?: boolean | undefined;
   /** It is open whether any of it ran when the daemon started, and what becomes of that. */
@@ -121,6 +126,7 @@ export function createGroup(configuration: GroupConfiguration, stopRetryMax: num
   const snapshot: StoredSnapshot<GroupContext> = begin(groupMachine, { size, stopRetryMax });
   return Object.assign(holding, {
     configuration,
+    isPending: false,
     wanted: configuration,
     leftOut: [],
     going: [],
@@ -144,6 +150,16 @@ export function createGroup(configuration: GroupConfiguration, stopRetryMax: num
     lettingGoOf: undefined,
   });
 }
+
+const noResources: readonly ResourceConfiguration[] = [];
+
+/** The resources that this node reports as belonging to the group. */
+export const resourcesInForce = ({ isPending, configuration }: GroupState): readonly ResourceConfiguration[] =>
+  isPending ? noResources : configuration.resources;
+
+/** The configured list of resources is in force as a whole. */
+export const isListSettled = ({ isPending, configuration, wanted }: GroupState): boolean =>
+  !isPending && configuration.resources === wanted?.resources;
 
 /** The peer may be starting it because both could: as with an offer, it must have read that this is over. */
 export function changeSharing(group: GroupState, isShared: boolean): void {

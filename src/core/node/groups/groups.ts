@@ -18,7 +18,7 @@ import { changeLetter, unpublished } from '../holdings/holding.ts';
 import { isOffered } from '../holdings/letters.ts';
 import type { NodeState } from '../state.ts';
 import { chooseName } from './called.ts';
-import { changeDone, leaveOut, sameResource, takeName } from './change.ts';
+import { changeDone, leaveOut, sameResource, takeName, tryLeftOutAgain } from './change.ts';
 import { type AfterStop, type GroupChange, type GroupEvent, groupMachine, letterOfState } from './group-machine.ts';
 import type { GroupState } from './group-state.ts';
 import { followResources } from './watch.ts';
@@ -32,6 +32,8 @@ export function startGroup(
   evidence: StartEvidence,
   event: 'start' | 'arrive' | 'adopt' = 'start',
 ): void {
+  // A resource that has migrated here is in force, whatever this node was still waiting for.
+  if (event === 'arrive') group.isPending = false;
   if (group.letter === '-') chooseName(state, group);
   group.evidence = evidence;
   group.decidedUs = state.nowUs;
@@ -194,8 +196,11 @@ function perform(state: NodeState, group: GroupState, type: string, params: unkn
       });
       return;
     case 'changed':
-      changeDone(state, group);
-      return;
+      if (changeDone(state, group)) return;
+      // No resource of the group runs, which is the same as a failed start: the peer may try.
+      tryLeftOutAgain(state, group);
+      perform(state, group, 'startFailed', undefined);
+      return stopGroup(state, group, 'failed');
     case 'leftOut': {
       const { at, behind } = params as { at: number; behind: readonly number[] };
       leaveOut(state, group, at, behind);

@@ -1,4 +1,5 @@
 /** What an earlier daemon has left running, as groups of this one. */
+import { isNonEmpty, mapNonEmpty } from '../../base/non-empty.ts';
 import { groupKey } from '../../base/types.ts';
 import { instanceOf } from '../../config/crm-configuration.ts';
 import type { InventoryEntry } from '../agents.ts';
@@ -24,7 +25,7 @@ export function findLeftovers(state: NodeState, inventory: readonly InventoryEnt
         owner: state.options.self,
         ...(instance === entry.group ? {} : { roleOf: groupKey(instance) }),
       };
-      group = createGroup({ ...configuration, resources: [] }, state.options.stopRetryMax);
+      group = createGroup({ ...configuration, resources: [entry.resource] }, state.options.stopRetryMax);
       group.wanted = undefined;
       state.groups.push(group);
     }
@@ -33,7 +34,7 @@ export function findLeftovers(state: NodeState, inventory: readonly InventoryEnt
     // In the spelling that the host knows it by.
     if (at < 0) setResources(group, [...resources, entry.resource]);
     else if (resources[at]?.written !== entry.resource.written) {
-      const spelled = resources.with(at, entry.resource);
+      const spelled = mapNonEmpty(resources, (resource, index) => (index === at ? entry.resource : resource));
       setResources(group, spelled);
       // Started under a former name (new-names.ts): nothing is left to be settled.
       if (entry.resource.kind === 'call' && group.wanted?.resources === resources)
@@ -52,7 +53,7 @@ function waitForOthers(state: NodeState, group: GroupState, inventory: readonly 
     const staying = groupNamed(state, key)?.wanted?.resources ?? [];
     return own.has(resourceId(resource)) && !staying.some((other) => resourceId(other) === resourceId(resource));
   };
-  if (inventory.some(isLosing)) setResources(group, []);
+  if (inventory.some(isLosing)) group.isPending = true;
 }
 
 function takePart(group: GroupState, inventory: readonly InventoryEntry[]): void {
@@ -60,5 +61,5 @@ function takePart(group: GroupState, inventory: readonly InventoryEntry[]): void
   if (entries.length === 0 || entries.some((entry) => entry.state !== 'running' || entry.found)) return;
   const { resources } = group.configuration;
   const runs = resources.filter((resource) => entries.some((entry) => sameResource(entry.resource, resource)));
-  if (runs.length < resources.length) setResources(group, runs);
+  if (isNonEmpty(runs) && runs.length < resources.length) setResources(group, runs);
 }

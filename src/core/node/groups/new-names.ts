@@ -6,6 +6,7 @@
  * Agents keep notes under the name with which they started something. They go on hearing that one (`written`) until it stops; the names
  * that clones are called by are in called.ts.
  */
+import { mapNonEmpty } from '../../base/non-empty.ts';
 import type { GroupRenamed, InventoryEntry } from '../agents.ts';
 import { renameAlarms } from '../alarms.ts';
 import { statementOf } from '../holdings/facts.ts';
@@ -95,9 +96,13 @@ const saidNow = (state: NodeState, group: GroupState): GroupStatement | undefine
   state.peer.presence === 'up' ? statementOf(state, group) : undefined;
 
 function goOnAs(state: NodeState, former: GroupState, { key, wanted, owner }: GroupState): void {
+  if (wanted === undefined) return;
   const { resources: running } = former.configuration;
-  const resources = wanted!.resources.map((resource, at) => ({ ...resource, written: running[at]!.written }));
-  const configuration = { ...wanted!, resources };
+  const resources = mapNonEmpty(wanted.resources, (resource, at) => ({
+    ...resource,
+    written: (running[at] ?? resource).written,
+  }));
+  const configuration = { ...wanted, resources };
   const group: GroupState = {
     ...former,
     key,
@@ -131,14 +136,15 @@ function renamedSince(state: NodeState, inventory: readonly InventoryEntry[]): G
   const unnamed = inventory.filter(({ group }) => !known.has(group));
   return unnamed.flatMap(({ group: from, resource }) => {
     const meant = groups.filter(
-      (group) => group.wanted?.resources.length === 1 && isSameButForName(group.wanted.resources[0]!, resource),
+      (group) => group.wanted?.resources.length === 1 && isSameButForName(group.wanted.resources[0], resource),
     );
     const [group] = meant;
-    const isTaken = ({ group: key }: InventoryEntry): boolean => key === group!.key;
+    if (group?.wanted === undefined) return [];
+    const isTaken = ({ group: key }: InventoryEntry): boolean => key === group.key;
     const isAlike = (entry: InventoryEntry): boolean => isSameButForName(entry.resource, resource);
     if (meant.length !== 1 || inventory.some(isTaken) || unnamed.filter(isAlike).length > 1) return [];
-    const resources = [{ ...group!.wanted!.resources[0]!, written: resource.written }];
-    return [{ from, group: group!.configuration.key, resources }];
+    const resources = [{ ...group.wanted.resources[0], written: resource.written }];
+    return [{ from, group: group.configuration.key, resources }];
   });
 }
 

@@ -28,8 +28,8 @@ export const isTakingIn = ({ newParameters, letter }: GroupState): boolean =>
 
 function isOpen({ configuration, wanted, newParameters, letter }: GroupState): boolean {
   const [former, next] = [configuration.resources[0], wanted?.resources[0]];
-  if (letter !== 'r' || former?.kind !== 'call' || next?.kind !== 'call' || former.type !== next.type) return false;
-  const isAsked = newParameters !== undefined && sameResource(newParameters.resources[0]!, next);
+  if (letter !== 'r' || former.kind !== 'call' || next?.kind !== 'call' || former.type !== next.type) return false;
+  const isAsked = newParameters !== undefined && sameResource(newParameters.resources[0], next);
   return !isAsked || newParameters.operation !== undefined;
 }
 
@@ -43,7 +43,7 @@ export function offerParameters(state: NodeState, group: GroupState, { resources
     return;
   }
   if (isTakingIn(group) || !isOpen(group)) return;
-  const operation = { ...operationFor(state, group, 0, 'reload-agent'), resource: resources[0]! };
+  const operation = { ...operationFor(state, group, 0, 'reload-agent'), resource: resources[0] };
   group.newParameters = { resources, operation: operation.id };
   askLater(state, group.configuration.key);
   state.effects.push({ type: 'operation', operation });

@@ -7,6 +7,7 @@
  *   (and is started, where its group runs) when the peer does not have it in another group, by a report that answers
  *   ours: the peer has read the claim, and from then on claims no such thing itself. With the same lists on both nodes,
  *   or without a peer, there is nothing to wait for.
+ * - A group of which no resource is in force is *pending*. It is not started, and it keeps its last list of resources.
  * - If both claim it for different groups, the group with the lower name goes first. If both run it in different groups
  *   (brought into force while they did not hear each other), the one with the higher name gives it up.
  *
@@ -14,6 +15,7 @@
  * have (docs/operate/change-configuration.md). Who starts the groups themselves is none of this file's business.
  */
 
+import { isNonEmpty } from '../../base/non-empty.ts';
 import { arm, disarm } from '../../base/timers.ts';
 import { compareText } from '../../base/types.ts';
 import type { GroupConfiguration, ResourceConfiguration } from '../../config/configuration.ts';
@@ -41,8 +43,15 @@ import {
 } from './claims.ts';
 import { heedFormerNames, noteFormerNames } from './former-names.ts';
 import { lookOnce } from './found.ts';
-import { changeOwner, changeSharing, createGroup, type GroupState } from './group-state.ts';
-import { changeGroup } from './groups.ts';
+import {
+  changeOwner,
+  changeSharing,
+  createGroup,
+  type GroupState,
+  isListSettled,
+  resourcesInForce,
+} from './group-state.ts';
+import { changeGroup, stopGroup } from './groups.ts';
 import { isHandingOver, isInHandover } from './handover-phase.ts';
 import { settleLeftOut } from './left-out.ts';
 import { nameStuck } from './marks.ts';
@@ -89,14 +98,15 @@ export function settleResources(state: NodeState): void {
   let look: Look | undefined;
   const differs = disagrees(state);
   for (const group of state.groups) {
-    const { letter, leftOut, configuration, wanted } = group;
+    const { letter, leftOut, wanted } = group;
     if (wanted === undefined) continue;
-    if (configuration.resources !== wanted.resources || differs) {
+    const before = resourcesInForce(group);
+    if (!isListSettled(group) || differs) {
       look ??= lookAround(state);
       settleList(look, group, wanted);
     }
     settleLeftOut(state, group);
-    if (group.leftOut !== leftOut || !saysTheSame(group, letter, configuration.resources)) look = undefined;
+    if (group.leftOut !== leftOut || !saysTheSame(group, letter, before)) look = undefined;
   }
   // What is offered under its former name is there until the other node has read the offer.
   const isOnOffer = ({ letter }: GroupState): boolean => letter === 'o' && state.crm === undefined;
@@ -110,17 +120,15 @@ export function settleResources(state: NodeState): void {
  * from that.
  */
 function saysTheSame(group: GroupState, letterBefore: GroupLetter, before: readonly ResourceConfiguration[]): boolean {
-  const { letter, configuration, wanted } = group;
-  if (configuration.resources === before && letter === letterBefore) return true;
-  if (isHeld(letterBefore) || configuration.resources !== wanted?.resources) return false;
+  if (resourcesInForce(group) === before && group.letter === letterBefore) return true;
+  if (isHeld(letterBefore) || !isListSettled(group)) return false;
   return before.every((resource) => inForce(group, resource) !== undefined);
 }
 
 /** Everything that haresources names is in force, or is not for this group to start. */
 export function isReadyToStart(state: NodeState, group: GroupState): boolean {
-  const { wanted, configuration } = group;
-  if (wanted === undefined || configuration.resources.length === 0 || isNameTaken(state, group)) return false;
-  return configuration.resources === wanted.resources || claimsOf(lookAround(state), group).length === 0;
+  if (group.wanted === undefined || group.isPending || isNameTaken(state, group)) return false;
+  return isListSettled(group) || claimsOf(lookAround(state), group).length === 0;
 }
 
 function takeGroups(state: NodeState, configured: readonly GroupConfiguration[]): void {
@@ -141,8 +149,9 @@ function takeGroups(state: NodeState, configured: readonly GroupConfiguration[])
   }
   for (const configuration of configured) {
     if (present.has(configuration.key)) continue;
-    const group = createGroup({ ...configuration, resources: [] }, state.options.stopRetryMax);
+    const group = createGroup({ ...configuration }, state.options.stopRetryMax);
     group.wanted = configuration;
+    group.isPending = true;
     if (state.crm !== undefined) group.isNew = true;
     // It may have been offered before it was forgotten: the other node must have read that this is over.
     else group.withdrawnAtVersion = unpublished;
@@ -167,6 +176,8 @@ function settleList(look: Look, group: GroupState, wanted: GroupConfiguration): 
     if (group.letter === 'r' && group.unmanaged === undefined) offerParameters(state, group, wanted);
     return;
   }
+  // The target of a migration keeps the list with which the resource is arriving.
+  if (group.isComing === true && !isHeld(group.letter)) return;
   const permitted = inOrder(look, group, wanted);
   for (const resource of wanted.resources) sayElsewhere(state, group, resource);
   const letter = group.letter;
@@ -174,6 +185,8 @@ function settleList(look: Look, group: GroupState, wanted: GroupConfiguration): 
     permitted.length === wanted.resources.length && permitted.every((one, at) => one === wanted.resources[at]);
   const resources = complete ? wanted.resources : permitted;
   if (!isHeld(letter)) {
+    group.isPending = !isNonEmpty(resources);
+    if (!isNonEmpty(resources)) return;
     if (!equal(group.configuration.resources, resources)) setResources(group, resources);
     else if (complete) group.configuration = { ...group.configuration, resources };
     if (complete) lookOnce(state, group);
@@ -181,6 +194,7 @@ function settleList(look: Look, group: GroupState, wanted: GroupConfiguration): 
   }
   // Somebody works on it with his own hands.
   if (letter !== 'r' || group.inFlight !== undefined || group.unmanaged !== undefined) return;
+  if (!isNonEmpty(resources)) return giveUpAll(state, group);
   const plan = planChange(group.configuration.resources, resources);
   if (plan === undefined) {
     const reordered = !equal(group.configuration.resources, resources);
@@ -200,6 +214,14 @@ function settleList(look: Look, group: GroupState, wanted: GroupConfiguration): 
   regroup(state, group);
 }
 
+/** No resource of a running group may stay in it: the group stops as a whole, and is pending afterwards. */
+function giveUpAll(state: NodeState, group: GroupState): void {
+  if (!state.hostReady || (isHandingOver(state) && isInHandover(state, group.key))) return;
+  const { resources } = group.configuration;
+  sayChange(state, group, resources, resources.length, 0);
+  stopGroup(state, group, 'stopped');
+}
+
 /**
  * What the group is to consist of now. S10: behind a resource that may not be started here nothing is started, and no
  * service goes on that would have to be started again because that resource goes. What runs already goes on.
@@ -212,7 +234,7 @@ function inOrder(look: Look, group: GroupState, wanted: GroupConfiguration): Res
     const runs = isInForce(group, resource);
     const goesOn = runs && (isAddress(resource) || !serviceGoes);
     if (isPermitted(look, group, resource) && (!missing || goesOn))
-      permitted.push(inForce(group, resource) ?? resource);
+      permitted.push((runs ? inForce(group, resource) : undefined) ?? resource);
     else {
       missing = true;
       serviceGoes ||= runs && !isAddress(resource);
@@ -223,7 +245,8 @@ function inOrder(look: Look, group: GroupState, wanted: GroupConfiguration): Res
 
 /** What goes on running to the left of the first start, as indexes in the list that is in force. */
 function staysBefore({ configuration }: GroupState, { merged, starts, stops }: ChangePlan): number[] {
-  const before = merged.filter((_, at) => at < starts[0]! && !stops.includes(at));
+  const [firstStart = 0] = starts;
+  const before = merged.filter((_, at) => at < firstStart && !stops.includes(at));
   return before.map((resource) => configuration.resources.indexOf(resource)).filter((at) => at >= 0);
 }
 

@@ -1,5 +1,7 @@
 /** Failures are forgotten on both nodes, whichever is asked, and by the name of the group or clone as well. */
+
 import { describe, expect, it } from 'vitest';
+import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import type { CrmConfiguration } from '../../../../src/core/config/crm-configuration.ts';
 import type { OperationResult } from '../../../../src/core/node/agents.ts';
@@ -27,7 +29,7 @@ const groups = resources.map(({ id }, index) => ({
   key: groupKey(id),
   index,
   owner: node1,
-  resources: [resourceOf(id)],
+  resources: nonEmpty([resourceOf(id)]),
 }));
 
 function withFailures(): LoneNode {
@@ -74,7 +76,7 @@ it('does what the other node asks, and asks nobody in turn', () => {
 describe('after a failed stop', () => {
   const called = groups.map((group) => ({
     ...group,
-    resources: [{ written: group.key, kind: 'call' as const, type: '', args: [group.key] }],
+    resources: nonEmpty([{ written: group.key, kind: 'call' as const, type: '', args: [group.key] }]),
   }));
   const stuck = (status: Partial<OperationResult> & Pick<OperationResult, 'outcome'>): string => {
     const node = new LoneNode({ crm, groups: called })

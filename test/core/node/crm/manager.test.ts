@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import type { CrmConfiguration } from '../../../../src/core/config/crm-configuration.ts';
 import { situationNow } from '../../../../src/core/node/crm/question.ts';
@@ -13,7 +14,12 @@ const crm: CrmConfiguration = {
   requiresFencing: false,
   isStartFailureFatal: true,
 };
-const groups = ['a', 'b'].map((id, index) => ({ key: groupKey(id), index, owner: node1, resources: [resourceOf(id)] }));
+const groups = ['a', 'b'].map((id, index) => ({
+  key: groupKey(id),
+  index,
+  owner: node1,
+  resources: nonEmpty([resourceOf(id)]),
+}));
 const word = (coordinator: typeof node1, more: Partial<CrmWord> = {}): { readonly crm: CrmWord } => ({
   crm: {
     coordinator,
@@ -55,7 +61,12 @@ describe('a node that looks for what runs here', () => {
   it('says each answer with the next keepalive while many are open, and the last ones at once', () => {
     const ids = Array.from({ length: 10 }, (_, at) => `r${at}`);
     const resources = ids.map((id) => ({ id, agent: '', call: id, startTimeoutMs: 1000, stopTimeoutMs: 1000 }));
-    const many = ids.map((id, index) => ({ key: groupKey(id), index, owner: node1, resources: [resourceOf(id)] }));
+    const many = ids.map((id, index) => ({
+      key: groupKey(id),
+      index,
+      owner: node1,
+      resources: nonEmpty([resourceOf(id)]),
+    }));
     const node = new LoneNode({ crm: { ...crm, resources }, groups: many });
     node.answer = () => 'hold';
     node.boot().heard().says({}, word(node1)).forget();

@@ -1,5 +1,7 @@
 /** What an agent says before anything was started: that its software is not on this node. */
+
 import { expect, it } from 'vitest';
+import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import type { CrmConfiguration } from '../../../../src/core/config/crm-configuration.ts';
 import { situationNow } from '../../../../src/core/node/crm/question.ts';
@@ -16,7 +18,7 @@ const db = {
   key: groupKey('db'),
   index: 0,
   owner: node1,
-  resources: [{ written: 'db', kind: 'call' as const, type: '', args: ['db'] }],
+  resources: nonEmpty([{ written: 'db', kind: 'call' as const, type: '', args: ['db'] }]),
 };
 
 const probed = (exitCode: number): LoneNode => {

@@ -1,5 +1,7 @@
 /** Somebody sets a fail count: on the node that he names, and only there. */
+
 import { expect, it } from 'vitest';
+import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import type { CrmConfiguration } from '../../../../src/core/config/crm-configuration.ts';
 import { messageOf, textOf } from '../../../../src/core/transport/message.ts';
@@ -24,7 +26,7 @@ const groups = resources.map(({ id }, index) => ({
   key: groupKey(id),
   index,
   owner: node1,
-  resources: [resourceOf(id)],
+  resources: nonEmpty([resourceOf(id)]),
 }));
 const node = (): LoneNode => new LoneNode({ crm, groups }).boot().heard().forget();
 const counts = ({ state }: LoneNode): string[] =>

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
 import type { HostHello } from '../../../../src/core/node/agents.ts';
 import type { FoundWord } from '../../../../src/core/node/holdings/report-state.ts';
 import { answering, inventoryOf, LoneNode, ms, vip } from '../lone-node.ts';
@@ -160,7 +161,7 @@ describe('what was found', () => {
   it('without what stands before it is stopped and started in order: a data base beside its file system', () => {
     const three = {
       ...vip,
-      resources: [vip.resources[0]!, { ...vip.resources[1]!, written: 'fs', type: 'fs' }, vip.resources[1]!],
+      resources: nonEmpty([vip.resources[0]!, { ...vip.resources[1]!, written: 'fs', type: 'fs' }, vip.resources[1]!]),
     };
     const node = new LoneNode({ groups: [three] });
     node.answer = answering({ 'status vip#0': 'running', 'status vip#2': 'running' });

@@ -1,7 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { BrokenInvariant } from '../../../../src/core/base/assert.ts';
-import { startGroup } from '../../../../src/core/node/groups/groups.ts';
-import { answering, LoneNode, web } from '../lone-node.ts';
+import { answering, LoneNode } from '../lone-node.ts';
 
 describe('a group under its manager', () => {
   it('starts resource after resource, each with the evidence of the whole, and logs how long it took', () => {
@@ -92,11 +90,5 @@ describe('a group under its manager', () => {
     expect(node.operations).toEqual([]);
     node.says({}, { ack: withdrawnAtVersion });
     expect(node.letters).toBe('r-');
-  });
-
-  it('that has no resources is a broken invariant, not a group that runs', () => {
-    const { state } = LoneNode.settled();
-    const empty = { ...state.groups[1]!, configuration: { ...web, resources: [] } };
-    expect(() => startGroup(state, empty, { kind: 'peerShutDown', peerGeneration: 50 })).toThrow(BrokenInvariant);
   });
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import type { MonitoringOptions } from '../../../../src/core/config/monitoring.ts';
 import type { OperationOutcome } from '../../../../src/core/node/agents.ts';
@@ -52,7 +53,10 @@ describe('monitoring', () => {
   });
 
   it('asks no more than four resources at a time, and the others as soon as there is an answer', () => {
-    const many = { ...vip, resources: Array.from({ length: 9 }, (_, index) => resourceOf(`service${index}`)) };
+    const many = {
+      ...vip,
+      resources: nonEmpty(Array.from({ length: 9 }, (_, index) => resourceOf(`service${index}`))),
+    };
     const node = new LoneNode({ groups: [many], monitoring });
     node.answer = ({ action }) => (action !== 'status' ? 'done' : node.letters === 'u' ? 'not-running' : 'hold');
     node.boot().heard().says().says();
@@ -208,7 +212,7 @@ describe('what is not a failure', () => {
   });
 
   it('a script that says "stopped" right after its start: unreliable, said once, never acted upon', () => {
-    const only = new LoneNode({ monitoring, groups: [{ ...vip, resources: [resourceOf('apache')] }] });
+    const only = new LoneNode({ monitoring, groups: [{ ...vip, resources: nonEmpty([resourceOf('apache')]) }] });
     only.boot().heard().says().says().pass(60_000);
     expect(only.letters).toBe('r');
     expect(only.logged.filter((code) => code === 'status-unreliable')).toHaveLength(1);
@@ -216,7 +220,7 @@ describe('what is not a failure', () => {
   });
 
   it('an unreliable status that says "running" later is relied upon from then on', () => {
-    const fresh = new LoneNode({ monitoring, groups: [{ ...vip, resources: [resourceOf('apache')] }] });
+    const fresh = new LoneNode({ monitoring, groups: [{ ...vip, resources: nonEmpty([resourceOf('apache')]) }] });
     let status: OperationOutcome = 'not-running';
     fresh.answer = ({ action }) => (action === 'status' ? status : 'done');
     fresh.boot().heard().says().says().pass(3000);

@@ -1,5 +1,7 @@
 /** haresources is read again: by one node, by both, with a peer that has the same list and with one that has not. */
+
 import { describe, expect, it } from 'vitest';
+import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import type { GroupConfiguration } from '../../../../src/core/config/configuration.ts';
 import { planChange } from '../../../../src/core/node/groups/change-plan.ts';
@@ -10,7 +12,7 @@ import { inventoryOf, LoneNode, ms, node1, nodeOptions, resourceOf, vip, web } f
 
 const second = resourceOf('10.0.0.2');
 const nfs = resourceOf('nfs');
-const withSecond: GroupConfiguration = { ...vip, resources: [vip.resources[0]!, second, vip.resources[1]!] };
+const withSecond: GroupConfiguration = { ...vip, resources: nonEmpty([vip.resources[0]!, second, vip.resources[1]!]) };
 
 function reread(node: LoneNode, groups: readonly GroupConfiguration[]): LoneNode {
   node.give({ type: 'reconfigure', settings: nodeOptions('node1', { groups }) });
@@ -53,7 +55,7 @@ describe('a resource that haresources names from now on', () => {
 
   it('is not started while the peer has it in another group, and says why; it is when the peer has let go', () => {
     const node = LoneNode.settled();
-    const both = { ...web, resources: [...web.resources, second] };
+    const both = { ...web, resources: nonEmpty([...web.resources, second]) };
     saying(node, [vip, both]);
     reread(node.forget(), [withSecond, web]);
     saying(node, [vip, both]);
@@ -68,7 +70,7 @@ describe('a resource that haresources names from now on', () => {
 });
 
 it('is not started on the strength of lists that the same change has made different', () => {
-  const before = { ...web, resources: [...web.resources, second] };
+  const before = { ...web, resources: nonEmpty([...web.resources, second]) };
   const node = LoneNode.settled({ groups: [before, vip] });
   // The peer runs it in its group, and says only that its lists are those that ours are for a moment of the change.
   const lists = digestOfLists(
@@ -82,7 +84,7 @@ it('is not started on the strength of lists that the same change has made differ
 
 it('what is not in force is told of resource by resource, also where both nodes say the same', () => {
   const node = LoneNode.settled();
-  const both = { ...web, resources: [...web.resources, second] };
+  const both = { ...web, resources: nonEmpty([...web.resources, second]) };
   saying(node, [vip, both]);
   reread(node, [withSecond, web]);
   saying(node, [vip, both]);
@@ -93,11 +95,11 @@ it('what is not in force is told of resource by resource, also where both nodes 
 
 describe('what stands behind a resource that may not be started here', () => {
   const db = resourceOf('db');
-  const nfsThere = { ...web, resources: [...web.resources, nfs] };
+  const nfsThere = { ...web, resources: nonEmpty([...web.resources, nfs]) };
 
   it('is not started either: it would run without what it needs', () => {
     const node = saying(LoneNode.settled(), [vip, nfsThere]);
-    reread(node.forget(), [{ ...vip, resources: [...vip.resources, nfs, db] }, web]);
+    reread(node.forget(), [{ ...vip, resources: nonEmpty([...vip.resources, nfs, db]) }, web]);
     for (const _ of [1, 2, 3]) saying(node, [vip, nfsThere]);
     expect(node.operations).toEqual([]);
     expect(node.alarms).toEqual(['resource-elsewhere vip nfs']);
@@ -107,32 +109,36 @@ describe('what stands behind a resource that may not be started here', () => {
 
   it('goes on if it runs already', () => {
     const node = saying(LoneNode.settled(), [vip, nfsThere]);
-    reread(node.forget(), [{ ...vip, resources: vip.resources.toSpliced(1, 0, nfs) }, web]);
+    reread(node.forget(), [{ ...vip, resources: nonEmpty(vip.resources.toSpliced(1, 0, nfs)) }, web]);
     for (const _ of [1, 2, 3]) saying(node, [vip, nfsThere]);
     expect([node.operations, node.letters]).toEqual([[], 'r-']);
   });
 });
 
-describe('a group that runs, and has nothing left', () => {
+describe('a running group that has to give up all its resources', () => {
   const early = { ...web, key: groupKey('early'), resources: vip.resources };
 
-  it.each(['stop', 'suspect'] as const)('is over when it is asked to %s', (asked) => {
-    const node = LoneNode.settled({}, 'node1');
-    // Both ran the same in different groups when they met again: the one with the higher name gives it up.
-    for (const _ of [1, 2, 3]) saying(node, [early]);
-    expect(node.state.groups[0]?.configuration.resources).toEqual([]);
-    node.forget();
-    if (asked === 'stop') node.give({ type: 'stopRequested' });
-    else node.give({ type: 'ownPause', gapUs: 10_000_000 });
-    expect(node.letters).not.toContain('r');
-    expect(node.operations).toEqual([]);
-  });
+  it.each(['stop', 'suspect'] as const)(
+    'is stopped as a whole and becomes pending; a later %s calls no agent',
+    (asked) => {
+      const node = LoneNode.settled({}, 'node1');
+      // Both ran the same in different groups when they met again: the one with the higher name gives it up.
+      for (const _ of [1, 2, 3]) saying(node, [early]);
+      expect(node.changes).toEqual(['stop vip#1', 'stop vip#0']);
+      expect(node.state.groups[0]).toMatchObject({ letter: '-', isPending: true });
+      node.forget();
+      if (asked === 'stop') node.give({ type: 'stopRequested' });
+      else node.give({ type: 'ownPause', gapUs: 10_000_000 });
+      expect(node.letters).not.toContain('r');
+      expect(node.operations).toEqual([]);
+    },
+  );
 });
 
 describe('what haresources does not name any more', () => {
   it('is stopped at once, a resource as a group', () => {
     const node = LoneNode.settled();
-    reread(node, [{ ...vip, resources: vip.resources.slice(0, 1) }, web]);
+    reread(node, [{ ...vip, resources: nonEmpty(vip.resources.slice(0, 1)) }, web]);
     expect(node.operations).toEqual(['stop vip#1']);
     expect(node.letters).toBe('r-');
     reread(node.forget(), [web]);
@@ -230,7 +236,7 @@ describe('what haresources does not name any more', () => {
       key: groupKey('mail'),
       index: 2,
       owner: node1,
-      resources: [resourceOf('postfix')],
+      resources: nonEmpty([resourceOf('postfix')]),
     };
     reread(node, [vip, web, mail]);
     saying(node, [vip, web]);
@@ -250,7 +256,7 @@ describe('the plan of a change', () => {
     ['but no address', [nfs, address], [address], [0], []],
     ['at the end nothing is', [address], [address, apache], [], [1]],
   ])('%s', (_, present, wanted, stops, starts) => {
-    expect(planChange(present, wanted)).toMatchObject({ stops, starts });
+    expect(planChange(present, nonEmpty(wanted))).toMatchObject({ stops, starts });
   });
 
   it('is nothing for another order or another spelling', () => {
@@ -277,10 +283,10 @@ it('a group does not wait for a resource that another group could not let go of:
     key: groupKey('mail'),
     index: 2,
     owner: node1,
-    resources: [nfs, vip.resources[1]!],
+    resources: nonEmpty([nfs, vip.resources[1]!]),
   };
   node.silent();
-  reread(node, [{ ...vip, resources: vip.resources.slice(0, 1) }, web, mail]).pass(1000);
+  reread(node, [{ ...vip, resources: nonEmpty(vip.resources.slice(0, 1)) }, web, mail]).pass(1000);
   expect(node.letters.charAt(0)).toBe('f');
   expect(node.operations.filter((words) => words.includes('mail'))).toEqual(['start mail#0']);
 });
