@@ -57,9 +57,9 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the guardian stops a disk under the database that stands on it',
-    file: 'src/io/agent-host/guardian.ts',
-    find: 'before.length === 0 ? stop() : Promise.all(before).then(stop)',
-    replace: 'stop()',
+    file: 'src/io/agent-host/guardian-stop-order.ts',
+    find: 'if (!before.every((sooner) => finished.has(sooner))) continue;',
+    replace: '',
     test: 'test/io/agent-host/guardian.test.ts',
   },
   {
@@ -408,9 +408,9 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the simulated guardian never acts',
-    file: 'src/simulator/world/agent-host.ts',
-    find: 'if (!this.alive || this.#machine.lastBeatUs !== expectedUs) return;',
-    replace: 'return;',
+    file: 'src/io/agent-host/guardian.ts',
+    find: 'if (!isIdle()) return act();',
+    replace: 'if (!isIdle()) return;',
     by: 'S1',
   },
   {

@@ -4,13 +4,7 @@
  * test/contract/agent-host-contract.ts runs on both.
  */
 
-import {
-  acceptBeat,
-  type GuardianClockwork,
-  guardianDeadlineUs,
-  isDue,
-  newTerms,
-} from '../../src/io/agent-host/guardian-timing.ts';
+import type { Guardian } from '../../src/io/agent-host/guardian.ts';
 import type {
   AgentHost,
   AgentHostHandlers,
@@ -24,6 +18,7 @@ import type {
   OperationOutcome,
   OperationResult,
 } from '../../src/ports/agents.ts';
+import { twinGuardian } from './twin-guardian.ts';
 
 export interface VirtualTime {
   nowUs(): number;
@@ -78,7 +73,6 @@ interface Daemon {
 export function createAgentHostTwin(time: VirtualTime): AgentHostTwin {
   const truth = new Set<string>();
   const behaviours = new Map<string, Behaviour>();
-  let host = newHost(time, []);
   let daemon: Daemon | undefined;
   let durationUs = 1000;
   let fenceBehaviour: FenceBehaviour = 'works';
@@ -86,13 +80,19 @@ export function createAgentHostTwin(time: VirtualTime): AgentHostTwin {
 
   const isAddress = (operation: Pick<Operation, 'resource'>): boolean =>
     /^IP(v6)?addr2?$/.test(operation.resource.type);
+  /** The guardian's operations, whose results go to it and not to the daemon. */
+  const guardianAnswers = new Map<Operation, (result: OperationResult) => void>();
   const answer = (
     operation: Operation,
     outcome: OperationOutcome,
     startedUs: number,
     more: Partial<OperationResult> = {},
   ): void => {
-    daemon?.handlers.result({ id: operation.id, outcome, startedUs, finishedUs: time.nowUs(), ...more });
+    const result = { id: operation.id, outcome, startedUs, finishedUs: time.nowUs(), ...more };
+    const toGuardian = guardianAnswers.get(operation);
+    guardianAnswers.delete(operation);
+    if (toGuardian === undefined) daemon?.handlers.result(result);
+    else toGuardian(result);
   };
 
   /** What happens in the world, and what the agent says about it. */
@@ -142,7 +142,8 @@ export function createAgentHostTwin(time: VirtualTime): AgentHostTwin {
 
   const submit = (operation: Operation): void => {
     const key = keyOf(operation);
-    if (operation.action === 'start' && host.acted) {
+    if (operation.action === 'start') host.guardian.startBegins();
+    if (operation.action === 'start' && host.guardian.hasActed()) {
       answer(operation, 'failed', time.nowUs(), { reason: 'the guardian has stopped everything' });
     } else if (host.flights.has(key)) {
       host.lanes.set(key, [...(host.lanes.get(key) ?? []), operation]);
@@ -200,54 +201,69 @@ export function createAgentHostTwin(time: VirtualTime): AgentHostTwin {
     });
   };
 
-  const guard = (): void => {
-    host.disarm?.();
-    const terms = host.clockwork;
-    const here = host;
-    host.disarm = time.after(Math.max(0, guardianDeadlineUs(terms) - time.nowUs()), () => {
-      if (here !== host || !isDue(host.clockwork, time.nowUs())) return guard();
-      host.silent = true;
-      if (host.inventory.size > 0) guardianActs();
-    });
-  };
-
-  const guardianActs = (): void => {
-    host.acted = true;
-    const stops = [...host.inventory.values()].toSorted((left, right) => right.index - left.index).map(stopOf);
-    for (const flight of host.flights.values()) flight.cancel();
+  const killInFlight = (): void => {
+    const flights = [...host.flights.values()];
+    const killed = [...flights.map(({ operation }) => operation), ...[...host.lanes.values()].flat()];
+    for (const flight of flights) flight.cancel();
     host.flights.clear();
     host.lanes.clear();
-    for (const stop of [...stops.filter(isAddress), ...stops.filter((stop) => !isAddress(stop))]) {
-      note(host.inventory, stop, act(stop).outcome);
-    }
-    daemon?.handlers.guardianActed([...host.inventory.values()]);
-    if (daemon !== undefined) host.acted = false;
+    for (const operation of killed) answer(operation, 'failed', time.nowUs(), { reason: 'stopped by the guardian' });
   };
 
-  const greet = (): HostHello => {
+  const newHost = (entries: readonly InventoryEntry[]): TwinHost => {
+    pids += 1;
+    const inventory = new Map(entries.map((entry) => [keyOf(entry), entry]));
+    const guardian = twinGuardian(time, {
+      isAlive: () => host.inventory === inventory,
+      inventory: { entries: () => [...inventory.values()], isEmpty: () => inventory.size === 0 },
+      executor: {
+        submit(operation, answered) {
+          guardianAnswers.set(operation, answered);
+          submit(operation);
+        },
+        release(operations, answered) {
+          for (const operation of operations) guardianAnswers.set(operation, answered);
+          release(operations);
+        },
+        killInFlight,
+        isBusy: () => host.flights.size > 0,
+      },
+      servesAddress: isAddress,
+      isConnected: () => daemon !== undefined,
+      acted(remaining) {
+        daemon?.handlers.guardianActed(remaining);
+        if (daemon !== undefined) guardian.seen();
+      },
+    });
+    const work = { flights: new Map(), lanes: new Map(), attempts: new Set<number>() };
+    return { pid: pids, inventory, guardian, spokenTo: false, ...work };
+  };
+  let host = newHost([]);
+
+  const greet = ({ deadtimeMs, marginMs }: GuardianTerms): HostHello => {
     const hello = {
       hostPid: host.pid,
       adopted: host.spokenTo,
       inventory: [...host.inventory.values()].map((entry) =>
         host.flights.has(keyOf(entry)) ? { ...entry, state: 'unknown' as const } : entry,
       ),
-      guardianActed: host.acted,
-      lastBeatUs: host.beaten ? host.clockwork.lastBeatUs : 0,
+      guardianActed: host.guardian.hasActed(),
+      lastBeatUs: host.guardian.lastBeatUs(),
+      promisedDeadtimeMs: host.guardian.promisedDeadtimeMs(),
     };
     host.spokenTo = true;
-    host.acted = false;
+    host.guardian.greeted(deadtimeMs, marginMs);
     return hello;
   };
 
   const killHost = (): void => {
     const dead = host;
-    dead.disarm?.();
     for (const flight of dead.flights.values()) flight.cancel();
     const left = [...dead.inventory.values()].map((entry) => ({
       ...entry,
       state: entry.state === 'stop-failed' ? ('stop-failed' as const) : ('unknown' as const),
     }));
-    host = newHost(time, left);
+    host = newHost(left);
     if (daemon === undefined) return;
     for (const flight of dead.flights.values())
       answer(flight.operation, 'unknown', flight.startedUs, { reason: 'the agent host ended' });
@@ -258,9 +274,7 @@ export function createAgentHostTwin(time: VirtualTime): AgentHostTwin {
       handlers.fenced?.({ attempt, outcome: 'unknown', verified: false, detail: 'the agent host ended' });
     dead.attempts.clear();
     handlers.lost('the agent host ended');
-    host.clockwork = { ...host.clockwork, deadtimeMs: terms.deadtimeMs, marginMs: terms.marginMs };
-    guard();
-    handlers.ready(greet());
+    handlers.ready(greet(terms));
   };
 
   return {
@@ -270,10 +284,7 @@ export function createAgentHostTwin(time: VirtualTime): AgentHostTwin {
       return {
         async connect(terms, handlers) {
           daemon = mine = { terms, handlers };
-          host.clockwork = { ...host.clockwork, deadtimeMs: terms.deadtimeMs, marginMs: terms.marginMs };
-          const hello = greet();
-          if (!host.silent) guard();
-          return hello;
+          return greet(terms);
         },
         run(operation) {
           if (isCurrent()) submit(operation);
@@ -297,8 +308,7 @@ export function createAgentHostTwin(time: VirtualTime): AgentHostTwin {
         reconfigure({ terms }) {
           if (!isCurrent() || mine === undefined || terms === undefined) return;
           daemon = mine = { ...mine, terms };
-          host.clockwork = newTerms(host.clockwork, terms);
-          if (!host.silent) guard();
+          host.guardian.terms(terms.deadtimeMs, terms.marginMs);
         },
         reorder(group, resources) {
           for (const [key, entry] of host.inventory) {
@@ -314,23 +324,19 @@ export function createAgentHostTwin(time: VirtualTime): AgentHostTwin {
         speakFor: () => undefined,
         keep(operations) {
           if (!isCurrent()) return;
+          host.guardian.startBegins();
           for (const { group, index, resource } of operations)
             if (!host.inventory.has(resource.written))
               host.inventory.set(resource.written, { group, index, resource, state: 'running', found: true });
         },
         beat(sentUs) {
-          if (!isCurrent()) return;
-          host.clockwork = acceptBeat(host.clockwork, sentUs, time.nowUs());
-          host.beaten = true;
-          if (host.silent) guard();
-          host.silent = false;
+          if (isCurrent()) host.guardian.beat(sentUs);
         },
         dismiss(keep) {
           if (!isCurrent()) return;
           daemon = undefined;
           if (keep || host.inventory.size > 0) return;
-          host.disarm?.();
-          host = newHost(time, []);
+          host = newHost([]);
         },
       };
     },
@@ -362,31 +368,11 @@ interface TwinHost {
   readonly lanes: Map<string, Operation[]>;
   /** Attempts to fence that have not been answered. */
   readonly attempts: Set<number>;
-  clockwork: GuardianClockwork;
-  acted: boolean;
-  silent: boolean;
+  readonly guardian: Guardian;
   spokenTo: boolean;
-  beaten: boolean;
-  disarm?: () => void;
 }
 
 let pids = 0;
-
-function newHost(time: VirtualTime, inventory: readonly InventoryEntry[]): TwinHost {
-  pids += 1;
-  return {
-    pid: pids,
-    inventory: new Map(inventory.map((entry) => [keyOf(entry), entry])),
-    flights: new Map(),
-    lanes: new Map(),
-    attempts: new Set(),
-    clockwork: { lastBeatUs: time.nowUs(), deadtimeMs: 0, marginMs: 0 },
-    acted: false,
-    silent: false,
-    spokenTo: false,
-    beaten: false,
-  };
-}
 
 function note(inventory: Map<string, InventoryEntry>, operation: Operation, outcome: OperationOutcome): void {
   if (operation.action !== 'start' && operation.action !== 'stop') return;
@@ -397,10 +383,6 @@ function note(inventory: Map<string, InventoryEntry>, operation: Operation, outc
 
 function entryOf(operation: Operation, state: InventoryEntry['state']): InventoryEntry {
   return { group: operation.group, index: operation.index, resource: operation.resource, state };
-}
-
-function stopOf({ group, index, resource }: InventoryEntry): Operation {
-  return { id: -1, group, index, resource, action: 'stop', timeoutMs: 20_000 };
 }
 
 function keyOf(item: Pick<Operation, 'group' | 'resource'>): string {

@@ -34,9 +34,9 @@ export function acceptBeat(clockwork: GuardianClockwork, sentUs: Microseconds, n
   return { ...present, lastBeatUs: Math.min(sentUs, nowUs) };
 }
 
-/** Milliseconds until it has to be looked at again, rounded down so that the look is not late; 0 when due. */
-export function waitMs(clockwork: GuardianClockwork, nowUs: Microseconds): number {
-  return Math.max(0, Math.floor((guardianDeadlineUs(clockwork) - nowUs) / 1000));
+/** The time until the deadline; 0 when it has passed. */
+export function waitUs(clockwork: GuardianClockwork, nowUs: Microseconds): Microseconds {
+  return Math.max(0, guardianDeadlineUs(clockwork) - nowUs);
 }
 
 export function isDue(clockwork: GuardianClockwork, nowUs: Microseconds): boolean {

@@ -5,26 +5,28 @@
  * releases every own address, kills operations in flight, and stops the rest, group by group, last resource first.
  * A connection alone does not move the deadline: only the daemon's word does that it has sent a keepalive. Whether the
  * kernel took the packet (a device that is down refuses it) or the network lost it is not looked at here.
+ *
+ * The simulator runs this code too, so it uses no promises and no timers but those of `GuardianSystem`.
  */
 
 import type { Problem } from '../../core/base/result.ts';
 import type { GroupKey } from '../../core/base/types.ts';
-import { instanceOf } from '../../core/config/crm-configuration.ts';
-import { heldBefore, inStopOrder, type LettingGoTable } from '../../core/config/letting-go.ts';
+import type { LettingGoTable } from '../../core/config/letting-go.ts';
 import type { InventoryEntry, Operation, OperationResult } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { LogLevel } from '../../ports/log.ts';
-import { drain } from './drain.ts';
 import type { Executor } from './executor.ts';
 import type { GuardianSpeech } from './guardian-speech.ts';
-import { acceptBeat, type GuardianClockwork, isDue, newTerms, waitMs } from './guardian-timing.ts';
+import { stopInOrder } from './guardian-stop-order.ts';
+import type { GuardianTimers } from './guardian-timers.ts';
+import { acceptBeat, type GuardianClockwork, isDue, newTerms, waitUs } from './guardian-timing.ts';
 import type { Inventory } from './inventory.ts';
-import { isRole } from './role-runner.ts';
 
 export interface GuardianSystem {
-  readonly clock: Clock;
-  readonly inventory: Inventory;
-  readonly executor: Executor;
+  readonly clock: Pick<Clock, 'nowUs'>;
+  readonly timers: GuardianTimers;
+  readonly inventory: Pick<Inventory, 'entries' | 'isEmpty'>;
+  readonly executor: Pick<Executor, 'submit' | 'release' | 'killInFlight' | 'isBusy'>;
   readonly speech: Pick<GuardianSpeech, 'begin' | 'look' | 'gaveUp' | 'afterLastWord'>;
   /** When the daemon last noted a keepalive, beside those that it tells of (`Guardian.beat`). */
   notedBeatUs(): number | undefined;
@@ -45,8 +47,10 @@ export interface GuardianSystem {
 }
 
 export interface Guardian {
-  /** Of a daemon that introduces itself; longer ones than those before count from its first keepalive. */
+  /** Sets the deadtime and the margin. Longer ones than those before count from the next keepalive. */
   terms(deadtimeMs: number, marginMs: number): void;
+  /** A daemon has connected and has been told in the hello whether the guardian has acted. */
+  greeted(deadtimeMs: number, marginMs: number): void;
   /** What the peer was told last; 0 when nothing. */
   promisedDeadtimeMs(): number;
   /** A keepalive was sent (`AgentHost.beat`). */
@@ -62,21 +66,20 @@ export interface Guardian {
   act(done?: () => void): void;
 }
 
-/** Turns of the event loop that read the socket before silence is believed. */
-const drainTurns = 3;
 /** As Heartbeat's HA_STOPRETRYMAX: once a second, ten times. */
 const stopAttempts = 10;
-const stopRetryMs = 1000;
-const longestTimerMs = 60_000;
+const stopRetryUs = 1_000_000;
+const longestTimerUs = 60_000_000;
 
 export function createGuardian(system: GuardianSystem): Guardian {
+  const { timers } = system;
   // Until the first keepalive, the time when the latest start began counts.
   let clockwork: GuardianClockwork = { lastBeatUs: system.clock.nowUs(), deadtimeMs: 0, marginMs: 0 };
   let reportedBeatUs = 0;
   let acted = false;
   /** The deadline has passed; the next keepalive arms it again. */
   let silent = false;
-  let timer: NodeJS.Timeout | undefined;
+  let cancelTimer = (): void => undefined;
   let operationIds = 0;
   /** Starts that were let through. */
   let starts = 0;
@@ -84,8 +87,8 @@ export function createGuardian(system: GuardianSystem): Guardian {
   let waitingForEnd: (() => void)[] | undefined;
 
   const arm = (): void => {
-    clearTimeout(timer);
-    timer = setTimeout(look, Math.min(longestTimerMs, waitMs(clockwork, system.clock.nowUs())));
+    cancelTimer();
+    cancelTimer = timers.after(Math.min(longestTimerUs, waitUs(clockwork, system.clock.nowUs())), look);
   };
 
   const heard = (sentUs: number): void => {
@@ -102,7 +105,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
 
   const look = (): void => {
     readNote();
-    if (isDue(clockwork, system.clock.nowUs())) drain(drainTurns, decide);
+    if (isDue(clockwork, system.clock.nowUs())) timers.afterReading(decide);
     else arm();
   };
 
@@ -138,7 +141,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
   };
 
   /** Once the operation that has just ended is off the books. */
-  const tell = (): void => void setImmediate(() => system.speech.look());
+  const tell = (): void => timers.soon(() => system.speech.look());
 
   const act = (done: () => void = () => undefined): void => {
     // Before anything else: the peer is about to count this node as dead.
@@ -156,52 +159,46 @@ export function createGuardian(system: GuardianSystem): Guardian {
     });
     system.executor.killInFlight();
     // Releases run to their end before this callback: they do not wait for anything.
-    setImmediate(() => {
+    timers.soon(() => {
       system.log('warning', { code: 'guardian-acted', fields: { held: entries.length, addresses: addresses.length } });
       system.acted(system.inventory.entries());
       tell();
-      void stopInOrder(byGroup(system.inventory.entries())).then(() => {
+      stopInOrder(system.inventory.entries(), system.lettingGo?.(), stopGroup, () => {
         if (waitingForEnd === waiting) waitingForEnd = undefined;
         for (const then of waiting) then();
       });
     });
   };
 
-  /** What must stop before a group has been tried as often as it is: whatever became of it, the group is next. */
-  const stopInOrder = async (groups: ReadonlyMap<string, readonly InventoryEntry[]>): Promise<void> => {
-    const table = system.lettingGo?.();
-    const held = new Set(groups.keys());
-    const over = new Map<string, Promise<void>>();
-    for (const key of inStopOrder(held, table)) {
-      const before = heldBefore(key, held, table).flatMap((sooner) => over.get(sooner) ?? []);
-      const stop = (): Promise<void> => stopGroup(groups.get(key)!);
-      over.set(key, before.length === 0 ? stop() : Promise.all(before).then(stop));
-    }
-    await Promise.all(over.values());
-  };
-
-  const stopGroup = async (group: readonly InventoryEntry[]): Promise<void> => {
+  const stopGroup = (entries: readonly InventoryEntry[], done: () => void): void => {
     const startsBefore = starts;
-    for (const entry of group.toSorted(lastFirst)) await stopEntry(entry, startsBefore);
-    tell();
-    endIfIdle();
+    const stopFrom = (at: number): void => {
+      const entry = entries[at];
+      if (entry !== undefined) return stopEntry(entry, startsBefore, 1, () => stopFrom(at + 1));
+      tell();
+      endIfIdle();
+      done();
+    };
+    stopFrom(0);
   };
 
-  const stopEntry = async (entry: InventoryEntry, startsBefore: number): Promise<void> => {
-    for (let attempt = 1; attempt <= stopAttempts; attempt += 1) {
-      // A daemon that starts anything again has stopped everything itself before: this may be what it has just started.
-      if (starts !== startsBefore) return;
-      const result = await new Promise<OperationResult>((resolve) =>
-        system.executor.submit(stopOperation(entry), resolve),
-      );
-      if (result.outcome === 'done') return;
-      report(result, 'guardian-stop-failed', entry);
-      await new Promise((resolve) => setTimeout(resolve, stopRetryMs));
+  const stopEntry = (entry: InventoryEntry, startsBefore: number, attempt: number, done: () => void): void => {
+    // A daemon that starts anything again has stopped everything itself before: this may be what it has just started.
+    if (starts !== startsBefore) return done();
+    const retry = (): void => {
       // A daemon that came back takes over from here: it knows the entry from its inventory. One that has only greeted may give up.
-      if (!acted && !silent) return;
-    }
-    system.speech.gaveUp(entry.group);
-    system.couldNotLetGo();
+      if (!acted && !silent) return done();
+      if (attempt < stopAttempts) return stopEntry(entry, startsBefore, attempt + 1, done);
+      system.speech.gaveUp(entry.group);
+      system.couldNotLetGo();
+      done();
+    };
+    system.executor.submit(stopOperation(entry), (result) => {
+      // The executor counts as busy until this callback has returned.
+      if (result.outcome === 'done') return timers.soon(done);
+      report(result, 'guardian-stop-failed', entry);
+      timers.after(stopRetryUs, retry);
+    });
   };
 
   const stopOperation = (entry: InventoryEntry): Operation => {
@@ -217,16 +214,25 @@ export function createGuardian(system: GuardianSystem): Guardian {
     system.log('critical', { code, fields: { ...resource, outcome: result.outcome, reason: result.reason ?? '' } });
   };
 
+  const terms = (deadtimeMs: number, marginMs: number): void => {
+    // What was sent before these terms still said the former ones. S2.
+    readNote();
+    const next = { deadtimeMs, marginMs };
+    // Before the first keepalive the peer counts nothing.
+    clockwork = reportedBeatUs === 0 ? { ...clockwork, ...next } : newTerms(clockwork, next);
+    if (!silent) arm();
+  };
+
+  const promisedDeadtimeMs = (): number => (reportedBeatUs === 0 ? 0 : clockwork.deadtimeMs);
+
   return {
-    terms(deadtimeMs, marginMs) {
-      // What was sent before these terms still said the former ones. S2.
-      readNote();
-      const terms = { deadtimeMs, marginMs };
-      // Before the first keepalive the peer counts nothing.
-      clockwork = reportedBeatUs === 0 ? { ...clockwork, ...terms } : newTerms(clockwork, terms);
-      if (!silent) arm();
+    terms,
+    greeted(deadtimeMs, marginMs) {
+      acted = false;
+      // The peer goes on counting by the longer one before it hears otherwise: the daemon begins with it.
+      if (deadtimeMs >= promisedDeadtimeMs()) terms(deadtimeMs, marginMs);
     },
-    promisedDeadtimeMs: () => (reportedBeatUs === 0 ? 0 : clockwork.deadtimeMs),
+    promisedDeadtimeMs,
     beat(sentUs) {
       heard(sentUs);
       if (silent) armAgain();
@@ -249,19 +255,4 @@ export function createGuardian(system: GuardianSystem): Guardian {
     },
     act,
   };
-}
-
-/** An instance together with its role. */
-function byGroup(entries: readonly InventoryEntry[]): ReadonlyMap<string, InventoryEntry[]> {
-  const groups = new Map<string, InventoryEntry[]>();
-  for (const entry of entries) {
-    const key = instanceOf(entry.group);
-    groups.set(key, [...(groups.get(key) ?? []), entry]);
-  }
-  return groups;
-}
-
-/** What is promoted is demoted before it is stopped: many an agent refuses to stop it otherwise. */
-function lastFirst(left: InventoryEntry, right: InventoryEntry): number {
-  return Number(isRole(right)) - Number(isRole(left)) || right.index - left.index;
 }

@@ -31,6 +31,7 @@ import { createFencer, daemonMarker, reapFencing } from './fencing/fencer.ts';
 import { createGuardian } from './guardian.ts';
 import { openMouth } from './guardian-mouth.ts';
 import { createGuardianSpeech } from './guardian-speech.ts';
+import { eventLoopTimers } from './guardian-timers.ts';
 import { createHookRunner } from './hook-runner.ts';
 import { watchFaults } from './host-faults.ts';
 import { type HostFiles, hostFiles, isLockSound, lockWithin } from './host-files.ts';
@@ -195,6 +196,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
   let beats: BeatWord | undefined;
   const guardian = createGuardian({
     clock,
+    timers: eventLoopTimers,
     inventory,
     executor,
     speech,
@@ -321,9 +323,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
     const answer = { type: 'hello', version: hostProtocolVersion, hello: hello(order), ...abilities } as const;
     beats?.close();
     beats = createBeatWord();
-    guardian.seen();
-    // The peer goes on counting by the longer one before it hears otherwise: the daemon begins with it.
-    if (terms.deadtimeMs >= guardian.promisedDeadtimeMs()) guardian.terms(terms.deadtimeMs, terms.marginMs);
+    guardian.greeted(terms.deadtimeMs, terms.marginMs);
     // Last: the daemon notes its first keepalive as soon as it knows where, and that one counts by these terms.
     session.send(beats === undefined ? answer : { ...answer, beats: beats.place });
   };

@@ -1,23 +1,19 @@
 /**
- * The agent host of one machine, which is also the guardian of what it started: runs operations in order for each resource, keeps
- * the inventory, and lets everything go when no daemon has beaten for deadtime less the margin.
+ * The agent host of one machine. It runs operations in order for each resource and keeps the inventory. Its guardian is the
+ * product's own (`guardian.ts` connects it).
  */
 
-import { usPerMs } from '../../core/base/types.ts';
-import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { StartEvidence } from '../../core/node/evidence.ts';
+import type { Guardian } from '../../io/agent-host/guardian.ts';
 import { createGuardianSpeech, type GuardianSpeech, type SpeechSystem } from '../../io/agent-host/guardian-speech.ts';
 import type { GroupRenamed, HostHello, InventoryEntry, Operation, OperationOutcome } from '../../ports/agents.ts';
 import { isRefused, migrate } from './clones.ts';
 import type { Daemon } from './daemon.ts';
+import { createSimulatedGuardian, guardianMarginOf } from './guardian.ts';
 import type { Machine } from './machine.ts';
 import type { Planned } from './queue.ts';
 import { speechSystemOf } from './speech-system.ts';
 import { startedInstance } from './started-instance.ts';
-
-/** What the guardian does when a stop fails. */
-const stopAttempts = 10;
-const stopRetryUs = 1_000_000;
 
 function leftBehind(entry: InventoryEntry): InventoryEntry {
   if (entry.state === 'stop-failed') return entry;
@@ -43,61 +39,64 @@ interface Lane {
 export class AgentHost {
   alive = true;
   daemon: Daemon | undefined;
-  /** The guardian has let go, and no daemon knows of it yet: starts are refused. */
-  acted = false;
-  /** As far as this process was told; 0 before the first keepalive. */
-  lastBeatUs = 0;
-  /** By which the guardian counts. */
-  deadtimeMs: number;
   readonly inventory: Map<string, InventoryEntry>;
-  /** The very code that speaks in the real host. */
   readonly speech: GuardianSpeech;
+  readonly #guardian: Guardian;
   readonly #machine: Machine;
   readonly #lanes = new Map<string, Lane>();
-  #watch: Planned | undefined;
-  /** The deadline has passed; the next keepalive arms it again. */
-  #silent = false;
-  /** Starts that were let through. */
-  #starts = 0;
 
   /** `recorded`: what the host before it wrote down. Whether any of it still runs is not in the record. */
   constructor(machine: Machine, recorded: ReadonlyMap<string, InventoryEntry>) {
     this.#machine = machine;
-    this.deadtimeMs = machine.files.deadtimeMs;
     this.inventory = new Map([...recorded].map(([key, entry]) => [key, leftBehind(entry)]));
     this.speech = createGuardianSpeech(this.#speechSystem());
-    const { inventory } = this;
-    if (inventory.size > 0) this.#watchBeats();
+    this.#guardian = createSimulatedGuardian(machine, this, {
+      submit: (operation, done) => this.#enqueue({ operation, evidence: undefined, client: undefined, done }),
+      killInFlight: () => this.#killInFlight(),
+    });
+  }
+
+  /** The guardian has stopped everything, and no daemon knows of it yet: starts are refused. */
+  get acted(): boolean {
+    return this.#guardian.hasActed();
+  }
+
+  /** The last keepalive that this process was told of; 0 before the first. */
+  get lastBeatUs(): number {
+    return this.#guardian.lastBeatUs();
   }
 
   connect(daemon: Daemon, adopted: boolean): HostHello {
     this.daemon = daemon;
-    const promisedDeadtimeMs = this.lastBeatUs === 0 ? 0 : this.deadtimeMs;
-    this.deadtimeMs = Math.max(promisedDeadtimeMs, daemon.engine.transport.ownDeadtime.deadtimeMs);
     this.speech.greet(daemon.voice);
-    const guardianActed = this.acted || this.speech.isOver();
-    this.acted = false;
-    return {
+    const hello = {
       hostPid: 1,
       adopted,
       inventory: [...this.inventory.values()],
-      guardianActed,
+      guardianActed: this.acted || this.speech.isOver(),
       lastBeatUs: this.lastBeatUs,
-      promisedDeadtimeMs,
+      promisedDeadtimeMs: this.#guardian.promisedDeadtimeMs(),
     };
+    const { deadtimeMs } = daemon.engine.transport.ownDeadtime;
+    this.#guardian.greeted(deadtimeMs, guardianMarginOf(this.#machine, deadtimeMs));
+    return hello;
+  }
+
+  /** The daemon's process has ended. */
+  disconnect(): void {
+    this.daemon = undefined;
+    if (this.alive) this.#guardian.disconnected();
   }
 
   beat(): void {
     if (!this.alive) return;
     this.#machine.lastBeatUs = this.#machine.world.nowUs;
-    this.lastBeatUs = this.#machine.clock();
-    this.#silent = false;
-    this.#watchBeats();
+    this.#guardian.beat(this.#machine.clock());
   }
 
   /** The daemon knows that the guardian has acted. */
   seen(): void {
-    this.acted = false;
+    this.#guardian.seen();
   }
 
   run(operation: Operation, evidence: StartEvidence | undefined, client: Daemon): void {
@@ -107,22 +106,22 @@ export class AgentHost {
         client.operationResult({ id: operation.id, outcome, startedUs: nowUs, finishedUs: nowUs }),
       );
     };
+    if (this.alive && isStart(operation)) this.#guardian.startBegins();
     const refused = !this.alive
       ? 'unknown'
       : isStart(operation) && (this.acted || this.speech.isOver())
         ? 'failed'
         : undefined;
-    if (refused === undefined && isStart(operation)) this.#starts++;
     if (refused === undefined) this.#enqueue({ operation, evidence, client, done });
     else this.#machine.world.plan(100, () => this.#machine.runUnlessFrozen(() => done(refused)));
   }
 
   /** Found running, and left alone for now. */
   keep(operations: readonly Operation[]): void {
+    this.#guardian.startBegins();
     for (const { group, index, resource } of operations)
       if (!this.inventory.has(resource.written))
         this.inventory.set(resource.written, { group, index, resource, state: 'running', found: true });
-    this.#watchBeats();
   }
 
   /** In one go, before anything that waits. */
@@ -141,7 +140,6 @@ export class AgentHost {
   kill(): void {
     if (!this.alive) return;
     this.alive = false;
-    if (this.#watch !== undefined) this.#watch.cancelled = true;
     for (const lane of this.#lanes.values()) {
       const job = lane.current;
       if (job !== undefined) {
@@ -169,8 +167,7 @@ export class AgentHost {
 
   /** The peer counts by another deadtime. */
   counts(deadtimeMs: number): void {
-    this.deadtimeMs = deadtimeMs;
-    if (!this.#silent) this.#watchBeats();
+    this.#guardian.terms(deadtimeMs, guardianMarginOf(this.#machine, deadtimeMs));
   }
 
   /** Whether an operation on this resource is in flight. */
@@ -193,39 +190,6 @@ export class AgentHost {
     return [...this.#lanes.values()].some((lane) => lane.current !== undefined);
   }
 
-  #watchBeats(): void {
-    if (this.#watch !== undefined) this.#watch.cancelled = true;
-    const { world, lastBeatUs } = this.#machine;
-    if (lastBeatUs === undefined) return;
-    const { deadtimeMs, guardianMarginMs } = world.setup;
-    const patienceMs = this.deadtimeMs * (1 - guardianMarginMs / deadtimeMs);
-    const dueUs = lastBeatUs + this.#machine.worldUsFor(Math.round(patienceMs * usPerMs));
-    this.#watch = world.plan(dueUs - world.nowUs, () => this.#machine.runUnlessFrozen(() => this.#noBeat(lastBeatUs)));
-  }
-
-  #noBeat(expectedUs: number): void {
-    if (!this.alive || this.#machine.lastBeatUs !== expectedUs) return;
-    this.#silent = true;
-    if (this.inventory.size === 0 && !this.busy) {
-      if (this.daemon === undefined) this.speech.begin();
-      return;
-    }
-    const { world } = this.#machine;
-    this.acted = true;
-    this.speech.begin();
-    world.sometimes.count('guardian acted');
-    world.trace(this.#machine, 'guardian', () => 'no keepalive: lets go of everything');
-    this.release([...this.inventory.values()].filter((entry) => entry.resource.type === 'IPaddr'));
-    this.#killInFlight();
-    const inventory = [...this.inventory.values()];
-    // An instance together with its role, which goes first.
-    for (const group of new Set(inventory.map((entry) => instanceOf(entry.group))))
-      this.#stopGroup(group, stopAttempts, this.#starts);
-    this.speech.look();
-    const { daemon } = this;
-    daemon?.deliver('host', () => daemon.guardianActed(inventory));
-  }
-
   #speechSystem(): SpeechSystem {
     return speechSystemOf(this.#machine, {
       isAlive: () => this.alive,
@@ -246,37 +210,6 @@ export class AgentHost {
       }
       for (const job of jobs) job?.done('unknown');
     }
-  }
-
-  /** Last resource first; each is tried again and again until a daemon that knows takes over. */
-  #stopGroup(group: string, attempts: number, starts: number): void {
-    const entry = [...this.inventory.values()]
-      .filter((held) => instanceOf(held.group) === instanceOf(group))
-      .sort(
-        (left, right) =>
-          Number(left.group === instanceOf(left.group)) - Number(right.group === instanceOf(right.group)) ||
-          right.index - left.index,
-      )[0];
-    // A daemon that starts anything again has stopped everything itself before: this may be what it has just started.
-    if (entry !== undefined && attempts === 0) this.speech.gaveUp(entry.group);
-    if (entry === undefined || attempts === 0 || !this.alive || starts !== this.#starts) return this.speech.look();
-    const { index, resource } = entry;
-    const { stopTimeoutMs } = this.#machine.world.setup;
-    const operation: Operation = {
-      id: 0,
-      group: entry.group,
-      index,
-      resource,
-      action: 'stop',
-      timeoutMs: stopTimeoutMs,
-    };
-    const done = (outcome: OperationOutcome): void => {
-      if (outcome === 'done') return this.#stopGroup(group, stopAttempts, starts);
-      this.#machine.world.plan(stopRetryUs, () =>
-        this.#machine.runUnlessFrozen(() => this.acted && this.#stopGroup(group, attempts - 1, starts)),
-      );
-    };
-    this.#enqueue({ operation, evidence: undefined, client: undefined, done });
   }
 
   #enqueue(job: Job): void {

@@ -180,7 +180,7 @@ export class Machine {
     this.world.trace(this, 'exit', () => 'the daemon gives up');
     this.daemon?.end();
     this.daemon = undefined;
-    if (this.host !== undefined) this.host.daemon = undefined;
+    this.host?.disconnect();
     this.#startAgain();
   }
 
@@ -190,7 +190,7 @@ export class Machine {
     this.world.trace(this, 'fault', () => 'daemon killed');
     this.daemon.end();
     this.daemon = undefined;
-    if (this.host !== undefined) this.host.daemon = undefined;
+    this.host?.disconnect();
   }
 
   /** SIGKILL of the agent host; a living daemon starts another. */
@@ -216,7 +216,7 @@ export class Machine {
     this.daemon?.end();
     this.daemon = undefined;
     if (this.host === undefined) return;
-    this.host.daemon = undefined;
+    this.host.disconnect();
     if (!keepHost) {
       this.host.speech.fallSilent();
       this.host.kill();

@@ -7,7 +7,7 @@ import {
   guardianDeadlineUs,
   isDue,
   newTerms,
-  waitMs,
+  waitUs,
 } from '../../../src/io/agent-host/guardian-timing.ts';
 
 const at = (lastBeatUs: number, deadtimeMs = 30, marginMs = 3): GuardianClockwork => ({
@@ -46,7 +46,7 @@ it('never waits past the deadline, and less than a millisecond short of it', () 
       fc.nat(100_000_000),
       (beat, deadtime, margin, now) => {
         const clockwork = at(beat, deadtime, margin);
-        const lookUs = now + waitMs(clockwork, now) * 1000;
+        const lookUs = now + waitUs(clockwork, now);
         const deadline = guardianDeadlineUs(clockwork);
         expect(lookUs <= Math.max(now, deadline)).toBe(true);
         expect(lookUs > deadline - 1000).toBe(true);

@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { groupKey } from '../../../src/core/base/types.ts';
 import type { LettingGoTable } from '../../../src/core/config/letting-go.ts';
 import { createGuardian, type Guardian } from '../../../src/io/agent-host/guardian.ts';
+import { eventLoopTimers } from '../../../src/io/agent-host/guardian-timers.ts';
 import type { InventoryEntry, Operation, OperationResult } from '../../../src/ports/agents.ts';
 
 let guardian: Guardian;
@@ -39,25 +40,13 @@ beforeEach(() => {
   };
   guardian = createGuardian({
     clock,
-    inventory: {
-      entries: () => entries,
-      isEmpty: () => entries.length === 0,
-      entryOf: () => undefined,
-      holds: () => false,
-      statusSeenRunning: () => false,
-      reorder: () => undefined,
-      rename: () => [],
-      keep: () => undefined,
-      begin: () => undefined,
-      processStarted: () => undefined,
-      end: () => undefined,
-    },
+    timers: eventLoopTimers,
+    inventory: { entries: () => entries, isEmpty: () => entries.length === 0 },
     executor: {
       submit: finish,
       release: (operations, answer) => operations.forEach((operation) => void finish(operation, answer)),
       killInFlight: () => void deeds.push('kill'),
       isBusy: () => false,
-      busyGroups: () => new Set(),
     },
     speech: {
       begin: () => undefined,

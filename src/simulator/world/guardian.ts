@@ -1,0 +1,80 @@
+/** Connects the product's guardian (`io/agent-host/guardian.ts`) to a simulated agent host and to the time of the world. */
+
+import { createGuardian, type Guardian } from '../../io/agent-host/guardian.ts';
+import type { GuardianTimers } from '../../io/agent-host/guardian-timers.ts';
+import type { InventoryEntry, Operation, OperationOutcome, OperationResult } from '../../ports/agents.ts';
+import type { AgentHost } from './agent-host.ts';
+import type { Machine } from './machine.ts';
+
+/** The parts of the simulated agent host that only its guardian uses. */
+interface Operations {
+  submit(operation: Operation, done: (outcome: OperationOutcome) => void): void;
+  killInFlight(): void;
+}
+
+/** The margin keeps its share of the deadtime when a reload changes the deadtime. */
+export function guardianMarginOf({ world: { setup } }: Machine, deadtimeMs: number): number {
+  return Math.round((deadtimeMs * setup.guardianMarginMs) / setup.deadtimeMs);
+}
+
+export function createSimulatedGuardian(machine: Machine, host: AgentHost, operations: Operations): Guardian {
+  const { world } = machine;
+  /** The report to the daemon. It waits until the guardian has finished its step, as it would in a socket. */
+  let unsent: readonly InventoryEntry[] | undefined;
+  const sendReport = (): void => {
+    const { daemon } = host;
+    const remaining = unsent;
+    unsent = undefined;
+    if (remaining !== undefined) daemon?.deliver('host', () => daemon.guardianActed(remaining));
+  };
+  const timers: GuardianTimers = {
+    after(delayUs, run) {
+      const timer = world.plan(machine.worldUsFor(delayUs), () =>
+        machine.runUnlessFrozen(() => {
+          if (timer.cancelled || !host.alive) return;
+          run();
+          sendReport();
+        }),
+      );
+      return () => {
+        timer.cancelled = true;
+      };
+    },
+    // A simulated release takes no time, and a keepalive is reported by a direct call: there is nothing to wait for.
+    soon: (run) => run(),
+    afterReading: (run) => run(),
+  };
+  const resultOf = ({ id }: Operation, outcome: OperationOutcome): OperationResult => {
+    const nowUs = machine.clock();
+    return { id, outcome, startedUs: nowUs, finishedUs: nowUs };
+  };
+  return createGuardian({
+    clock: { nowUs: () => machine.clock() },
+    timers,
+    inventory: { entries: () => [...host.inventory.values()], isEmpty: () => host.inventory.size === 0 },
+    executor: {
+      submit: (operation, answer) => operations.submit(operation, (outcome) => answer(resultOf(operation, outcome))),
+      release(stops, answer) {
+        world.sometimes.count('guardian acted');
+        world.trace(machine, 'guardian', () => 'no keepalive: lets go of everything');
+        host.release(stops);
+        for (const stop of stops) answer(resultOf(stop, 'done'));
+      },
+      killInFlight: operations.killInFlight,
+      isBusy: () => host.busy,
+    },
+    speech: host.speech,
+    notedBeatUs: () => undefined,
+    servesAddress: ({ resource }) => resource.type === 'IPaddr',
+    stopTimeoutMs: () => world.setup.stopTimeoutMs,
+    lettingGo: () => machine.files.lettingGo,
+    log: () => undefined,
+    acted(remaining) {
+      unsent = remaining;
+    },
+    couldNotLetGo: () => undefined,
+    silent: () => undefined,
+    nothingLeft: () => host.kill(),
+    isConnected: () => host.daemon !== undefined,
+  });
+}
