@@ -26,6 +26,7 @@ import type { NodeCommand } from '../core/node/events.ts';
 import type { FenceProof } from '../core/node/evidence.ts';
 import type { FencingRule } from '../core/node/fencing/fencing-word.ts';
 import type { UnmanagedGroup } from '../core/node/groups/vocabulary.ts';
+import type { UnmanagedAtPeer } from '../core/node/holdings/report-state.ts';
 import type { FailoverRecord } from '../core/node/milestones.ts';
 import type { GuardianVoice } from '../core/transport/guardian-state.ts';
 import type { Message } from '../core/transport/message.ts';
@@ -94,6 +95,7 @@ export interface LeftBehind {
   readonly splitGroups: readonly string[];
   readonly stuckAtPeer: readonly string[];
   readonly unmanaged: readonly UnmanagedGroup[];
+  readonly unmanagedAtPeer?: UnmanagedAtPeer;
   readonly crmFailures?: readonly OwnFailure[];
   readonly fencedPeer: FenceProof | undefined;
   readonly fencingRule: FencingRule | undefined;
@@ -350,6 +352,7 @@ export function createDriver(engine: Engine, ports: DriverPorts): Driver {
           splitGroups,
           stuckAtPeer,
           unmanaged,
+          ...(left.unmanagedAtPeer === undefined ? {} : { unmanagedAtPeer: left.unmanagedAtPeer }),
           ...(left.crmFailures === undefined ? {} : { crmFailures: left.crmFailures }),
           ...(fencedPeer === undefined ? {} : { fencedPeer }),
           ...(left.fencingRule === undefined ? {} : { fencingRule: left.fencingRule }),

@@ -11,6 +11,8 @@ import type { OwnFailure } from '../core/node/crm/crm-state.ts';
 import type { FenceProof } from '../core/node/evidence.ts';
 import type { FencingRule } from '../core/node/fencing/fencing-word.ts';
 import type { UnmanagedGroup } from '../core/node/groups/vocabulary.ts';
+import type { UnmanagedAtPeer } from '../core/node/holdings/report-state.ts';
+import { unmanagedAtPeerFile } from '../core/node/holdings/unmanaged-at-peer.ts';
 import type { PersistedPeer } from '../core/transport/settings.ts';
 import type { Disk } from '../ports/disk.ts';
 import type { DurableRecords } from './driver.ts';
@@ -36,6 +38,7 @@ export interface WrittenDown {
   readonly splitGroups: readonly string[];
   readonly stuckAtPeer: readonly string[];
   readonly unmanaged: readonly UnmanagedGroup[];
+  readonly unmanagedAtPeer?: UnmanagedAtPeer;
   readonly crmFailures: readonly OwnFailure[];
   readonly fencedPeer: FenceProof | undefined;
   readonly fencingRule: FencingRule | undefined;
@@ -90,6 +93,8 @@ export function* readRecords(bootId: string): Generator<string, Result<WrittenDo
   if (!stuck.ok) return stuck;
   const unmanaged = meant(unmanagedFile, yield unmanagedFile, unmanagedIn);
   if (!unmanaged.ok) return unmanaged;
+  const atPeer = meant(unmanagedAtPeerFile, yield unmanagedAtPeerFile, unmanagedAtPeerIn);
+  if (!atPeer.ok) return atPeer;
   const failures = meant(crmFailuresFile, yield crmFailuresFile, failuresIn);
   if (!failures.ok) return failures;
   const fenced = meant(fencedPeerFile, yield fencedPeerFile, fencedIn);
@@ -107,6 +112,7 @@ export function* readRecords(bootId: string): Generator<string, Result<WrittenDo
     splitGroups: split.value?.groups ?? [],
     stuckAtPeer: stuck.value?.groups ?? [],
     unmanaged: unmanaged.value?.bootId === bootId ? unmanaged.value.unmanaged : [],
+    ...(atPeer.value === undefined ? {} : { unmanagedAtPeer: atPeer.value }),
     crmFailures: failures.value?.bootId === bootId ? failures.value.failures : [],
     fencedPeer: fenced.value?.bootId === bootId ? stillOff(fenced.value.fenced, persistedPeers) : undefined,
     fencingRule: rule.value,
@@ -187,6 +193,13 @@ function unmanagedIn(content: unknown): { bootId: unknown; unmanaged: UnmanagedG
   const isText = (entry: Record<string, unknown>): boolean =>
     ['group', 'who', 'at'].every((name) => typeof entry?.[name] === 'string');
   return unmanaged.every(isText) ? { bootId, unmanaged: unmanaged as UnmanagedGroup[] } : undefined;
+}
+
+function unmanagedAtPeerIn(content: unknown): UnmanagedAtPeer | undefined {
+  const { node, others } = (content ?? {}) as Record<string, unknown>;
+  const [held, free] = [groupsIn(content), groupsIn({ groups: others })];
+  if (typeof node !== 'string' || held === undefined || free === undefined) return undefined;
+  return { node, groups: held.groups, others: free.groups };
 }
 
 function failuresIn(content: unknown): { bootId: unknown; failures: OwnFailure[] } | undefined {

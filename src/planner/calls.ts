@@ -5,14 +5,14 @@ import { parseBoolean, parseDurationMs } from '../core/cib/values.ts';
 import type { CrmConfiguration, CrmResource } from '../core/config/crm-configuration.ts';
 import { readFacts } from '../core/policy/facts/facts.ts';
 import { Reading } from '../core/policy/facts/reading.ts';
-import type { Environment } from '../core/policy/model.ts';
+import type { Environment, Facts } from '../core/policy/model.ts';
 import type { AgentCall, ConfiguredFencing } from '../ports/planner.ts';
 import { type AgentName, agentOf, templateOf } from './agent-of.ts';
 import { clonedAddress } from './cloned-address.ts';
 import { type PreparedFencing, prepareFencing } from './fence-devices.ts';
 import { prepareOperations } from './operations.ts';
 import { groundsOf, stopsFirst } from './stop-order.ts';
-import { type Copy, copiesOf, isUndecided, roleKey } from './things.ts';
+import { type Copy, copiesOf, isUndecided, primitiveFor, roleKey } from './things.ts';
 
 export interface Prepared {
   readonly configuration: CrmConfiguration;
@@ -44,6 +44,9 @@ export function prepare(cib: Cib, digest: string, node: string, environment: Pre
   const { fencing, leftOut: withoutProof } = prepareFencing(reading, node);
   const leftOut: Prepared['leftOut'][number][] = [...withoutProof];
 
+  const resting = nodesInMaintenance(facts);
+  const isInMaintenance = options.maintenance || resting.includes(node);
+  const managed: string[] = [];
   const holders = holdersOf(cib);
   const withinOf = (primitive: string, id: string): readonly string[] => [
     ...(id === primitive ? [] : [primitive]),
@@ -67,8 +70,9 @@ export function prepare(cib: Cib, digest: string, node: string, environment: Pre
     const isWatched = !options.maintenance && parseBoolean(meta.get('maintenance')) !== true;
     const { times, promotedTimes, operations } = prepareOperations(primitive, template, reading, isWatched);
     calls[call] = { resource: id, ...agent, parameters, told: { ...onNode, ...copy?.told }, operations };
-    const isRested = parseBoolean(attributes.get('maintenance')) === true;
-    const isUnmanaged = !isWatched || isRested || parseBoolean(meta.get('is-managed')) === false;
+    const isManaged = isWatched && parseBoolean(meta.get('is-managed')) !== false && !isUnmanagedByRule(facts, id);
+    if (isManaged) managed.push(id, ...(copy?.role === undefined ? [] : [roleKey(id)]));
+    const isUnmanaged = !isManaged || isInMaintenance;
     const targetRole = meta.get('target-role')?.toLowerCase() ?? '';
     const failureTimeoutMs = parseDurationMs(meta.get('failure-timeout')) || undefined;
     const within = withinOf(primitive.id, id);
@@ -124,11 +128,14 @@ export function prepare(cib: Cib, digest: string, node: string, environment: Pre
   const sooner = stopsFirst(facts, known);
   const grounds = groundsOf(facts, known);
   const lettingGo = Object.fromEntries(
-    resources.map(({ id, stopTimeoutMs: timeoutMs }) => {
+    resources.map(({ id, stopTimeoutMs: timeoutMs, isUnmanaged }) => {
       const restsOn = grounds.get(id);
-      return [id, { after: sooner.get(id) ?? [], timeoutMs, ...(restsOn === undefined ? {} : { restsOn }) }];
+      const more = { ...(restsOn === undefined ? {} : { restsOn }), ...(isUnmanaged ? { isUnmanaged } : {}) };
+      return [id, { after: sooner.get(id) ?? [], timeoutMs, ...more }];
     }),
   );
+  const isClusterWide = options.maintenance || (resources.length > 0 && managed.length === 0);
+  const maintenance = { isClusterWide, nodes: resting, ...(isInMaintenance ? { onlyHere: managed } : {}) };
   const isStartFailureFatal = isTrue(reading, 'start-failure-is-fatal');
   return {
     configuration: {
@@ -138,7 +145,8 @@ export function prepare(cib: Cib, digest: string, node: string, environment: Pre
       isStartFailureFatal,
       lettingGo,
       noQuorumPolicy: options.noQuorumPolicy,
-      ...(options.stopRemovedResources ? {} : { keepsRemoved: true }),
+      ...(options.stopRemovedResources && !isInMaintenance ? {} : { keepsRemoved: true }),
+      ...(isClusterWide || resting.length > 0 ? { maintenance } : {}),
       ...(options.shutdownLock ? { locksOnShutdown: true } : {}),
     },
     calls,
@@ -160,6 +168,13 @@ function parametersOn(reading: Reading, sets: readonly NvSet[]): unknown {
   const pairs = [...reading.pairs(found)].map(([name, value]) => ({ name, value }));
   return pairs.sort((one, other) => compareText(one.name, other.name));
 }
+
+const nodesInMaintenance = ({ nodes, options }: Facts): string[] =>
+  nodes.flatMap(({ name, maintenance }) => (maintenance || options.maintenance ? [name] : []));
+
+/** The scheduler also evaluates defaults that a rule selects by agent. */
+const isUnmanagedByRule = (facts: Facts, id: string): boolean =>
+  ['maintenance', 'is-managed'].includes(primitiveFor(facts, id)?.options.unmanaged?.rule ?? '');
 
 /** Groups and clones by what is in them. */
 function holdersOf({ configuration }: Cib): ReadonlyMap<string, readonly string[]> {

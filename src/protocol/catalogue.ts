@@ -17,6 +17,7 @@ import { crmWords } from './catalogue/crm.ts';
 import { fencingWords } from './catalogue/fencing.ts';
 import { keyWords } from './catalogue/keys.ts';
 import { linkWords } from './catalogue/links.ts';
+import { maintenanceWords } from './catalogue/maintenance.ts';
 import { migrationWords } from './catalogue/migration.ts';
 import { monitoringWords } from './catalogue/monitoring.ts';
 import { nodeWords } from './catalogue/node.ts';
@@ -57,6 +58,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, ProblemW
   'Writing resource agents': agentKitWords,
   'Programs, watchdog and log': serviceWords,
   Monitoring: monitoringWords,
+  Maintenance: maintenanceWords,
   'Files and clock': storageWords,
   Configuration: configurationWords,
   'Changing the configuration': reconfigurationWords,

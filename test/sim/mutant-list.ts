@@ -672,8 +672,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'told twice of a pause, a node stops twice what it is stopping',
     file: 'src/core/node/host-events.ts',
-    find: "const sleepers = state.groups.filter((group) => !again || group.letter !== 'p');",
-    replace: 'const sleepers = again ? state.groups : [...state.groups];',
+    find: "const sleepers = others.filter((group) => !again || group.letter !== 'p');",
+    replace: 'const sleepers = again ? others : [...others];',
     scenario: 'guardian-acted-daemon-stopped',
   },
   {

@@ -31,7 +31,7 @@ export interface CrmResource {
   readonly address?: string;
   /** Of an address that both nodes answer: one part of it, as `CLUSTERIP` has it in haresources. */
   readonly clusterAddress?: string;
-  /** Maintenance, or `is-managed=false`: what runs of it when the daemon starts is not touched either. */
+  /** Maintenance, or `is-managed=false`: the resource keeps running when the daemon stops, crashes or stalls. */
   readonly isUnmanaged?: true;
   /** By `target-role` it is to run nowhere, or to have no such role. */
   readonly isSwitchedOff?: true;
@@ -68,6 +68,23 @@ export interface CrmConfiguration {
   readonly keepsRemoved?: true;
   /** `shutdown-lock=true`: what ran on a node that was shut down waits for it. */
   readonly locksOnShutdown?: true;
+  /** Absent when no node is in maintenance and at least one resource is managed. */
+  readonly maintenance?: CrmMaintenance;
+}
+
+export interface CrmMaintenance {
+  /** The cluster manages nothing: `maintenance-mode=true`, or every resource is unmanaged. */
+  readonly isClusterWide: boolean;
+  /** The nodes that are in maintenance. Maintenance mode counts for both. */
+  readonly nodes: readonly string[];
+  /** Present when this node is in maintenance: the resources that are unmanaged for no other reason. */
+  readonly onlyHere?: readonly string[];
+}
+
+/** On a node in maintenance, a resource that was removed from the configuration is unmanaged too. */
+export function isUnmanagedIn(configuration: CrmConfiguration, id: string): boolean {
+  const resource = crmResource(configuration, id);
+  return resource === undefined ? configuration.maintenance?.onlyHere !== undefined : resource.isUnmanaged === true;
 }
 
 const indexes = new WeakMap<CrmConfiguration, ReadonlyMap<string, CrmResource>>();

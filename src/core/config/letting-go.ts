@@ -8,6 +8,8 @@ export interface LettingGo {
   readonly timeoutMs: number;
   /** These must run on the same node before it does. */
   readonly restsOn?: readonly string[];
+  /** The resource is in maintenance or has `is-managed=false`, so it is left running. */
+  readonly isUnmanaged?: true;
 }
 
 export type LettingGoTable = Readonly<Record<string, LettingGo>>;

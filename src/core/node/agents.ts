@@ -36,6 +36,8 @@ export interface Operation {
   readonly told?: Readonly<Record<string, string>>;
   /** `status` after a failed stop: what does not run is off the host's record then, without another stop. */
   readonly endsHold?: true;
+  /** With `keep`: the gate has accepted a resource that was found running, and no start follows. */
+  readonly isAdopted?: true;
   /** `status` that comes again and again: how often. Absent: a single question whether it runs (a probe). */
   readonly intervalMs?: number;
 }
@@ -103,6 +105,8 @@ export interface InventoryEntry {
   readonly wasRunning?: boolean;
   /** Found running by a daemon that has not decided yet what becomes of it. */
   readonly found?: boolean;
+  /** Set in what the host tells the daemon: the resource is unmanaged, and the guardian leaves it running. */
+  readonly isLeftRunning?: true;
 }
 
 /** What was started as the group `from` belongs to another one from now on, and goes on. */

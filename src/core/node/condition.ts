@@ -7,9 +7,11 @@
 import type { Problem } from '../base/result.ts';
 import { crmResource, instanceOf } from '../config/crm-configuration.ts';
 import type { GroupState } from './groups/group-state.ts';
+import { runsUnconfirmed } from './groups/maintenance.ts';
 import { servesAs } from './groups/other-first-word.ts';
 import { statementOf } from './holdings/facts.ts';
 import { isHeld } from './holdings/letters.ts';
+import { mayRunUnmanagedAtPeer } from './holdings/unmanaged-at-peer.ts';
 import { isClassic, type NodeState, stageOf } from './state.ts';
 
 /** `down`: at least one group serves nobody, as far as this node knows. `degraded`: everything serves, and something is wrong. */
@@ -43,7 +45,7 @@ function troubleWith(state: NodeState, group: GroupState): Trouble | undefined {
   });
   const letter = group.letter;
   const statement = state.peer.presence === 'up' && state.peer.fresh ? statementOf(state, group) : undefined;
-  if (letter === 'r') return troubleHere(state, group, say);
+  if (letter === 'r' || runsUnconfirmed(state, group)) return troubleHere(state, group, say);
   // A real Heartbeat says what it holds by class, and nothing of a start or a stop.
   if (statement?.letter === 'r')
     return statement.served === false ? say('down', 'condition-unreachable', { node: peer }) : undefined;
@@ -62,6 +64,7 @@ function troubleWith(state: NodeState, group: GroupState): Trouble | undefined {
   if (isHeld(letter)) return say('down', `condition-${letter === 's' ? 'starting' : 'stopping'}`, { node: self });
   if (statement !== undefined && isHeld(statement.letter))
     return say('down', `condition-${statement.letter === 's' ? 'starting' : 'stopping'}`, { node: peer });
+  if (mayRunUnmanagedAtPeer(state, group)) return say('degraded', 'condition-left-running', { peer });
   if (crmResource(state.options.crm, key)?.isSwitchedOff === true) return undefined;
   const former = servesAs(state, group);
   if (former !== undefined) return say('degraded', 'condition-other-name', { former });

@@ -15,6 +15,7 @@ import type { FenceProof } from './evidence.ts';
 import type { FencingRule } from './fencing/fencing-word.ts';
 import type { FenceAction, FenceOutcome, FencePower } from './fencing/settings.ts';
 import type { StandbyScope, UnmanagedGroup } from './groups/vocabulary.ts';
+import type { UnmanagedAtPeer } from './holdings/report-state.ts';
 import type { NodeSettings } from './settings.ts';
 
 export type NodeEvent =
@@ -33,6 +34,8 @@ export type NodeEvent =
       readonly splitGroups?: readonly string[];
       /** Groups that an earlier daemon of this boot was told to keep its hands off. */
       readonly unmanaged?: readonly UnmanagedGroup[];
+      /** The unmanaged resources that the peer last held, in this boot or an earlier one. */
+      readonly unmanagedAtPeer?: UnmanagedAtPeer;
       /** No daemon was ever started here. */
       readonly firstStart?: boolean;
       /** No daemon here has ever heard the peer. */

@@ -20,14 +20,17 @@ import { askAgain, forgetFound, foundResult, lookFor } from './groups/found.ts';
 import { type GroupState, isListSettled } from './groups/group-state.ts';
 import { adoptInventory, groupResult, sendToGroup } from './groups/groups.ts';
 import { findLeftovers } from './groups/leftovers.ts';
+import { isUnmanaged, staysRunning } from './groups/maintenance.ts';
 import { adoptMarks, adoptStuck } from './groups/marks.ts';
 import { checkResult } from './groups/monitor.ts';
 import { underPresentNames } from './groups/new-names.ts';
 import { parametersResult } from './groups/new-parameters.ts';
 import { adoptOrder } from './groups/removed.ts';
+import { reprobe } from './groups/reprobe.ts';
 import { adoptUnmanaged } from './groups/unmanage.ts';
 import { forgetStatements } from './holdings/facts.ts';
 import { isHeld } from './holdings/letters.ts';
+import { adoptUnmanagedAtPeer } from './holdings/unmanaged-at-peer.ts';
 import type { Manager } from './manager.ts';
 import { sendToLife, waitForPeer } from './membership/life.ts';
 import { renewed } from './membership/refused-life.ts';
@@ -52,6 +55,8 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
     adoptInventory(state, group, event.hello.inventory);
     const isSticky = event.stickyStopFailures.includes(group.configuration.key);
     if (event.hello.inventoryLost === true && group.letter === '-') mayRun(state, group, 'its record is damaged');
+    else if (!isSticky && isLeftRunning(state, group, event.hello, byHand))
+      lookFor(state, group, entriesOf(group, event.hello));
     else if (!isSticky && (isOpen(state, group, event.hello) || isDoubtful(group))) {
       if (renamed.has(group.key)) group.isNew = false;
       lookFor(state, group, entriesOf(group, event.hello));
@@ -63,7 +68,10 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
     }
   }
   adoptMarks(state, event.takenOnSilence?.map(nameNow) ?? []);
-  if (event.hello.adopted) adoptAttributes(state, event.attributes ?? []);
+  // Agents set promotion scores when they start a resource, and an unmanaged one is not started again.
+  if (event.hello.adopted || inventory.some(({ group }) => isUnmanaged(state, { key: group })))
+    adoptAttributes(state, event.attributes ?? []);
+  adoptUnmanagedAtPeer(state, event.unmanagedAtPeer);
   adoptFailures(state, event.crmFailures ?? [], event.hello.adopted);
   adoptStuck(state, event.stuckAtPeer ?? []);
   adoptUnmanaged(state, event.unmanaged ?? [], nameNow);
@@ -111,6 +119,17 @@ function isOpen(state: NodeState, group: NodeState['groups'][number], hello: Hos
   return hasRun(entries);
 }
 
+/** An unmanaged resource outlives daemon and agent host, and is probed however short the gap was. */
+function isLeftRunning(state: NodeState, group: GroupState, hello: HostHello, byHand: ReadonlySet<string>): boolean {
+  const entries = entriesOf(group, hello);
+  if (entries.length === 0 || group.letter === 'f' || byHand.has(group.key) || !isUnmanaged(state, group)) return false;
+  return !hello.guardianActed || !isStoppedByGuardian(group, entries);
+}
+
+/** The guardian of an older release, or one that did not know of the maintenance yet, stops unmanaged resources too. */
+const isStoppedByGuardian = ({ key }: GroupState, inventory: readonly InventoryEntry[]): boolean =>
+  inventory.some(({ group, isLeftRunning }) => group === key && isLeftRunning !== true);
+
 const hasRun = (entries: readonly InventoryEntry[]): boolean =>
   entries.every((entry) => entry.state === 'running' || entry.wasRunning === true);
 
@@ -154,8 +173,8 @@ export function hostReady(state: NodeState, hello: HostHello): void {
   endAlarm(state, 'host-lost');
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'host-ready', fields: { pid: hello.hostPid } } });
   if (hello.guardianActed) {
-    pause(state, undefined);
-    return;
+    pause(state, undefined, hello.inventory);
+    return askAgain(state);
   }
   const { inventory } = underPresentNames(state, hello.inventory);
   for (const group of state.groups) if (group.found === undefined) reconcile(state, group, inventory);
@@ -168,9 +187,9 @@ export function ownPause(state: NodeState, event: EventOf<'ownPause'>): void {
 }
 
 /** The guardian found the daemon stalled and let everything go: the same as a pause, seen from the other side. */
-export function guardianActed(state: NodeState, _inventory: readonly InventoryEntry[]): void {
+export function guardianActed(state: NodeState, inventory: readonly InventoryEntry[]): void {
   raiseAlarm(state, { code: 'guardian-acted', fields: {} });
-  pause(state, undefined);
+  pause(state, undefined, inventory);
 }
 
 /** Found after a start that could not wait: an alarm, not a reason to stop (the other may be the dead peer's ghost). */
@@ -190,7 +209,9 @@ export function addressConflict(state: NodeState, conflict: AddressConflict): vo
  */
 export function settlePaused(state: NodeState): void {
   if (!state.rejoinDue || state.rejoinAsked || stageOf(state) === 'left') return;
-  if (state.groups.some((group) => isHeld(group.letter) && group.letter !== 'f')) return;
+  const isStopping = ({ letter, found }: GroupState): boolean =>
+    isHeld(letter) && letter !== 'f' && found === undefined;
+  if (state.groups.some(isStopping)) return;
   state.rejoinAsked = true;
   state.effects.push({ type: 'rejoin' });
 }
@@ -228,20 +249,25 @@ export function fencedAlive(state: NodeState): boolean {
   return true;
 }
 
-function pause(state: NodeState, gapMs: number | undefined): void {
+function pause(state: NodeState, gapMs: number | undefined, inventory: readonly InventoryEntry[] = []): void {
   const { deadtimeMs } = state.options;
   standDown(
     state,
     gapMs === undefined ? { code: 'guardian-acted', fields: {} } : { code: 'own-pause', fields: { gapMs, deadtimeMs } },
+    inventory,
   );
 }
 
-function standDown(state: NodeState, message: Problem): void {
+/** Unmanaged resources are probed instead of stopped. The next incarnation keeps them only if the gate permits it. */
+function standDown(state: NodeState, message: Problem, inventory: readonly InventoryEntry[] = []): void {
   const again = state.rejoinDue;
-  for (const group of state.groups) forgetFound(state, group);
+  const stays = (group: GroupState): boolean => staysRunning(state, group) && !isStoppedByGuardian(group, inventory);
+  const [staying, others] = [state.groups.filter(stays), state.groups.filter((group) => !stays(group))];
+  for (const group of others) forgetFound(state, group);
+  for (const group of staying) reprobe(state, group);
   state.rejoinDue = true;
   // Told twice (by the clock and by the guardian), what is being stopped already goes on being stopped.
-  const sleepers = state.groups.filter((group) => !again || group.letter !== 'p');
+  const sleepers = others.filter((group) => !again || group.letter !== 'p');
   releaseAddresses(state, sleepers);
   state.effects.push({ type: 'log', level: 'critical', message });
   sendToLife(state, { type: 'paused' });

@@ -1,6 +1,7 @@
 /**
  * Graceful stop. The manager lets go of everything; then the node says goodbye. A group that cannot be stopped keeps it in
- * the cluster: leaving would let the peer start the group a second time (S9).
+ * the cluster: leaving would let the peer start the group a second time (S9). Resources that the configuration leaves
+ * unmanaged keep running, and the goodbye carries the report that names them (S21).
  */
 
 import { advance } from '../base/machine.ts';
@@ -8,9 +9,12 @@ import { arm } from '../base/timers.ts';
 import { usPerMs } from '../base/types.ts';
 import { messageOf } from '../transport/message.ts';
 import { hasAlarm, raiseAlarm } from './alarms.ts';
+import type { GroupState } from './groups/group-state.ts';
+import { staysRunning } from './groups/maintenance.ts';
 import { mayRunHere } from './groups/migration.ts';
 import type { Manager } from './manager.ts';
 import { lifeMachine } from './membership/life-machine.ts';
+import { presentReport } from './publish.ts';
 import { isClassic, type NodeState, stageOf } from './state.ts';
 
 /** `shutdone` is said more than once: it cannot be asked for again after this process is gone. */
@@ -33,13 +37,18 @@ export function stopRequested(state: NodeState): void {
 export function settleLeaving(state: NodeState, manager: Manager): void {
   if (stageOf(state) !== 'leaving') return;
   manager.leave(state);
-  const held = state.groups.filter(mayRunHere);
+  const held = state.groups.filter((group) => mayRunHere(group) && !isLeftRunning(state, group));
   if (held.length > 0) {
     if (held.every((group) => group.letter === 'f')) refuseToLeave(state, held[0]?.configuration.key ?? '');
     return;
   }
   state.life = advance<undefined, typeof lifeMachine>(lifeMachine, state.life, { type: 'emptied' }).snapshot;
-  sayShutdone(state);
+  const groups = state.groups.filter(mayRunHere).map(({ key }) => key);
+  if (groups.length > 0) {
+    const message = { code: 'left-running', fields: { groups: groups.join(' ') } };
+    state.effects.push({ type: 'log', level: 'notice', message });
+  }
+  sayShutdone(state, manager);
   const besideHeartbeat = isClassic(state) && state.peer.presence === 'up';
   const pausesMs = besideHeartbeat ? lingerBesideHeartbeatMs : lingerMs;
   for (const [index, afterMs] of pausesMs.entries()) {
@@ -48,13 +57,19 @@ export function settleLeaving(state: NodeState, manager: Manager): void {
   }
 }
 
-export function linger(state: NodeState, name: string): void {
-  if (!isClassic(state)) sayShutdone(state);
+/** An open probe is waited for: the resource may turn out not to run here. */
+const isLeftRunning = (state: NodeState, group: GroupState): boolean =>
+  staysRunning(state, group) && (group.found === undefined || group.found.told);
+
+export function linger(state: NodeState, name: string, manager: Manager): void {
+  if (!isClassic(state)) sayShutdone(state, manager);
   if (name === lastLinger) state.effects.push({ type: 'exit', code: 0, keepHost: false });
 }
 
-function sayShutdone(state: NodeState): void {
-  state.effects.push({ type: 'send', message: messageOf('shutdone', { st: 'dead' }) });
+function sayShutdone(state: NodeState, manager: Manager): void {
+  const { fields } = messageOf('shutdone', { st: 'dead' });
+  const report = state.groups.some(mayRunHere) ? presentReport(state, manager) : [];
+  state.effects.push({ type: 'send', message: { fields: [...fields, ...report] } });
 }
 
 function refuseToLeave(state: NodeState, group: string): void {

@@ -27,6 +27,7 @@ export function protectionOf(state: NodeState): ProtectionView {
     fields: { ...fields, ...more },
   });
   if (options.unmanaged) return cannot('protection-crm-mode');
+  if (options.crm?.maintenance?.isClusterWide === true) return cannot('protection-maintenance');
   if (peer.presence === 'never' || peer.presence === 'silent') return alone(state, cannot);
   if (peer.presence === 'left') return cannot('protection-peer-left');
   if (peer.deafSinceUs !== undefined) return cannot('protection-peer-deaf');

@@ -13,6 +13,7 @@ import { isAddress } from './groups/addresses.ts';
 import { saidLists } from './groups/claims.ts';
 import { foundWord } from './groups/found.ts';
 import type { GroupState } from './groups/group-state.ts';
+import { staysRunning } from './groups/maintenance.ts';
 import { claimOf, heldClass } from './haresources/claim.ts';
 import { isSameCrmWord } from './holdings/crm-word.ts';
 import { unpublished } from './holdings/holding.ts';
@@ -42,6 +43,12 @@ export function publish(state: NodeState, manager: Manager): void {
   const immediately = isElse || status !== state.statusSent || !(isPassing || isLookingAround(state));
   if (isDue) advertise(state, status, ack, fields, immediately);
   if ((changed && !isPassing) || isClassic(state)) sayResource(state, fields);
+}
+
+/** The report as it is now, for a message that must not be read without it. */
+export function presentReport(state: NodeState, manager: Manager): Field[] {
+  takeReport(state, manager.word(state));
+  return encodeReport(state.reportSaid!, { version: state.reportVersion, ack: state.peer.report?.version ?? 0 });
 }
 
 /** The report is put together anew; true: it says something else than the last one. */
@@ -78,6 +85,7 @@ function isStillTrue(state: NodeState, word: CrmWord | undefined): boolean {
     if (statement.letter !== groups[at]!.letter || statement.marked !== marked || isUnsaid(groups[at]!)) return false;
     if (statement.served !== servedHere(state, groups[at]!)) return false;
     if (statement.found !== foundWord(groups[at]!)) return false;
+    if ((statement.staysRunning === true) !== staysRunning(state, groups[at]!)) return false;
     if ((statement.unmanaged === true) !== (unmanaged !== undefined) || statement.resources !== lists?.[at])
       return false;
   }
@@ -168,6 +176,7 @@ function statementFor(state: NodeState, group: GroupState, resources: GroupState
   const served = servedHere(state, group);
   const found = foundWord(group);
   if (group.unmanaged !== undefined) statement.unmanaged = true;
+  if (staysRunning(state, group)) statement.staysRunning = true;
   if (served !== undefined) statement.served = served;
   if (found !== undefined) statement.found = found;
   if (resources !== undefined) statement.resources = resources;

@@ -37,6 +37,7 @@ import { sendToGroup } from './groups/groups.ts';
 import { recordMarks, writeRecordsAgain } from './groups/marks.ts';
 import { lookAgain, settleMonitoring } from './groups/monitor.ts';
 import { reconfigure, settleResources } from './groups/reconfigure.ts';
+import { reprobeManagedAgain } from './groups/reprobe.ts';
 import { announceAnew, peerGone, settleGroups } from './groups/settle.ts';
 import { settleDisputes } from './groups/split.ts';
 import { recordUnmanaged, settleUnmanaged } from './groups/unmanage.ts';
@@ -47,6 +48,7 @@ import { settleClassicPeer } from './haresources/heartbeat3/join.ts';
 import { readClassicMessage } from './haresources/heartbeat3/messages.ts';
 import { settleClassicSplit } from './haresources/heartbeat3/split.ts';
 import { guardianSaid, settleGuardian } from './holdings/guardian-said.ts';
+import { recordUnmanagedAtPeer } from './holdings/unmanaged-at-peer.ts';
 import {
   addressConflict,
   boot,
@@ -118,6 +120,7 @@ export function stepInFull(state: NodeState, event: NodeEvent): NodeEffect[] {
   publish(state, manager);
   recordMarks(state);
   recordUnmanaged(state);
+  recordUnmanagedAtPeer(state);
   recordFailures(state);
   recordProof(state);
   recordRule(state);
@@ -208,10 +211,13 @@ function take(state: NodeState, event: NodeEvent, manager: Manager): void {
       return rejoined(state, event.generation);
     case 'command':
       return runCommand(state, event, manager);
-    case 'reconfigure':
+    case 'reconfigure': {
+      const before = state.options.crm;
       keepRule(state);
       reconfigure(state, event.settings);
+      reprobeManagedAgain(state, before);
       return fenceDevicesChanged(state);
+    }
     case 'stopRequested':
       return stopRequested(state);
     default:
@@ -268,7 +274,7 @@ function message(state: NodeState, event: Extract<NodeEvent, { type: 'message' }
   }
   clientMessage(state, event);
   if (type === 'addnode' || type === 'delnode') noteNodeList(state, event.message);
-  if (type === 'shutdone' && peerLeft(state)) peerGone(state);
+  if (type === 'shutdone' && peerLeft(state, event.message)) peerGone(state);
   ipfailMessage(state, event.message);
   dopdMessage(state, event.message);
   if (type !== 'status') return;
@@ -292,7 +298,7 @@ function timer(state: NodeState): void {
     } else if (name === 'write again') {
       writeRecordsAgain(state);
     } else if (name.startsWith('linger')) {
-      linger(state, name);
+      linger(state, name, managerOf(state));
     } else if (name.startsWith('retry ')) {
       const group = groupNamed(state, name.slice('retry '.length));
       if (group !== undefined) sendToGroup(state, group, { type: 'retry' });

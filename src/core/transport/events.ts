@@ -97,6 +97,8 @@ export type PeerEvent =
       readonly number: number;
       readonly certain: boolean;
       readonly holds: readonly GuardianHold[];
+      /** Unmanaged resources that the guardian leaves running. They are not among `holds`. */
+      readonly unmanaged?: readonly string[];
     }
   /** This node did not send for longer than its own deadtime: release before anything else is believed. */
   | { readonly type: 'ownPause'; readonly nowUs: Microseconds; readonly gapUs: Microseconds }

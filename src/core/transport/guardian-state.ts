@@ -22,6 +22,8 @@ export interface GuardianVoice {
 export interface GuardianHold {
   readonly letter: 'p' | 'f';
   readonly key: string;
+  /** With `p`: the resource is unmanaged and is left running. An older release reads only the letter, and waits. */
+  readonly isUnmanaged?: true;
 }
 
 /** The voice as last given, with what it was made from. */

@@ -5,6 +5,7 @@
  *
  *   NS_pbguard  pbinc: the incarnation that is over, pbnum: grows with every word, pbhold: `p:GROUP` still being stopped,
  *               `f:GROUP` its stop failed, `p:*` anything may still run. What is not listed is stopped, and stays so.
+ *               pbunm: one character for each entry of pbhold, `y` for an unmanaged resource that is left running.
  *
  * A word speaks of one incarnation, by its random name, and ends it: nothing that comes from it later is believed. It is
  * void once a newer one was heard of. Only who could have heard the daemon takes it at its word: to a node that was restarted
@@ -75,6 +76,9 @@ export function guardianWord(
       { name: 'pbinc', value: voice.incarnation },
       { name: 'pbnum', value: number.toString(16) },
       { name: 'pbhold', value: holds.map(({ letter, key }) => `${letter}:${key}`).join(' ') },
+      ...(holds.some(({ isUnmanaged }) => isUnmanaged)
+        ? [{ name: 'pbunm', value: holds.map(({ isUnmanaged }) => (isUnmanaged ? 'y' : '.')).join('') }]
+        : []),
       { name: 'src', value: voice.node },
       { name: 'srcuuid', value: bytesFromHex(voice.uuid) },
       { name: 'hg', value: voice.generation.toString(16) },
@@ -140,6 +144,7 @@ interface Word {
   readonly incarnation: string;
   readonly number: number;
   readonly holds: readonly GuardianHold[];
+  readonly unmanaged: readonly string[];
 }
 
 /** It may be a recording: each word counts once, and all that it can do is to keep us waiting. */
@@ -159,7 +164,7 @@ function hearsay(turn: Turn, peer: PeerState, packet: VerifiedPacket, word: Word
 
 function say(turn: Turn, peer: PeerState, packet: VerifiedPacket, word: Word, certain: boolean): void {
   const { generation } = packet;
-  const { incarnation, number, holds } = word;
+  const { incarnation, number, holds, unmanaged } = word;
   const { nowUs } = turn;
   const said = {
     type: 'guardianSaid',
@@ -170,6 +175,7 @@ function say(turn: Turn, peer: PeerState, packet: VerifiedPacket, word: Word, ce
     number,
     certain,
     holds,
+    ...(unmanaged.length === 0 ? {} : { unmanaged }),
   } as const;
   turn.effects.push({ type: 'toNode', event: said });
 }
@@ -185,7 +191,13 @@ function readWord(message: Message): Word | undefined {
     ({ letter, key, colon }) => (letter === 'p' || letter === 'f') && colon === ':' && key !== '',
   );
   if (!isSound || holds.length > holdsMax) return undefined;
-  return { incarnation, number, holds: holds.map(({ letter, key }) => ({ letter: letter as 'p' | 'f', key })) };
+  const marks = textOf(message, 'pbunm') ?? '';
+  return {
+    incarnation,
+    number,
+    holds: holds.flatMap(({ letter, key }, at) => (marks[at] === 'y' ? [] : [{ letter: letter as 'p' | 'f', key }])),
+    unmanaged: holds.flatMap(({ key }, at) => (marks[at] === 'y' ? [key] : [])),
+  };
 }
 
 /** For keepalives. */

@@ -21,6 +21,7 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
     stuckAtPeer: written.stuckAtPeer,
     splitGroups: written.splitGroups,
     unmanaged: written.unmanaged,
+    ...(written.unmanagedAtPeer === undefined ? {} : { unmanagedAtPeer: written.unmanagedAtPeer }),
     crmFailures: written.crmFailures,
     ...(written.fencedPeer === undefined ? {} : { fencedPeer: written.fencedPeer }),
     ...(written.fencingRule === undefined ? {} : { fencingRule: written.fencingRule }),

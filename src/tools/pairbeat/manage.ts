@@ -54,6 +54,8 @@ Its services may be stopped and started by hand now. When done:
   pairbeat manage ${group}
 It still moves if this node dies, is stopped ("heartbeat -k", shutdown) or has to
 yield after a split: then it is stopped here and started on the other node.
+Unlike maintenance in crm mode, it does not survive "systemctl stop heartbeat",
+"systemctl restart heartbeat" or a stalled daemon. "heartbeat -R" keeps it running.
 `,
   manage: (group: string): string => `${group} is managed again.
 Its real state is being asked: what has stopped is started.

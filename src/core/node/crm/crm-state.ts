@@ -5,6 +5,7 @@
  */
 import type { Microseconds, NodeName } from '../../base/types.ts';
 import type { CrmFailure, CrmPlan } from '../crm-plan.ts';
+import type { UnmanagedAtPeer } from '../holdings/report-state.ts';
 
 /** What has failed here, and still counts. */
 export interface OwnFailure extends Omit<CrmFailure, 'ageMs'> {
@@ -66,6 +67,9 @@ export interface CrmState {
   readonly heardUs: Map<string, Microseconds>;
   /** For a node to come back (waiting.ts). */
   waiting?: readonly Waiting[] | undefined;
+  unmanagedAtPeer?: UnmanagedAtPeer | undefined;
+  /** As last written, as text. Absent as long as there was nothing to write. */
+  unmanagedAtPeerRecorded?: string;
 }
 
 export const noFailures = '[]';

@@ -2,6 +2,7 @@
 
 import { heldBefore, inStopOrder } from '../../config/letting-go.ts';
 import { stopGroup } from '../groups/groups.ts';
+import { isUnmanaged, staysRunning } from '../groups/maintenance.ts';
 import { digestDigits } from '../holdings/crm-word.ts';
 import { type GroupLetter, isHeld } from '../holdings/letters.ts';
 import type { NodeState } from '../state.ts';
@@ -11,27 +12,31 @@ import { basisOf, questionFor } from './question.ts';
 
 export function letGoInOrder(state: NodeState): void {
   const theirs = peerWord(state);
-  if (theirs?.isFit === true && theirs.configuration === state.options.crm?.digest.slice(0, digestDigits)) return;
-  const held = state.groups.filter(isYetToStop).toReversed();
+  const isPlanned = theirs?.isFit === true && theirs.configuration === state.options.crm?.digest.slice(0, digestDigits);
+  // An older release orders unmanaged resources stopped, and waits for that before it orders the rest.
+  if (isPlanned && !theirs.stops.some((key) => isUnmanaged(state, { key }))) return;
+  const held = state.groups.filter((group) => isYetToStop(group) && !staysRunning(state, group)).toReversed();
   const [next] = inStopOrder(new Set(held.map(({ key }) => key)), state.options.crm?.lettingGo);
   const group = held.find(({ key }) => key === next);
   if (group?.letter === 'r') stopGroup(state, group, 'stopped');
 }
 
 /**
- * The other node leaves, and the policy would leave things running there (not managed, maintenance): a node that leaves runs nothing.
- * Those that it is to stop now, each chain from its end (S10).
+ * Lists what the leaving peer is to stop now although the scheduler would leave it there, each chain from its end (S10). The peer
+ * keeps only the unmanaged resources that its report marks; an older release marks none.
  */
 export function leftRunning(state: NodeState, crm: CrmState): string[] {
   const { report, presence } = state.peer;
   if (presence !== 'up' || report?.stage !== 'leaving' || crm.plan !== undefined) return [];
   if (crm.settledBasis !== basisOf(questionFor(state, crm))) return [];
   const table = state.options.crm?.lettingGo;
-  const held = new Set(report.groups.filter(isYetToStop).map(({ key }) => key));
+  const held = new Set(
+    report.groups.filter((group) => isYetToStop(group) && group.staysRunning !== true).map(({ key }) => key),
+  );
   // In a circle somebody has to begin.
   const [first] = inStopOrder(held, table);
   const isNext = (key: string): boolean => key === first || heldBefore(key, held, table).length === 0;
-  return report.groups.flatMap(({ key, letter }) => (letter === 'r' && isNext(key) ? [key] : []));
+  return report.groups.flatMap(({ key, letter }) => (held.has(key) && letter === 'r' && isNext(key) ? [key] : []));
 }
 
 const isYetToStop = ({ letter }: { readonly letter: GroupLetter }): boolean => isHeld(letter) && letter !== 'f';

@@ -6,6 +6,7 @@ import { usPerMs } from '../../base/types.ts';
 import type { CrmPlan } from '../crm-plan.ts';
 import { formerNamesHere } from '../groups/called.ts';
 import { sendToGroup } from '../groups/groups.ts';
+import { isUnmanaged } from '../groups/maintenance.ts';
 import { needsRestart } from '../groups/new-parameters.ts';
 import { stopRoleFirst } from '../groups/roles.ts';
 import { digestDigits, failuresMax } from '../holdings/crm-word.ts';
@@ -232,7 +233,8 @@ function follow(state: NodeState, crm: CrmState): void {
     if (isStepFull(state)) return;
     const { key, letter } = group;
     // S21. The coordinator has not read yet that somebody has taken it in hand; when it has, it plans anew.
-    const mayEnd = letter === 'r' && (group.unmanaged === undefined || stageOf(state) === 'leaving');
+    const isManaged = !isUnmanaged(state, group) && (group.unmanaged === undefined || stageOf(state) === 'leaving');
+    const mayEnd = letter === 'r' && isManaged;
     if (mayEnd && stops.has(key)) stopRoleFirst(state, group, 'stopped');
     if (mayEnd && moves.has(key)) sendToGroup(state, group, { type: 'migrate' });
     const offered = group.isShared ? starts.has(key) : statementOf(state, group)?.letter === 'o';

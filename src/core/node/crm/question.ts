@@ -3,11 +3,13 @@
 import { type CrmNode, type CrmPresence, type CrmQuestion, isComplaint } from '../crm-plan.ts';
 import { formerNamesHere } from '../groups/called.ts';
 import type { GroupState } from '../groups/group-state.ts';
+import { runsUnconfirmed } from '../groups/maintenance.ts';
 import { isTakingIn, needsRestart } from '../groups/new-parameters.ts';
 import { claimAtPeer } from '../groups/split.ts';
 import { statementOf } from '../holdings/facts.ts';
 import { guardianLetter, hasLetGoOfAll } from '../holdings/guardian-said.ts';
 import type { GroupLetter } from '../holdings/letters.ts';
+import { isUnmanagedOnPeer, mayRunUnmanagedAtPeer, unmanagedAtPeer } from '../holdings/unmanaged-at-peer.ts';
 import { quorumOf } from '../quorum.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
 import { peerWord } from './coordinator.ts';
@@ -58,7 +60,7 @@ const ways: Readonly<Partial<Record<GroupLetter, 'start' | 'stop' | 'look'>>> = 
 function underWayOn(state: NodeState, name: string): NonNullable<CrmNode['underWay']> {
   return Object.fromEntries(
     state.groups.flatMap((group) => {
-      const letter = name === state.options.self ? group.letter : peerLetter(state, group);
+      const letter = name === state.options.self ? ownLetter(state, group) : peerLetter(state, group);
       const way = letter === undefined ? undefined : ways[letter];
       return way === undefined ? [] : [[group.key, way]];
     }),
@@ -71,7 +73,10 @@ export function isQuiet(state: NodeState): boolean {
   const isBusy = (letter: GroupLetter | undefined): boolean => letter !== undefined && presences[letter] === 'changing';
   return state.groups.every(
     (group) =>
-      !isBusy(group.letter) && !isTakingIn(group) && !isBusy(peerLetter(state, group)) && !isInDispute(state, group),
+      !isBusy(ownLetter(state, group)) &&
+      !isTakingIn(group) &&
+      !isBusy(peerLetter(state, group)) &&
+      !isInDispute(state, group),
   );
 }
 
@@ -104,6 +109,9 @@ function withoutAges({ failures, awaited, ...node }: CrmNode): object {
   };
 }
 
+const ownLetter = (state: NodeState, group: GroupState): GroupLetter =>
+  runsUnconfirmed(state, group) ? 'r' : group.letter;
+
 const nothing: CrmNode['resources'] = {};
 
 function ownNode(state: NodeState, crm: CrmState, withResources: boolean): CrmNode {
@@ -124,7 +132,10 @@ function ownNode(state: NodeState, crm: CrmState, withResources: boolean): CrmNo
 
 const resourcesHere = (state: NodeState): CrmNode['resources'] =>
   Object.fromEntries(
-    state.groups.map((group) => [group.key, needsRestart(state, group) ? 'outdated' : presences[group.letter]]),
+    state.groups.map((group) => [
+      group.key,
+      needsRestart(state, group) ? 'outdated' : presences[ownLetter(state, group)],
+    ]),
   );
 
 const calledOtherwise = (called: CrmNode['called']): Pick<CrmNode, 'called'> =>
@@ -144,10 +155,12 @@ function peerNode(state: NodeState, crm: CrmState, withResources: boolean): CrmN
     failures: word === undefined ? [] : peerFailures(state, crm, word.failures),
     attributes: isThere ? Object.fromEntries(state.attributes.peer) : {},
     ...calledOtherwise(isThere ? word?.called : undefined),
-    ...byHand(
-      state.peer.report?.stage,
-      (isThere ? (state.peer.report?.groups ?? []) : []).filter(({ unmanaged }) => unmanaged === true),
-    ),
+    ...(isThere
+      ? byHand(state.peer.report?.stage, state.peer.report?.groups.filter(({ unmanaged }) => unmanaged === true) ?? [])
+      : byHand(
+          undefined,
+          state.groups.filter((group) => mayRunUnmanagedAtPeer(state, group)),
+        )),
     ...awaitedAt(state, crm, state.options.peer),
   };
 }
@@ -184,12 +197,24 @@ function presenceOfPeer(state: NodeState): CrmNode['state'] {
 /** Of a lost node its last word counts: it may still run all of that, but for what its guardian has stopped. */
 function presenceAtPeer(state: NodeState, group: NodeState['groups'][number]): CrmPresence | undefined {
   if (group.stuckAtPeer) return 'stop-failed';
+  if (isLeftRunningAtPeer(state, group)) return 'running';
   const mayRun = state.peer.presence === 'silent' && guardianLetter(state, group) !== 'stopped';
   const letter = mayRun && needsProof(state) ? statementOf(state, group)?.letter : peerLetter(state, group);
   if (letter === undefined) return undefined;
   if (letter === 'r' && peerWord(state)?.outdated?.includes(group.key) === true) return 'outdated';
   const said = presences[letter];
   return said === 'changing' && state.peer.presence === 'silent' ? 'running' : said;
+}
+
+/**
+ * The scheduler would have the absent peer fenced for a managed resource that runs there. So it learns of a clone instance there only
+ * while that is unmanaged or promoted, and all else that the peer left running is passed to it as unmanaged (planner/by-hand.ts).
+ */
+function isLeftRunningAtPeer(state: NodeState, { key, isShared }: GroupState): boolean {
+  const left = unmanagedAtPeer(state);
+  if (state.peer.presence === 'up' || !left.includes(key)) return false;
+  if (!isShared || isUnmanagedOnPeer(state, key)) return true;
+  return state.groups.some((role) => role.configuration.roleOf === key && mayRunUnmanagedAtPeer(state, role));
 }
 
 function peerLetter(state: NodeState, group: NodeState['groups'][number]): GroupLetter | undefined {

@@ -63,7 +63,7 @@ function whyNot(state: NodeState, node: string, isGone: WordEffects['isGone']): 
   const stage = stageOf(state);
   if (stage !== 'member' && stage !== 'joining') return { code: 'not-a-member', fields: { stage } };
   const isProven = fencing.proof !== undefined || fencing.unrecorded !== undefined;
-  if (peer.presence === 'left' || isProven) return { code: 'confirm-off-not-needed', fields };
+  if ((peer.presence === 'left' && !isGone(state)) || isProven) return { code: 'confirm-off-not-needed', fields };
   return isGone(state) ? undefined : { code: 'confirm-off-peer-is-there', fields };
 }
 

@@ -13,6 +13,7 @@ import { type Message, textOf } from '../../transport/message.ts';
 import { hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { FenceProof } from '../evidence.ts';
 import { forgetStatements } from '../holdings/facts.ts';
+import { noteUnmanaged } from '../holdings/unmanaged-at-peer.ts';
 import type { NodeState } from '../state.ts';
 import { noProof } from './fencing-state.ts';
 import { fenceRequestMachine } from './request-machine.ts';
@@ -34,6 +35,7 @@ export function useProof(state: NodeState, proof: FenceProof): void {
   forgetStatements(state);
   // S9: what it could not stop has ended as well.
   for (const group of state.groups) group.stuckAtPeer = false;
+  noteUnmanaged(state, []);
 }
 
 /**
@@ -50,6 +52,7 @@ export function adoptProof(state: NodeState, proof: FenceProof | undefined, with
   for (const event of [{ type: 'operatorConfirmed' }, { type: 'recorded' }] as const)
     fencing.phase = advance<undefined, typeof fenceRequestMachine>(fenceRequestMachine, fencing.phase, event).snapshot;
   fencing.proof = proof;
+  noteUnmanaged(state, []);
 }
 
 /** The incarnation that this node says it has fenced; 0: none. An operator's word is not told: it may be mistaken. */

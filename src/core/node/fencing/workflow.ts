@@ -16,6 +16,7 @@ import { isGuardianAtWork } from '../holdings/guardian-said.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
 import { noteHealth } from './devices.ts';
 import { type FenceAttempt, type FencePhase, fencePhaseOf, type SeenPower } from './fencing-state.ts';
+import { hasLeftResourcesRunning, isFencingSuspended, noteSparedPeer } from './maintenance.ts';
 import { type ConfirmOff, confirmOff, settleWord } from './operator-word.ts';
 import { settleOrder } from './order.ts';
 import { believedDevices, lookForPower } from './power.ts';
@@ -43,8 +44,11 @@ export function settleFencing(state: NodeState): void {
   settleCalledBack(state);
   settleWord(state, wordEffects);
   settleOrder(state);
-  if (!isTarget(state)) return standDownFencing(state);
   const phase = fencePhaseOf(state.fencing);
+  const isSpared = phase !== 'recording' && phase !== 'confirmed' && isTarget(state) && isFencingSuspended(state);
+  noteSparedPeer(state, isSpared && needsProof(state));
+  if (!isTarget(state)) return standDownFencing(state);
+  if (isSpared) return giveUpRequest(state, phase);
   if (phase === 'idle') settleIdle(state);
   else if (!isInCluster(state)) giveUpRequest(state, phase);
   else if (phase === 'waiting') settleWaiting(state);
@@ -127,6 +131,7 @@ export function fenceRecordWritten(state: NodeState, recordId: number): void {
  * is not fenced (S6).
  */
 function isPeerGone(state: NodeState): boolean {
+  if (hasLeftResourcesRunning(state) && !livesUnbelieved(state)) return true;
   if (isGuardianAtWork(state) || livesUnbelieved(state)) return false;
   return stageOf(state) !== 'paused' && (state.peer.presence === 'silent' || state.peer.presence === 'never');
 }
@@ -247,7 +252,7 @@ function strike(state: NodeState): void {
   const settings = options.fencing;
   const devices = believedDevices(state);
   assert(settings !== undefined && devices.length > 0, 'there is a device to fence with');
-  const isGone = state.peer.presence !== 'up' && state.peer.presence !== 'left';
+  const isGone = state.peer.presence !== 'up' && (state.peer.presence !== 'left' || hasLeftResourcesRunning(state));
   assert(
     isGone || fencing.ordered !== undefined || (fencing.isPeerToEnd && state.peer.presence === 'up'),
     'S6: only a peer that is gone, says that a stop failed, or was named by somebody is fenced',

@@ -19,8 +19,7 @@
 import { arm } from '../../base/timers.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import type { ResourceConfiguration } from '../../config/configuration.ts';
-import { crmResource } from '../../config/crm-configuration.ts';
-import { heldBefore } from '../../config/letting-go.ts';
+import { heldBefore, inStopOrder } from '../../config/letting-go.ts';
 import { type InventoryEntry, type Operation, type OperationResult, saysGone } from '../agents.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import { factsFor, statementOf } from '../holdings/facts.ts';
@@ -35,6 +34,7 @@ import { groupNamed } from './group-named.ts';
 import type { Found, GroupState } from './group-state.ts';
 import { operationFor, sendToGroup, startGroup, stopGroup } from './groups.ts';
 import { isGiving } from './handover-phase.ts';
+import { isUnmanaged } from './maintenance.ts';
 import { hasSuccessor } from './new-names.ts';
 import { heldRole, stopRoleFirst } from './roles.ts';
 import { groundUnder } from './stop-turns.ts';
@@ -45,7 +45,12 @@ const lookAgainEveryUs = 5 * usPerSecond;
 const brokenButThere: ReadonlySet<number> = new Set([1, 9]);
 
 /** At boot: nobody knows whether any of it runs here. */
-export function lookFor(state: NodeState, group: GroupState, entries: readonly InventoryEntry[]): void {
+export function lookFor(
+  state: NodeState,
+  group: GroupState,
+  entries: readonly InventoryEntry[],
+  wasUnmanaged: boolean = isUnmanaged(state, group),
+): void {
   // The agent of a pending group would report a resource that still belongs to another group.
   if (group.isPending) return;
   sendToGroup(state, group, { type: 'look' });
@@ -64,6 +69,7 @@ export function lookFor(state: NodeState, group: GroupState, entries: readonly I
     keeps: false,
     conflict: false,
     lookAgainUs: 0,
+    ...(wasUnmanaged ? { wasUnmanaged } : {}),
   };
   ask(state, group, group.configuration.resources.keys());
 }
@@ -132,9 +138,10 @@ export function settleFound(state: NodeState, group: GroupState, mayStop: boolea
   }
   if (!found.told) tell(state, group, found);
   const verdict = verdictOn(state, group, found);
-  const ground = verdict === 'keep' && !isUnmanaged(state, group) ? groundUnder(state, group) : 'there';
+  const ground = verdict === 'keep' && !isTakenAsFound(state, group) ? groundUnder(state, group) : 'there';
   if (verdict === 'release' || typeof ground === 'object') {
-    if (!endWhatRestsOn(state, group) && mayStop) return release(state, group, ground);
+    if (!endWhatRestsOn(state, group) && mayStop && !waitsForDependent(state, group))
+      return release(state, group, ground);
   } else if (verdict === 'keep' && ground === 'there' && keep(state, group, found)) return;
   const { nowUs } = state;
   if (nowUs >= found.lookAgainUs) {
@@ -155,13 +162,14 @@ type Verdict = 'wait' | 'keep' | 'release';
 
 function verdictOn(state: NodeState, group: GroupState, found: Found): Verdict {
   const { peer } = state;
-  if (stageOf(state) === 'leaving' || found.conflict) return 'release';
+  if (stageOf(state) === 'leaving') return isUnmanaged(state, group) ? 'wait' : 'release';
+  if (found.conflict) return 'release';
   if (group.wanted === undefined && state.crm !== undefined && !isKept(state, group)) return 'release';
   const isPatient = state.nowUs < found.sinceUs + patienceUs(state);
   // The gate has the last word. An instance takes its new name first, which waits for the end of its demotion.
   if (group.isShared) return group.wanted === undefined && hasSuccessor(state, group) ? 'wait' : 'keep';
-  // Only what S1 demands, or a node that leaves, ends what is not managed.
-  if (isUnmanaged(state, group) && (peer.presence !== 'up' || !peer.fresh)) return 'keep';
+  // An unmanaged resource is stopped only where S1 demands it.
+  if (isTakenAsFound(state, group) && (peer.presence !== 'up' || !peer.fresh)) return 'keep';
   const isFirst = state.firstStart && hasAddress(found, group.configuration.resources);
   switch (peer.presence) {
     case 'up':
@@ -198,6 +206,8 @@ function besidePeer(state: NodeState, group: GroupState, found: Found): Verdict 
   }
   // It lets go of what both had found.
   if (found.keeps && (theirs.letter === 'u' || theirs.letter === 'p')) return 'wait';
+  // The peer does not monitor it, and probes it when it reads that it was found here (reprobe.ts).
+  if (theirs.staysRunning === true) return 'wait';
   return isHeld(theirs.letter) ? 'release' : 'keep';
 }
 
@@ -222,15 +232,20 @@ function keep(state: NodeState, group: GroupState, found: Found): boolean {
     release(state, group, { missing: missing.written });
     return true;
   }
+  const isAdopted = isTakenAsFound(state, group);
   forgetFound(state, group);
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'found-kept', fields: { group: key } } });
-  if (isUnmanaged(state, group)) group.startedUs = state.nowUs;
-  startGroup(state, group, evidence.value, isUnmanaged(state, group) ? 'adopt' : 'start');
+  if (isAdopted) {
+    group.startedUs = state.nowUs;
+    const operations = found.running.map((index) => ({ ...operationFor(state, group, index, 'start'), isAdopted }));
+    state.effects.push({ type: 'keep', operations });
+  }
+  startGroup(state, group, evidence.value, isAdopted ? 'adopt' : 'start');
   return true;
 }
 
-const isUnmanaged = ({ options }: NodeState, { key }: GroupState): boolean =>
-  crmResource(options.crm, key)?.isUnmanaged === true;
+const isTakenAsFound = (state: NodeState, group: GroupState): boolean =>
+  group.found?.wasUnmanaged === true || isUnmanaged(state, group);
 
 /** A service that runs beside a file system that is not there must not go on when that is mounted over it (S10). */
 function missingBelow(
@@ -251,12 +266,26 @@ function endWhatRestsOn(state: NodeState, base: GroupState): boolean {
     if (role !== undefined) end(state, role);
     return role !== undefined;
   }
-  const isUp = ({ letter, unmanaged, found }: GroupState): boolean =>
-    (letter === 'r' && unmanaged === undefined) || (letter === 'u' && found !== undefined);
+  const isUp = (group: GroupState): boolean =>
+    !isUnmanaged(state, group) && (group.letter === 'r' ? group.unmanaged === undefined : group.found !== undefined);
   const up = new Map<string, GroupState>(groups.flatMap((each) => (isUp(each) ? [[each.key, each]] : [])));
   const sooner = heldBefore(base.key, new Set(up.keys()), options.crm.lettingGo);
   for (const name of sooner) end(state, up.get(name)!);
   return sooner.length > 0;
+}
+
+/** S10. Unmanaged resources have no turn in stop-turns.ts, because most of them stay. Those that must yield keep their order here. */
+function waitsForDependent(state: NodeState, base: GroupState): boolean {
+  if (!isTakenAsFound(state, base)) return false;
+  const isEnding = (group: GroupState): boolean =>
+    group.found === undefined
+      ? group.letter === 'p' || group.letter === 'u'
+      : !group.found.told || verdictOn(state, group, group.found) === 'release';
+  const ending = new Set<string>(state.groups.filter(isEnding).map(({ key }) => key));
+  const table = state.options.crm?.lettingGo;
+  // In a circle of orders, the first one waits for nothing.
+  const earlier = inStopOrder(ending, table);
+  return heldBefore(base.key, ending, table).some((key) => earlier.indexOf(key) < earlier.indexOf(base.key));
 }
 
 function end(state: NodeState, group: GroupState): void {
@@ -283,7 +312,7 @@ function release(state: NodeState, group: GroupState, ground: ReturnType<typeof 
  * status may be wrong.
  */
 function nothingRuns(state: NodeState, group: GroupState, mayStop: boolean): void {
-  const isRecorded = group.found?.recorded === true && !isUnmanaged(state, group);
+  const isRecorded = group.found?.recorded === true && !isTakenAsFound(state, group);
   if (isRecorded && (endWhatRestsOn(state, group) || !mayStop)) return;
   forgetFound(state, group);
   if (isRecorded) stopRoleFirst(state, group, stageOf(state) === 'leaving' ? 'offered' : 'stopped');
@@ -298,6 +327,7 @@ function tell(state: NodeState, group: GroupState, found: Found): void {
   const { key, resources } = group.configuration;
   const operations = found.running.map((index) => operationFor(state, group, index, 'start'));
   state.effects.push({ type: 'keep', operations });
+  if (found.wasUnmanaged === true) return;
   const services = found.running.map((index) => resources[index]!).filter((resource) => !isAddress(resource));
   const fields = { group: key, outcome: 'running', units: services.map(({ type }) => type).join(' ') };
   const problem = { code: 'found-running-at-boot', fields };
@@ -314,7 +344,7 @@ function ask(state: NodeState, group: GroupState, indexes: Iterable<number>, aga
     const operation: Operation = {
       ...asked,
       ...(isAddress(asked.resource) ? { careful: true } : {}),
-      ...(found.isStuck === true || isUnmanaged(state, group) ? { endsHold: true } : {}),
+      ...(found.isStuck === true || isTakenAsFound(state, group) ? { endsHold: true } : {}),
     };
     state.probes.set(operation.id, group.configuration.key);
     found.asked = [...found.asked, { id: operation.id, index, again }];
@@ -330,7 +360,8 @@ function runs({ configuration, found }: GroupState, index: number, result: Opera
   const { outcome, exitCode } = result;
   const resource = configuration.resources[index]!;
   if (found?.unproven.includes(index) === true) return true;
-  if (found?.isStuck === true) return !saysGone(result);
+  // No stop follows in these cases, so a probe that fails or times out must not count as "stopped".
+  if (found?.isStuck === true || (found?.wasUnmanaged === true && found.recorded)) return !saysGone(result);
   if (isAddress(resource)) return outcome !== 'not-running';
   if (outcome === 'failed') return resource.kind !== 'script' && brokenButThere.has(exitCode ?? 0);
   return outcome === 'running';

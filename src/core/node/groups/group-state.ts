@@ -32,6 +32,8 @@ export interface Found {
   conflict: boolean;
   /** Its stop had failed: only an agent that says that nothing runs ends the matter. */
   readonly isStuck?: true;
+  /** The resource was unmanaged when the probe began. It is taken as it is found, even if maintenance ends meanwhile. */
+  readonly wasUnmanaged?: true;
   lookAgainUs: Microseconds;
 }
 

@@ -39,6 +39,7 @@ export function writeRecordsAgain(state: NodeState): void {
   state.stuckRecorded = undefined;
   state.unmanagedRecorded = '';
   if (state.crm !== undefined) state.crm.failuresRecorded = '';
+  if (state.crm?.unmanagedAtPeerRecorded !== undefined) state.crm.unmanagedAtPeerRecorded = '';
   state.fencing.recorded = '';
   state.fencing.ruleRecorded = '';
 }

@@ -9,6 +9,7 @@ import type { AfterStop } from './group-machine.ts';
 import { groupNamed } from './group-named.ts';
 import type { GroupState } from './group-state.ts';
 import { sendToGroup, stopGroup } from './groups.ts';
+import { isUnmanaged } from './maintenance.ts';
 import { intervalOf } from './watch.ts';
 
 export const heldRole = ({ groups }: NodeState, { key }: GroupState): GroupState | undefined =>
@@ -37,7 +38,7 @@ const running: readonly (number | undefined)[] = [0, 190];
 const runningPromoted: readonly (number | undefined)[] = [8, 191];
 
 /**
- * What the status of an instance tells of its role. One that somebody else has promoted is demoted. Returns the role that it
+ * What the status of an instance tells of its role. A managed one that was promoted by hand is demoted. Returns the role that it
  * should have and does not, where nobody asks for that by itself.
  */
 export function roleBeside(
@@ -49,7 +50,7 @@ export function roleBeside(
   const role = state.groups.find((group) => group.configuration.roleOf === key);
   if (role === undefined) return undefined;
   if (runningPromoted.includes(exitCode)) {
-    if (!isHeld(role.letter)) sendToGroup(state, role, { type: 'suspect' });
+    if (!isHeld(role.letter) && !isUnmanaged(state, role)) sendToGroup(state, role, { type: 'suspect' });
     return undefined;
   }
   const isWatched = intervalOf(state.options.monitoring, role.configuration, 0) > 0;

@@ -10,6 +10,7 @@ import { sendToGroup } from './groups.ts';
 import { isGiving } from './handover-phase.ts';
 import { isMoving, isPeerMoving, settleMigration } from './migration.ts';
 import { lookAgain } from './monitor.ts';
+import { reprobeFoundByPeer } from './reprobe.ts';
 import { settleRole, stopRoleFirst } from './roles.ts';
 import { claimAtPeer, hasReadClaim } from './split.ts';
 import { endWhatRestsOnIt, waitingToStop } from './stop-turns.ts';
@@ -20,6 +21,7 @@ export function settleGroups(state: NodeState, manager: Manager): void {
   const waiting = waitingToStop(state);
   const isPeerSending = isPeerMoving(state);
   for (const group of state.groups) {
+    reprobeFoundByPeer(state, group);
     const { letter } = group;
     const mayStop = !waiting.has(group.key);
     if (letter === 'u' && group.found !== undefined) settleFound(state, group, mayStop);

@@ -8,6 +8,7 @@ import type { NodeState } from '../state.ts';
 import { groupNamed } from './group-named.ts';
 import type { GroupState } from './group-state.ts';
 import { sendToGroup } from './groups.ts';
+import { isUnmanaged } from './maintenance.ts';
 
 /** What rests on something that is about to be stopped ends as well, and before it. */
 export function endWhatRestsOnIt(state: NodeState): void {
@@ -16,7 +17,8 @@ export function endWhatRestsOnIt(state: NodeState): void {
   const isEnding = ({ letter, found }: GroupState): boolean => letter === 'u' && found === undefined;
   const ending = new Set<string>(groups.filter(isEnding).map(({ key }) => key));
   if (ending.size === 0) return;
-  const isUp = ({ letter, unmanaged }: GroupState): boolean => letter === 'r' && unmanaged === undefined;
+  const isUp = (group: GroupState): boolean =>
+    group.letter === 'r' && group.unmanaged === undefined && !isUnmanaged(state, group);
   const held = new Set<string>(groups.filter(isUp).map(({ key }) => key));
   for (const key of ending) for (const sooner of heldBefore(key, held, options.crm.lettingGo)) ending.add(sooner);
   for (const group of groups) if (isUp(group) && ending.has(group.key)) sendToGroup(state, group, { type: 'suspect' });
@@ -45,7 +47,7 @@ const nobody: ReadonlySet<string> = new Set();
 export function waitingToStop({ groups, options }: NodeState): ReadonlySet<string> {
   if (options.crm === undefined) return nobody;
   return waitingAmong(
-    groups.filter(({ letter }) => letter === 'u' || letter === 'p'),
+    groups.filter(({ letter, found }) => (letter === 'u' && found?.wasUnmanaged !== true) || letter === 'p'),
     options.crm,
   );
 }

@@ -9,6 +9,7 @@ import { forgetGuardian, guardianLetter } from './guardian-said.ts';
 import type { Holding } from './holding.ts';
 import { isHeld } from './letters.ts';
 import type { GroupStatement } from './report-state.ts';
+import { mayRunUnmanagedAtPeer } from './unmanaged-at-peer.ts';
 
 /** `isPromised`: on its way to the peer, which may start it on our word alone. */
 export function factsFor(state: NodeState, holding: Holding, isPromised = false): OwnershipFacts {
@@ -30,6 +31,7 @@ export function factsFor(state: NodeState, holding: Holding, isPromised = false)
       configuration: peer.report?.crm?.configuration,
       statement: statementOf(state, holding),
       failedStop: holding.stuckAtPeer,
+      mayRunUnmanaged: mayRunUnmanagedAtPeer(state, holding),
       guardian: guardianLetter(state, holding),
       guardianIncarnation: peer.guardian?.incarnation ?? '',
       livesUnbelieved: livesUnbelieved(state),

@@ -49,6 +49,8 @@ export interface PeerFacts {
   readonly statement: { readonly letter: GroupLetter; readonly owner: string } | undefined;
   /** The last that any incarnation of the peer said of the group was that its stop had failed. */
   readonly failedStop: boolean;
+  /** The absent peer last held the group as an unmanaged resource, which outlives its daemon. */
+  readonly mayRunUnmanaged?: boolean;
   /** By the word of the guardian of its dead daemon, if that still counts. */
   readonly guardian: GuardianLetter;
   readonly guardianIncarnation: string;
@@ -77,6 +79,7 @@ export function evidenceFor(facts: OwnershipFacts): Result<StartEvidence> {
   if (facts.ownLetter !== '-') return failure('start-refused-not-stopped-here', { letter: facts.ownLetter });
   if (isSharedByBoth(facts)) return success({ kind: 'shared', configuration: facts.sharedBy! });
   if (facts.peer.livesUnbelieved === true && facts.peer.presence !== 'up') return failure('start-refused-peer-refused');
+  if (facts.peer.mayRunUnmanaged === true) return fromProof(facts) ?? failure('start-refused-unmanaged-at-peer');
   switch (facts.peer.presence) {
     case 'up':
       return fromReport(facts);

@@ -12,6 +12,7 @@ import type { NodeEvent } from '../events.ts';
 import type { GuardianLetter } from '../peer-state.ts';
 import type { NodeState } from '../state.ts';
 import type { Holding } from './holding.ts';
+import { noteUnmanaged, unmanagedAtPeer } from './unmanaged-at-peer.ts';
 
 export function guardianSaid(state: NodeState, event: Extract<NodeEvent, { type: 'guardianSaid' }>): void {
   const { peer, nowUs } = state;
@@ -25,6 +26,8 @@ export function guardianSaid(state: NodeState, event: Extract<NodeEvent, { type:
   const untilUs = wordHoldsUntilUs(nowUs, peer.deadtimeMs === 0 ? state.options.deadtimeMs : peer.deadtimeMs);
   peer.guardian = { generation, incarnation, certain, holds, heardUs: nowUs, untilUs };
   arm(state.timers, 'guardian', untilUs);
+  // A guardian that cannot rely on its inventory does not know what was left running.
+  if (certain && !holds.some(({ key }) => key === anyGroup)) noteUnmanaged(state, event.unmanaged ?? []);
   for (const group of certain ? state.groups : []) {
     const { key } = group.configuration;
     const letter = letterIn(holds, key);
@@ -102,6 +105,11 @@ function tell(state: NodeState, holds: readonly GuardianHold[]): void {
     const message = { code: 'peer-could-not-stop', fields: { peer, groups: failed } };
     state.effects.push({ type: 'log', level: 'critical', message });
   }
-  if (holds.length === 0)
-    state.effects.push({ type: 'log', level: 'notice', message: { code: 'peer-all-stopped', fields: { peer } } });
+  if (holds.length > 0) return;
+  const groups = unmanagedAtPeer(state).join(' ');
+  const message =
+    groups === ''
+      ? { code: 'peer-all-stopped', fields: { peer } }
+      : { code: 'peer-left-running', fields: { peer, groups } };
+  state.effects.push({ type: 'log', level: 'notice', message });
 }

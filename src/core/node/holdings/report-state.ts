@@ -20,6 +20,8 @@ export interface GroupStatement {
   readonly marked: boolean;
   /** Somebody works on it there: it is not given away. */
   readonly unmanaged?: boolean;
+  /** The configuration leaves it unmanaged there, so it keeps running when the sender's daemon ends. */
+  readonly staysRunning?: boolean;
   /** Whether clients could reach it there, by the carrier of its device; absent where nobody knows. */
   readonly served?: boolean;
   /** Only while the sender does not know yet what becomes of what already ran there when its daemon started. */
@@ -45,6 +47,14 @@ export interface Report {
   readonly lists?: string;
   /** Only in crm mode. */
   readonly crm?: CrmWord;
+}
+
+/** The unmanaged resources that the peer last held (unmanaged-at-peer.ts). */
+export interface UnmanagedAtPeer {
+  readonly node: string;
+  readonly groups: readonly string[];
+  /** All other resources that the peer listed. */
+  readonly others: readonly string[];
 }
 
 /** How many ping nodes answer the sender: now, and when it found the split that is being settled. */

@@ -32,7 +32,10 @@ export function encodeReport(report: Report, { version, ack }: Pick<Report, 'ver
 }
 
 function encodeBody(report: Report): Field[] {
-  const groups = report.groups.map((group) => `${group.letter}${signOf(group)}${group.owner}:${group.key}`);
+  // An older release takes a clean leave as proof that everything has stopped, except for the letter `f`.
+  const letterOf = ({ letter, staysRunning }: GroupStatement): string =>
+    staysRunning === true && report.stage === 'left' ? 'f' : letter;
+  const groups = report.groups.map((group) => `${letterOf(group)}${signOf(group)}${group.owner}:${group.key}`);
   const fields: Field[] = [
     { name: 'pbgrp', value: groups.join(' ') },
     ...(report.pings === undefined ? [] : [{ name: 'pbping', value: pingText(report.pings) }]),
@@ -40,6 +43,8 @@ function encodeBody(report: Report): Field[] {
   if (report.fenced !== undefined) fields.push({ name: 'pbfen', value: report.fenced.toString(16) });
   if (report.groups.some(({ found }) => found !== undefined))
     fields.push({ name: 'pbfnd', value: report.groups.map(({ found }) => found ?? '.').join('') });
+  if (report.groups.some(({ staysRunning }) => staysRunning === true))
+    fields.push({ name: 'pbunm', value: report.groups.map(({ staysRunning }) => (staysRunning ? 'y' : '.')).join('') });
   if (report.lists !== undefined) fields.push({ name: 'pbcfg', value: report.lists });
   if (report.crm !== undefined) fields.push(...encodeCrmWord(report.crm));
   const served = report.groups.map(({ served: is }) => (is === undefined ? '.' : is ? 'y' : 'n')).join('');
@@ -64,7 +69,7 @@ export function decodeReport(message: Message): Report | undefined {
   if (match === null || stage === undefined) return undefined;
   const lists = textOf(message, 'pbcfg');
   if (lists !== undefined && !/^[0-9a-f]{16}$/.test(lists)) return undefined;
-  const groups = groupsIn([body, ...['pbres', 'pbcar', 'pbfnd'].map((name) => textOf(message, name) ?? '')]);
+  const groups = groupsIn([body, ...['pbres', 'pbcar', 'pbfnd', 'pbunm'].map((name) => textOf(message, name) ?? '')]);
   if (groups === undefined) return undefined;
   const crm = decodeCrmWord(message);
   return {
@@ -98,7 +103,7 @@ function groupsIn(fields: readonly string[]): readonly GroupStatement[] | undefi
   return groups;
 }
 
-function decodeGroups([body = '', lists = '', served = '', found = '']: readonly string[]):
+function decodeGroups([body = '', lists = '', served = '', found = '', staying = '']: readonly string[]):
   | GroupStatement[]
   | undefined {
   const words = body === '' ? [] : body.split(' ');
@@ -106,6 +111,7 @@ function decodeGroups([body = '', lists = '', served = '', found = '']: readonly
   const resources = decodeLists(lists, words.length);
   if (resources === undefined) return undefined;
   if (found !== '' && (found.length !== words.length || !/^[?as.-]+$/.test(found))) return undefined;
+  if (staying !== '' && staying.length !== words.length) return undefined;
   const groups: GroupStatement[] = [];
   for (let at = 0; at < words.length; at++) {
     const statement = decodeStatement(words[at]!);
@@ -113,6 +119,8 @@ function decodeGroups([body = '', lists = '', served = '', found = '']: readonly
     if (served[at] === 'y' || served[at] === 'n') statement.served = served[at] === 'y';
     if (resources.length > 0) statement.resources = resources[at]!;
     if (found !== '' && found[at] !== '.') statement.found = found[at] as FoundWord;
+    if (staying[at] === 'y') statement.staysRunning = true;
+    if (staying[at] === 'y' && statement.letter === 'f') statement.letter = 'r';
     groups.push(statement);
   }
   return groups;

@@ -13,6 +13,7 @@ import { standDownFencing } from '../fencing/workflow.ts';
 import { forgetStatements, statementOf } from '../holdings/facts.ts';
 import { decodeReport } from '../holdings/report.ts';
 import type { Report } from '../holdings/report-state.ts';
+import { noteUnmanagedIn, unmanagedAtPeer } from '../holdings/unmanaged-at-peer.ts';
 import { isClassic, type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { followDifference } from './configuration-difference.ts';
 import { sendToLife } from './life.ts';
@@ -118,16 +119,16 @@ export function peerMessage(state: NodeState, event: EventOf<'message'>): boolea
   return true;
 }
 
-/** `shutdone`: a graceful stop is over. Its groups are free at once, no deadtime to wait for. */
-export function peerLeft(state: NodeState): boolean {
+/** `shutdone`: a graceful stop is over. Its groups are free at once, except for the unmanaged ones that it names. */
+export function peerLeft(state: NodeState, shutdone: Message): boolean {
   if (state.peer.presence !== 'up') return false;
+  noteUnmanagedIn(state, decodeReport(shutdone));
   state.peer.presence = 'left';
   state.peer.silentSinceUs = state.nowUs;
-  state.effects.push({
-    type: 'log',
-    level: 'notice',
-    message: { code: 'peer-left', fields: { peer: state.options.peer } },
-  });
+  const [{ peer }, groups] = [state.options, unmanagedAtPeer(state).join(' ')];
+  const message =
+    groups === '' ? { code: 'peer-left', fields: { peer } } : { code: 'peer-left-running', fields: { peer, groups } };
+  state.effects.push({ type: 'log', level: 'notice', message });
   state.peer.deafSinceUs = undefined;
   return true;
 }
@@ -240,6 +241,7 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
   }
   if (beginsToLeave(last, report)) peerIsLeaving(state);
   const ranBefore = last?.groups === report.groups ? [] : state.groups.filter((group) => runsAtPeer(state, group));
+  if (last?.groups !== report.groups) noteUnmanagedIn(state, report);
   peer.report = report;
   for (const group of ranBefore) if (!runsAtPeer(state, group)) group.ranUntilUs = state.nowUs;
   for (const group of state.groups) {

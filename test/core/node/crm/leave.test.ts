@@ -1,4 +1,4 @@
-/** A node that leaves runs nothing, also of what no plan would stop. */
+/** A node that leaves stops every resource that the configuration manages, also where no plan would stop it. */
 
 import { expect, it } from 'vitest';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
@@ -34,17 +34,25 @@ const reload = (cib: ReturnType<typeof cibOf>) => (pair: Pair) => void pair.relo
 const inHand = (group: string) => (pair: Pair) => void pair.nodes.node1.command({ verb: 'unmanage', group, at: 'now' });
 const inMaintenance = reload(cibOf(chain(), { 'maintenance-mode': 'true' }, onNode1));
 
-it.each([
-  ['in maintenance', inMaintenance],
-  ['whose end is not managed', reload(cibOf(chain(notManaged), {}, onNode1))],
-  ...links.map((link) => [`whose ${link} is in hand`, inHand(link)] as const),
-] as const)('a chain %s is stopped from its end', (_, change) => {
-  const ofChain = stopsAfter(change).map((turn) => turn.filter((key) => links.includes(key)));
-  expect(ofChain.filter((turn) => turn.length > 0)).toEqual([['website'], ['database'], ['disk']]);
+const ofChain = (turns: readonly string[][]): string[][] =>
+  turns.map((turn) => turn.filter((key) => links.includes(key))).filter((turn) => turn.length > 0);
+
+it.each(links)('a chain whose %s is in hand is stopped from its end', (link) => {
+  expect(ofChain(stopsAfter(inHand(link)))).toEqual([['website'], ['database'], ['disk']]);
 });
 
 it('what is no part of it does not wait', () => {
-  expect(stopsAfter(inMaintenance)[0]).toEqual(['website', 'beside']);
+  expect(stopsAfter(inHand('disk'))[0]).toEqual(['website', 'beside']);
+});
+
+it('nothing is stopped in maintenance mode', () => {
+  expect(stopsAfter(inMaintenance)).toEqual([]);
+});
+
+it('an unmanaged end of a chain keeps running, and the managed rest is stopped in order', () => {
+  const turns = stopsAfter(reload(cibOf(chain(notManaged), {}, onNode1)));
+  expect(ofChain(turns)).toEqual([['database'], ['disk']]);
+  expect(turns.flat()).toContain('beside');
 });
 
 it('what is in hand there goes by the plan, before the role that it rests on', () => {

@@ -1,0 +1,36 @@
+/** Decides when maintenance keeps this node from fencing a lost peer by itself. An administrator's order is always carried out. */
+import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
+import { hasLetGoOfAll } from '../holdings/guardian-said.ts';
+import { managedAgainAtPeer, unmanagedAtPeer } from '../holdings/unmanaged-at-peer.ts';
+import type { NodeState } from '../state.ts';
+
+/**
+ * The peer's daemon has ended in order, by a clean leave or through its guardian, and has left unmanaged resources running. Unlike
+ * other peers that end in order, this one can still be fenced or confirmed to be off.
+ */
+export function hasLeftResourcesRunning(state: NodeState): boolean {
+  const { presence } = state.peer;
+  return unmanagedAtPeer(state).length > 0 && (presence === 'left' || (presence !== 'up' && hasLetGoOfAll(state)));
+}
+
+/**
+ * Nothing is fenced while the cluster manages nothing. A peer that left cleanly is not fenced either. A peer whose daemon failed is
+ * fenced as soon as the cluster is to manage one of the resources that it left running.
+ */
+export function isFencingSuspended(state: NodeState): boolean {
+  const { fencing, options, peer } = state;
+  if (fencing.ordered !== undefined || fencing.word?.strikesAfter !== undefined) return false;
+  if (options.crm?.maintenance?.isClusterWide === true) return true;
+  if (!hasLeftResourcesRunning(state)) return false;
+  return peer.presence === 'left' || managedAgainAtPeer(state).length === 0;
+}
+
+/** `isSpared`: only maintenance keeps this node from fencing the peer now. */
+export function noteSparedPeer(state: NodeState, isSpared: boolean): void {
+  const code = 'fencing-suspended';
+  if (!isSpared || state.peer.presence !== 'silent') return endAlarm(state, code);
+  if (hasAlarm(state, code)) return;
+  const problem = { code, fields: { peer: state.options.peer } };
+  raiseAlarm(state, problem);
+  state.effects.push({ type: 'log', level: 'warning', message: problem });
+}

@@ -1,0 +1,28 @@
+/**
+ * Tells which resources the cluster configuration leaves unmanaged: maintenance mode, node maintenance, `maintenance=true` or
+ * `is-managed=false`. Such a resource keeps running when its daemon stops, crashes or stalls (S21), so the peer must not conclude
+ * from any of these that it has stopped (holdings/unmanaged-at-peer.ts).
+ */
+import { isUnmanagedIn } from '../../config/crm-configuration.ts';
+import type { NodeState } from '../state.ts';
+import type { GroupState } from './group-state.ts';
+
+/** Until the configuration is known, the table that the previous daemon gave to the agent host applies. */
+export function isUnmanaged({ options, formerOrder }: NodeState, { key }: Pick<GroupState, 'key'>): boolean {
+  if (options.crm !== undefined) return isUnmanagedIn(options.crm, key);
+  return options.unmanaged === true && formerOrder?.[key]?.isUnmanaged === true;
+}
+
+/** The resource runs here or is being probed, and neither this daemon nor its guardian will stop it. */
+export function staysRunning(state: NodeState, group: GroupState): boolean {
+  return (group.letter === 'r' || group.found !== undefined) && isUnmanaged(state, group);
+}
+
+/**
+ * A probe has found an unmanaged resource running, and the gate cannot accept it before the absent peer is back or fenced. For
+ * status and the scheduler it runs here.
+ */
+export function runsUnconfirmed(state: NodeState, group: GroupState): boolean {
+  const { found } = group;
+  return found?.told === true && found.running.length > 0 && state.peer.presence !== 'up' && isUnmanaged(state, group);
+}

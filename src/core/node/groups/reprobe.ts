@@ -1,0 +1,44 @@
+/**
+ * Probes unmanaged resources again, because the administrator may have stopped, started or moved them by hand. While a probe is
+ * open the resource counts as held (`u`); found.ts decides what follows, and calls no agent action except the probe.
+ */
+import { type CrmConfiguration, isUnmanagedIn } from '../../config/crm-configuration.ts';
+import { statementOf } from '../holdings/facts.ts';
+import type { NodeState } from '../state.ts';
+import { lookFor } from './found.ts';
+import type { GroupState } from './group-state.ts';
+import { isUnmanaged } from './maintenance.ts';
+import { probeGroup } from './monitor.ts';
+
+export function reprobe(state: NodeState, group: GroupState): void {
+  const { letter, configuration, monitor } = group;
+  if (group.found !== undefined || (letter !== 'r' && letter !== '-')) return;
+  const entries = (letter === 'r' ? configuration.resources : []).map((resource, index) => ({
+    group: configuration.key,
+    index,
+    resource,
+    state: 'running' as const,
+    statusSeenRunning: monitor.watches[index]?.proven === true,
+  }));
+  lookFor(state, group, entries, true);
+}
+
+/** Called after a new configuration: each resource that it manages again is probed before the scheduler may act on it. */
+export function reprobeManagedAgain(state: NodeState, before: CrmConfiguration | undefined): void {
+  if (before === undefined) return;
+  for (const group of state.groups) {
+    if (group.wanted === undefined || group.unmanaged !== undefined) continue;
+    if (!isUnmanagedIn(before, group.key) || isUnmanaged(state, group)) continue;
+    // Without the peer the gate might not give the resource back, so only its monitor is asked.
+    if (group.letter === 'r' && state.peer.presence !== 'up') probeGroup(state, group);
+    else reprobe(state, group);
+  }
+}
+
+/** The peer has found a resource that is unmanaged and not monitored here. It may have been moved there by hand. */
+export function reprobeFoundByPeer(state: NodeState, group: GroupState): void {
+  if (group.letter !== 'r' || group.isShared || state.peer.presence !== 'up' || !state.peer.fresh) return;
+  const theirs = statementOf(state, group);
+  const isFound = theirs?.letter === 'u' && (theirs.found === 'a' || theirs.found === 's');
+  if (isFound && state.hostReady && isUnmanaged(state, group)) reprobe(state, group);
+}

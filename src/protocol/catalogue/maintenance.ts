@@ -1,0 +1,41 @@
+/** Messages about resources that the cluster configuration leaves unmanaged, and about their absent node. */
+import type { WordTable } from './words.ts';
+
+const bringBack =
+  'Start heartbeat on {peer}, or fence it: "crm node fence {peer}". If you have made sure that it is off: "pairbeat confirm-off {peer} --yes".';
+
+export const maintenanceWords = {
+  'left-running': {
+    what: 'This node leaves the cluster, and these unmanaged resources keep running on it: {groups}.',
+    meaning: 'The peer does not start them until this node is back, fenced or confirmed to be off.',
+  },
+  'peer-left-running': {
+    what: 'The daemon of {peer} has ended, and these unmanaged resources keep running there: {groups}.',
+    meaning: 'This node does not start them until {peer} is back, fenced or confirmed to be off.',
+  },
+  'may-run-on-absent-peer': {
+    what: 'Maintenance has ended while {peer} is away, and these resources may still run there: {groups}.',
+    meaning: 'Nothing monitors them, and this node does not start them.',
+    advice: bringBack,
+  },
+  'condition-left-running': {
+    what: '{group} was unmanaged when {peer} went away and may still run there, so it is not started here.',
+    advice: bringBack,
+  },
+  'start-refused-unmanaged-at-peer': {
+    what: 'Not started: the resource was unmanaged when the peer went away, and it may still run there.',
+  },
+  'fencing-suspended': {
+    what: '{peer} does not answer, and it is not fenced because of maintenance.',
+    meaning: 'If {peer} is still away when maintenance ends, it is fenced then.',
+    advice: 'Bring {peer} back before you end maintenance.',
+  },
+  'protection-maintenance': {
+    what: 'The cluster is in maintenance and manages no resource, so nothing fails over and no node is fenced.',
+    advice: 'When you are done: "crm configure property maintenance-mode=false", or "crm resource manage RESOURCE".',
+  },
+  'host-replaced-for-maintenance': {
+    what: 'The agent host is from an older release and would stop unmanaged resources, so it is being replaced.',
+    meaning: 'Resources keep running.',
+  },
+} as const satisfies WordTable;
