@@ -250,7 +250,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a peer that does not hear us is left alone',
     file: 'src/core/node/groups/split.ts',
-    find: 'return insistsOnNotHearing(state, deafSinceUs);',
+    find: 'return isLinkOneWay(state);',
     replace: 'return false;',
   },
   {

@@ -2,6 +2,7 @@
 import { stageOf } from '../../src/core/node/state.ts';
 import type { Hashes } from '../../src/core/transport/mac.ts';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
+import type { Checker } from '../../src/simulator/checkers/checker.ts';
 import { missing, recoveryBoundUs } from '../../src/simulator/checkers/l1-recovers.ts';
 import { DoubleRunning, type Overlap } from '../../src/simulator/double-running.ts';
 import { Faults } from '../../src/simulator/faults/begin.ts';
@@ -42,6 +43,8 @@ export interface RunOptions {
   readonly hashes?: Hashes;
   readonly onTrace?: (line: string) => void;
   readonly traceAll?: boolean;
+  /** In addition to those of every run. */
+  readonly moreCheckers?: readonly Checker[];
   /** Of crm mode. */
   readonly planner?: NonNullable<WorldOptions['planner']>;
   readonly configurations?: NonNullable<WorldOptions['configurations']>;
@@ -55,7 +58,7 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
 export function runPlan(plan: Plan, options: RunOptions = {}): Outcome {
   for (const line of describePlan(plan)) options.onTrace?.(line);
   const { seed, setup } = plan;
-  const checkers = allCheckers();
+  const checkers = [...allCheckers(), ...(options.moreCheckers ?? [])];
   const world = new World({ seed, setup, previous: previousCore, checkers, ...options });
   const faults = new Faults(world);
   world.addChecker(faults.observer);

@@ -37,6 +37,9 @@ export interface PeerState {
   configurationDigest: string | undefined;
   /** The peer says it does not hear us, since. */
   deafSinceUs: Microseconds | undefined;
+  /** When it last reported that, and for how long it has done so without gaps (membership/deafness.ts). */
+  deafReportedUs: Microseconds;
+  deafSteadilyUs: Microseconds;
   /** It has come back in a new generation and its groups may go home (auto_failback). */
   failbackDue: boolean;
   /** It lives but is refused as old, or refuses us; until then nothing is started on its silence. */
@@ -64,6 +67,8 @@ export function unknownPeer(): PeerState {
     fresh: false,
     configurationDigest: undefined,
     deafSinceUs: undefined,
+    deafReportedUs: 0,
+    deafSteadilyUs: 0,
     failbackDue: false,
     guardian: undefined,
   };

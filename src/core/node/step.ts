@@ -39,7 +39,7 @@ import { lookAgain, settleMonitoring } from './groups/monitor.ts';
 import { reconfigure, settleResources } from './groups/reconfigure.ts';
 import { reprobeManagedAgain } from './groups/reprobe.ts';
 import { announceAnew, peerGone, settleGroups } from './groups/settle.ts';
-import { settleDisputes } from './groups/split.ts';
+import { renewClaims, settleDisputes } from './groups/split.ts';
 import { recordUnmanaged, settleUnmanaged } from './groups/unmanage.ts';
 import type { StandbyScope } from './groups/vocabulary.ts';
 import { askStandby, handoverMessage, handoverTimer } from './haresources/handover.ts';
@@ -149,8 +149,9 @@ function take(state: NodeState, event: NodeEvent, manager: Manager): void {
     case 'peerHeard':
       if (isOfFencedIncarnation(state, event.generation, event.uuid)) return heardFencedPeer(state);
       peerHeard(state, event);
-      if (event.returning) announceAnew(state);
-      return;
+      if (!event.returning) return;
+      renewClaims(state);
+      return announceAnew(state);
     case 'peerSilent':
       if (peerSilent(state, event)) peerGone(state);
       return;

@@ -10,7 +10,8 @@ import { statementOf } from '../world/versions.ts';
 import type { Checker } from './checker.ts';
 import { isLog } from './checker.ts';
 
-export function createSplitKeeper(): Checker {
+/** `linksAreSymmetric`: no link of this run works in one direction for long, so a peer that seems deaf excuses nothing. */
+export function createSplitKeeper(linksAreSymmetric = false): Checker {
   const yielded = new Map<string, { readonly node: number; readonly atUs: number; readonly theirStartUs: number }>();
   return {
     effect(world, daemon, effect) {
@@ -19,7 +20,7 @@ export function createSplitKeeper(): Checker {
       const { machine, engine } = daemon;
       if (engine.node.peer.deafSinceUs !== undefined) {
         world.count('yielded to a deaf peer');
-        return;
+        if (!linksAreSymmetric) return;
       }
       // What the other could not stop is given up, whoever was first (S9).
       const group = String(Object.values(effect.message.fields)[0]);

@@ -8,11 +8,13 @@
  * whoever was first, because only we can end the double ownership.
  */
 
-import { compareText, type Microseconds, usPerMs } from '../../base/types.ts';
+import { compareText, usPerMs } from '../../base/types.ts';
 import { declarationGraceMs } from '../heartbeat3-state.ts';
 import { statementOf } from '../holdings/facts.ts';
+import { unpublished } from '../holdings/holding.ts';
 import { type GroupLetter, isHeld } from '../holdings/letters.ts';
 import type { GroupStatement } from '../holdings/report-state.ts';
+import { isLinkOneWay } from '../membership/deafness.ts';
 import { betterReach, freezeReach, thawReach } from '../ping/reach.ts';
 import type { NodeState } from '../state.ts';
 import { isClassic } from '../state.ts';
@@ -22,17 +24,17 @@ import { claimByOtherName, isOverheardAs } from './former-names.ts';
 import type { GroupState } from './group-state.ts';
 import { sendToGroup, stopGroup } from './groups.ts';
 
-/**
- * A peer may go on saying for this long that it does not hear us before we give way. It must have gone on saying it:
- * one that falls silent meanwhile is cut off in both directions, and we need not yield to it.
- */
-function insistsOnNotHearing(state: NodeState, sinceUs: Microseconds): boolean {
-  const graceUs = Math.max(3 * state.options.keepaliveMs, 300) * usPerMs;
-  return state.peer.lastHeardUs - sinceUs >= graceUs;
-}
-
 /** A group whose stop failed may run there: who took it meanwhile on silence must let go of it (S9). */
 const claims: ReadonlySet<GroupLetter> = new Set(['s', 'r', 'f']);
+
+/**
+ * Called when a silent peer is heard again. Until the peer knows that it is heard, it may yield because the link seems one-way. So this
+ * node states its claims anew, and yields only to a report that acknowledges them: otherwise both nodes could yield.
+ */
+export function renewClaims(state: NodeState): void {
+  for (const group of state.groups)
+    if (group.letter === 's' || group.letter === 'r') group.claimedAtVersion = unpublished;
+}
 
 /** Called after every event: settles what both nodes claim. */
 export function settleDisputes(state: NodeState): void {
@@ -84,8 +86,7 @@ function mustYield(state: NodeState, group: GroupState, theirs: GroupStatement):
   if (isClassic(state)) return mustYieldToHeartbeat(state);
   // What is only being started is not started any further; what runs goes on where both took it on silence.
   if (theirs.letter === 'f') return group.marked && (!theirs.marked || group.letter === 's');
-  const { deafSinceUs } = state.peer;
-  if (deafSinceUs !== undefined) return insistsOnNotHearing(state, deafSinceUs);
+  if (state.peer.deafSinceUs !== undefined) return isLinkOneWay(state);
   // Until it has read our claim, what it says may be older than that, and the two of us would answer different questions.
   if (!hasReadClaim(state, group)) return false;
   if (group.marked !== theirs.marked) return group.marked;
@@ -102,7 +103,7 @@ function claimedUnheard(state: NodeState, group: GroupState): boolean {
   const { peer } = state;
   if (peer.presence !== 'up' || peer.fresh || peer.deafSinceUs === undefined) return false;
   const ours = group.letter;
-  if ((ours !== 's' && ours !== 'r') || !insistsOnNotHearing(state, peer.deafSinceUs)) return false;
+  if ((ours !== 's' && ours !== 'r') || !isLinkOneWay(state)) return false;
   const { key: own, rivals = [] } = group.configuration;
   return (peer.overheard?.groups ?? []).some(
     (theirs) =>

@@ -16,6 +16,7 @@ import type { Report } from '../holdings/report-state.ts';
 import { noteUnmanagedIn, unmanagedAtPeer } from '../holdings/unmanaged-at-peer.ts';
 import { isClassic, type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { followDifference } from './configuration-difference.ts';
+import { readHearing } from './deafness.ts';
 import { sendToLife } from './life.ts';
 import { isRefusedHere } from './refused-life.ts';
 
@@ -208,17 +209,6 @@ function readProduct(state: NodeState, product: 'heartbeat' | 'pairbeat'): void 
   if (product === 'pairbeat') return;
   const fields = { peer: state.options.peer };
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'peer-is-heartbeat', fields } });
-}
-
-/** One-way loss: it says that it does not hear us, or has not heard us in this life of its own, although we hear it. */
-function readHearing(state: NodeState, sees: string | undefined): void {
-  const { peer } = state;
-  if (sees !== 'dead' && sees !== 'init') {
-    peer.deafSinceUs = undefined;
-    return;
-  }
-  if (peer.deafSinceUs !== undefined) return;
-  peer.deafSinceUs = state.nowUs;
 }
 
 /**

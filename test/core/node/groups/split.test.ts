@@ -146,8 +146,38 @@ describe('a peer that we hear but that does not hear us', () => {
     expect(insists(node.pass(100), 200, { vip: 'r*' }, deaf).letters).toBe('r-');
   });
 
+  describe('while a split heals', () => {
+    const owner = (): LoneNode => LoneNode.settled({ deadtimeMs: 2000 });
+
+    it('is not believed on the first keepalive after a stall, which it sent before it read its sockets', () => {
+      const node = insists(owner(), 200, { vip: 'r*' }, deaf);
+      expect(node.pass(600).says({ vip: 'r*' }, deaf).letters).toBe('r-');
+      expect(node.pass(100).says({ vip: 'r*' }, deaf).letters).toBe('--');
+    });
+
+    it('is not believed on the keepalives that queued up during a stall of this node', () => {
+      const node = owner().says({ vip: 'r*' }, deaf).pass(600);
+      for (let queued = 0; queued < 6; queued++) node.says({ vip: 'r*' }, deaf);
+      expect(node.letters).toBe('r-');
+    });
+
+    it('is believed after the deadtime even if all its keepalives come with gaps', () => {
+      const node = owner().says({ vip: 'r*' }, deaf);
+      for (let count = 0; count < 4; count++) node.pass(500).says({ vip: 'r*' }, deaf);
+      expect(node.letters).toBe('r-');
+      expect(node.pass(500).says({ vip: 'r*' }, deaf).letters).toBe('--');
+    });
+
+    it('may be about to yield itself, so this node yields only when the peer knows that it is heard', () => {
+      const node = LoneNode.settled().silent();
+      const readDuringTheSplit = { ack: node.state.reportVersion };
+      expect(node.heard(true).says({ web: 'r' }, readDuringTheSplit).letters).toBe('rr');
+      expect(node.says({ web: 'r' }).letters).toBe('r-');
+    });
+  });
+
   it('gets longer grace when keepalives are rare', () => {
-    const rare = { keepaliveMs: 1000 };
+    const rare = { keepaliveMs: 1000, deadtimeMs: 10_000 };
     expect(insists(LoneNode.settled(rare), 2900, { vip: 'r*' }, deaf).letters).toBe('r-');
     expect(insists(LoneNode.settled(rare), 3000, { vip: 'r*' }, deaf).letters).toBe('--');
   });
