@@ -25,6 +25,7 @@ import type { ClusterEvent, SaidAttribute } from '../core/node/effects.ts';
 import type { NodeCommand } from '../core/node/events.ts';
 import type { FenceProof } from '../core/node/evidence.ts';
 import type { FencingRule } from '../core/node/fencing/fencing-word.ts';
+import type { PeerContact, Predecessor } from '../core/node/fencing/predecessor-state.ts';
 import type { UnmanagedGroup } from '../core/node/groups/vocabulary.ts';
 import type { UnmanagedAtPeer } from '../core/node/holdings/report-state.ts';
 import type { FailoverRecord } from '../core/node/milestones.ts';
@@ -99,6 +100,8 @@ export interface LeftBehind {
   readonly crmFailures?: readonly OwnFailure[];
   readonly fencedPeer: FenceProof | undefined;
   readonly fencingRule: FencingRule | undefined;
+  readonly peerContact?: PeerContact | undefined;
+  readonly predecessor?: Predecessor | undefined;
   readonly attributes?: readonly AttributeWish[];
 }
 
@@ -356,6 +359,8 @@ export function createDriver(engine: Engine, ports: DriverPorts): Driver {
           ...(left.crmFailures === undefined ? {} : { crmFailures: left.crmFailures }),
           ...(fencedPeer === undefined ? {} : { fencedPeer }),
           ...(left.fencingRule === undefined ? {} : { fencingRule: left.fencingRule }),
+          ...(left.peerContact === undefined ? {} : { peerContact: left.peerContact }),
+          ...(left.predecessor === undefined ? {} : { predecessor: left.predecessor }),
           ...(left.attributes === undefined || left.attributes.length === 0 ? {} : { attributes: left.attributes }),
           ...(network === undefined ? {} : { network }),
         },

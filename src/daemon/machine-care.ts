@@ -15,6 +15,7 @@ import type { Journal } from '../io/journal/journal.ts';
 import type { AgentHost, AgentHostHandlers } from '../ports/agents.ts';
 import type { Clock } from '../ports/clock.ts';
 import { createDaemonAlarms, type DaemonAlarm } from './daemon-alarms.ts';
+import type { RunRecord } from './run-record.ts';
 import { createDaemonServices } from './services.ts';
 import { createSupervision } from './supervision.ts';
 
@@ -39,13 +40,15 @@ export interface MachineCareParts {
   readonly host: Pick<AgentHost, 'runServices' | 'retryServices'>;
   readonly clock: Clock;
   readonly journal: Pick<Journal, 'trouble'>;
+  readonly runRecord: Pick<RunRecord, 'alarms' | 'acknowledgeCrashes'>;
 }
 
 /** Programs get 5 s each before they are killed; a long list is not waited for to its end. */
 const endLimitMs = 60_000;
 const diskCodes = ['disk-full', 'disk-read-only', 'disk-failed'];
 
-export function createMachineCare({ configuration, engine, host, clock, journal }: MachineCareParts): MachineCare {
+export function createMachineCare(parts: MachineCareParts): MachineCare {
+  const { configuration, engine, host, clock, journal, runRecord } = parts;
   const alarms = createDaemonAlarms(clock);
   const services = createDaemonServices(host, alarms);
   const supervision = createSupervision({
@@ -68,13 +71,16 @@ export function createMachineCare({ configuration, engine, host, clock, journal 
       if (stageOf(engine.node) === 'member') services.begin(configuration.services);
       supervision.progress();
     },
-    retry: () => services.retry(),
+    retry() {
+      services.retry();
+      runRecord.acknowledgeCrashes();
+    },
     end: () => services.stopAll(endLimitMs),
     report() {
       const problem = journal.trouble();
       for (const code of diskCodes)
         alarms.keep(code, problem?.code === code ? [String(problem.fields['file'])] : [], problem?.fields);
-      return { services: services.views(), watchdog, alarms: alarms.list() };
+      return { services: services.views(), watchdog, alarms: [...alarms.list(), ...runRecord.alarms()] };
     },
   };
 }

@@ -10,6 +10,7 @@ import type { AttributeWish } from '../core/node/attributes-state.ts';
 import type { OwnFailure } from '../core/node/crm/crm-state.ts';
 import type { FenceProof } from '../core/node/evidence.ts';
 import type { FencingRule } from '../core/node/fencing/fencing-word.ts';
+import { type PeerContact, peerContactFile } from '../core/node/fencing/predecessor-state.ts';
 import type { UnmanagedGroup } from '../core/node/groups/vocabulary.ts';
 import type { UnmanagedAtPeer } from '../core/node/holdings/report-state.ts';
 import { unmanagedAtPeerFile } from '../core/node/holdings/unmanaged-at-peer.ts';
@@ -17,6 +18,7 @@ import type { PersistedPeer } from '../core/transport/settings.ts';
 import type { Disk } from '../ports/disk.ts';
 import type { DurableRecords } from './driver.ts';
 import { NewestWrites } from './newest-write.ts';
+import { peerContactIn } from './peer-contact.ts';
 
 export const peersFile = 'peers.json';
 const failedStopsFile = 'failed-stops.json';
@@ -42,6 +44,7 @@ export interface WrittenDown {
   readonly crmFailures: readonly OwnFailure[];
   readonly fencedPeer: FenceProof | undefined;
   readonly fencingRule: FencingRule | undefined;
+  readonly peerContact: PeerContact | undefined;
 }
 
 export interface Records extends DurableRecords, WrittenDown {
@@ -116,6 +119,7 @@ export function* readRecords(bootId: string): Generator<string, Result<WrittenDo
     crmFailures: failures.value?.bootId === bootId ? failures.value.failures : [],
     fencedPeer: fenced.value?.bootId === bootId ? stillOff(fenced.value.fenced, persistedPeers) : undefined,
     fencingRule: rule.value,
+    peerContact: peerContactIn(yield peerContactFile, bootId, persistedPeers),
   });
 }
 
@@ -233,7 +237,7 @@ function ruleIn(content: unknown): FencingRule | undefined {
 
 const encode = (value: unknown): Uint8Array => new TextEncoder().encode(`${JSON.stringify(value)}\n`);
 
-function readBootId(): string {
+export function readBootId(): string {
   try {
     return readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
   } catch {

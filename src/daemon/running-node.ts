@@ -48,6 +48,7 @@ import { prepare } from './preparation.ts';
 import type { Records } from './records.ts';
 import { type ConfigurationChange, createConfigurationChange } from './reload/configuration-change.ts';
 import type { LiveConfiguration } from './reload/live-configuration.ts';
+import type { RunRecord } from './run-record.ts';
 import { pidFilesOf, removePidFiles, writePidFiles } from './running-daemon.ts';
 import { hearScripts } from './script-messages.ts';
 import { hearSignals } from './signals.ts';
@@ -67,6 +68,7 @@ export interface NodeParts {
   readonly host: AgentHost;
   readonly ping: Ping;
   readonly records: Records;
+  readonly runRecord: RunRecord;
   readonly engine: Engine;
   readonly journal: Journal;
   readonly recorder: FlightRecorder;
@@ -182,7 +184,8 @@ export class RunningNode {
     const promisedMs = connected.value.promisedDeadtimeMs ?? 0;
     const isLonger = promisedMs > this.#parts.configuration.timing.deadtimeMs;
     if (isLonger) this.#change.advertise(promisedMs);
-    this.#driver.boot(connected.value, this.#parts.records, this.#networkEvents.open());
+    const left = { ...this.#parts.records, predecessor: this.#parts.runRecord.begin() };
+    this.#driver.boot(connected.value, left, this.#networkEvents.open());
     if (isLonger) this.#change.advertise(this.#parts.configuration.timing.deadtimeMs);
     this.#booted = true;
     this.#hostNews.begin();
@@ -368,6 +371,7 @@ export class RunningNode {
     // The host runs it to its end, also when it is dismissed.
     void this.#startStop.run('post-stop', code);
     host.dismiss(keepHost);
+    this.#parts.runRecord.end('stop');
     network.close();
     this.#networkEvents.close();
     this.#parts.crm?.close();

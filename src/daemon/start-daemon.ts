@@ -7,6 +7,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Problem, type Result, success } from '../core/base/result.ts';
+import { usPerSecond } from '../core/base/types.ts';
 import type { Configuration } from '../core/config/configuration.ts';
 import { type WatchdogSettings, watchdogTimeoutSeconds } from '../core/config/watchdog.ts';
 import { packetStarts } from '../core/transport/packet.ts';
@@ -37,8 +38,9 @@ import { CrmMode } from './crm-mode.ts';
 import { createEngine } from './engine-factory.ts';
 import { createFlightRecorder } from './flight-recorder.ts';
 import { keepReserve, whenThereIsRoom } from './full-disk.ts';
-import { openRecords } from './records.ts';
+import { openRecords, readBootId } from './records.ts';
 import { createLiveConfiguration } from './reload/live-configuration.ts';
+import { createRunRecord } from './run-record.ts';
 import { RunningNode } from './running-node.ts';
 import { productVersion } from './version.ts';
 
@@ -131,6 +133,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   journal.beforeFlush(() => recorder.flush());
   engine.value.witness = recorder.witness;
   const attributes = tellScripts(directories.runDir, engine.value.node.options, log);
+  const processStartedUs = clock.nowUs() - Math.round(process.uptime() * usPerSecond);
   const node = new RunningNode({
     ...options,
     configuration,
@@ -142,6 +145,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     host,
     ping: createPing(),
     records: { ...records.value, firstStart, attributes: attributes.left },
+    runRecord: createRunRecord({ runDir: directories.runDir, bootId: readBootId(), processStartedUs, clock, log }),
     engine: engine.value,
     journal,
     recorder,

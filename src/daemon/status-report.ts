@@ -23,6 +23,7 @@ import { fencingReport } from './fencing-report.ts';
 import { defaultPlace, type NodePlace } from './host-cache.ts';
 import type { MachineCare } from './machine-care.ts';
 import { monitoringReport, unmanagedReport } from './monitoring-report.ts';
+import { peerWaitReport } from './peer-wait-report.ts';
 import { quorumReport } from './quorum-report.ts';
 import { processGroupsIn, underWayReport } from './under-way.ts';
 
@@ -84,6 +85,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     weakAuthentication: engine.transport.authentication.weaknesses,
     ...fencingReport(node, nowUs),
     quorum: quorumReport(node),
+    ...peerWaitReport(node, nowUs),
     ...careReport(inputs.care),
     ...differenceReport(node),
     alarms: alarms.map(({ problem, sinceUs }) => alarmReport(problem, ms(nowUs - sinceUs))),

@@ -28,6 +28,7 @@ import { proveWords } from './catalogue/prove.ts';
 import { quorumWords } from './catalogue/quorum.ts';
 import { reconfigurationWords } from './catalogue/reconfiguration.ts';
 import { recordingWords } from './catalogue/recording.ts';
+import { restartWords } from './catalogue/restart.ts';
 import { serviceWords } from './catalogue/services.ts';
 import { shellWords } from './catalogue/shell.ts';
 import { simulateWords } from './catalogue/simulate.ts';
@@ -72,6 +73,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, ProblemW
   'Versions of the configuration': configurationStoreWords,
   'Daemon and tools': controlWords,
   'Administration and scripts': administrationWords,
+  'Restart of the daemon': restartWords,
   'Journal and replay': recordingWords,
   Commands: toolWords,
 };

@@ -43,6 +43,8 @@ export interface StatusReport {
   readonly fencing?: FencingReport;
   /** Older daemons do not say. */
   readonly quorum?: QuorumReport;
+  /** Present while this node waits for a peer that it has not heard. */
+  readonly peerWait?: PeerWaitReport;
   /** The device of the watchdog line; absent without one. */
   readonly watchdog?: WatchdogReport;
   readonly weakAuthentication: readonly string[];
@@ -54,6 +56,15 @@ export interface StatusReport {
   readonly counters: Readonly<Record<string, number>>;
   /** The last failover seen by this node: phases in milliseconds (detect, decide, start, announce, total). */
   readonly lastFailover?: FailoverReport;
+}
+
+export interface PeerWaitReport {
+  /** What this node does if the peer is not heard: start resources, fence the peer, or go on waiting. */
+  readonly next: 'takeover' | 'fence' | 'wait';
+  readonly waitedMs: number;
+  /** Absent if the wait has no time limit. */
+  readonly remainingMs?: number;
+  readonly text: string;
 }
 
 export interface ConditionReport {

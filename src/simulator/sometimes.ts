@@ -115,6 +115,7 @@ export const sometimesNames = [
   'operator refused by a fence device',
   'operator insisted against a fence device',
   'both off, the first with power serves',
+  'daemon restarted while its peer hangs',
   'fenced and alive, let go',
   'waited for all',
   'operator confirmed that the peer is off',

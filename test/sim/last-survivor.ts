@@ -21,7 +21,7 @@ export function loseOneForGood(world: World): void {
   if (world.setup.fencing !== undefined && new Draw(world.seed, 'both off').chance(0.3)) return bothOff(world);
   if (world.setup.fencing?.waitForAll === true && new Draw(world.seed, 'an operator errs').chance(0.3))
     return operatorErrs(world);
-  if (!draw.chance(0.3)) return;
+  if (!draw.chance(0.3)) return restartsWhilePeerHangs(world);
   const survivor = draw.pick(world.machines);
   const { fencing } = world.setup;
   // Who is about to give everything away is not asked to run it.
@@ -63,6 +63,8 @@ function bothOff(world: World): void {
   for (const machine of world.machines) machine.crash();
   first.powerOn();
   const { boots } = first;
+  // The planner may be 3 s late, the node listens for three keepalives, and the proof waits half a second for the disk.
+  const askedByUs = world.nowUs + (3000 + 3 * first.files.keepaliveMs + 1000) * usPerMs;
   const untilUs = world.nowUs + recoveryBoundUs(world);
   while (world.violation === undefined) {
     world.runUntil(world.nowUs + stepUs);
@@ -70,6 +72,8 @@ function bothOff(world: World): void {
     if (first.other.powered || first.boots !== boots || first.daemon === undefined) return;
     const missing = notRunning(world, first);
     if (missing.length === 0) return world.count('both off, the first with power serves');
+    if (world.nowUs > askedByUs && first.isConfigured && first.daemon.engine.node.fencing.proof === undefined)
+      world.violate('L6', `${first.name}: the other one is off, and it still waits for it`);
     if (world.nowUs > untilUs)
       world.violate('L6', `${first.name}: the other one is off, and it does not run ${missing.join(' ')}`);
   }
@@ -105,6 +109,37 @@ function operatorErrs(world: World): void {
       'L6',
       `${waits.name}: told twice that the other one is off, and does not run ${notRunning(world, waits).join(' ')}`,
     );
+}
+
+/**
+ * One node hangs with its power on. The daemon of the other is killed before, during or after the fence call, and is started again at
+ * once. It has never heard the peer itself, and still it must fence it and run everything.
+ */
+function restartsWhilePeerHangs(world: World): void {
+  const draw = new Draw(world.seed, 'a restart while the peer hangs');
+  const survivor = draw.pick(world.machines);
+  const { fencing } = world.setup;
+  if (fencing === undefined || isHandingOver(survivor.daemon!.engine.node)) return;
+  const { boots, other } = survivor;
+  const otherBoots = other.boots;
+  other.freeze();
+  const silentUs = world.longestDeadtimeMs * usPerMs;
+  const fencedUs = silentUs + fencing.delayMs * usPerMs + fencing.latencyUs[1];
+  world.runUntil(world.nowUs + draw.pick([0, draw.between(0, silentUs), draw.between(silentUs, fencedUs)]));
+  if (survivor.boots !== boots || survivor.daemon === undefined) return;
+  world.count('daemon restarted while its peer hangs');
+  survivor.killDaemon();
+  survivor.startDaemon();
+  const untilUs = world.nowUs + recoveryBoundUs(world) + fencing.delayMs * usPerMs;
+  while (world.violation === undefined) {
+    world.runUntil(world.nowUs + stepUs);
+    // The peer was reset and is back, or a device has carried out an old order.
+    if (other.boots !== otherBoots || survivor.boots !== boots || survivor.daemon === undefined) return;
+    const missing = notRunning(world, survivor);
+    if (missing.length === 0 && !other.frozen) return;
+    if (world.nowUs > untilUs)
+      world.violate('L6', `${survivor.name}: restarted, has not fenced its hung peer or lacks ${missing.join(' ')}`);
+  }
 }
 
 function notRunning(world: World, survivor: Machine): string[] {

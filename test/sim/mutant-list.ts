@@ -565,7 +565,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a node that boots alone fences first',
-    file: 'src/core/node/fencing/workflow.ts',
+    file: 'src/core/node/fencing/unheard-peer.ts',
     find: 'return options.fencing?.waitForAll === false && !fencing.waitsOn;',
     replace: 'return options.fencing !== undefined;',
     test: 'test/core/node/fencing/workflow.test.ts',

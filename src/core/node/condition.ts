@@ -110,7 +110,8 @@ function peerTrouble(state: NodeState): Trouble | undefined {
   const fields = { node: options.self, peer: options.peer };
   const because = (code: string): Trouble => ({ state: 'degraded', problem: { code, fields } });
   if (peer.presence === 'left') return because('condition-peer-left');
-  if (peer.presence === 'never') return because('condition-peer-never');
+  if (peer.presence === 'never')
+    return because(state.fencing.inherited === undefined ? 'condition-peer-never' : 'condition-peer-lost');
   if (peer.presence === 'silent') return because('condition-peer-dead');
   if (peer.deafSinceUs !== undefined) return because('condition-peer-deaf');
   const joined = stageOf(state) === 'member' && (isClassic(state) || peer.report?.stage === 'member');

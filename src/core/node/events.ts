@@ -13,6 +13,7 @@ import type { OwnFailure } from './crm/crm-state.ts';
 import type { CrmPlan } from './crm-plan.ts';
 import type { FenceProof } from './evidence.ts';
 import type { FencingRule } from './fencing/fencing-word.ts';
+import type { PeerContact, Predecessor } from './fencing/predecessor-state.ts';
 import type { FenceAction, FenceOutcome, FencePower } from './fencing/settings.ts';
 import type { StandbyScope, UnmanagedGroup } from './groups/vocabulary.ts';
 import type { UnmanagedAtPeer } from './holdings/report-state.ts';
@@ -44,6 +45,9 @@ export type NodeEvent =
       readonly fencedPeer?: FenceProof;
       /** By which rule the pair went when the peer was last heard, whenever that was. */
       readonly fencingRule?: FencingRule;
+      /** The peer as the previous daemon of this boot knew it, and how that daemon ended. */
+      readonly peerContact?: PeerContact;
+      readonly predecessor?: Predecessor;
       /** Attributes that an earlier daemon of this boot kept of this node. */
       readonly attributes?: readonly AttributeWish[];
       /** What has failed here in crm mode under an earlier daemon of this boot. */

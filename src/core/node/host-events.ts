@@ -13,6 +13,7 @@ import { callResult } from './crm/notices.ts';
 import type { NodeEvent } from './events.ts';
 import { probeFenceDevices } from './fencing/devices.ts';
 import { adoptRule } from './fencing/pair-rule.ts';
+import { inheritPeer } from './fencing/predecessor.ts';
 import { adoptProof } from './fencing/proof.ts';
 import { standDownFencing } from './fencing/workflow.ts';
 import { armPeriodicAnnounce, releaseAddresses } from './groups/addresses.ts';
@@ -77,6 +78,8 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   adoptUnmanaged(state, event.unmanaged ?? [], nameNow);
   adoptProof(state, event.fencedPeer, wasGuarded(state, event.hello));
   adoptRule(state, event.fencingRule);
+  const listenMs = inheritPeer(state, event);
+  if (listenMs !== undefined) waitForPeer(state, listenMs);
   probeFenceDevices(state);
   const splitGroups = event.splitGroups ?? [];
   if (splitGroups.length > 0) state.split = { sinceUs: event.nowUs, healedUs: event.nowUs, groups: splitGroups };

@@ -117,6 +117,7 @@ function alone(state: NodeState, cannot: Cannot): ProtectionView {
       ? cannot('protection-fencing')
       : cannot(weak.code, weak.fields);
   }
+  if (fencing.inherited !== undefined) return cannot('protection-peer-lost');
   if (peer.presence === 'never' || options.unmanaged === true) return cannot('protection-peer-never-seen');
   return cannot('protection-peer-silent');
 }

@@ -32,5 +32,6 @@ export function quorumOf(state: NodeState): QuorumView {
 /** Whoever serves has had its reasons, and goes on, also with a new daemon. */
 function isStillWaiting({ peer, fencing, groups }: NodeState): boolean {
   if (peer.presence !== 'never' || fencing.peerSeen || fencing.proof !== undefined) return false;
+  if (fencing.inherited !== undefined) return false;
   return !groups.some(({ letter }) => isHeld(letter));
 }

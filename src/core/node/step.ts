@@ -28,6 +28,7 @@ import type { NodeEvent } from './events.ts';
 import { fenceDeviceProbed, fenceDevicesChanged, probeFenceDevices } from './fencing/devices.ts';
 import { wishToBeFenced } from './fencing/order.ts';
 import { keepRule, readFencingWord, recordRule } from './fencing/pair-rule.ts';
+import { recordContact } from './fencing/predecessor.ts';
 import { heardFencedPeer, isOfFencedIncarnation, recordProof, saysThatWeAreFenced } from './fencing/proof.ts';
 import { fenceRecordWritten, fenceResult, settleFencing } from './fencing/workflow.ts';
 import { announce, armPeriodicAnnounce } from './groups/addresses.ts';
@@ -124,6 +125,7 @@ export function stepInFull(state: NodeState, event: NodeEvent): NodeEffect[] {
   recordFailures(state);
   recordProof(state);
   recordRule(state);
+  recordContact(state);
   tellStatusChanges(state);
   tellOwnMessages(state);
   noteRest(state, event);

@@ -2,6 +2,7 @@
  * What a running daemon does about its configuration: reads it again, says another deadtime, starts again with what is
  * installed now. One request after the other.
  */
+
 import { rmSync } from 'node:fs';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
@@ -20,6 +21,7 @@ import { nodeSettings, transportSettings } from '../engine-factory.ts';
 import { guardianTerms } from '../guardian-terms.ts';
 import type { Hooks } from '../hooks/hooks.ts';
 import { loadConfiguration } from '../load-configuration.ts';
+import type { RunRecord } from '../run-record.ts';
 import { findObstacle } from './obstacles.ts';
 import { type ReloadOptions, type ReloadParts, reload } from './reload.ts';
 import { prepareRestart } from './restart.ts';
@@ -34,6 +36,7 @@ export interface ConfigurationChangeParts
   readonly journal: Journal;
   readonly driver: Driver;
   readonly hooks: Hooks;
+  readonly runRecord: Pick<RunRecord, 'end'>;
   readonly pidFiles: readonly string[];
   readonly crm?: Pick<CrmMode, 'apply' | 'reload'>;
   readonly fault: (error: unknown) => void;
@@ -116,7 +119,9 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
 }
 
 /** No goodbye: to the other node this is a short silence, and the agent host knows what it holds. */
-function beginAgain({ driver, host, network, journal, log, pidFiles, fault }: ConfigurationChangeParts): void {
+function beginAgain(parts: ConfigurationChangeParts): void {
+  const { driver, host, network, journal, log, pidFiles, fault } = parts;
+  parts.runRecord.end('restart');
   driver.close();
   host.dismiss(true);
   network.close();

@@ -3,6 +3,8 @@
 import { isAddressResource } from '../../core/network/view.ts';
 import type { CrmPlan } from '../../core/node/crm-plan.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
+import type { Predecessor } from '../../core/node/fencing/predecessor-state.ts';
+import { stageOf } from '../../core/node/state.ts';
 import type { HostHello, OperationResult } from '../../ports/agents.ts';
 import type { Daemon } from './daemon.ts';
 import type { Machine } from './machine.ts';
@@ -25,7 +27,15 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
     crmFailures: written.crmFailures,
     ...(written.fencedPeer === undefined ? {} : { fencedPeer: written.fencedPeer }),
     ...(written.fencingRule === undefined ? {} : { fencingRule: written.fencingRule }),
+    ...(written.peerContact === undefined ? {} : { peerContact: written.peerContact }),
+    ...(machine.lastBooted === undefined ? {} : { predecessor: predecessorOf(machine.lastBooted) }),
   };
+}
+
+/** As src/daemon/run-record.ts reports it. */
+function predecessorOf({ machine, engine: { node } }: Daemon): Predecessor {
+  const end = stageOf(node) === 'left' ? { kind: 'stop' as const, atUs: node.nowUs } : { kind: 'crash' as const };
+  return { beganUs: node.bootUs, end, followedUs: machine.clock() };
 }
 
 /** What the kernel says of the device that the addresses are on. */

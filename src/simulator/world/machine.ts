@@ -42,6 +42,8 @@ export class Machine {
   /** The whole machine: a suspended virtual machine, say. */
   frozen = false;
   daemon: Daemon | undefined;
+  /** The last daemon of this boot that has finished booting. While a daemon boots, this is its predecessor. */
+  lastBooted: Daemon | undefined;
   host: AgentHost | undefined;
   /** World time of the last keepalive that a daemon here told the host of. */
   lastBeatUs: number | undefined;
@@ -108,6 +110,7 @@ export class Machine {
     this.#clock.begin(this.world.nowUs, this.streams.clock.between(0, 1_000_000_000));
     this.lastBeatUs = undefined;
     this.endedIncarnation = undefined;
+    this.lastBooted = undefined;
     this.startDaemon();
   }
 
@@ -155,6 +158,7 @@ export class Machine {
     const daemon = new Daemon(this, opened.generation, opened.written);
     this.daemon = daemon;
     daemon.boot(this.host.connect(daemon, adopted));
+    this.lastBooted = daemon;
     if (configuredInMs > 0 && Number.isFinite(configuredInMs))
       this.world.plan(configuredInMs * usPerMs, () => daemon === this.daemon && this.#configure(daemon));
   }

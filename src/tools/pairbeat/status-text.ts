@@ -66,6 +66,7 @@ function troubleText(terminal: Terminal, status: StatusReport): string {
     add('bad', 'SPLIT', `${status.split.text} (${age(status.split.sinceMs)} ago)`);
     lines.push(wrap('-> when it has been dealt with: pairbeat acknowledge-split', terminal.columns, '     ', '  '));
   }
+  if (status.peerWait !== undefined) add('doubtful', 'WAITING', status.peerWait.text);
   for (const alarm of status.alarms)
     if (alarm.code !== saidAbove) add('bad', 'ALARM', `${alarm.text} (${age(alarm.ageMs)} ago)`);
   const difference = differentConfiguration(status);

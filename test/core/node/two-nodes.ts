@@ -41,6 +41,8 @@ interface Member {
   readonly log: string[];
 }
 
+export type Inheritance = Pick<Extract<NodeEvent, { type: 'boot' }>, 'peerContact' | 'predecessor'>;
+
 export type FenceEffect = Extract<EngineEffect, { type: 'fence' }>;
 
 export interface DeviceDeed {
@@ -108,7 +110,7 @@ export class TwoNodes {
   }
 
   /** The daemon alone dies; the host keeps what runs. A restarted one is told of it. */
-  restartDaemon(name: Name, hello: Partial<HostHello> = {}, fencedPeer?: FenceProof): this {
+  restartDaemon(name: Name, hello: Partial<HostHello> = {}, fencedPeer?: FenceProof, more: Inheritance = {}): this {
     const { generation, running, peers } = this.members[name];
     const reborn = this.member(name, generation + 1, [...peers.values()]);
     const { groups } = reborn.engine.node.options;
@@ -124,6 +126,7 @@ export class TwoNodes {
       name,
       { ...emptyHello, adopted: inventory.length > 0, inventory, lastBeatUs: this.nowUs, ...hello },
       fencedPeer,
+      more,
     );
     return this;
   }
@@ -205,7 +208,7 @@ export class TwoNodes {
     };
   }
 
-  private bootNode(name: Name, hello: HostHello, fencedPeer?: FenceProof): void {
+  private bootNode(name: Name, hello: HostHello, fencedPeer?: FenceProof, more: Inheritance = {}): void {
     const { nowUs } = this;
     const { generation } = this.members[name];
     this.give(name, {
@@ -218,6 +221,7 @@ export class TwoNodes {
         stickyStopFailures: [],
         ...(fencedPeer === undefined ? {} : { fencedPeer }),
         ...this.rule(name),
+        ...more,
       },
     });
     this.give(name, { to: 'transport', event: { type: 'start', nowUs } });

@@ -4,6 +4,7 @@ import { begin, type StoredSnapshot } from '../../base/machine.ts';
 import type { Microseconds } from '../../base/types.ts';
 import type { FenceProof } from '../evidence.ts';
 import type { PeerFencingWord } from './fencing-word.ts';
+import { noContact, type PeerContact } from './predecessor-state.ts';
 import { fenceRequestMachine } from './request-machine.ts';
 import type { FenceAction, FenceOutcome, FencePower } from './settings.ts';
 
@@ -69,6 +70,10 @@ export interface FencingState {
   recorded: string;
   /** This life, or an earlier daemon of this boot, has heard the peer: it is not waited for as after a boot (S7). */
   peerSeen: boolean;
+  /** The peer as the previous daemon knew it, until this daemon hears it (predecessor.ts). */
+  inherited: PeerContact | undefined;
+  /** The record for the next daemon as last written. */
+  contactRecorded: string;
   readonly devices: Map<string, DeviceHealth>;
   /** When the peer was last heard one of the two had fence devices: its silence alone permits nothing. */
   pairNeedsProof: boolean;
@@ -128,6 +133,8 @@ export function createFencing(): FencingState {
     history: [],
     recorded: noProof,
     peerSeen: false,
+    inherited: undefined,
+    contactRecorded: noContact,
     devices: new Map(),
     pairNeedsProof: false,
     waitsOn: false,

@@ -12,11 +12,14 @@ import { isClassic, isOwnerOf, type NodeState } from '../state.ts';
 /** 0: at once. */
 export function delayBeforeFirstAttemptMs(state: NodeState): number {
   const fixedMs = state.options.fencing?.fixedDelayMs;
+  const delayMs = state.options.fencing?.delayMs ?? 0;
+  // A restarted daemon does not know who held more. A peer that is alive gets a full head start, even if it delays its own attempt.
+  if (state.fencing.inherited !== undefined) return Math.max(fixedMs ?? 0, delayMs) + delayMs;
   if (fixedMs !== undefined) return fixedMs;
   const ours = state.groups.filter((group) => isHeld(group.letter)).length;
   const theirs = countHeldThere(state);
   const first = ours === theirs ? compareText(state.options.self, state.options.peer) < 0 : ours > theirs;
-  return first ? 0 : (state.options.fencing?.delayMs ?? 0);
+  return first ? 0 : delayMs;
 }
 
 /** By the peer's own names, as it counts itself: only one of the two may have read of a change. */

@@ -13,7 +13,8 @@ import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import { livesUnbelieved } from '../holdings/facts.ts';
 import { isGuardianAtWork } from '../holdings/guardian-said.ts';
-import { type NodeState, needsProof, stageOf } from '../state.ts';
+import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
+import { callBack, settleCalledBack } from './called-back.ts';
 import { noteHealth } from './devices.ts';
 import { type FenceAttempt, type FencePhase, fencePhaseOf, type SeenPower } from './fencing-state.ts';
 import { hasLeftResourcesRunning, isFencingSuspended, noteSparedPeer } from './maintenance.ts';
@@ -21,9 +22,11 @@ import { type ConfirmOff, confirmOff, settleWord } from './operator-word.ts';
 import { settleOrder } from './order.ts';
 import { believedDevices, lookForPower } from './power.ts';
 import { delayBeforeFirstAttemptMs } from './precedence.ts';
+import { lastPeerGeneration } from './predecessor.ts';
 import { takeProof, useProof } from './proof.ts';
 import { type FenceRequestEvent, fenceRequestMachine } from './request-machine.ts';
 import type { FenceOutcome } from './settings.ts';
+import { fencesUnheardPeer, offWhileJoining } from './unheard-peer.ts';
 
 /** Attempts that are remembered for whoever asks. */
 const historyMax = 32;
@@ -32,8 +35,6 @@ const backoffFirstUs = usPerSecond;
 const backoffLastUs = 30 * usPerSecond;
 /** The device's own time limit is kept where it runs; this one is for an answer that is lost on the way. */
 const answerGraceUs = 5 * usPerSecond;
-/** After an attempt was called back its device may strike for so long. */
-const lateStrikeUs = 30 * usPerSecond;
 /** A confirmation waits so long for the disk. A full or hung disk does not forbid a proven takeover. */
 const recordWaitUs = 500 * usPerMs;
 
@@ -88,7 +89,7 @@ export function fenceResult(state: NodeState, event: EventOf<'fenceResult'>): vo
 
 /** An operator has seen to it that the peer is off, or a device that was asked because of him says so. */
 function believe(state: NodeState, who: string, device: string | undefined, reason: string | undefined): void {
-  const { fencing, options, peer, nowUs } = state;
+  const { fencing, options, nowUs } = state;
   const said = { ...(device === undefined ? {} : { device }), ...(reason === undefined ? {} : { reason }) };
   const message = { code: 'operator-confirmed-off', fields: { peer: options.peer, who, ...said } };
   state.effects.push({ type: 'log', level: 'warning', message });
@@ -97,7 +98,7 @@ function believe(state: NodeState, who: string, device: string | undefined, reas
     name: who,
     action: 'word',
     verified: device !== undefined,
-    peerGeneration: peer.generation,
+    peerGeneration: lastPeerGeneration(state),
     requestedUs: fencePhaseOf(fencing) === 'idle' ? nowUs : fencing.requestedUs,
     confirmedUs: nowUs,
   });
@@ -147,6 +148,7 @@ function settleIdle(state: NodeState): void {
   const { options, fencing } = state;
   const isIdle = !needsProof(state) || options.unmanaged === true || state.groups.length === 0;
   if (isIdle && fencing.ordered === undefined) return;
+  if (stageOf(state) === 'joining') return settleJoining(state);
   if (stageOf(state) !== 'member') return;
   if (mayFence(state)) return begin(state, isToEnd(state) ? 0 : delayBeforeFirstAttemptMs(state));
   const off = state.fencing.power;
@@ -160,9 +162,16 @@ function settleIdle(state: NodeState): void {
 
 /** S7: after a boot the peer is waited for, unless the administrator has said otherwise. */
 function mayFence(state: NodeState): boolean {
-  const { peer, fencing, options } = state;
-  if (peer.presence === 'silent' || fencing.peerSeen || isToEnd(state)) return true;
-  return options.fencing?.waitForAll === false && !fencing.waitsOn;
+  if (state.peer.presence === 'silent' || isToEnd(state)) return true;
+  // Keepalives that are still addressed to the previous daemon prolong the wait: their sender is alive.
+  if (state.fencing.inherited !== undefined && state.nowUs < waitsUntilUs(state)) return false;
+  return fencesUnheardPeer(state);
+}
+
+function settleJoining(state: NodeState): void {
+  const off = offWhileJoining(state);
+  if (off === undefined) lookForPower(state);
+  else foundOff(state, off);
 }
 
 /** It has no power, so nothing runs there. Who comes back waits for this node. */
@@ -172,39 +181,11 @@ function foundOff(state: NodeState, { device, saidUs }: SeenPower): void {
     name: device,
     action: 'off',
     verified: true,
-    peerGeneration: state.peer.generation,
+    peerGeneration: lastPeerGeneration(state),
     requestedUs: saidUs,
     confirmedUs: saidUs,
   });
   step(state, { type: 'operatorConfirmed' });
-}
-
-/** S6: the target is heard. Some devices have taken the order already, and carry it out late. */
-function callBack(state: NodeState): void {
-  const { attempt } = state.fencing;
-  if (attempt === undefined) return;
-  state.effects.push({ type: 'endFence', attempt: attempt.id });
-  const untilUs = state.nowUs + lateStrikeUs;
-  state.fencing.calledBack = { device: attempt.device, untilUs, told: false };
-}
-
-function settleCalledBack(state: NodeState): void {
-  const { calledBack } = state.fencing;
-  if (calledBack === undefined) return;
-  const fields = { peer: state.options.peer, device: calledBack.device };
-  const isHeard = state.peer.presence === 'up';
-  if (isHeard && !calledBack.told) {
-    const problem = { code: 'fencing-called-back', fields };
-    raiseAlarm(state, problem);
-    state.effects.push({ type: 'log', level: 'warning', message: problem });
-    arm(state.timers, 'fencing called back', calledBack.untilUs);
-    state.fencing.calledBack = { ...calledBack, told: true };
-  }
-  if (isHeard && state.nowUs < calledBack.untilUs) return;
-  state.fencing.calledBack = undefined;
-  endAlarm(state, 'fencing-called-back');
-  if (state.peer.presence !== 'silent' || !calledBack.told) return;
-  state.effects.push({ type: 'log', level: 'warning', message: { code: 'fencing-struck-late', fields } });
 }
 
 function begin(state: NodeState, delayMs: number): void {
@@ -215,6 +196,7 @@ function begin(state: NodeState, delayMs: number): void {
   fencing.attempts = 0;
   fencing.lastFailure = undefined;
   step(state, { type: 'needed' });
+  endAlarm(state, 'waiting-for-peer');
   wakeAt(state, state.nowUs + delayMs * usPerMs);
   const code = fencing.isPeerToEnd ? 'fencing-failed-stop' : 'fencing-needed';
   const message = { code, fields: { peer: options.peer, delayMs } };
@@ -320,7 +302,7 @@ function attemptEnded(
     name: device,
     action,
     verified,
-    peerGeneration: state.peer.generation,
+    peerGeneration: lastPeerGeneration(state),
     requestedUs: fencing.requestedUs,
     confirmedUs: nowUs,
   });

@@ -42,6 +42,7 @@ export function writeRecordsAgain(state: NodeState): void {
   if (state.crm?.unmanagedAtPeerRecorded !== undefined) state.crm.unmanagedAtPeerRecorded = '';
   state.fencing.recorded = '';
   state.fencing.ruleRecorded = '';
+  state.fencing.contactRecorded = '';
 }
 
 /** The last part of a step; nothing waits for the disk. */

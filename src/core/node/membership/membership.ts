@@ -35,6 +35,7 @@ export function peerHeard(state: NodeState, event: EventOf<'peerHeard'>): void {
   // Nor is what was wanted of it a reason to strike now: its next report has to name one (S6).
   state.fencing.isPeerToEnd = false;
   state.fencing.peerSeen = true;
+  state.fencing.inherited = undefined;
   peer.generation = event.generation;
   peer.uuid = event.uuid;
   peer.presence = 'up';
@@ -139,9 +140,9 @@ export function settleMembership(state: NodeState): void {
   if (stageOf(state) !== 'joining' || !state.hostReady) return;
   const { peer } = state;
   const waited = state.nowUs >= waitsUntilUs(state);
-  // An operator who says that the peer is off has ended the waiting for it.
+  // An operator or a device that confirms that the peer is off ends the wait for it.
   const { proof } = state.fencing;
-  if (proof?.by === 'operator' && proof.confirmedUs >= state.waitingSinceUs) return join(state);
+  if (proof !== undefined && proof.confirmedUs >= state.waitingSinceUs) return join(state);
   const known = peer.presence === 'up' ? peer.fresh && peer.report !== undefined : peer.presence !== 'never' || waited;
   if (known) join(state);
 }

@@ -28,6 +28,8 @@ describe('fence devices', () => {
     expect(node.ofType('probeFenceDevice')).toEqual([
       { type: 'probeFenceDevice', device: 'ipmi', target: node2, timeoutMs: 10_000 },
       { type: 'probeFenceDevice', device: 'pdu', target: node2, timeoutMs: 10_000 },
+      { type: 'probeFenceDevice', device: 'ipmi', target: node2, timeoutMs: 10_000, power: true },
+      { type: 'probeFenceDevice', device: 'pdu', target: node2, timeoutMs: 10_000, power: true },
     ]);
     node.heard().says().forget();
     expect(asked(node.pass(hourMs - 1000))).toEqual([]);

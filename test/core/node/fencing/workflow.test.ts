@@ -240,7 +240,9 @@ describe('after a boot (S7)', () => {
   });
 
   it('with wait_for_all off it fences first', () => {
-    const pair = pairWith({ waitForAll: false }, 'off').boot('node1').run(2000);
+    const pair = pairWith({ waitForAll: false }, 'off');
+    pair.power = () => 'on';
+    pair.boot('node1').run(2000);
     expect(pair.deeds.filter((deed) => !deed.includes('#1'))).toEqual([
       'node1 fence node2 with ipmi',
       'node1 start vip#0',
@@ -306,6 +308,7 @@ describe('the proof', () => {
   it('ends with an own pause: the peer may have come back while this node stood still', () => {
     const pair = pairWith();
     pair.crash('node2').run(1000);
+    pair.power = () => 'on';
     pair.tell('node1', { type: 'ownPause', gapUs: 1_000_000 }).run(100);
     expect(pair.members.node1.engine.node.fencing.proof).toBeUndefined();
     pair.run(3000);

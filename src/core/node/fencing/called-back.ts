@@ -1,0 +1,37 @@
+/** Cancels a fence attempt whose target is heard again, and warns that the device may still carry it out. */
+
+import { arm } from '../../base/timers.ts';
+import { usPerSecond } from '../../base/types.ts';
+import { endAlarm, raiseAlarm } from '../alarms.ts';
+import type { NodeState } from '../state.ts';
+
+/** After an attempt was called back its device may strike for so long. */
+const lateStrikeUs = 30 * usPerSecond;
+
+/** S6: the target is heard. Some devices have taken the order already, and carry it out late. */
+export function callBack(state: NodeState): void {
+  const { attempt } = state.fencing;
+  if (attempt === undefined) return;
+  state.effects.push({ type: 'endFence', attempt: attempt.id });
+  const untilUs = state.nowUs + lateStrikeUs;
+  state.fencing.calledBack = { device: attempt.device, untilUs, told: false };
+}
+
+export function settleCalledBack(state: NodeState): void {
+  const { calledBack } = state.fencing;
+  if (calledBack === undefined) return;
+  const fields = { peer: state.options.peer, device: calledBack.device };
+  const isHeard = state.peer.presence === 'up';
+  if (isHeard && !calledBack.told) {
+    const problem = { code: 'fencing-called-back', fields };
+    raiseAlarm(state, problem);
+    state.effects.push({ type: 'log', level: 'warning', message: problem });
+    arm(state.timers, 'fencing called back', calledBack.untilUs);
+    state.fencing.calledBack = { ...calledBack, told: true };
+  }
+  if (isHeard && state.nowUs < calledBack.untilUs) return;
+  state.fencing.calledBack = undefined;
+  endAlarm(state, 'fencing-called-back');
+  if (state.peer.presence !== 'silent' || !calledBack.told) return;
+  state.effects.push({ type: 'log', level: 'warning', message: { code: 'fencing-struck-late', fields } });
+}

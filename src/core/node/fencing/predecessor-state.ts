@@ -1,0 +1,29 @@
+/** What one daemon leaves to the next daemon of the same boot about the peer (predecessor.ts). Plain data. */
+import type { Microseconds } from '../../base/types.ts';
+
+interface PeerIncarnation {
+  /** When the daemon that wrote the record began to take part. It tells the record from one of an earlier daemon. */
+  readonly writerUs: Microseconds;
+  readonly generation: number;
+  readonly deadtimeMs: number;
+}
+
+/** A peer that the daemon would fence. There is no such record of a peer that has left, or that was never heard. */
+export type PeerContact =
+  /** The peer is heard, or is proven to be off. */
+  | ({ readonly kind: 'known' } & PeerIncarnation)
+  /** The peer is silent and not fenced yet. `atUs`: the last time that the daemon worked on that. */
+  | ({ readonly kind: 'lost'; readonly atUs: Microseconds } & PeerIncarnation);
+
+/** How the previous daemon ended. `restart` is `heartbeat -R`; `stop` is a graceful stop, also as part of `systemctl restart`. */
+export type DaemonEnd = { readonly kind: 'crash' } | { readonly kind: 'stop' | 'restart'; readonly atUs: Microseconds };
+
+export interface Predecessor {
+  readonly beganUs: Microseconds;
+  readonly end: DaemonEnd;
+  /** When the process of the present daemon began. On a busy machine that is long before it joins. */
+  readonly followedUs: Microseconds;
+}
+
+export const peerContactFile = 'peer-contact.json';
+export const noContact = '{}';

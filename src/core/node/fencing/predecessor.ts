@@ -1,0 +1,92 @@
+/**
+ * Lets a restarted daemon fence the peer that the previous daemon of this boot would have fenced.
+ *
+ * A node that starts and hears nobody fences nobody (S7), because the peer may have become the rightful owner in the meantime: on this
+ * node's goodbye, on its guardian's report, or on an operator's confirmation. So the right to fence passes to the next daemon only if
+ * that follows closely. The record is never evidence for a start. If it is missing or unreadable, the daemon waits as after a boot.
+ */
+
+import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
+import type { HostHello } from '../agents.ts';
+import type { NodeEvent } from '../events.ts';
+import { livesUnbelieved } from '../holdings/facts.ts';
+import { isGuardianAtWork } from '../holdings/guardian-said.ts';
+import { type NodeState, needsProof, waitsUntilUs } from '../state.ts';
+import { noContact, type PeerContact, type Predecessor, peerContactFile } from './predecessor-state.ts';
+
+/** A pending fencing expires this long after its last attempt. After that an operator may have told the peer to take over. */
+const pendingForUs = 300 * usPerSecond;
+/** A stop and a start this close together are one restart, however short the deadtime is. */
+const restartWithinUs = 5 * usPerSecond;
+
+/** Called at boot, once the fencing rule of the pair is known. Returns how long to listen for the peer before it is fenced. */
+export function inheritPeer(state: NodeState, event: Extract<NodeEvent, { type: 'boot' }>): number | undefined {
+  const { peerContact: contact, predecessor, hello } = event;
+  if (contact === undefined || predecessor === undefined || !needsProof(state)) return undefined;
+  // The previous daemon could not replace this record, so nothing is known about what it saw.
+  if (contact.writerUs < predecessor.beganUs) return undefined;
+  if (!followsClosely(state, contact, predecessor, hello)) return undefined;
+  state.fencing.inherited = contact;
+  const waitMs = Math.max(contact.deadtimeMs, state.options.deadtimeMs);
+  if (state.fencing.proof === undefined) {
+    const code = contact.kind === 'lost' ? 'fencing-resumed' : 'peer-remembered';
+    const message = { code, fields: { peer: state.options.peer, waitMs } };
+    state.effects.push({ type: 'log', level: contact.kind === 'lost' ? 'warning' : 'info', message });
+  }
+  return waitMs;
+}
+
+function followsClosely(
+  { options }: NodeState,
+  contact: PeerContact,
+  { end, followedUs }: Predecessor,
+  { lastBeatUs, promisedDeadtimeMs = 0 }: HostHello,
+): boolean {
+  const isWithin = (sinceUs: Microseconds, limitUs: Microseconds): boolean => followedUs - sinceUs <= limitUs;
+  const deadtimeUs = Math.max(options.deadtimeMs, promisedDeadtimeMs) * usPerMs;
+  const isPending = contact.kind === 'lost' && isWithin(contact.atUs, pendingForUs);
+  switch (end.kind) {
+    case 'stop':
+      // A peer that was in contact has received the goodbye and owns everything.
+      return isPending && isWithin(end.atUs, Math.max(deadtimeUs, restartWithinUs));
+    case 'restart':
+      return isWithin(end.atUs, Math.max(deadtimeUs, restartWithinUs));
+    case 'crash':
+      return isPending || (lastBeatUs > 0 && isWithin(lastBeatUs, deadtimeUs));
+  }
+}
+
+/** The last incarnation of the peer that any daemon of this boot is known to have heard; 0 if there is none. */
+export const lastPeerGeneration = ({ peer, fencing }: NodeState): number =>
+  fencing.inherited?.generation ?? peer.generation;
+
+/** The last part of a step. Nothing waits for the disk. */
+export function recordContact(state: NodeState): void {
+  const content = recordOf(contactOf(state));
+  if (content === state.fencing.contactRecorded) return;
+  state.fencing.contactRecorded = content;
+  state.effects.push({ type: 'persist', recordId: state.nextRecordId++, name: peerContactFile, content });
+}
+
+function contactOf(state: NodeState): PeerContact | undefined {
+  const { peer, fencing } = state;
+  if (!needsProof(state) || peer.presence === 'left') return undefined;
+  const { inherited } = fencing;
+  const deadtimeMs = inherited?.deadtimeMs ?? peer.deadtimeMs;
+  const incarnation = { writerUs: state.bootUs, generation: lastPeerGeneration(state), deadtimeMs };
+  if (peer.presence === 'up') return isLeaving(state) ? undefined : { kind: 'known', ...incarnation };
+  if (isGuardianAtWork(state) || livesUnbelieved(state)) return undefined;
+  const wasHeard = peer.presence === 'silent' || fencing.peerSeen || inherited !== undefined;
+  if (!wasHeard) return undefined;
+  if ((fencing.proof ?? fencing.unrecorded) !== undefined) return { kind: 'known', ...incarnation };
+  if (peer.presence === 'never' && state.nowUs < waitsUntilUs(state))
+    return inherited === undefined ? undefined : { ...inherited, ...incarnation };
+  const atUs = Math.max(peer.silentSinceUs, fencing.requestedUs, fencing.history.at(-1)?.atUs ?? 0);
+  return { kind: 'lost', ...incarnation, atUs };
+}
+
+/** Its goodbye may arrive while no daemon is there to receive it. */
+const isLeaving = ({ peer }: NodeState): boolean => peer.report?.stage === 'leaving' || peer.report?.stage === 'left';
+
+const recordOf = (contact: PeerContact | undefined): string =>
+  contact === undefined ? noContact : JSON.stringify({ contact });
