@@ -89,9 +89,9 @@ export class Site {
   }
 
   /** Copies the logs, the configuration and the state of both hosts to a folder of the client. */
-  keepLogs(folder: string): void {
+  keepLogs(folder: string, more: readonly string[] = []): void {
     for (const host of this.hosts)
-      for (const path of ['/var/log/ha-log', '/var/log/journal', '/var/lib/heartbeat', '/etc/ha.d']) {
+      for (const path of ['/var/log/ha-log', '/var/log/journal', '/var/lib/heartbeat', '/etc/ha.d', ...more]) {
         if (!existsSync(host.path(path))) continue;
         try {
           cpSync(host.path(path), join(folder, host.name, basename(path)), { recursive: true });

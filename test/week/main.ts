@@ -1,0 +1,136 @@
+/** `npm run test:week`: draws operator actions and accidents from a seed, and applies them to the installed package. */
+import { cpSync, mkdtempSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { Command, InvalidArgumentError } from 'commander';
+import { enterHosts } from '../hosts/enter.ts';
+import type { Site } from '../hosts/site.ts';
+import { drawEvents, roundLength } from './draw.ts';
+import { describeEvent, type WeekEvent } from './events.ts';
+import type { Violation } from './judge.ts';
+import { Overdue, Pair } from './pair.ts';
+import { recoveryBound, timing } from './timing.ts';
+import { runEvent, type Verdict } from './week.ts';
+
+interface Options {
+  readonly seed: number;
+  readonly events: number;
+  readonly first: number;
+  readonly only?: RegExp;
+  readonly bound: number;
+  readonly package?: string;
+  readonly keep?: string;
+  readonly list?: true;
+  readonly json?: true;
+}
+
+/** A pause between two bursts of a storm can fill the short window after an event, but hardly this one. */
+const lastIdleWindowMs = 5000;
+const searchedEventsMax = 100_000;
+
+const options = new Command('npm run test:week --')
+  .description('Applies operator actions and accidents to the installed package on two hosts with systemd. Needs root.')
+  .option('--seed <number>', 'the seed from which the events are drawn', wholeNumber, 1)
+  .option('--events <count>', 'how many events to run', wholeNumber, roundLength)
+  .option('--first <number>', 'begin with this event of the seed', wholeNumber, 1)
+  .option('--only <pattern>', 'skip events whose description does not match this regular expression', pattern)
+  .option('--bound <seconds>', 'how long to wait for the service', wholeNumber, recoveryBound(timing) / 1000)
+  .option('--package <file>', 'the Debian package to test (default: built from this checkout)')
+  .option('--keep <folder>', 'keep the logs there (default: only after a violation, in /var/tmp)')
+  .option('--list', 'print the events without running them')
+  .option('--json', 'print one JSON report')
+  .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 2))
+  .parse()
+  .opts<Options>();
+
+function wholeNumber(text: string): number {
+  if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
+  throw new InvalidArgumentError('It must be a whole number from 1 to 999999999.');
+}
+
+function pattern(text: string): RegExp {
+  try {
+    return new RegExp(text);
+  } catch (error) {
+    throw new InvalidArgumentError((error as Error).message);
+  }
+}
+
+function chooseEvents(): Map<number, WeekEvent> {
+  const chosen = new Map<number, WeekEvent>();
+  const events = drawEvents(options.seed);
+  for (let number = 1; chosen.size < options.events && number <= searchedEventsMax; number++) {
+    const event = events.next().value;
+    if (number >= options.first && (options.only?.test(describeEvent(event)) ?? true)) chosen.set(number, event);
+  }
+  return chosen;
+}
+
+const say = (line: string): void => void (options.json ? process.stderr : process.stdout).write(`${line}\n`);
+
+function report({ number, event, target, seconds, violations, refusals, wasCutShort }: Verdict): void {
+  const result = violations.length === 0 ? 'ok    ' : 'FAILED';
+  say(`${result} ${String(number).padStart(3)} ${seconds.toFixed(1).padStart(5)} s  ${event} [${target}]`);
+  if (wasCutShort) say('         cut short: a further node stalled or was fenced');
+  for (const refusal of refusals.slice(0, 3)) say(`         repeated: ${refusal.replaceAll('\n', ' ')}`);
+  for (const { check, text } of violations) say(`         ${check}: ${text}`);
+}
+
+/** Runs the start or the end of the week, and returns its violations. */
+async function judgeStage(pair: Pair, name: string, stage: () => Promise<void>): Promise<Violation[]> {
+  const violations: Violation[] = [];
+  await stage().catch((error: unknown) => {
+    if (!(error instanceof Overdue)) throw error;
+    violations.push({ check: error.check, text: error.message });
+  });
+  violations.push(...pair.observer.takeViolations());
+  for (const { check, text } of violations) say(`FAILED ${name}\n         ${check}: ${text}`);
+  return violations;
+}
+
+function keepLogs(site: Site): string {
+  const folder = resolve(options.keep ?? mkdtempSync(`/var/tmp/pairbeat-week-${options.seed}-`));
+  site.keepLogs(folder);
+  cpSync(site.shared, folder, { recursive: true, filter: (path) => !path.endsWith('.deb') });
+  say(`The ledger, the logs and the state of both nodes are in ${folder}.`);
+  return folder;
+}
+
+async function runWeek(site: Site): Promise<number> {
+  say(
+    `Seed ${options.seed}, ${chosen.size} events, ${site.packageFile}. Service must return within ${options.bound} s.`,
+  );
+  const pair = new Pair(site, options.bound * 1000);
+  const verdicts: Verdict[] = [];
+  const outsideEvents = await judgeStage(pair, 'the start of the pair', () => pair.start());
+  let isHealthy = outsideEvents.length === 0;
+  for (const [number, event] of chosen) {
+    if (!isHealthy) break;
+    const verdict = await runEvent(pair, number, event);
+    verdicts.push(verdict);
+    report(verdict);
+    isHealthy = verdict.hasRecovered;
+  }
+  if (isHealthy) outsideEvents.push(...(await judgeStage(pair, 'the end', () => pair.settle(lastIdleWindowMs))));
+
+  const passed = verdicts.filter(({ violations }) => violations.length === 0).length;
+  const failed = verdicts.length - passed + (outsideEvents.length > 0 ? 1 : 0);
+  const skipped = chosen.size - verdicts.length;
+  const logs = failed > 0 || options.keep !== undefined ? keepLogs(site) : undefined;
+  const seconds = verdicts.reduce((sum, verdict) => sum + verdict.seconds, 0);
+  const cutShort = verdicts.filter((verdict) => verdict.wasCutShort).length;
+  say(`The events took ${seconds.toFixed(0)} s, and ${cutShort} of them were cut short.`);
+  say(`${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
+  if (options.json) {
+    const summary = { seed: options.seed, package: site.packageFile, boundSeconds: options.bound, logs };
+    const text = JSON.stringify({ ...summary, passed, failed, skipped, outsideEvents, events: verdicts });
+    await new Promise((done) => process.stdout.write(`${text}\n`, done));
+  }
+  return failed === 0 ? 0 : 1;
+}
+
+const chosen = chooseEvents();
+if (chosen.size === 0) {
+  process.stderr.write('No event matches --only and --first. --list shows the descriptions.\n');
+  process.exitCode = 2;
+} else if (options.list) for (const [number, event] of chosen) console.log(`${number} ${describeEvent(event)}`);
+else await enterHosts(import.meta.url, { packageFile: options.package }, runWeek);

@@ -1,0 +1,165 @@
+/** Installs and starts the pair of the bad week, and waits for it within the bound. */
+import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { ask } from '../../src/client/connection.ts';
+import { projectRoot, within } from '../hosts/commands.ts';
+import type { Host } from '../hosts/host.ts';
+import type { Site } from '../hosts/site.ts';
+import { type Committed, firstConfiguration, haCf, pairbeatConf } from './configuration.ts';
+import { idleWindowMs, missingIdleness } from './idle.ts';
+import type { Check } from './judge.ts';
+import { Observer } from './observer.ts';
+import { missingHealth, missingService } from './service.ts';
+
+/** Names what is still missing, or returns nothing when the condition holds. */
+export type Missing = () => string | undefined | Promise<string | undefined>;
+
+/** A condition did not come true within the bound. */
+export class Overdue extends Error {
+  readonly check: Check;
+
+  constructor(check: Check, text: string) {
+    super(text);
+    this.check = check;
+  }
+}
+
+export interface Command {
+  readonly argv: readonly string[];
+  readonly input?: string;
+}
+
+/** Copies of the log and of standard error go to /mnt/shared, which survives a full disk. systemd reports each exit. */
+const unitAdditions = `[Service]
+StandardError=append:/var/log/observed/stderr
+ExecStopPost=/bin/sh -c 'echo %H exit $$SERVICE_RESULT $$EXIT_CODE $$EXIT_STATUS >>/mnt/shared/ledger'
+`;
+/** A fence device switches its target on again at once. After this time the operator does it. */
+const darkMs = 5000;
+
+export class Pair {
+  readonly site: Site;
+  readonly observer: Observer;
+  readonly committed: Committed = { revision: 0, extras: [] };
+  /** Hosts whose power the event has cut. */
+  readonly unplugged = new Set<Host>();
+  /** Each failed attempt of a command that was then repeated. */
+  refusals: string[] = [];
+  readonly boundMs: number;
+  readonly #poweredAtMs = new Map<Host, number>();
+
+  constructor(site: Site, boundMs: number) {
+    this.site = site;
+    this.boundMs = boundMs;
+    this.observer = new Observer(site);
+  }
+
+  async start(): Promise<void> {
+    const { site } = this;
+    await site.install();
+    site.configure([...haCf, 'debugfile /var/log/observed/log']);
+    await site.both(async (host) => {
+      mkdirSync(join(site.shared, host.name));
+      symlinkSync(`/mnt/shared/${host.name}`, host.path('/var/log/observed'));
+      const agent = readFileSync(join(projectRoot, 'test/week/Tracked'), 'utf8');
+      host.write('/usr/lib/ocf/resource.d/week/Tracked', agent, 0o755);
+      host.write('/etc/ha.d/pairbeat.conf', pairbeatConf);
+      host.write('/etc/systemd/system/heartbeat.service.d/observer.conf', unitAdditions);
+      await host.must(['systemctl', 'daemon-reload']);
+      await host.must(['systemctl', 'start', 'heartbeat']);
+    });
+    await this.until(() => this.missingMember());
+    await this.until(() => this.attempt(site.hosts[0], load(firstConfiguration)));
+    await this.settle();
+  }
+
+  /** Waits for a condition, and throws Overdue after the bound. */
+  async until(missing: Missing, check: Check = 'service'): Promise<void> {
+    let last: string | undefined;
+    const holds = async (): Promise<boolean> => {
+      await this.#restorePower();
+      last = await missing();
+      return last === undefined;
+    };
+    if (!(await within(this.boundMs, holds))) throw new Overdue(check, `After ${this.boundMs / 1000} s, ${last}.`);
+  }
+
+  /** Runs an operator's command once. Every command of the week can be repeated without harm. */
+  async attempt(host: Host, { argv, input = '' }: Command): Promise<string | undefined> {
+    const { code, stdout, stderr } = await host.run(argv, { input, timeoutMs: this.boundMs });
+    if (code === 0) return undefined;
+    const refusal = `"${argv.join(' ')}" on ${host.name} exits with ${code}: ${(stderr || stdout).trim().slice(0, 300)}`;
+    if (this.refusals.at(-1) !== refusal) this.refusals.push(refusal);
+    await sleep(500);
+    return refusal;
+  }
+
+  async missingService(on?: Host): Promise<string | undefined> {
+    const missing = missingService(this.observer.view(), on?.name);
+    return missing ?? ((await this.observer.reachesService()) ? undefined : 'the client does not reach the address');
+  }
+
+  /** Asks the daemons whether both are members. The answer paces the operator; it excuses nothing. */
+  async missingMember(): Promise<string | undefined> {
+    for (const host of this.site.hosts) {
+      const status = await ask(host.path('/run/heartbeat'), 'status', {});
+      if (!status.ok) return `the daemon on ${host.name} does not answer`;
+      const members = status.value.nodes.filter((node) => node.status === 'active');
+      if (members.length < 2) return `${host.name} has not joined its peer`;
+    }
+    return undefined;
+  }
+
+  /** Waits until everything runs and both nodes have been idle for a whole window. */
+  async settle(windowMs = idleWindowMs): Promise<void> {
+    const { observer, site } = this;
+    const missingAnything = async (): Promise<string | undefined> =>
+      missingHealth(observer.view(), this.committed) ?? (await this.missingService()) ?? (await this.missingMember());
+    let check: Check = 'service';
+    let missing: string | undefined;
+    // The windows overlap, so the wait ends soon after the last activity.
+    let readings: ReturnType<Observer['counters']>[][] = [];
+    try {
+      await this.until(async () => {
+        const lacking = await missingAnything();
+        if (lacking !== undefined) {
+          [check, missing, readings] = ['service', lacking, []];
+          return missing;
+        }
+        const now = site.hosts.map((host) => observer.counters(host));
+        readings.push(now);
+        const before = readings.findLast(([first]) => now[0]!.atMs - first!.atMs >= windowMs);
+        if (before === undefined) return missing ?? 'the pair is not idle';
+        const busy = site.hosts.flatMap((host, index) => {
+          const rate = missingIdleness(before[index]!, now[index]!);
+          return rate === undefined ? [] : [`${host.name} is not idle: ${rate}`];
+        });
+        [check, missing] = [
+          'idle',
+          busy[0] ?? (observer.quietMs < windowMs ? 'the agents are still called' : undefined),
+        ];
+        if (missing !== undefined) await sleep(50);
+        return missing;
+      });
+    } catch (error) {
+      throw error instanceof Overdue ? new Overdue(check, error.message) : error;
+    }
+  }
+
+  async #restorePower(): Promise<void> {
+    for (const host of this.site.hosts) {
+      const now = performance.now();
+      if (host.hasPower || this.unplugged.has(host)) this.#poweredAtMs.set(host, now);
+      else if (now - (this.#poweredAtMs.get(host) ?? now) > darkMs) await host.powerOn();
+    }
+  }
+}
+
+export function load(statements: string): Command {
+  return { argv: ['crm', '-F', 'configure', 'load', 'update', '-'], input: `${statements}\n` };
+}
+
+export function crm(...words: string[]): Command {
+  return { argv: ['crm', ...words] };
+}
