@@ -78,9 +78,9 @@ function committed(answer: Result<CibCommit>): Result<CibCommitted> {
   return { ok: true, value: { version, notice: inWords(notice), ...(isHeldUp(notice) ? { isHeldUp: true } : {}) } };
 }
 
-/** A node that is alone goes by what it has. */
+/** A node that is alone goes by what it has, and a peer that cannot write a version runs by it from memory. */
 const isHeldUp = ({ code, fields }: Problem): boolean =>
-  code === 'configuration-committed-here' && fields['why'] !== 'alone' && fields['why'] !== 'gone';
+  code === 'configuration-committed-here' && !['alone', 'gone', 'refused'].includes(String(fields['why']));
 
 function inWords(notice: Problem): string {
   const { what, meaning } = describe(notice);

@@ -110,7 +110,7 @@ export class CrmMode {
         },
         toPeer: (body) => this.#link?.toPeer(body),
         problem: (problem) => {
-          log.write('error', problem);
+          log.write(problem.code === 'configuration-caught-up' ? 'notice' : 'error', problem);
           this.#heard();
         },
         lost: (reason) => {

@@ -6,7 +6,7 @@ import type { Problem, Result } from '../core/base/result.ts';
 import { asBranch, type Branch } from '../core/cib/branch.ts';
 import type { Cib } from '../core/cib/model.ts';
 import { nodeIdOf, type Place, pairsIn, setPair } from '../core/cib/pairs.ts';
-import type { Candidate, Committed, StoreState } from '../core/cib/store/state.ts';
+import { activeVersion, type Candidate, type Committed, type StoreState } from '../core/cib/store/state.ts';
 import { writeXml } from '../core/cib/xml/write.ts';
 import { cibToTree, parseCib } from '../core/cib/xml.ts';
 import type { OwedAttribute } from '../ports/planner.ts';
@@ -15,7 +15,7 @@ import { withNodes } from './named-nodes.ts';
 
 export interface ClerkParts {
   /** `undefined` until the store has been opened. */
-  readonly state: () => Pick<StoreState, 'current'> | undefined;
+  readonly state: () => Pick<StoreState, 'current' | 'unwritten'> | undefined;
   readonly commit: (candidate: Candidate) => Promise<Result<Committed>>;
   readonly nodes: readonly string[];
   /** Wall clock, for people. */
@@ -79,7 +79,8 @@ export class AttributeClerk {
   /** False: this has to wait. */
   async #commit(owed: readonly OwedAttribute[]): Promise<boolean> {
     const { state, commit, nodes, now } = this.#parts;
-    const current = state()?.current;
+    const stored = state();
+    const current = stored && activeVersion(stored);
     const parsed = current === undefined ? undefined : parseCib(new TextDecoder().decode(current.document));
     if (current === undefined || parsed?.ok !== true) return false;
     const cib = withNodes(parsed.value.cib, nodes);

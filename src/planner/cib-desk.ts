@@ -10,7 +10,8 @@ import { createHmac, randomBytes } from 'node:crypto';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
 import { emptyCibText } from '../core/cib/empty.ts';
 import type { Cib } from '../core/cib/model.ts';
-import type { Candidate, Committed } from '../core/cib/store/state.ts';
+import type { Current } from '../core/cib/store/load.ts';
+import { activeVersion, type Candidate, type Committed } from '../core/cib/store/state.ts';
 import { runningVersion } from '../core/cib/store/store.ts';
 import { versionText } from '../core/cib/store/version.ts';
 import { parseCib, printCib } from '../core/cib/xml.ts';
@@ -62,10 +63,10 @@ export class CibDesk {
 
   async read(reader: Reader): Promise<Result<CibRead>> {
     const { state } = this.#parts.store;
-    if (state.condition === 'unreadable') return failure('configuration-unreadable');
+    if (state.condition === 'unreadable' && state.unwritten === undefined) return failure('configuration-unreadable');
     const situation = await this.#parts.situation();
     const said = { base: this.#baseFor(reader), ...this.#pending() };
-    const document = state.current?.document ?? state.rejected;
+    const document = this.#active?.document ?? state.rejected;
     const text = document === undefined ? emptyCibText : new TextDecoder().decode(document);
     const parsed = parseCib(text);
     // Whoever mends it has to see it as it is.
@@ -76,8 +77,12 @@ export class CibDesk {
     return success({ text: printCib(reader.isRoot ? whole : asOperatorReads(whole)), ...said });
   }
 
+  get #active(): Current | undefined {
+    return activeVersion(this.#parts.store.state);
+  }
+
   #pending(): Pick<CibRead, 'pending'> {
-    const { version, tool, trial } = this.#parts.store.state.current?.entry ?? {};
+    const { version, tool, trial } = this.#active?.entry ?? {};
     if (trial === undefined) return {};
     const { beforeVersion, who } = trial;
     const versions = { version: versionText(version), before: versionText(beforeVersion) };
@@ -87,7 +92,7 @@ export class CibDesk {
   /** What is there stays, as a version that is not on trial any more. */
   async #confirm({ tool }: CibQuestion & { readonly ask: 'confirm' }, reader: Reader): Promise<Result<CibCommit>> {
     for (let attempt = 1; ; attempt++) {
-      const { current } = this.#parts.store.state;
+      const current = this.#active;
       const { trial, digest } = current?.entry ?? {};
       if (current === undefined || trial === undefined || digest === undefined)
         return failure('crm-nothing-to-confirm');
@@ -106,13 +111,13 @@ export class CibDesk {
   }
 
   #baseFor({ isRoot }: Reader): string {
-    const digest = this.#parts.store.state.current?.entry.digest ?? '';
+    const digest = this.#active?.entry.digest ?? '';
     return isRoot || digest === '' ? digest : createHmac('sha256', this.#key).update(digest).digest('hex');
   }
 
   #origin(): Record<string, string> {
     const { state } = this.#parts.store;
-    const { current } = state;
+    const current = this.#active;
     if (current === undefined) return {};
     const { who, when, tool, node } = current.entry;
     const said = { 'cib-last-written': when, 'update-origin': node, 'update-client': tool, 'update-user': who };
@@ -129,12 +134,12 @@ export class CibDesk {
     const permitted = reader.isRoot ? read : this.#permitted(read.value);
     if (!permitted.ok) return permitted;
     const isOfNow = question.base === this.#baseFor(reader);
-    const isFirst = isOfNow && question.confirmWithinMs !== undefined && store.state.current === undefined;
+    const isFirst = isOfNow && question.confirmWithinMs !== undefined && this.#active === undefined;
     const before = isFirst ? await this.#commitWhatIs(question, reader) : undefined;
     if (before?.ok === false) return before;
     const candidate: Candidate = {
       document: committedText(permitted.value),
-      parent: isOfNow ? (store.state.current?.entry.digest ?? '') : question.base,
+      parent: isOfNow ? (this.#active?.entry.digest ?? '') : question.base,
       who: reader.name,
       when: now(),
       tool: question.tool,
@@ -144,7 +149,7 @@ export class CibDesk {
     const committed = await commit(candidate);
     if (!committed.ok) return committed;
     const done = commitOf(committed.value);
-    const trial = store.state.current?.entry.trial;
+    const trial = this.#active?.entry.trial;
     if (trial === undefined || question.confirmWithinMs !== undefined) return success(done);
     // Of all that there is to say of it this matters most.
     const fields = { who: trial.who, seconds: Math.ceil(this.#parts.trialLeftMs() / 1000) };
@@ -165,7 +170,7 @@ export class CibDesk {
   }
 
   #permitted(wanted: Cib): Result<Cib> {
-    const { current } = this.#parts.store.state;
+    const current = this.#active;
     const now = current === undefined ? undefined : parseCib(new TextDecoder().decode(current.document));
     if (now?.ok !== true) return rootNeeded;
     const changed = asOperatorWrites(withNodes(now.value.cib, this.#parts.nodes), wanted);

@@ -9,7 +9,7 @@ import type { Cib } from '../core/cib/model.ts';
 import { decodeVersionFile, hasEntry } from '../core/cib/store/entry.ts';
 import { fileBytesMax } from '../core/cib/store/parts.ts';
 import { currentFile, rejectedFile } from '../core/cib/store/shelf.ts';
-import type { Candidate, Committed } from '../core/cib/store/state.ts';
+import { activeDigest, activeVersion, type Candidate, type Committed } from '../core/cib/store/state.ts';
 import { versionText } from '../core/cib/store/version.ts';
 import { type ConfigurationStore, nodeSha256, openConfigurationStore } from '../io/files/configuration-store.ts';
 import type { PlainFiles } from '../ports/plain-files.ts';
@@ -40,6 +40,13 @@ const pollMs = 5;
 /** What the store says of a file that is about to be taken up. */
 const aboutTheFile: ReadonlySet<string> = new Set(['configuration-foreign', 'configuration-file-changed']);
 
+const aboutThePeer: ReadonlySet<string> = new Set([
+  'configuration-committed-here',
+  'configuration-committed-at-peer',
+  'configuration-peer-refuses',
+  'configuration-unwritten',
+]);
+
 export class ConfigurationKeeper {
   readonly #files: PlainFiles;
   readonly #hooks: KeeperHooks;
@@ -47,6 +54,7 @@ export class ConfigurationKeeper {
   #peer: PeerStore | undefined;
   #trial: TrialClock | undefined;
   #timer: NodeJS.Timeout | undefined;
+  #names: KeeperNames | undefined;
 
   constructor(files: PlainFiles, hooks: KeeperHooks) {
     this.#files = keepingForeign(files);
@@ -65,6 +73,7 @@ export class ConfigurationKeeper {
 
   async open(names: KeeperNames): Promise<void> {
     const { node, peer } = await this.#known(names);
+    this.#names = peer === undefined ? { node } : { node, peer };
     const leads = peer === undefined || node < peer;
     const found: Problem[] = [];
     let isOpening = true;
@@ -78,7 +87,7 @@ export class ConfigurationKeeper {
           this.#use(document);
           this.#trial?.look();
         },
-        onProblem: (problem) => (isOpening ? void found.push(problem) : this.#hooks.problem(problem)),
+        onProblem: (problem) => (isOpening ? void found.push(problem) : this.#hooks.problem(this.#named(problem))),
         wakeUpAt: (dueUs) => this.#wakeUpAt(dueUs),
       },
     );
@@ -155,9 +164,15 @@ export class ConfigurationKeeper {
     await new Promise<void>((resolve) => (this.#peer === undefined ? resolve() : this.#peer.whenMet(resolve)));
     const committed = await store.commit(candidate);
     const notice = committed.ok ? committed.value.notice : undefined;
-    if (!committed.ok || notice?.fields['why'] !== 'alone') return committed;
-    const fields = { ...notice.fields, why: this.#peer?.absence ?? 'alone' };
-    return success({ ...committed.value, notice: { ...notice, fields } });
+    if (!committed.ok || notice === undefined) return committed;
+    const absence = notice.fields['why'] === 'alone' ? { why: this.#peer?.absence ?? 'alone' } : {};
+    const fields = { ...notice.fields, ...absence };
+    return success({ ...committed.value, notice: this.#named({ ...notice, fields }) });
+  }
+
+  /** The store does not know the name of its peer. */
+  #named({ code, fields }: Problem): Problem {
+    return { code, fields: aboutThePeer.has(code) ? { ...this.#names, ...fields } : fields };
   }
 
   /** When nothing is being written: a process that ended before would leave a repair undone. */
@@ -176,7 +191,7 @@ export class ConfigurationKeeper {
     }
     const committed = await this.#commit({
       document: committedText(read.value),
-      parent: store.state.current?.entry.digest ?? '',
+      parent: activeDigest(store.state),
       who: 'root',
       when: '',
       tool: currentFile,
@@ -186,7 +201,7 @@ export class ConfigurationKeeper {
     if (committed.ok) return true;
     this.#hooks.problem(committed.problem);
     // A full disk is no reason to run nothing.
-    if (store.state.current === undefined) this.#hooks.changed(read.value);
+    if (activeVersion(store.state) === undefined) this.#hooks.changed(read.value);
     return false;
   }
 

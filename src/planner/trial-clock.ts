@@ -5,7 +5,7 @@
  */
 import type { Problem, Result } from '../core/base/result.ts';
 import type { Entry, Trial } from '../core/cib/store/entry.ts';
-import type { Candidate, Committed } from '../core/cib/store/state.ts';
+import { activeVersion, type Candidate, type Committed } from '../core/cib/store/state.ts';
 import { versionText } from '../core/cib/store/version.ts';
 import { again } from '../core/cib/store/versions.ts';
 import type { ConfigurationStore } from '../io/files/configuration-store.ts';
@@ -52,7 +52,7 @@ export class TrialClock {
   }
 
   get #entry(): Entry | undefined {
-    return this.#parts.store.state.current?.entry;
+    return activeVersion(this.#parts.store.state)?.entry;
   }
 
   #wake(afterMs: number): void {

@@ -18,5 +18,9 @@ async function heldUp(why: string): Promise<boolean | undefined> {
 
 it('tells a node that is alone, and goes by what it has, from one whose other node is up without it', async () => {
   expect([await heldUp('alone'), await heldUp('gone')]).toEqual([undefined, undefined]);
-  expect([await heldUp('refused'), await heldUp('slow'), await heldUp('silent')]).toEqual([true, true, true]);
+  expect([await heldUp('slow'), await heldUp('silent')]).toEqual([true, true]);
+});
+
+it('lets a tool wait for a change that the peer could not write, because the peer runs by it all the same', async () => {
+  expect(await heldUp('refused')).toBeUndefined();
 });

@@ -76,6 +76,10 @@ export class StoreChecker {
     return this.#ids;
   }
 
+  isConfirmed(token: string): boolean {
+    return this.#confirmed.some((each) => each.token === token);
+  }
+
   get answered(): number {
     return this.#confirmed.length;
   }
@@ -107,7 +111,8 @@ export class StoreChecker {
       this.#isCurrent(node, entry, effect.document);
       this.#isSure(node, effect.digest, 'current');
       if (entry.settled !== undefined) this.#settled(node, entry);
-    } else if (effect.type === 'answer') this.#answered(effect.id, effect.result);
+    } else if (effect.type === 'unwritten') this.#isSure(this.#world.peerOf(node), effect.digest, 'active on its peer');
+    else if (effect.type === 'answer') this.#answered(effect.id, effect.result);
     else if (effect.type === 'report') this.#world.count(`report ${effect.problem.code}`);
   }
 
@@ -117,7 +122,7 @@ export class StoreChecker {
     for (const node of [first, second]) {
       const { state } = node;
       if (state === undefined) return this.object('comes to rest', `${node.name} does not run`);
-      if (state.work !== undefined || state.waiting.length > 0 || state.unconfirmed !== undefined)
+      if ((state.work ?? state.unconfirmed ?? state.unwritten) !== undefined || state.waiting.length > 0)
         this.object('comes to rest', `${node.name} still has work`);
       if (state.current !== undefined) this.#everythingReadable(node);
       this.#plainFile(node);
@@ -140,8 +145,10 @@ export class StoreChecker {
       return;
     }
     const { where, digest, version } = result.value;
-    this.#world.count(where === 'both' ? 'committed on both' : 'committed here only');
-    const nodes = where === 'both' ? this.#world.nodes : [node];
+    this.#world.count(
+      { both: 'committed on both', here: 'committed here only', peer: 'committed on the peer only' }[where],
+    );
+    const nodes = where === 'both' ? this.#world.nodes : [where === 'here' ? node : this.#world.peerOf(node)];
     this.#confirmed.push({ digest, version, token, nodes });
     for (const each of nodes) this.#isSure(each, digest, `answered (${where})`);
     const entry = node.versions('sure').get(digest)?.entry;

@@ -125,7 +125,7 @@ export const storeMutants: readonly StoreMutant[] = [
   {
     name: 'a commit may be made from any version',
     file: `${store}/commit.ts`,
-    find: '  if (candidate.parent !== currentDigest(state)) return staleProblem(state, candidate);\n',
+    find: '  if (candidate.parent !== activeDigest(state)) return staleProblem(state, candidate);\n',
     replace: '  if (candidate.parent === undefined) return staleProblem(state, candidate);\n',
     rule: 'based on the current one',
     round: 1,

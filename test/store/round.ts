@@ -3,11 +3,12 @@
  * slow and rot, and the network is cut; then everything is mended, and the nodes must come to rest, equal, with nothing lost.
  */
 import { nobody, type Standing } from '../../src/core/cib/store/entry.ts';
-import { currentDigest } from '../../src/core/cib/store/state.ts';
+import { activeDigest } from '../../src/core/cib/store/state.ts';
 import type { Draw } from '../../src/simulator/world/draw.ts';
 import type { Objection } from './checker.ts';
 import { failures } from './disk.ts';
 import type { StoreNode } from './node.ts';
+import { runSickDisk } from './sick-disk.ts';
 import { World } from './world.ts';
 
 export interface RoundResult {
@@ -32,6 +33,10 @@ export function runRound(seed: number, tell?: (line: string) => void): RoundResu
   mend(world);
   world.runUntil(lengthUs + restUs);
   if (world.checker.objections.length === 0) world.checker.ended();
+  if (world.checker.objections.length === 0 && seed % 3 === 0) {
+    runSickDisk(world, seed, commitOn);
+    if (world.checker.objections.length === 0) world.checker.ended();
+  }
   return { seed, objections: world.checker.objections, counts: world.counts };
 }
 
@@ -45,7 +50,7 @@ export function commitOn(world: World, node: StoreNode, token: string, draw: Dra
   if (state === undefined) return;
   const { current } = state;
   const document = documentFor(token, draw, current === undefined ? 0 : current.entry.version.epoch);
-  const parent = isStale ? 'f'.repeat(64) : currentDigest(state);
+  const parent = isStale ? 'f'.repeat(64) : activeDigest(state);
   const candidate = { document, parent, who: 'root', when: '2026-11-25 19:00:00', tool: 'crm -- configure' };
   const id = world.checker.asks(node, token, parent);
   node.handle({ type: 'commit', id, candidate });

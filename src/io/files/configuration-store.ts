@@ -27,7 +27,7 @@ export interface StoreHooks {
   /** Microseconds of the clock that `dueUs` speaks of. */
   readonly nowUs: () => number;
   readonly send: (message: StoreMessage) => void;
-  readonly onChanged: (effect: StoreEffect & { readonly type: 'changed' }) => void;
+  readonly onChanged: (effect: StoreEffect & { readonly type: 'changed' | 'unwritten' }) => void;
   readonly onProblem: (problem: Problem) => void;
   /** After each event: when the next `tick` is due, or infinity. */
   readonly wakeUpAt?: (dueUs: number) => void;
@@ -102,6 +102,7 @@ function runStore(files: PlainFiles, options: StoreOptions, loaded: Loaded, hook
           answers.delete(effect.id);
           break;
         case 'changed':
+        case 'unwritten':
           hooks.onChanged(effect);
           break;
         case 'report':

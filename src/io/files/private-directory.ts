@@ -18,7 +18,8 @@ export function preparePrivateDirectory(directory: string): Result<readonly Prob
     const found = lstatSync(directory);
     if (!found.isDirectory()) return failure('cib-directory-unusable', { directory, error: 'it is no directory' });
     if (found.uid !== self) chownSync(directory, self, process.getegid?.() ?? 0);
-    chmodSync(directory, 0o700);
+    // On a read-only file system even a chmod that changes nothing fails.
+    if ((found.mode & 0o7777) !== 0o700) chmodSync(directory, 0o700);
     return success(putAsideForeign(directory, self));
   } catch (error) {
     const reason = (error as NodeJS.ErrnoException).code ?? String(error);

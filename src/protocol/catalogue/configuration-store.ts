@@ -12,9 +12,9 @@ export const configurationStoreWords: WordTable = {
     meaning: '"crm confirm" keeps both.',
   },
   'configuration-committed-here': {
-    what: 'Committed on this node only[: {why}][ {detail}].',
+    what: 'Committed on this node only[, not on {peer}][: {why}][ {detail}].',
     meaning:
-      'It survives a crash of this node, but not its loss, and the other node does not know it yet. It is brought there as soon as that is possible. If the other node commits something else before, one of the two gives way.',
+      'The change survives a crash of this node, but not its loss. The peer stores it as soon as it can. If the peer commits another change first, one of the two gives way.',
     values: {
       why: {
         alone: 'the other node is no member',
@@ -26,6 +26,21 @@ export const configurationStoreWords: WordTable = {
           'the key in authkeys is too weak to bring configurations to the other node; "pairbeat rotate-key" makes a better one',
       },
     },
+  },
+  'configuration-committed-at-peer': {
+    what: 'Committed on the peer[ {peer}] only: {node} could not write it[ ({cause})].',
+    meaning: 'The change is active on both nodes. {node} stores it as soon as its disk works again.',
+    advice: 'Free space on {node}, or repair its disk.',
+  },
+  'configuration-unwritten': {
+    what: '{node} cannot store version {version} of the configuration, and runs by it from memory.',
+    meaning:
+      'The version is stored on the peer[ {peer}]. If {node} restarts without its peer before its disk works again, it uses an older version.',
+    advice:
+      'Free space on {node}, or repair its disk; it then stores the version by itself. Until then, commit on the peer.',
+  },
+  'configuration-caught-up': {
+    what: 'The disk of {node} works again: version {version} of the configuration is stored there.',
   },
   'configuration-weak-key': {
     what: 'The key in authkeys is too weak to bring configurations to the other node, which is up.',
@@ -60,9 +75,9 @@ export const configurationStoreWords: WordTable = {
     },
   },
   'configuration-peer-refuses': {
-    what: 'The other node cannot take the configuration: {reason}.',
-    meaning: 'If this node is lost now, it goes on with an older one.',
-    advice: 'Mend its disk. The configuration is offered again all the time.',
+    what: 'The peer[ {peer}] cannot store the configuration: {reason}.',
+    meaning: 'Commits on this node go on. If the peer restarts while this node is down, it uses an older version.',
+    advice: 'Free space on the peer, or repair its disk. It then stores the configuration by itself.',
   },
   'configuration-busy': {
     what: '{waiting} commits wait already.',

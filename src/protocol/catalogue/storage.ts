@@ -3,7 +3,7 @@ import type { WordTable } from './words.ts';
 
 export const storageWords: WordTable = {
   'disk-full': {
-    what: 'The disk is full: {file} cannot be written.',
+    what: 'The disk[ of {node}] is full: {file} cannot be written.',
     meaning: 'Takeover and stop go on; what must be remembered over a crash is not.',
     advice: 'Make room in the file system of {file}.',
   },
@@ -13,12 +13,12 @@ export const storageWords: WordTable = {
     advice: 'Make room in the file system of {file}.',
   },
   'disk-read-only': {
-    what: 'The file system of {file} is read-only.',
+    what: 'The file system of {file}[ on {node}] is read-only.',
     meaning: 'Takeover and stop go on; what must be remembered over a crash is not.',
     advice: 'See the kernel log: file systems become read-only after errors of the disk.',
   },
   'disk-failed': {
-    what: 'The disk failed[ at {file}][: {error}].',
+    what: 'The disk[ of {node}] failed[ at {file}][: {error}].',
     meaning: 'Takeover and stop go on; what must be remembered over a crash is not.',
     advice: 'See the kernel log and the health of the disk.',
   },

@@ -5,7 +5,7 @@
  */
 import type { Entry, VersionFile } from './entry.ts';
 import type { Current } from './load.ts';
-import { currentDigest, type Incoming, type Step, send } from './state.ts';
+import { activeVersion, currentDigest, type Incoming, type Step, send } from './state.ts';
 import { sendHead } from './synchronize.ts';
 import { askAgainUs } from './transfer.ts';
 import { verifiedVersion } from './verify.ts';
@@ -38,7 +38,7 @@ export function acceptIfWhole(step: Step): void {
 }
 
 function follows({ state }: Step, { base }: Incoming, { entry }: VersionFile): boolean {
-  return base === currentDigest(state) && isAbove(entry.version, state.current?.entry.version);
+  return base === currentDigest(state) && isAbove(entry.version, activeVersion(state)?.entry.version);
 }
 
 /** What must be put aside before this version is taken: what lost, or what comes back if nobody confirms it. */

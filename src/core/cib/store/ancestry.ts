@@ -69,7 +69,7 @@ export function decide(state: StoreState, peer: Head): Decision {
   if (mine.fenced !== theirs.fenced) return { winner: mine.fenced ? 'own' : 'peer', reason: 'fenced' };
   if (mine.quorum !== theirs.quorum) return { winner: mine.quorum ? 'own' : 'peer', reason: 'quorum' };
   if (mine.held !== theirs.held) return { winner: mine.held > theirs.held ? 'own' : 'peer', reason: 'held' };
-  return { winner: 'own', reason: 'leads' };
+  return { winner: state.peer.leads ? 'own' : 'peer', reason: 'leads' };
 }
 
 /** Everything that spoke for a side since the last version that both know. What lies before that was settled with it. */

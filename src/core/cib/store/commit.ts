@@ -14,9 +14,12 @@ import { readRootVersion, withoutRootVersion, withRootVersion } from './root-ele
 import { entriesOf, isRingFile } from './shelf.ts';
 import {
   type Asker,
+  activeDigest,
+  activeVersion,
   type Candidate,
   type Committed,
   commitTimeUs,
+  coordinates,
   currentDigest,
   numberingOf,
   outcomesMax,
@@ -44,9 +47,19 @@ export function enqueue(step: Step, candidate: Candidate, asker: Asker): void {
 /** Whether what the peer has is known and not in the way of a new version. */
 export function mayCommit(state: StoreState): boolean {
   const { isMember, leads, head } = state.peer;
+  // The coordinator has the version that is missing here, and can make the next one.
+  if (state.unwritten !== undefined) return isMember && !leads;
   if (!isMember) return true;
   const relation = head === undefined ? 'apart' : relationTo(state, head);
-  return relation === 'same' || (leads && relation === 'ahead');
+  return relation === 'same' || (coordinates(state) && relation === 'ahead');
+}
+
+/** Whether the peer is asked to make the version. The caller has seen that `mayCommit` holds. */
+export function isForPeer(state: StoreState, { isHandedBack }: Waiting): boolean {
+  const { isMember, leads, head } = state.peer;
+  if (!isMember || leads) return false;
+  if (state.unwritten !== undefined) return true;
+  return isHandedBack !== true && head !== undefined && relationTo(state, head) === 'same';
 }
 
 /** The caller has seen that nothing else is under way. */
@@ -85,11 +98,12 @@ function remember({ outcomes }: StoreState, request: Digest, outcome: Outcome): 
 /** Why this candidate cannot become a version, as far as this node knows. */
 export function objection(state: StoreState, candidate: Candidate): Problem | undefined {
   const { condition } = state;
-  if ((condition === 'foreign' || condition === 'unreadable') && candidate.adopts !== true)
+  const isUnusable = (condition === 'foreign' || condition === 'unreadable') && state.unwritten === undefined;
+  if (isUnusable && candidate.adopts !== true)
     return condition === 'foreign'
       ? { code: 'configuration-foreign', fields: {} }
       : { code: 'configuration-unreadable', fields: {} };
-  if (candidate.parent !== currentDigest(state)) return staleProblem(state, candidate);
+  if (candidate.parent !== activeDigest(state)) return staleProblem(state, candidate);
   const bytes = encoder.encode(candidate.document).length;
   if (bytes > documentBytesMax) return { code: 'configuration-too-large', fields: { bytes, limit: documentBytesMax } };
   if (readRootVersion(candidate.document) === undefined) return { code: 'configuration-without-root', fields: {} };
@@ -163,7 +177,8 @@ export function hereOnly(why: 'alone' | 'gone' | 'slow' | 'refused', detail: str
 }
 
 function staleProblem(state: StoreState, { parent }: Candidate): Problem {
-  const entries = entriesOf(state.shelf, isRingFile);
+  const unwritten = state.unwritten === undefined ? [] : [state.unwritten.version.entry];
+  const entries = [...unwritten, ...entriesOf(state.shelf, isRingFile)];
   const known = entries.findIndex(({ digest }) => digest === parent);
   const since = known < 0 ? entries : entries.slice(0, known);
   const told = since.slice(0, toldVersions).map(describeEntry);
@@ -172,7 +187,7 @@ function staleProblem(state: StoreState, { parent }: Candidate): Problem {
     code: 'configuration-stale',
     fields: {
       based: known < 0 ? '?' : versionText(entries[known]!.version),
-      current: versionText(state.current?.entry.version),
+      current: versionText(activeVersion(state)?.entry.version),
       changes: [...told, ...(more > 0 ? [`and ${more} earlier`] : [])].join('; '),
     },
   };

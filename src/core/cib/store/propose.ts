@@ -1,17 +1,28 @@
 /**
  * A commit asked for on the node that does not coordinate. Its document goes to the coordinator as a file like a version's; the
  * version that comes back names the request. Whoever has that version durable knows that both nodes have. A request may arrive
- * twice and is carried out once: its digest is in the version.
+ * twice and is carried out once: its digest is in the version. A request that the coordinator cannot write is committed here.
  */
-import { failure } from '../../base/result.ts';
+import { failure, success } from '../../base/result.ts';
 import { answer, currentFrom, enqueue, objection } from './commit.ts';
 import { type Digest, decodeVersionFile, type Entry, tidyName } from './entry.ts';
 import type { Outcome } from './messages.ts';
 import { readRootVersion } from './root-element.ts';
 import { entriesOf, isRingFile } from './shelf.ts';
-import { currentDigest, type Step, type StoreState, send, type Waiting } from './state.ts';
+import {
+  activeDigest,
+  activeVersion,
+  type Committed,
+  currentDigest,
+  type Step,
+  type StoreState,
+  send,
+  type Waiting,
+} from './state.ts';
 import { offer, resendOffer } from './transfer.ts';
+import { isDiskProblem } from './unwritten.ts';
 import { decodeDocument } from './verify.ts';
+import type { Version } from './version.ts';
 
 const offerAgainUs = 1_000_000;
 
@@ -34,7 +45,7 @@ export function propose(step: Step, { candidate, asker, answerByUs }: Waiting): 
   };
   const file = currentFrom(candidate.document, entry, sha256);
   const request = offer(step, 'proposal', file, currentDigest(state));
-  state.proposal = { id: asker.id, request, answerByUs, offerAtUs: nowUs + offerAgainUs };
+  state.proposal = { id: asker.id, candidate, request, answerByUs, offerAtUs: nowUs + offerAgainUs };
 }
 
 /** The offer may have been lost, and the outcome too. */
@@ -72,19 +83,26 @@ function onProposal(step: Step, request: Digest, bytes: Uint8Array): void {
 }
 
 /** The coordinator makes the trial itself; of this one it takes the time. */
-function wishOf({ current }: StoreState, { trialMs, endsTrial, who }: Waiting['candidate']): Partial<Entry> {
+function wishOf(state: StoreState, { trialMs, endsTrial, who }: Waiting['candidate']): Partial<Entry> {
+  const current = activeVersion(state);
   if (endsTrial === true) return { endsTrial };
   if (trialMs === undefined || current === undefined) return {};
   const { digest, version } = current.entry;
   return { trial: { before: digest, beforeVersion: version, version, withinMs: trialMs, who: tidyName(who) } };
 }
 
-/** `both`: the coordinator made the version durable before it sent it, and here it is durable now. */
+/** The coordinator made the version durable before it sent it, and it is active here now. */
 export function onOwnRequestAccepted(step: Step, { request, version, digest }: Entry): void {
   const { proposal } = step.state;
   if (proposal === undefined || proposal.request !== request) return;
   endProposal(step.state);
-  answer(step, { from: 'here', id: proposal.id }, { ok: true, value: { version, digest, where: 'both' } });
+  answer(step, { from: 'here', id: proposal.id }, success(committed(step.state, version, digest)));
+}
+
+function committed({ unwritten, options }: StoreState, version: Version, digest: Digest): Committed {
+  if (unwritten?.version.entry.digest !== digest) return { version, digest, where: 'both' };
+  const fields = { node: options.node, cause: unwritten.problem.code };
+  return { version, digest, where: 'peer', notice: { code: 'configuration-committed-at-peer', fields } };
 }
 
 export function onOutcome(step: Step, request: Digest, outcome: Outcome): void {
@@ -92,12 +110,20 @@ export function onOutcome(step: Step, request: Digest, outcome: Outcome): void {
   const { proposal } = state;
   if (proposal === undefined || proposal.request !== request) return;
   const asker = { from: 'here', id: proposal.id } as const;
-  if (!outcome.ok) {
+  if (!outcome.ok && isDiskProblem(outcome.code) && state.unwritten === undefined) {
+    endProposal(state);
+    state.waiting.unshift({
+      candidate: proposal.candidate,
+      asker,
+      answerByUs: proposal.answerByUs,
+      isHandedBack: true,
+    });
+  } else if (!outcome.ok) {
     endProposal(state);
     answer(step, asker, { ok: false, problem: { code: outcome.code, fields: outcome.fields } });
-  } else if (outcome.digest === currentDigest(state)) {
+  } else if (outcome.digest === activeDigest(state)) {
     endProposal(state);
-    answer(step, asker, { ok: true, value: { version: outcome.version, digest: outcome.digest, where: 'both' } });
+    answer(step, asker, success(committed(state, outcome.version, outcome.digest)));
   }
   // Else the version itself is still on its way.
 }

@@ -10,7 +10,7 @@ import { differenceOf } from './difference.ts';
 import type { Entry, Settlement } from './entry.ts';
 import type { Current } from './load.ts';
 import { withRootVersion } from './root-element.ts';
-import { numberingOf, report, type Step, type StoreState } from './state.ts';
+import { coordinates, numberingOf, report, type Step, type StoreState } from './state.ts';
 import { verifiedVersion } from './verify.ts';
 import { nextVersion, noVersion, versionText } from './version.ts';
 import { beginWork } from './work.ts';
@@ -19,8 +19,8 @@ import { beginWork } from './work.ts';
 export function settleIfWhole(step: Step): void {
   const { state } = step;
   const bytes = state.incoming.copy?.whole;
-  const { leads, head } = state.peer;
-  if (bytes === undefined || !leads || head === undefined || relationTo(state, head) !== 'apart') return;
+  const { head } = state.peer;
+  if (bytes === undefined || !coordinates(state) || head === undefined || relationTo(state, head) !== 'apart') return;
   delete state.incoming.copy;
   settle(step, bytes);
 }

@@ -5,6 +5,7 @@
  * A commit goes the same way on every path: the file is written to the ring, then as cib.xml (one `Work`), and only then sent.
  * While both nodes are members one of them, the coordinator, makes all versions; the other one proposes. So a version has one
  * parent and one successor as long as the nodes see each other; what they do apart is settled when they meet (settle.ts).
+ * While the coordinator cannot write, its peer makes the versions (unwritten.ts).
  */
 import type { Problem, Result } from '../../base/result.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
@@ -38,8 +39,8 @@ export interface Candidate {
 export interface Committed {
   readonly version: Version;
   readonly digest: Digest;
-  /** `both`: durable on both nodes. `here`: on this node only; `notice` says why. */
-  readonly where: 'both' | 'here';
+  /** `both`: durable on both nodes. `here`, `peer`: on that node only; `notice` says why. */
+  readonly where: 'both' | 'here' | 'peer';
   readonly notice?: Problem;
 }
 
@@ -67,6 +68,8 @@ export type StoreEffect =
   | { readonly type: 'answer'; readonly id: number; readonly result: Result<Committed> }
   /** This is the configuration from now on; it is durable here. */
   | { readonly type: 'changed'; readonly version: Version; readonly digest: Digest; readonly document: Uint8Array }
+  /** This is the configuration from now on; it is durable on the peer only. `changed` follows when it has been written here. */
+  | { readonly type: 'unwritten'; readonly version: Version; readonly digest: Digest; readonly document: Uint8Array }
   | { readonly type: 'report'; readonly problem: Problem };
 
 export interface StoreOptions {
@@ -85,6 +88,8 @@ export interface Waiting {
   readonly candidate: Candidate;
   readonly asker: Asker;
   readonly answerByUs: Microseconds;
+  /** The coordinator could not write this commit, so this node makes the version. */
+  readonly isHandedBack?: true;
 }
 
 /** A commit that is durable here and waits for the peer. */
@@ -108,6 +113,7 @@ export interface Write {
 export type WorkPurpose =
   | { readonly kind: 'commit'; asker: Asker | undefined; readonly answerByUs: Microseconds }
   | { readonly kind: 'accept' }
+  | { readonly kind: 'catch-up' }
   | { readonly kind: 'settle' }
   | { readonly kind: 'repair' };
 
@@ -116,12 +122,24 @@ export interface Work {
   readonly purpose: WorkPurpose;
   /** What the current version is afterwards. */
   readonly next: Current;
+  /** Versions that are kept to go back to. */
+  readonly aside: readonly Current[];
   readonly writes: Write[];
   at: number;
   /** Of the effect that is under way. */
   id: number;
   /** The write that failed, while its file is taken away again. */
   failed: Problem | undefined;
+}
+
+/** A version of the peer that is active here although it could not be written. */
+export interface Unwritten {
+  readonly version: Current;
+  readonly aside: readonly Current[];
+  /** Of the last write. */
+  readonly problem: Problem;
+  readonly delayUs: Microseconds;
+  readonly retryAtUs: Microseconds;
 }
 
 export interface Outgoing {
@@ -148,6 +166,7 @@ export interface Incoming {
 /** A commit that the peer was asked to make. */
 export interface Proposal {
   readonly id: number;
+  readonly candidate: Candidate;
   readonly request: Digest;
   readonly answerByUs: Microseconds;
   offerAtUs: Microseconds;
@@ -165,7 +184,9 @@ export interface Peer {
 export interface StoreState {
   readonly options: StoreOptions;
   condition: Condition;
+  /** The newest version that is durable here. */
   current: Current | undefined;
+  unwritten?: Unwritten | undefined;
   readonly shelf: Shelf;
   /** Versions above the current one that may have existed. */
   skipped: number;
@@ -173,6 +194,8 @@ export interface StoreState {
   /** Changes of the status section since the last commit: `num_updates` of the running configuration. */
   statusUpdates: number;
   peer: Peer;
+  /** The version that the peer was last known to have on its disk; it outlasts the membership. */
+  lastAtPeer: Digest;
   live: Standing;
   apart: Standing;
   waiting: Waiting[];
@@ -221,6 +244,7 @@ export function createState(options: StoreOptions, loaded: Loaded): StoreState {
     rejected: loaded.rejected,
     statusUpdates: 0,
     peer: { isMember: false, leads: false, head: undefined, refusal: undefined },
+    lastAtPeer: '',
     live: nobody,
     apart: nobody,
     waiting: [],
@@ -240,6 +264,20 @@ export function createState(options: StoreOptions, loaded: Loaded): StoreState {
 
 export function currentDigest(state: StoreState): Digest {
   return state.current?.entry.digest ?? '';
+}
+
+/** The version by which this node runs, and which tools read and change. */
+export function activeVersion({ current, unwritten }: Pick<StoreState, 'current' | 'unwritten'>): Current | undefined {
+  return unwritten?.version ?? current;
+}
+
+export function activeDigest(state: StoreState): Digest {
+  return activeVersion(state)?.entry.digest ?? '';
+}
+
+/** Whether this node makes the versions that bring the nodes together: as the coordinator, or for one that cannot write. */
+export function coordinates({ peer, unwritten }: StoreState): boolean {
+  return unwritten === undefined && (peer.leads || peer.refusal !== undefined);
 }
 
 export function numberingOf({ options, skipped }: StoreState): Numbering {

@@ -7,7 +7,7 @@ import { failure, type Problem } from '../../base/result.ts';
 import type { Microseconds } from '../../base/types.ts';
 import { acceptIfWhole } from './accept.ts';
 import { headOf } from './ancestry.ts';
-import { answer, beginCommit, enqueue, hereOnly, mayCommit } from './commit.ts';
+import { answer, beginCommit, enqueue, hereOnly, isForPeer, mayCommit } from './commit.ts';
 import type { Entry } from './entry.ts';
 import type { Loaded } from './load.ts';
 import type { StoreMessage } from './messages.ts';
@@ -15,6 +15,7 @@ import { giveUpProposal, onOutcome, onOwnRequestAccepted, propose, proposeAgain,
 import { reportSettlement, settleIfWhole } from './settle.ts';
 import { fileOf, isRingFile } from './shelf.ts';
 import {
+  activeVersion,
   confirmTimeUs,
   createState,
   currentDigest,
@@ -30,7 +31,8 @@ import {
 } from './state.ts';
 import { onAccepted, onHead, onPeer, onRefused, onStanding, sendHead, synchronize } from './synchronize.ts';
 import { askAgain, onAsk, onOffer, onPart, onRead, onWant, purposes } from './transfer.ts';
-import type { Version } from './version.ts';
+import { catchUpIfDue, catchUpNow, keepUnwritten, refuse } from './unwritten.ts';
+import { type Version, versionText } from './version.ts';
 import { beginRepair, onWritten, type WorkResult } from './work.ts';
 
 export interface StoreStart {
@@ -57,8 +59,10 @@ export function stepStore(state: StoreState, event: StoreEvent, nowUs: Microseco
 }
 
 /** When the next `tick` is due; infinity: never. */
-export function dueUs({ peer, retryAtUs, unconfirmed, proposal, incoming, waiting, work }: StoreState): Microseconds {
+export function dueUs(state: StoreState): Microseconds {
+  const { peer, retryAtUs, unconfirmed, unwritten, proposal, incoming, waiting, work } = state;
   return Math.min(
+    work === undefined ? (unwritten?.retryAtUs ?? never) : never,
     peer.isMember ? retryAtUs : never,
     unconfirmed?.answerByUs ?? never,
     proposal?.answerByUs ?? never,
@@ -76,8 +80,9 @@ export function dueUs({ peer, retryAtUs, unconfirmed, proposal, incoming, waitin
 }
 
 /** The version that the running cluster shows: `num_updates` counts what happened to the status section since the last commit. */
-export function runningVersion({ current, statusUpdates }: StoreState): Version | undefined {
-  return current === undefined ? undefined : { ...current.entry.version, numUpdates: statusUpdates };
+export function runningVersion(state: StoreState): Version | undefined {
+  const active = activeVersion(state);
+  return active === undefined ? undefined : { ...active.entry.version, numUpdates: state.statusUpdates };
 }
 
 /** The status section is nobody's decision: it is counted, never committed, and begins at 0 after a restart and a commit. */
@@ -142,6 +147,7 @@ function considerOffer(step: Step, message: StoreMessage & { readonly kind: 'off
   if (purpose === 'version') {
     // Not what is only known to have come before, or to have lost: of that, no file need be here.
     if (fileOf(state.shelf, digest, isRingFile) !== undefined) return send(step, { kind: 'accepted', digest });
+    if (digest === state.unwritten?.version.entry.digest) return catchUpNow(step);
     if (base !== currentDigest(state)) return sendHead(step, true);
   }
   if (purpose === 'proposal' && !state.peer.leads) return;
@@ -176,10 +182,11 @@ function advance(step: Step): void {
   proposeIfWhole(step);
   if (state.work === undefined) acceptIfWhole(step);
   if (state.work === undefined) settleIfWhole(step);
+  if (state.work === undefined) catchUpIfDue(step, state.waiting.length > 0 && !mayCommit(state));
   while (isIdle(state) && mayCommit(state)) {
     const waiting = state.waiting.shift();
     if (waiting === undefined) return;
-    if (state.peer.isMember && !state.peer.leads) propose(step, waiting);
+    if (isForPeer(state, waiting)) propose(step, waiting);
     else beginCommit(step, waiting);
   }
 }
@@ -198,6 +205,11 @@ function onWorkDone(step: Step, { purpose, next }: Work): void {
   const { entry } = next;
   state.rejected = undefined;
   if (purpose.kind === 'repair') return;
+  if (state.unwritten !== undefined) {
+    const fields = { node: state.options.node, version: versionText(entry.version) };
+    report(step, { code: 'configuration-caught-up', fields });
+  }
+  state.unwritten = undefined;
   state.current = next;
   state.condition = 'loaded';
   state.statusUpdates = 0;
@@ -205,6 +217,7 @@ function onWorkDone(step: Step, { purpose, next }: Work): void {
   reportSettlement(step, entry);
   endUnconfirmed(step, entry);
   if (purpose.kind === 'accept') return onAcceptDone(step, entry);
+  if (purpose.kind === 'catch-up') return onCaughtUp(step);
   state.skipped = 0;
   if (purpose.kind === 'commit') onCommitDone(step, purpose, entry);
   synchronize(step, false);
@@ -245,11 +258,24 @@ function onAcceptDone(step: Step, entry: Entry): void {
   synchronize(step, false);
 }
 
-function onWorkFailed(step: Step, { purpose, next }: Work, problem: Problem, isUncertain: boolean): void {
-  const { code, fields } = problem;
+/** The peer may have made further versions meanwhile, so nothing is committed here before it has said where it stands. */
+function onCaughtUp(step: Step): void {
+  step.state.peer.head = undefined;
+  synchronize(step, true);
+}
+
+function onWorkFailed(step: Step, { purpose, next, aside }: Work, problem: Problem, isUncertain: boolean): void {
+  const { state } = step;
+  if (purpose.kind === 'accept' || purpose.kind === 'catch-up') {
+    keepUnwritten(step, next, aside, problem);
+    onOwnRequestAccepted(step, next.entry);
+    if (!mayCommit(state)) for (const { asker } of state.waiting.splice(0)) answer(step, asker, { ok: false, problem });
+    return;
+  }
   report(step, problem);
   if (purpose.kind === 'commit')
     answer(step, purpose.asker, isUncertain ? failure('configuration-outcome-unknown') : { ok: false, problem });
-  if (purpose.kind === 'accept')
-    send(step, { kind: 'refused', digest: next.entry.digest, code, reason: String(fields['file'] ?? '') });
+  // The peer settles instead.
+  const theirs = state.peer.head?.current?.digest;
+  if (purpose.kind === 'settle' && theirs !== undefined) refuse(step, theirs, problem);
 }

@@ -9,6 +9,7 @@ import { type Digest, nobody } from './entry.ts';
 import type { Head } from './messages.ts';
 import { giveUpProposal } from './propose.ts';
 import {
+  coordinates,
   currentDigest,
   never,
   quickRetryUs,
@@ -34,7 +35,10 @@ export function onPeer(step: Step, { isMember, leads }: StoreEvent & { readonly 
 export function onHead(step: Step, head: Head, wantsAnswer: boolean): void {
   const { state } = step;
   if (!state.peer.isMember) return;
+  // A peer with another version has written it: its disk works again.
+  if (head.current?.digest !== state.peer.head?.current?.digest) state.peer.refusal = undefined;
   state.peer.head = head;
+  state.lastAtPeer = head.current?.digest ?? '';
   if (wantsAnswer) sendHead(step, false);
   if (head.current?.digest === currentDigest(state)) onAccepted(step, currentDigest(state));
   else synchronize(step, false);
@@ -43,13 +47,13 @@ export function onHead(step: Step, head: Head, wantsAnswer: boolean): void {
 /** What the peer needs to be told now. `isRetry`: also what it was told before. */
 export function synchronize(step: Step, isRetry: boolean): void {
   const { state } = step;
-  const { isMember, leads, head } = state.peer;
+  const { isMember, head } = state.peer;
   if (!isMember) return;
   const relation = head === undefined ? undefined : relationTo(state, head);
   if (relation === 'same') return agree(state);
   if (isRetry || state.retryAtUs === never) retryLater(step);
   if (relation === 'ahead') offerCurrent(step, head!.current?.digest ?? '', isRetry);
-  else if (relation === 'apart' && leads) wantTheirs(step, head!.current!.digest, isRetry);
+  else if (relation === 'apart' && coordinates(state)) wantTheirs(step, head!.current!.digest, isRetry);
   else if (isRetry) sendHead(step, true);
 }
 
@@ -80,6 +84,7 @@ export function onRefused(step: Step, digest: Digest, code: string, reason: stri
   if (peer.refusal === undefined) {
     peer.refusal = { code: 'configuration-peer-refuses', fields: { reason: `${code} ${reason}`.trim() } };
     step.effects.push({ type: 'report', problem: peer.refusal });
+    synchronize(step, false);
   }
   if (unconfirmed?.digest !== digest) return;
   state.unconfirmed = undefined;
@@ -115,6 +120,7 @@ function agree(state: StoreState): void {
   state.retryAtUs = never;
   state.tries = 0;
   state.apart = nobody;
+  state.lastAtPeer = currentDigest(state);
   state.wanted = undefined;
   state.peer.refusal = undefined;
   delete state.outgoing.version;

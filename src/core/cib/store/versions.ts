@@ -2,7 +2,7 @@
 import type { Digest, Entry, Sha256, VersionFile } from './entry.ts';
 import { entriesOf, fileOf, isLostFile, isRingFile } from './shelf.ts';
 import type { Candidate, StoreState } from './state.ts';
-import { currentDigest } from './state.ts';
+import { activeDigest, currentDigest } from './state.ts';
 import { decodeDocument, verifiedVersion } from './verify.ts';
 
 export interface KnownVersion {
@@ -40,5 +40,5 @@ export function again(
   asker: { readonly who: string; readonly when: string; readonly tool: string },
 ): Candidate | undefined {
   const text = decodeDocument(document);
-  return text === undefined ? undefined : { document: text, parent: currentDigest(state), ...asker };
+  return text === undefined ? undefined : { document: text, parent: activeDigest(state), ...asker };
 }

@@ -7,6 +7,7 @@ import type { Problem } from '../../base/result.ts';
 import type { Current } from './load.ts';
 import {
   currentFile,
+  entriesOf,
   fileOf,
   isLostFile,
   isRingFile,
@@ -27,7 +28,7 @@ export type WorkResult =
 export function beginWork(step: Step, purpose: WorkPurpose, next: Current, aside: readonly Current[] = []): void {
   const { state } = step;
   const ring = nextFile(state.shelf, ringFiles, keptOf(state, next));
-  start(step, purpose, next, [
+  start(step, { purpose, next, aside }, [
     ...rejectedWrite(state),
     ...aside.flatMap((lost) => lostWrite(state, lost)),
     { name: ring, bytes: next.bytes, entry: next.entry, isVital: true },
@@ -40,7 +41,7 @@ export function beginRepair(step: Step, current: Current): void {
   const { state } = step;
   const isInRing = fileOf(state.shelf, current.entry.digest, isRingFile) !== undefined;
   const ring = nextFile(state.shelf, ringFiles, keptOf(state, current));
-  start(step, { kind: 'repair' }, current, [
+  start(step, { purpose: { kind: 'repair' }, next: current, aside: [] }, [
     ...rejectedWrite(state),
     ...(isInRing ? [] : [{ name: ring, bytes: current.bytes, entry: current.entry, isVital: true }]),
     { name: currentFile, bytes: current.bytes, entry: undefined, isVital: false },
@@ -48,17 +49,18 @@ export function beginRepair(step: Step, current: Current): void {
 }
 
 /** The work that is over, with its result; `undefined` while it goes on. */
-export function onWritten(step: Step, id: number, problem: Problem | undefined): [Work, WorkResult] | undefined {
-  const { work } = step.state;
+export function onWritten(step: Step, id: number, failed: Problem | undefined): [Work, WorkResult] | undefined {
+  const { work, options } = step.state;
   if (work === undefined || work.id !== id) return undefined;
+  const problem = failed && { code: failed.code, fields: { ...failed.fields, node: options.node } };
   const result = work.failed === undefined ? afterWrite(step, work, problem) : afterTakingAway(work.failed, problem);
   if (result === undefined) return undefined;
   step.state.work = undefined;
   return [work, result];
 }
 
-function start(step: Step, purpose: WorkPurpose, next: Current, writes: Write[]): void {
-  const work: Work = { purpose, next, writes, at: 0, id: 0, failed: undefined };
+function start(step: Step, task: Pick<Work, 'purpose' | 'next' | 'aside'>, writes: Write[]): void {
+  const work: Work = { ...task, writes, at: 0, id: 0, failed: undefined };
   step.state.work = work;
   emit(step, work, writes[0]!);
 }
@@ -106,9 +108,14 @@ function note({ shelf }: StoreState, { name, bytes, entry }: Write): void {
     shelf.set(name, { entry, bytes: bytes.length });
 }
 
-/** What is current, and what comes back if nobody confirms it. */
+/**
+ * The current version, the one that comes back if nobody confirms it, and the one at which the peer stands. Without that last one, a
+ * peer that is merely far behind would look as if it had committed alone, and its old version could win the settlement.
+ */
 function keptOf(state: StoreState, { entry }: Current): readonly string[] {
-  return [currentDigest(state), entry.digest, entry.trial?.before ?? ''];
+  const lastShared = entriesOf(state.shelf, isRingFile).find(({ alone }) => alone === undefined);
+  const atPeer = [state.lastAtPeer, lastShared?.digest ?? ''];
+  return [currentDigest(state), entry.digest, entry.trial?.before ?? '', ...atPeer];
 }
 
 /** Nothing more is tried on a disk that has just failed. */

@@ -2,6 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { versionText } from '../../../../src/core/cib/store/version.ts';
 import { cib, OneStore, Pair } from './pair.ts';
 
+const onAlpha = ({ code, fields }: { code: string; fields: object }) => ({
+  code,
+  fields: { ...fields, node: 'alpha' },
+});
 const diskFull = { code: 'disk-full', fields: { file: 'x', unchanged: true } };
 const directoryFailed = { code: 'disk-failed', fields: { file: 'x' } };
 
@@ -90,7 +94,7 @@ describe('a commit on a failing disk', () => {
     const store = new OneStore('alpha', 0);
     store.commit(cib('<a/>'));
     store.fails = () => diskFull;
-    expect(store.commit(cib('<b/>'))).toEqual({ ok: false, problem: diskFull });
+    expect(store.commit(cib('<b/>'))).toEqual({ ok: false, problem: onAlpha(diskFull) });
     store.fails = () => undefined;
     expect(store.commit(cib('<c/>'))).toMatchObject({ ok: true, value: { version: { epoch: 4 } } });
   });
@@ -103,7 +107,7 @@ describe('a commit on a failing disk', () => {
       if (what === 'remove') removed.push(name);
       return what === 'replace' ? directoryFailed : undefined;
     };
-    expect(store.commit(cib('<b/>'))).toEqual({ ok: false, problem: directoryFailed });
+    expect(store.commit(cib('<b/>'))).toEqual({ ok: false, problem: onAlpha(directoryFailed) });
     expect(removed).toEqual(['cib-01.xml']);
     store.fails = () => undefined;
     expect(store.commit(cib('<c/>'))).toMatchObject({ ok: true, value: { version: { epoch: 6 } } });
@@ -122,7 +126,7 @@ describe('a commit on a failing disk', () => {
     store.commit(cib('<a/>'));
     store.fails = (name) => (name === 'cib.xml' ? diskFull : undefined);
     expect(store.commit(cib('<b/>'))).toMatchObject({ ok: true });
-    expect(store.reports).toEqual([diskFull]);
+    expect(store.reports).toEqual([onAlpha(diskFull)]);
     expect(text(store.files.get('cib.xml'))).toContain('<a/>');
     store.fails = () => undefined;
     store.restart();
@@ -230,6 +234,7 @@ describe('a commit with the peer', () => {
     const pair = new Pair();
     pair.meet();
     pair.alpha.fails = () => diskFull;
+    pair.beta.fails = () => diskFull;
     pair.beta.commit(cib('<b/>'));
     const request = pair.beta.sent.find((message) => message.kind === 'offer')!;
     pair.run();

@@ -94,7 +94,7 @@ export class OneStore {
         this.handle({ type: 'read', digest: effect.digest, bytes: this.files.get(effect.name) });
       else if (effect.type === 'answer') this.answers.set(effect.id, effect.result);
       else if (effect.type === 'report') this.reports.push(effect.problem);
-      else if (effect.type === 'changed') this.changes.push(effect.digest);
+      else if (effect.type === 'changed' || effect.type === 'unwritten') this.changes.push(effect.digest);
       else {
         this.sent.push(effect.message);
         this.deliver(effect.message);

@@ -1,0 +1,62 @@
+/**
+ * The end of a round: one disk stays full or read-only, and nothing else is wrong. Short faults cannot show that a sick node blocks the
+ * healthy one, because a refused commit breaks no rule of safety. Here every commit on the healthy node must succeed and become active
+ * on both nodes, and its content must be what is left when the disk works again.
+ */
+import { activeVersion } from '../../src/core/cib/store/state.ts';
+import { Draw } from '../../src/simulator/world/draw.ts';
+import { tokenIn } from './checker.ts';
+import type { StoreNode } from './node.ts';
+import type { World } from './world.ts';
+
+const secondUs = 1_000_000;
+const rule = 'a sick disk blocks nothing';
+
+export type Commit = (world: World, node: StoreNode, token: string, draw: Draw) => void;
+
+export function runSickDisk(world: World, seed: number, commit: Commit): void {
+  const draw = new Draw(seed, 'sick disk');
+  const sick = draw.pick(world.nodes);
+  const healthy = world.peerOf(sick);
+  const pass = (seconds: number): void => world.runUntil(world.nowUs + seconds * secondUs);
+  const expectActive = (token: string): void => {
+    for (const { name, state } of world.nodes) {
+      const active = state && activeVersion(state);
+      if (active === undefined || tokenIn(active.document) !== token)
+        world.checker.object(rule, `${token} is not active on ${name}; the sick disk is that of ${sick.name}`);
+    }
+  };
+  const hasDiverged = draw.chance(0.25);
+  if (hasDiverged) commitApart(world, draw, commit);
+  sick.failNext(draw.pick(['ENOSPC', 'EROFS'] as const), Number.POSITIVE_INFINITY);
+  world.count(`fault lasting disk failure of the ${world.nodes[world.leader] === sick ? 'coordinator' : 'follower'}`);
+  if (hasDiverged) setNetwork(world, true);
+  pass(3);
+  // More than the ring holds: the version on the sick disk must still count as an ancestor.
+  const commits = draw.chance(0.1) ? 70 : draw.between(1, 4);
+  let token = '';
+  for (let number = 0; number < commits && world.checker.objections.length === 0; number++) {
+    if (draw.chance(0.2)) commit(world, sick, `token-sick-${number}`, draw);
+    pass(1);
+    token = `token-healthy-${number}`;
+    commit(world, healthy, token, draw);
+    pass(1);
+    if (!world.checker.isConfirmed(token)) world.checker.object(rule, `${healthy.name} did not commit ${token}`);
+    expectActive(token);
+  }
+  sick.disk.failNext = undefined;
+  pass(15);
+  expectActive(token);
+}
+
+function commitApart(world: World, draw: Draw, commit: Commit): void {
+  setNetwork(world, false);
+  world.runUntil(world.nowUs + secondUs);
+  for (const node of world.nodes) commit(world, node, `token-apart-${node.name}`, draw);
+  world.runUntil(world.nowUs + secondUs);
+}
+
+function setNetwork(world: World, isUp: boolean): void {
+  world.network.isUp = isUp;
+  world.membershipChanged();
+}
