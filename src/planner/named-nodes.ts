@@ -15,3 +15,9 @@ export function withNodes(cib: Cib, names: readonly string[]): Cib {
   }
   return { ...cib, configuration: { ...cib.configuration, nodes: [...nodes, ...added] } };
 }
+
+/** Without the nodes that ha.cf no longer names, which would shift the numbers of clone instances. */
+export function withoutFormerNodes(cib: Cib, names: readonly string[]): Cib {
+  const nodes = cib.configuration.nodes.filter(({ uname, type }) => type === 'remote' || names.includes(uname));
+  return { ...cib, configuration: { ...cib.configuration, nodes } };
+}

@@ -28,7 +28,7 @@ import { CibDesk } from './cib-desk.ts';
 import { serveCib } from './cib-server.ts';
 import { ConfigurationKeeper, type KeeperNames } from './configuration-keeper.ts';
 import { FailureWords } from './failure-words.ts';
-import { withNodes } from './named-nodes.ts';
+import { withNodes, withoutFormerNodes } from './named-nodes.ts';
 import { writePermanentFiles } from './permanent-files.ts';
 import { type AnswerCommand, hearQuestions } from './script-questions.ts';
 import { withStatus } from './situation.ts';
@@ -93,7 +93,8 @@ export class PlannerProcess {
     const digest = configurationDigest(cibFromTree(this.#callNames.withoutSecrets(cibToTree(cib))), sha256);
     if (digest === this.#digest) return;
     const environment = { nowS: nowS(), md5, nameCall: (definition: string) => this.#callNames.name(definition) };
-    const { configuration, calls, fencing, leftOut } = prepare(cib, digest, this.#names.node, environment);
+    const ofPair = withoutFormerNodes(withNodes(cib, this.#members()), this.#members());
+    const { configuration, calls, fencing, leftOut } = prepare(ofPair, digest, this.#names.node, environment);
     this.#adviser = new Adviser(cib, environment, this.#members());
     this.#digest = digest;
     this.#cib = cib;

@@ -74,9 +74,10 @@ export const shellWords: WordTable = {
     meaning: 'Nothing was done.',
     advice: 'Say it with --yes if it is meant.',
   },
-  'crm-pair-has-two': {
-    what: 'A pair has two nodes, and none can be taken out.',
-    advice: 'To replace a machine, let the new one join under the old name: "crm cluster join".',
+  'crm-node-still-named': {
+    what: '{node} is one of the two nodes that ha.cf names, so it cannot be removed.',
+    advice:
+      'Put its successor into the "node" line of ha.cf on both nodes and run "heartbeat -R"; then remove it. A new machine under the same name needs no removal.',
   },
   'crm-nothing-to-confirm': {
     what: 'No change waits for a confirmation.',

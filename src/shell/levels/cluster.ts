@@ -1,4 +1,5 @@
 /** The `cluster` level: commands that control the cluster service and that set up a pair. */
+
 import { success } from '../../core/base/result.ts';
 import { setProperty } from '../../core/cib/edit.ts';
 import type { Level } from '../desk/command.ts';
@@ -6,6 +7,7 @@ import { bothNodes } from './both-nodes.ts';
 import { change } from './change.ts';
 import { clusterServiceCommands, waitForStart } from './cluster-service.ts';
 import { crashTest } from './crash-test.ts';
+import { deleteNode } from './delete-node.ts';
 import { borrowed } from './pair-programs.ts';
 import { initCluster, joinCluster } from './set-up.ts';
 
@@ -48,9 +50,9 @@ export const cluster: Level = {
       keyword: 'remove',
       aliases: ['delete'],
       usage: 'NODE',
-      summary: 'a pair has two nodes: to replace one, let the new machine join under its name',
-      examples: [],
-      run: (call) => call.refuse({ code: 'crm-pair-has-two', fields: {} }),
+      summary: 'remove a node that ha.cf no longer names from the configuration',
+      examples: ['remove gamma'],
+      run: deleteNode,
     },
     borrowed({ keyword: 'health', summary: 'whether anything is wrong, for monitoring', argv: ['check-health'] }),
     ...bothNodes,

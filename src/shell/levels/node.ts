@@ -6,6 +6,7 @@ import { exitCodes } from '../../protocol/exit-codes.ts';
 import type { Call, Level } from '../desk/command.ts';
 import { outlookOn } from '../outlook/outlook.ts';
 import { type Changed, change } from './change.ts';
+import { deleteNode } from './delete-node.ts';
 import { attributeCommand } from './node-attributes.ts';
 import { nodeMeant } from './node-meant.ts';
 import { online, standby } from './standby.ts';
@@ -98,9 +99,9 @@ export const node: Level = {
     {
       keyword: 'delete',
       usage: 'NODE',
-      summary: 'a pair has two nodes: to replace one, see "crm cluster join"',
-      examples: [],
-      run: (call) => call.refuse({ code: 'crm-pair-has-two', fields: {} }),
+      summary: 'remove a node that ha.cf no longer names from the configuration',
+      examples: ['delete gamma'],
+      run: deleteNode,
     },
   ],
 };

@@ -1,8 +1,6 @@
 /** Finds the names of the two nodes, and runs a command on the peer over the user's ssh. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { ask } from '../../client/connection.ts';
-import { readText } from '../../core/config/decode-text.ts';
+import { nodesOfHaCf } from '../../tools/former-node.ts';
 import type { Call } from '../desk/command.ts';
 
 interface CommandResult {
@@ -31,10 +29,6 @@ export async function nodesOfPair(call: Call): Promise<readonly string[]> {
   const { runDir, haDir } = call.desk.around.directories;
   const status = await ask(runDir, 'status', {});
   if (status.ok) return status.value.nodes.map(({ name }) => name);
-  try {
-    const lines = readText(readFileSync(join(haDir, 'ha.cf'))).matchAll(/^\s*node\s+([^#\r\n]+)/gm);
-    return [...lines].flatMap(([, names = '']) => names.trim().toLowerCase().split(/\s+/));
-  } catch {
-    return [ownNodeOf(call)];
-  }
+  const named = nodesOfHaCf(haDir);
+  return named.length === 0 ? [ownNodeOf(call)] : named;
 }

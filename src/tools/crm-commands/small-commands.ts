@@ -2,10 +2,13 @@
 import { constants } from 'node:os';
 import { getSystemErrorMap } from 'node:util';
 import { ask, connect } from '../../client/connection.ts';
+import { cibToTree } from '../../core/cib/xml.ts';
+import { directoriesFrom } from '../../protocol/directories.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 import { element } from '../crm-simulate/element.ts';
-import { readTree } from './cib-tree.ts';
+import { namedNodes, removeFormerNode } from '../former-node.ts';
+import { asBranch, commitTree, readTree } from './cib-tree.ts';
 import { type Call, type CrmCommand, featureSet, pacemakerVersion } from './command.ts';
 import { exitWords } from './exit-words.ts';
 
@@ -73,7 +76,7 @@ export const crmNode: CrmCommand = {
     { long: 'partition', short: 'p', help: 'the members that this node sees' },
     { long: 'quorum', short: 'q', help: '1 with quorum, else 0' },
     { long: 'name-for-id', short: 'N', value: 'ID', help: 'the name of the node with that id' },
-    { long: 'remove', short: 'R', value: 'NODE', help: 'forget a node that is gone for good; needs --force' },
+    { long: 'remove', short: 'R', value: 'NODE', help: 'remove a node that ha.cf no longer names; needs --force' },
     { long: 'force', short: 'f', help: 'do it' },
     { long: 'quiet', short: 'Q', help: 'accepted' },
   ],
@@ -131,8 +134,22 @@ async function removeNode(call: Call): Promise<number> {
     );
     return exitCodes.usage;
   }
-  const removed = await ask(call.runDir, 'deleteNode', { nodes: [call.given.get('remove') ?? ''] });
-  return removed.ok ? exitCodes.ok : call.refuse(removed.problem);
+  const name = call.given.get('remove') ?? '';
+  const source = await call.openRunning();
+  // In haresources mode there is no CIB, and the command does what hb_delnode does.
+  if (!source.ok && !call.terminal.environment['CIB_file']) {
+    const forgotten = await ask(call.runDir, 'deleteNode', { nodes: [name] });
+    return forgotten.ok ? exitCodes.ok : call.refuse(forgotten.problem);
+  }
+  const tree = source.ok ? await readTree(source.value) : source;
+  if (!tree.ok) return call.refuse(tree.problem);
+  const named = tree.value.source.isLive ? await namedNodes(directoriesFrom({}, call.terminal.environment)) : [];
+  const removed = removeFormerNode(tree.value.cib, name, named);
+  if (!removed.ok) return call.refuse(removed.problem);
+  const committed = await commitTree({ ...tree.value, root: asBranch(cibToTree(removed.value.cib)) }, call.request);
+  if (!committed.ok) return call.refuse(committed.problem);
+  if (committed.value.notice !== undefined) call.terminal.error(`${call.name}: ${committed.value.notice}\n`);
+  return exitCodes.ok;
 }
 
 export const crmadmin: CrmCommand = {

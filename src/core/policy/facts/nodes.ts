@@ -19,6 +19,9 @@ export interface Tally {
   lastS: number;
 }
 
+/** Marks a node of the CIB that ha.cf does not name. It can never join, so clones get no instance for it. */
+export const formerNodeAttribute = '#former-node';
+
 export function readNodes(reading: Reading): NodeDraft[] {
   const { nodes: defined } = reading.cib.configuration;
   const states = reading.cib.status.nodes.filter((state) => !isRemote(state));

@@ -1,4 +1,5 @@
 /** The tree of resources: groups with their members, clones with their instances, and what runs without being configured. */
+
 import type {
   Clone as CloneDefinition,
   Group as GroupDefinition,
@@ -13,6 +14,7 @@ import { activitiesOf } from './activity.ts';
 import type { Subject } from './expectations.ts';
 import type { Trace } from './history.ts';
 import type { NodeDraft } from './nodes.ts';
+import { formerNodeAttribute } from './nodes.ts';
 import { mergedOperations, readOperations, rungs } from './operations.ts';
 import { type Draft, OptionReader, optional, type Reading, reason } from './reading.ts';
 import { mayRun, onRemoteNodes, tracesByName } from './traces.ts';
@@ -170,7 +172,8 @@ export class TreeReader {
       (each) => !withoutParameters.includes(each.class ?? this.#templates.get(each.template ?? '')?.class ?? ''),
     );
     const unique = canBeUnique && (parseBoolean(given.given('globally-unique')) ?? nodeMax > 1);
-    const max = this.#bounded(written.id, parseInteger(given.given('clone-max')) ?? Math.max(1, this.#nodes.length));
+    const members = this.#nodes.filter(({ attributes }) => !attributes.has(formerNodeAttribute)).length;
+    const max = this.#bounded(written.id, parseInteger(given.given('clone-max')) ?? Math.max(1, members));
     const promotable = written.legacyMaster || given.flag('promotable');
     const instances: (Primitive | Group)[] = [];
     const clone: Clone = {
