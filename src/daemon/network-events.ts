@@ -11,7 +11,7 @@ import type { Driver } from './driver.ts';
 export interface NetworkEventsParts {
   readonly watch: NetworkWatch;
   /** As it holds now. */
-  readonly configuration: Pick<Configuration, 'groups' | 'links' | 'tuning' | 'udpport'>;
+  readonly configuration: Pick<Configuration, 'groups' | 'crm' | 'links' | 'tuning' | 'udpport'>;
   readonly driver: Pick<Driver, 'feed'>;
   readonly clock: Clock;
   readonly log: Log;

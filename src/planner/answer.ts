@@ -8,6 +8,7 @@ import type { Decision, Environment, Facts, Resource, Step } from '../core/polic
 import { decide } from '../core/policy/simulate.ts';
 import { fenceActionOf } from '../core/policy/steps/fencing.ts';
 import { primitiveOf, withHandsOff, withoutRemoved } from './by-hand.ts';
+import { withHarmlessBans } from './carrier.ts';
 import { withNodes } from './named-nodes.ts';
 import { noticesOf, notifyOf } from './notices.ts';
 import { primitivesById, withStatus } from './situation.ts';
@@ -40,7 +41,17 @@ export class Adviser {
 
   /** The status section as tools read it, in any document of this configuration. */
   withStatus(cib: Cib, question: CrmQuestion, nowS: number, isForPeople = true): Cib {
-    const told = withStatus(cib, question, {
+    const environment = { ...this.#environment, nowS };
+    const planned = (): Cib => (isForPeople ? this.#asPlanned(question).cib : cib);
+    const checked = withHarmlessBans(question, (tried) =>
+      decide(this.#status(planned(), tried, nowS, false), environment),
+    );
+    const told = this.#status(cib, checked, nowS, isForPeople);
+    return isForPeople ? withDevicesInUse(told, environment) : told;
+  }
+
+  #status(cib: Cib, question: CrmQuestion, nowS: number, isForPeople: boolean): Cib {
+    return withStatus(cib, question, {
       isForPeople,
       nowS,
       digestOf: (id, name, intervalMs, task) => {
@@ -50,17 +61,20 @@ export class Adviser {
         return primitive.digestOf(node, intervalMs, task);
       },
     });
-    return isForPeople ? withDevicesInUse(told, { ...this.#environment, nowS }) : told;
   }
 
-  answer(question: CrmQuestion, nowS: number): CrmPlan {
-    const environment = { ...this.#environment, nowS };
+  /** The configuration and the question as the scheduler gets them. */
+  #asPlanned(question: CrmQuestion): { readonly cib: Cib; readonly told: CrmQuestion } {
     const configured = question.canFence ? withFenceDevice(this.#cib) : this.#cib;
     const byHand = new Set(question.nodes.flatMap(({ unmanaged = [] }) => unmanaged.map(primitiveOf)));
     const told = withoutRemoved(question, configured, byHand);
     const handsOff = new Set([...byHand, ...this.#stuckInContainers(question)]);
-    const cib = this.withStatus(withHandsOff(configured, handsOff), told, nowS, false);
-    const decision = decide(cib, environment);
+    return { cib: withHandsOff(configured, handsOff), told };
+  }
+
+  answer(question: CrmQuestion, nowS: number): CrmPlan {
+    const { cib, told } = this.#asPlanned(question);
+    const decision = decide(this.withStatus(cib, told, nowS, false), { ...this.#environment, nowS });
     const { recheckAtS } = decision.facts;
     const notices = noticesOf(decision);
     const fence = fencedBy(decision);

@@ -3,6 +3,7 @@ import { compareText } from '../core/base/types.ts';
 import type { Cib, Clone, Group, NvSet, Primitive } from '../core/cib/model.ts';
 import { parseBoolean, parseDurationMs } from '../core/cib/values.ts';
 import type { CrmConfiguration, CrmResource } from '../core/config/crm-configuration.ts';
+import { addressTypes } from '../core/config/parse-resource.ts';
 import { readFacts } from '../core/policy/facts/facts.ts';
 import { Reading } from '../core/policy/facts/reading.ts';
 import type { Environment, Facts } from '../core/policy/model.ts';
@@ -89,6 +90,9 @@ export function prepare(cib: Cib, digest: string, node: string, environment: Pre
       ...(targetRole === 'stopped' ? { isSwitchedOff: true } : {}),
       ...(address === undefined || copy?.isShared === true ? {} : { address }),
       ...(clusterAddress === undefined ? {} : { clusterAddress }),
+      ...((address ?? clusterAddress) !== undefined || copy?.isShared === true
+        ? {}
+        : watchedAddress(agent, parameters)),
       ...(copy?.isShared === true ? { isShared: true } : {}),
       ...times,
     });
@@ -196,6 +200,17 @@ function addressIn(agent: AgentName, parameters: Readonly<Record<string, string>
   const isAddress = nameOf(agent) === 'ocf:heartbeat:IPaddr2' || nameOf(agent) === 'ocf:heartbeat:IPaddr';
   if (!isAddress || ip === undefined || Object.keys(others).length > 0) return undefined;
   return [ip, cidr_netmask, nic].join('/').replace(/\/+$/, '');
+}
+
+/** An address in another network namespace is on a device that the daemon does not see. */
+function watchedAddress(
+  { class: standard, type }: AgentName,
+  parameters: Readonly<Record<string, string>>,
+): Pick<CrmResource, 'watchedAddress'> {
+  const { ipv6addr, ip = ipv6addr, cidr_netmask = '', nic = '', network_namespace = '' } = parameters;
+  if (standard !== 'ocf' || !addressTypes.includes(type ?? '') || ip === undefined || network_namespace !== '')
+    return {};
+  return { watchedAddress: [ip, cidr_netmask, nic].join('/').replace(/\/+$/, '') };
 }
 
 /** Of the cluster options; on unless it is switched off. */

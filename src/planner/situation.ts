@@ -9,6 +9,8 @@ import {
   type CrmQuestion,
   isComplaint,
 } from '../core/node/crm-plan.ts';
+import { noCarrierAttribute } from '../core/policy/facts/carrier.ts';
+import { formerNodeAttribute } from '../core/policy/facts/nodes.ts';
 import { StatusDraft } from '../core/policy/inject/status-draft.ts';
 import { byPresentNames } from './present-names.ts';
 import { isRole, roleKey } from './things.ts';
@@ -60,7 +62,9 @@ export function withStatus(configured: Cib, question: CrmQuestion, around: Surro
     ...(dc === undefined ? {} : { 'dc-uuid': dc }),
   };
   const called = Object.assign({}, ...question.nodes.map((node) => node.called)) as Readonly<Record<string, string>>;
-  const states = question.nodes.flatMap((node) => stateOf(configured, node, around.nowS, called) ?? []);
+  const states = [...question.nodes, ...formerNodes(configured, question)].flatMap(
+    (node) => stateOf(configured, node, around.nowS, called) ?? [],
+  );
   const draft = new StatusDraft({ ...configured, attributes, status: { nodes: states, tickets: [] } }, around.nowS);
   const secondOf = (ageMs: number): string => String(Math.floor(around.nowS - ageMs / 1000));
   for (const node of question.nodes)
@@ -132,6 +136,22 @@ export function withStatus(configured: Cib, question: CrmQuestion, around: Surro
   return draft.finish();
 }
 
+/**
+ * Nodes of the CIB that ha.cf does not name, after a rename for example. They can never join, so they count as cleanly offline. Without
+ * a status the scheduler would wait for ever for their fencing.
+ */
+function formerNodes({ configuration }: Cib, { nodes }: CrmQuestion): CrmNode[] {
+  return configuration.nodes
+    .filter(({ uname, type }) => type !== 'remote' && !nodes.some(({ name }) => name === uname))
+    .map(({ uname }) => ({
+      name: uname,
+      state: 'gone',
+      resources: {},
+      failures: [],
+      attributes: { [formerNodeAttribute]: 'true' },
+    }));
+}
+
 function agentIn(
   primitives: ReadonlyMap<string, Primitive>,
   id: string,
@@ -179,6 +199,7 @@ function stateOf(
     ...byPresentNames(known?.attributes ?? [], node.attributes, called),
     ...(node.state === 'leaving' ? { shutdown: String(nowS) } : {}),
     ...failureAttributes(node.failures, nowS),
+    ...Object.fromEntries(Object.entries(node.noCarrier ?? {}).map(([key, how]) => [noCarrierAttribute(key), how])),
   }).map(([name, value]): NvPair => ({ id: `status-${id}-${name}`, name, value }));
   return {
     id,

@@ -74,12 +74,15 @@ export function movable(): CrmScene {
   };
 }
 
+/** Left in the CIB by a rename. It must block nothing. */
+const formerNode = 'renamed';
+
 /** `mark` makes each document another one. */
 export function cibText({ resources, constraints }: CrmScene, hasFencing: boolean, mark = 'o'): string {
   const fencing = `<nvpair id="${mark}" name="stonith-enabled" value="${hasFencing}"/>`;
   return `<cib validate-with="pacemaker-3.9"><configuration>
     <crm_config><cluster_property_set id="cib-bootstrap-options">${fencing}</cluster_property_set></crm_config>
-    <nodes>${nodeNames.map((name) => `<node id="${name}" uname="${name}"/>`).join('')}</nodes>
+    <nodes>${[...nodeNames, formerNode].map((name) => `<node id="${name}" uname="${name}"/>`).join('')}</nodes>
     <resources>${resources}</resources><constraints>${constraints}</constraints></configuration></cib>\n`;
 }
 

@@ -29,6 +29,8 @@ export interface CrmResource {
   readonly call: string;
   /** `ADDRESS/PREFIX/DEVICE` of an address that needs no more than the own agent can do. */
   readonly address?: string;
+  /** `ADDRESS/PREFIX/DEVICE` of an address that a stock agent manages; the daemon only watches its carrier. */
+  readonly watchedAddress?: string;
   /** Of an address that both nodes answer: one part of it, as `CLUSTERIP` has it in haresources. */
   readonly clusterAddress?: string;
   /** Maintenance, or `is-managed=false`: the resource keeps running when the daemon stops, crashes or stalls. */

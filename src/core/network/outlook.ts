@@ -4,6 +4,7 @@
  * changed.
  */
 import type { GroupConfiguration, LinkConfiguration, ResourceConfiguration } from '../config/configuration.ts';
+import { type CrmConfiguration, crmResource } from '../config/crm-configuration.ts';
 import { type Cable, cableOf } from './cable.ts';
 import { isInSubnet } from './subnet.ts';
 import { addressIn, isAddressResource, type NetworkDevice, type NetworkView } from './view.ts';
@@ -28,10 +29,11 @@ export interface NetworkOutlook {
 export interface OutlookConfiguration {
   readonly groups: readonly GroupConfiguration[];
   readonly links: readonly LinkConfiguration[];
+  readonly crm?: CrmConfiguration | undefined;
 }
 
-export function outlookOf(view: NetworkView, { groups, links }: OutlookConfiguration): NetworkOutlook {
-  const found = groups.flatMap((group) => groupOutlook(view, group) ?? []);
+export function outlookOf(view: NetworkView, { groups, links, crm }: OutlookConfiguration): NetworkOutlook {
+  const found = groups.flatMap((group) => groupOutlook(view, group) ?? watchedOutlook(view, group, crm) ?? []);
   return { groups: found, cutOff: cutOff(view, found, links) };
 }
 
@@ -45,6 +47,18 @@ function groupOutlook(view: NetworkView, { key, resources }: GroupConfiguration)
     .find((place) => place !== undefined)!;
   const missing = places.filter(({ isThere }) => !isThere).map(({ at }) => at);
   return { key, device: worst.device, cable: worst.cable, missing };
+}
+
+/** Whether the address of a stock agent is configured is for its monitor to find out, so none counts as missing. */
+function watchedOutlook(
+  view: NetworkView,
+  { key }: GroupConfiguration,
+  crm?: CrmConfiguration,
+): GroupOutlook | undefined {
+  const address = crmResource(crm, key)?.watchedAddress;
+  if (address === undefined) return undefined;
+  const { device, cable } = placeOf(view, { written: address, kind: 'script', type: 'IPaddr2', args: [address] });
+  return { key, device, cable, missing: [] };
 }
 
 interface AddressPlace {

@@ -53,6 +53,8 @@ export interface CrmNode {
   readonly unmanaged?: readonly string[];
   /** What ran there when it was shut down and waits for it, and since how many milliseconds. */
   readonly awaited?: Readonly<Record<string, number>>;
+  /** Addresses whose device has lost its carrier there. `avoided`: the address should run on the other node if it can. */
+  readonly noCarrier?: Readonly<Record<string, 'avoided' | 'lost'>>;
 }
 
 export interface CrmQuestion {

@@ -26,6 +26,11 @@ export const pingWords: WordTable = {
     what: '{device} has had no carrier for two seconds: {peer}, where clients can reach {groups}, is asked to take it.',
     advice: 'Look at the cable of {device} and the switch at its other end.',
   },
+  'carrier-lost': {
+    what: '{node} has no carrier[ on {devices}] for the address {groups}.',
+    meaning: 'Clients cannot reach it on {node}. It runs on the other node if that node can take it.',
+    advice: 'Check the cable of {node} and the switch port at its other end.',
+  },
   'address-unreachable': {
     what: 'Nobody can reach {group}: it runs here, {device} has no carrier, and {peer} cannot serve it now.',
     meaning: 'It stays here, and moves as soon as {peer} says that clients can reach it there.',

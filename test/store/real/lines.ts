@@ -18,7 +18,7 @@ export type ChildLine =
       readonly what: 'answer';
       readonly id: number;
       readonly token: string;
-      readonly where: 'both' | 'here';
+      readonly where: 'both' | 'here' | 'peer';
       readonly digest: string;
     }
   | { readonly what: 'refused'; readonly id: number; readonly token: string; readonly code: string };

@@ -22,8 +22,9 @@ export function keepUnwritten(step: Step, next: Current, aside: readonly Current
   const delayUs = before === undefined ? quickRetryUs : Math.min(2 * before.delayUs, slowRetryUs);
   state.unwritten = { version: next, aside, problem, delayUs, retryAtUs: nowUs + delayUs };
   const { version, digest } = next.entry;
-  if (before?.version.entry.digest !== digest) {
+  if (before?.version.entry.digest !== digest)
     effects.push({ type: 'unwritten', version, digest, document: next.document });
+  if (before === undefined) {
     report(step, problem);
     const fields = { node: state.options.node, version: versionText(version) };
     report(step, { code: 'configuration-unwritten', fields });

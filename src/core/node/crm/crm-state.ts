@@ -31,6 +31,21 @@ export interface Waiting {
   readonly sinceUs: Microseconds;
 }
 
+/** Whether clients could reach an address on one node, and since when that is known. */
+export interface Carrier {
+  readonly isUp: boolean;
+  readonly sinceUs: Microseconds;
+}
+
+/** An address whose device has no carrier on a node, or has had none until recently (carrier.ts). */
+export interface AddressCarrier {
+  readonly here: Carrier | undefined;
+  readonly there: Carrier | undefined;
+  readonly avoids: NodeName | undefined;
+  /** The nodes on which the loss has lasted long enough to count. */
+  readonly lostOn: readonly NodeName[];
+}
+
 export interface CrmState {
   coordinator: NodeName | undefined;
   nextQuestionId: number;
@@ -70,6 +85,8 @@ export interface CrmState {
   unmanagedAtPeer?: UnmanagedAtPeer | undefined;
   /** As last written, as text. Absent as long as there was nothing to write. */
   unmanagedAtPeerRecorded?: string;
+  /** By resource. */
+  carriers?: Readonly<Record<string, AddressCarrier>>;
 }
 
 export const noFailures = '[]';

@@ -16,6 +16,7 @@ import { answer, type Manager } from '../manager.ts';
 import { isStepFull } from '../pace.ts';
 import { settleCutOff } from '../ping/cut-off.ts';
 import { type NodeState, stageOf } from '../state.ts';
+import { settleCarriers } from './carrier.ts';
 import { isFit, peerWord, settleCoordinator } from './coordinator.ts';
 import type { CrmState } from './crm-state.ts';
 import { settleDifference } from './difference.ts';
@@ -99,6 +100,7 @@ function settle(state: NodeState): void {
   hearFailures(state, crm, peerWord(state)?.failures);
   settleWaiting(state, crm);
   settleCutOff(state);
+  settleCarriers(state, crm);
   const stage = stageOf(state);
   if (stage !== 'member' && stage !== 'leaving') return;
   if (crm.coordinator === state.options.self) coordinate(state, crm);

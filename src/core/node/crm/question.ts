@@ -12,6 +12,7 @@ import type { GroupLetter } from '../holdings/letters.ts';
 import { isUnmanagedOnPeer, mayRunUnmanagedAtPeer, unmanagedAtPeer } from '../holdings/unmanaged-at-peer.ts';
 import { quorumOf } from '../quorum.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
+import { noCarrierAt } from './carrier.ts';
 import { peerWord } from './coordinator.ts';
 import type { CrmState } from './crm-state.ts';
 import { ownFailures, peerFailures } from './failures.ts';
@@ -127,6 +128,7 @@ function ownNode(state: NodeState, crm: CrmState, withResources: boolean): CrmNo
       state.groups.filter(({ unmanaged }) => unmanaged !== undefined),
     ),
     ...awaitedAt(state, crm, state.options.self),
+    ...noCarrierAt(crm, state.options.self),
   };
 }
 
@@ -162,6 +164,7 @@ function peerNode(state: NodeState, crm: CrmState, withResources: boolean): CrmN
           state.groups.filter((group) => mayRunUnmanagedAtPeer(state, group)),
         )),
     ...awaitedAt(state, crm, state.options.peer),
+    ...noCarrierAt(crm, state.options.peer),
   };
 }
 

@@ -4,15 +4,11 @@
 
 import { setOf } from '../../base/derived.ts';
 import { arm } from '../../base/timers.ts';
-import { type Microseconds, usPerMs } from '../../base/types.ts';
 import { statementOf } from '../holdings/facts.ts';
-import { lostForUs } from '../ping/carrier-state.ts';
+import { cableHoldsUs, homewardUs } from '../ping/delays.ts';
 import { livePingNodes } from '../ping/ping-nodes.ts';
 import { peerReach } from '../ping/reach.ts';
 import { isClassic, isOwnerOf, type NodeState } from '../state.ts';
-
-/** Two keepalives, as ipfail waits; with very short ones, what an answer may take longer on one node than on the other. */
-const leastDelayMs = 100;
 
 /**
  * Groups do not go to a node that reaches fewer ping nodes (auto_failback would send them straight back); those that
@@ -59,23 +55,6 @@ function carrierLetsHome(state: NodeState): boolean {
   if (state.nowUs >= dueUs) return true;
   arm(state.timers, 'carrier home', dueUs);
   return false;
-}
-
-/** For so long a difference between the two nodes must last. */
-export function delayUs({ options }: NodeState): Microseconds {
-  return Math.max(2 * options.keepaliveMs, leastDelayMs) * usPerMs;
-}
-
-function homewardUs(state: NodeState): Microseconds {
-  const deadUs = Math.max(0, ...state.reach.nodes.map((node) => (node.options.listed ? node.options.deadUs : 0)));
-  return deadUs + delayUs(state);
-}
-
-/** deadping is as deadtime unless written. No shorter than a lost carrier is waited for: a loose plug moves nothing to and fro. */
-function cableHoldsUs(state: NodeState): Microseconds {
-  const isAsking = state.reach.nodes.some(({ options }) => options.listed);
-  const waitUs = isAsking ? homewardUs(state) : state.options.deadtimeMs * usPerMs + delayUs(state);
-  return Math.max(waitUs, lostForUs);
 }
 
 /** What the boot has started there is stopped first: given away meanwhile, it would run nowhere for as long as that takes. */

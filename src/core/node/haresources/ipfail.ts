@@ -8,10 +8,10 @@
 import { arm, disarm } from '../../base/timers.ts';
 import { usPerSecond } from '../../base/types.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';
+import { delayUs } from '../ping/delays.ts';
 import { livePingNodes } from '../ping/ping-nodes.ts';
 import { peerReach } from '../ping/reach.ts';
 import { type NodeState, stageOf } from '../state.ts';
-import { delayUs } from './going-home.ts';
 import { askStandby } from './handover.ts';
 
 /** A peer that refused, or could not, is not asked again at once. */

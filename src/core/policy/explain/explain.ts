@@ -6,6 +6,7 @@ import { promoted } from '../model.ts';
 import { handsOff, primitivesOf, topOf, withParents } from '../resource-queries.ts';
 import { endings } from '../steps/ends.ts';
 import { cloneAround } from '../tables.ts';
+import { carrierSentences } from './carrier.ts';
 import { causeOf, cureOf } from './phrases.ts';
 
 export interface Explanation {
@@ -38,7 +39,7 @@ export function explain(decision: Decision, name: string, only?: string): Explan
   const cure = troubled === undefined ? undefined : cureFor(decision, troubled);
   return {
     resource: name,
-    sentence: sentenceOn(decision, whole ?? first, name, fates),
+    sentence: [sentenceOn(decision, whole ?? first, name, fates), ...carrierSentences(facts, first)].join(' '),
     ...(cure === undefined ? {} : { advice: cure }),
     nodes: facts.nodes.filter(isAsked).map((node) => {
       const score = deciding?.get(node);
@@ -75,7 +76,7 @@ interface Fate {
   readonly alone?: true;
 }
 
-function fateOf({ placement, steps, verdicts }: Decision, primitive: Primitive): Fate {
+export function fateOf({ placement, steps, verdicts }: Decision, primitive: Primitive): Fate {
   const from = primitive.active.map(({ node }) => node);
   const seat = placement.seats.get(primitive);
   const untouched = handsOff(primitive);

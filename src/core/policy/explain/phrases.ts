@@ -55,6 +55,10 @@ const words: Readonly<Record<string, Words>> = {
   },
   'failed-for-good': { cause: 'it has failed on {node}, and is not tried there again before a cleanup', cure: cleanup },
   refused: { cause: 'its agent says that it cannot run on {node}[ (exit code {code}, {codeWords})]', cure: cleanup },
+  'no-carrier': {
+    cause: 'its network device on {by} has lost its carrier',
+    cure: 'Check the cable of {by} and the switch port at its other end.',
+  },
   health: { cause: 'the health of {by} is too bad' },
   capacity: { cause: 'no node has enough capacity left', cure: 'See the utilization of nodes and resources.' },
   'shutdown-lock': { cause: 'it waits for {by} to come back (shutdown-lock)' },

@@ -1,5 +1,6 @@
 /** What speaks for and against each node before anybody is seated: one rule after the other, each leaving its rows. */
 import { addScores, infinity } from '../../cib/values.ts';
+import { noCarrierOf } from '../facts/carrier.ts';
 import { fitnessOf } from '../facts/fitness.ts';
 import { append } from '../facts/sets.ts';
 import type { Facts, Node, Primitive, Reason, Resource } from '../model.ts';
@@ -16,9 +17,12 @@ export function collectWishes(facts: Facts): Board {
     stickiness(primitive, board);
     failures(primitive, counts, board);
     const { lockedTo } = primitive;
-    for (const [place, node] of facts.nodes.entries())
+    for (const [place, node] of facts.nodes.entries()) {
       if (lockedTo !== undefined && lockedTo !== node)
         board.ban(primitive, place, { rule: 'shutdown-lock', by: lockedTo.name });
+      if (noCarrierOf(primitive, node) === 'avoided' && primitive.options.unmanaged === undefined)
+        board.ban(primitive, place, { rule: 'no-carrier', by: node.name });
+    }
   }
   for (const resource of facts.resources)
     for (const [place, node] of facts.nodes.entries()) {

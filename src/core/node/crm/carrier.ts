@@ -1,0 +1,132 @@
+/**
+ * Lost carriers in crm mode. Both nodes report for each address whether clients could reach it there. From those reports each node
+ * derives the node that an address should avoid, and the planner moves it if the other node can take it (planner/carrier.ts).
+ *
+ * An address avoids at most one node, so a lost carrier never stops it. It goes on avoiding that node until the carrier has held for a
+ * while, so a loose plug moves it once.
+ */
+import { arm, disarm } from '../../base/timers.ts';
+import type { Microseconds, NodeName } from '../../base/types.ts';
+import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
+import type { CrmNode } from '../crm-plan.ts';
+import { groupNamed } from '../groups/group-named.ts';
+import type { GroupState } from '../groups/group-state.ts';
+import { statementOf } from '../holdings/facts.ts';
+import { lostForUs } from '../ping/carrier-state.ts';
+import { outlookFor, servedHere } from '../ping/carrier-view.ts';
+import { cableHoldsUs } from '../ping/delays.ts';
+import type { NodeState } from '../state.ts';
+import type { AddressCarrier, Carrier, CrmState } from './crm-state.ts';
+
+const timerName = 'carrier';
+
+/** One address on one node. */
+interface Side {
+  readonly node: NodeName;
+  readonly carrier: Carrier | undefined;
+  readonly runs: boolean;
+}
+
+/** Whether `forUs` has passed since the carrier last changed; if not, the node wakes when it has. */
+type HasLasted = (carrier: Carrier, forUs: Microseconds) => boolean;
+
+/** Called after every event. */
+export function settleCarriers(state: NodeState, crm: CrmState): void {
+  const before = crm.carriers ?? {};
+  const carriers: Record<string, AddressCarrier> = {};
+  let nextUs = Number.POSITIVE_INFINITY;
+  const hasLasted: HasLasted = ({ sinceUs }, forUs) => {
+    if (state.nowUs < sinceUs + forUs) nextUs = Math.min(nextUs, sinceUs + forUs);
+    return state.nowUs >= sinceUs + forUs;
+  };
+  for (const { key } of state.carrier.outlook?.groups ?? []) {
+    const group = groupNamed(state, key);
+    const carrier = group && follow(state, group, before[key], hasLasted);
+    if (carrier !== undefined) carriers[key] = carrier;
+  }
+  const keys = new Set([...Object.keys(before), ...Object.keys(carriers)]);
+  if (keys.size === 0) return;
+  crm.carriers = carriers;
+  for (const key of keys) settleUnreachable(state, key, carriers[key], hasLasted);
+  for (const node of [state.options.self, state.options.peer]) settleLost(state, carriers, node);
+  if (nextUs === Number.POSITIVE_INFINITY) disarm(state.timers, timerName);
+  else arm(state.timers, timerName, nextUs);
+}
+
+/** For the planner: the addresses that have no carrier on this node, or avoid it. */
+export function noCarrierAt({ carriers = {} }: CrmState, node: NodeName): Pick<CrmNode, 'noCarrier'> {
+  const found = Object.entries(carriers).flatMap(([key, { avoids, lostOn }]) =>
+    avoids === node ? [[key, 'avoided']] : lostOn.includes(node) ? [[key, 'lost']] : [],
+  );
+  return found.length === 0 ? {} : { noCarrier: Object.fromEntries(found) };
+}
+
+/** `undefined`: all is well with this address, and has been for long enough. */
+function follow(
+  state: NodeState,
+  group: GroupState,
+  before: AddressCarrier | undefined,
+  hasLasted: HasLasted,
+): AddressCarrier | undefined {
+  const { self, peer } = state.options;
+  const statement = state.peer.presence === 'up' ? statementOf(state, group) : undefined;
+  const servedAtSelf = servedHere(state, group);
+  if (before === undefined && servedAtSelf !== false && statement?.served !== false) return undefined;
+  const here = changed(before?.here, servedAtSelf, state.nowUs);
+  const there = changed(before?.there, statement?.served, state.nowUs);
+  const own: Side = { node: self, carrier: here, runs: group.letter === 'r' };
+  const other: Side = { node: peer, carrier: there, runs: statement?.letter === 'r' };
+  const isAvoided = ({ node, carrier }: Side): boolean =>
+    before?.avoids === node && carrier !== undefined && !(carrier.isUp && hasLasted(carrier, cableHoldsUs(state)));
+  const avoided = isToAvoid(own, other, hasLasted)
+    ? own
+    : isToAvoid(other, own, hasLasted)
+      ? other
+      : [own, other].find(isAvoided);
+  if (avoided === undefined && here?.isUp !== false && there?.isUp !== false) return undefined;
+  const lost = [own, other].filter(({ carrier }) => carrier?.isUp === false && hasLasted(carrier, lostForUs));
+  return { here, there, avoids: avoided?.node, lostOn: lost.map(({ node }) => node) };
+}
+
+function changed(before: Carrier | undefined, isUp: boolean | undefined, nowUs: Microseconds): Carrier | undefined {
+  if (isUp === undefined) return undefined;
+  return before?.isUp === isUp ? before : { isUp, sinceUs: nowUs };
+}
+
+/** An address that runs on `side` leaves only when both states have lasted. One that does not run there is kept away at once. */
+function isToAvoid(side: Side, other: Side, hasLasted: HasLasted): boolean {
+  if (side.carrier?.isUp !== false) return false;
+  if (!side.runs) return other.runs || other.carrier?.isUp === true;
+  return other.carrier?.isUp === true && hasLasted(side.carrier, lostForUs) && hasLasted(other.carrier, lostForUs);
+}
+
+/** The address runs here without a carrier, and no plan takes it away. */
+function settleUnreachable(
+  state: NodeState,
+  key: string,
+  carrier: AddressCarrier | undefined,
+  hasLasted: HasLasted,
+): void {
+  const code = 'address-unreachable';
+  const here = carrier?.here;
+  if (here?.isUp !== false || groupNamed(state, key)?.letter !== 'r') return endAlarm(state, code, key);
+  // A move gets as long again to begin, and it begins with the stops of the dependent resources.
+  if (!hasLasted(here, 2 * lostForUs) || hasAlarm(state, code, key)) return;
+  if (carrier?.avoids === state.options.self && state.groups.some(({ letter }) => letter === 'p')) return;
+  const fields = { group: key, device: outlookFor(state, key)?.device ?? '', peer: state.options.peer };
+  raiseAlarm(state, { code, fields }, key);
+  state.effects.push({ type: 'log', level: 'critical', message: { code, fields } });
+}
+
+/** Also after the address has moved: the pair has no second node for it. */
+function settleLost(state: NodeState, carriers: Readonly<Record<string, AddressCarrier>>, node: NodeName): void {
+  const code = 'carrier-lost';
+  const keys = Object.keys(carriers).filter((key) => carriers[key]?.lostOn.includes(node));
+  if (keys.length === 0) return endAlarm(state, code, node);
+  const groups = keys.join(' ');
+  if (state.alarms.get(`${code} ${node}`)?.problem.fields['groups'] === groups) return;
+  const devices = [...new Set(keys.map((key) => outlookFor(state, key)?.device))].join(' ');
+  const fields = { node, groups, ...(node === state.options.self ? { devices } : {}) };
+  raiseAlarm(state, { code, fields }, node);
+  state.effects.push({ type: 'log', level: 'warning', message: { code, fields } });
+}

@@ -1,0 +1,68 @@
+/**
+ * Decides which addresses really avoid a node without a carrier. The daemon knows the cables, but not whether the other node can take
+ * an address with all that depends on it. So each ban is tried on the scheduler, and is dropped if it would stop or demote a resource.
+ */
+import type { CrmNode, CrmQuestion } from '../core/node/crm-plan.ts';
+import { fateOf } from '../core/policy/explain/explain.ts';
+import type { Decision } from '../core/policy/model.ts';
+import { roleKey } from './things.ts';
+
+interface Ban {
+  readonly node: string;
+  readonly address: string;
+  readonly runsThere: boolean;
+}
+
+/** Each split costs two runs of the scheduler. */
+const splitsMax = 16;
+
+/** The question with only those bans that cost no service; the others are reduced to `lost`. */
+export function withHarmlessBans(question: CrmQuestion, decide: (question: CrmQuestion) => Decision): CrmQuestion {
+  // Bans that keep an address where it is come first: a group with a lost carrier on each node has nothing to gain from a move.
+  const bans = question.nodes.flatMap(bansOf).sort((one, other) => Number(one.runsThere) - Number(other.runsThere));
+  if (bans.length === 0) return question;
+  const withoutBans = serviceOf(decide(withOnly(question, [])));
+  const isHarmless = (tried: readonly Ban[]): boolean => {
+    const service = serviceOf(decide(withOnly(question, tried)));
+    return [...withoutBans].every(([key, count]) => (service.get(key) ?? 0) >= count);
+  };
+  let splitsLeft = splitsMax;
+  // Halving keeps the number of scheduler runs small when hundreds of addresses share one cable.
+  const add = (kept: readonly Ban[], open: readonly Ban[]): readonly Ban[] => {
+    if (isHarmless([...kept, ...open])) return [...kept, ...open];
+    if (open.length === 1 || --splitsLeft < 0) return kept;
+    const half = Math.ceil(open.length / 2);
+    return add(add(kept, open.slice(0, half)), open.slice(half));
+  };
+  return withOnly(question, add([], bans));
+}
+
+function bansOf({ name, noCarrier = {}, resources }: CrmNode): Ban[] {
+  return Object.keys(noCarrier)
+    .filter((address) => noCarrier[address] === 'avoided')
+    .map((address) => ({ node: name, address, runsThere: (resources[address] ?? 'stopped') !== 'stopped' }));
+}
+
+function withOnly(question: CrmQuestion, bans: readonly Ban[]): CrmQuestion {
+  const nodes = question.nodes.map((node): CrmNode => {
+    const banned = new Set(bans.filter((ban) => ban.node === node.name).map(({ address }) => address));
+    const states = Object.keys(node.noCarrier ?? {}).map((address) => [
+      address,
+      banned.has(address) ? 'avoided' : 'lost',
+    ]);
+    return { ...node, noCarrier: Object.fromEntries(states) };
+  });
+  return { ...question, nodes };
+}
+
+/** How many instances of each resource, and of its Promoted role, run when the transition is over. */
+function serviceOf(decision: Decision): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  const count = (key: string): void => void counts.set(key, (counts.get(key) ?? 0) + 1);
+  for (const primitive of decision.facts.primitives) {
+    const { to, promoted } = fateOf(decision, primitive);
+    if (to !== undefined) count(primitive.name);
+    if (promoted) count(roleKey(primitive.name));
+  }
+  return counts;
+}

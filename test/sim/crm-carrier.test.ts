@@ -1,0 +1,54 @@
+/**
+ * Crm mode with cables that are pulled and put back. The other checkers ask only whether a resource runs, which an address behind a
+ * pulled cable does. Here it must run where clients reach it, and must not move without need.
+ */
+import { createHash } from 'node:crypto';
+import { expect, it } from 'vitest';
+import { Adviser } from '../../src/planner/answer.ts';
+import { allCheckers } from '../../src/simulator/checkers/all.ts';
+import { missing } from '../../src/simulator/checkers/l1-recovers.ts';
+import { Draw } from '../../src/simulator/world/draw.ts';
+import { plainSetup } from '../../src/simulator/world/setup.ts';
+import { World } from '../../src/simulator/world/world.ts';
+import { chain, cibOf, filesOf, replicated } from './crm-configurations.ts';
+
+const secondUs = 1_000_000;
+const environment = { nowS: 0, md5: (text: string) => createHash('md5').update(text).digest('hex') };
+
+it.each([1, 2, 3, 4, 5, 6])('the address runs where clients reach it, seed %i', (seed) => {
+  const [scene, address] = seed % 2 === 0 ? [chain(3), 'r0'] : [replicated(), 'vip'];
+  const adviser = new Adviser(cibOf(scene, false), environment);
+  const world = new World({
+    seed,
+    setup: { ...plainSetup, ...filesOf(scene), crm: true },
+    checkers: allCheckers(),
+    planner: (question, nowS) => adviser.answer(question, nowS),
+  });
+  const pass = (us: number): void => world.runUntil(world.nowUs + us);
+  let stops = 0;
+  world.addChecker({
+    stopped: (_, _node, { group }) => {
+      if (group === address) stops += 1;
+    },
+  });
+  for (const machine of world.machines) machine.powerOn();
+  pass(10 * secondUs);
+  const draw = new Draw(seed, 'cables');
+  for (let turn = 0; turn < 10; turn++) {
+    const { index, name } = draw.pick(world.machines);
+    const wasOut = world.network.unplugged[index] === true;
+    const stopsBefore = stops;
+    const isGlitch = !wasOut && draw.chance(0.3);
+    world.network.plug([name], !wasOut);
+    if (isGlitch) {
+      pass(draw.between(100_000, 1_500_000));
+      world.network.plug([name], false);
+    }
+    pass(15 * secondUs);
+    const reachable = world.machines.filter((machine) => world.network.unplugged[machine.index] !== true);
+    const isServed = reachable.some((machine) => world.truth.ofGroup(machine.index, address).length > 0);
+    expect([world.violation, missing(world, false)], `turn ${turn}`).toEqual([undefined, []]);
+    expect(isServed, `turn ${turn}`).toBe(reachable.length > 0);
+    expect(stops - stopsBefore, `turn ${turn}`).toBeLessThanOrEqual(isGlitch || reachable.length === 0 ? 0 : 1);
+  }
+});
