@@ -84,6 +84,20 @@ export const mutants: readonly Mutant[] = [
     scenario: 'guardian-acted',
   },
   {
+    name: 'a daemon that fails to start ends the reports of the guardian',
+    file: 'src/io/agent-host/guardian-speech.ts',
+    find: 'if (isForPredecessor) return;',
+    replace: '',
+    test: 'test/sim/failed-start.test.ts',
+  },
+  {
+    name: 'the guardian has no listener after a daemon that crashed before it heard the peer',
+    file: 'src/io/agent-host/guardian-speech.ts',
+    find: '{ ...next, ...formerPeer }',
+    replace: 'next',
+    test: 'test/sim/failed-start.test.ts',
+  },
+  {
     name: 'the guardian leaves out what is still being stopped',
     file: 'src/io/agent-host/guardian-speech.ts',
     find: 'return [...new Set([...groups, ...busy])].map((key) => ({',
@@ -100,7 +114,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'starts of an incarnation that the guardian has ended are carried out by the next host',
     file: 'src/io/agent-host/guardian-speech.ts',
-    find: 'isOver: () => voice !== undefined && system.ended() === voice.incarnation,',
+    find: 'isOver: () => !isForPredecessor && voice !== undefined && system.ended() === voice.incarnation,',
     replace: 'isOver: () => false,',
     test: 'test/io/agent-host/guardian-speech.test.ts',
   },

@@ -7,6 +7,7 @@ import { nonEmpty } from '../../src/core/base/non-empty.ts';
 import { groupKey, linkId, type NodeName, nodeName } from '../../src/core/base/types.ts';
 import type { OperationOutcome } from '../../src/core/node/agents.ts';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
+import { failStart } from '../../src/simulator/faults/failed-starts.ts';
 import type { Machine } from '../../src/simulator/world/machine.ts';
 import { makeGroup, nodeNames, plainSetup, type ResourceKind, type Setup } from '../../src/simulator/world/setup.ts';
 import { type Violation, World, type WorldOptions } from '../../src/simulator/world/world.ts';
@@ -106,6 +107,8 @@ const actions: Readonly<Record<string, Action>> = {
     });
   },
   'start-daemon': (machine) => machine.startDaemon(),
+  /** `fail-start connected`, `fail-start booted`: how far the daemon gets. */
+  'fail-start': (machine, [stage]) => failStart(machine, stage === 'booted' ? stage : 'connected', 30_000),
   'kill-host': (machine) => machine.killHost(20_000),
   freeze: (machine) => machine.freeze(),
   thaw: (machine) => machine.thaw(),

@@ -247,7 +247,7 @@ export function createAgentHostTwin(time: VirtualTime): AgentHostTwin {
       inventory: [...host.inventory.values()].map((entry) =>
         host.flights.has(keyOf(entry)) ? { ...entry, state: 'unknown' as const } : entry,
       ),
-      guardianActed: host.guardian.hasActed(),
+      guardianActed: host.guardian.hasActedSinceKeepalive(),
       lastBeatUs: host.guardian.lastBeatUs(),
       promisedDeadtimeMs: host.guardian.promisedDeadtimeMs(),
     };

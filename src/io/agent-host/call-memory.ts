@@ -27,8 +27,9 @@ export function createCallMemory(
   let known = lastKnown(file);
   let written = '';
   return (settings) => {
-    if (settings.calls === undefined) return settings;
     const held = entries();
+    // A daemon in haresources mode may follow one in crm mode whose resources still run.
+    if (settings.calls === undefined && !held.some(({ resource }) => resource.kind === 'call')) return settings;
     const former = held.flatMap(({ resource: { kind, args } }) => {
       const call = kind === 'call' && args[0] !== undefined ? known.calls[args[0]] : undefined;
       return call === undefined ? [] : [[args[0]!, call] as const];

@@ -42,9 +42,14 @@ export interface Mouth {
 }
 
 export interface GuardianSpeech {
-  /** A daemon has introduced itself; `voice` of one that knows this incarnation of its own already. */
+  /**
+   * A daemon has connected. One that has only replaced its agent host brings its `voice`. One that is still starting has none and
+   * may fail to start, so the guardian goes on reporting for its predecessor until `give` is called.
+   */
   greet(voice: HostVoice | undefined): void;
   give(voice: HostVoice): void;
+  /** The daemon that connected last has not begun to send, and the guardian is still responsible for the one before it. */
+  isForPredecessor(): boolean;
   /** No start of the present incarnation may be carried out any more. */
   isOver(): boolean;
   /** The guardian acts: from now on, until another incarnation is there. */
@@ -65,6 +70,9 @@ const longestIntervalMs = 500;
 
 export function createGuardianSpeech(system: SpeechSystem): GuardianSpeech {
   let voice: HostVoice | undefined;
+  let isForPredecessor = false;
+  /** The peer as an earlier incarnation knew it. It is used until the present incarnation has heard the peer itself. */
+  let formerPeer: Pick<HostVoice, 'listener' | 'addresses'> | undefined;
   let mouth: Mouth | undefined;
   let sealing: Sealing | undefined;
   let speaking = false;
@@ -84,10 +92,15 @@ export function createGuardianSpeech(system: SpeechSystem): GuardianSpeech {
   };
 
   const take = (next: HostVoice | undefined): void => {
-    if (next?.incarnation !== voice?.incarnation) stop();
+    if (next?.incarnation !== voice?.incarnation) {
+      stop();
+      formerPeer = voice?.listener === undefined ? undefined : { listener: voice.listener, addresses: voice.addresses };
+    }
+    if (next?.listener !== undefined) formerPeer = undefined;
+    isForPredecessor = false;
     mouth?.close();
-    voice = next;
-    mouth = next?.listener === undefined ? undefined : system.open(next);
+    voice = next === undefined ? undefined : { ...next, ...formerPeer };
+    mouth = voice?.listener === undefined ? undefined : system.open(voice);
   };
 
   const holds = (): GuardianHold[] => {
@@ -131,11 +144,14 @@ export function createGuardianSpeech(system: SpeechSystem): GuardianSpeech {
 
   return {
     greet(given) {
+      isForPredecessor = given === undefined && voice !== undefined;
+      if (isForPredecessor) return;
       stop();
       take(given);
     },
     give: take,
-    isOver: () => voice !== undefined && system.ended() === voice.incarnation,
+    isForPredecessor: () => isForPredecessor,
+    isOver: () => !isForPredecessor && voice !== undefined && system.ended() === voice.incarnation,
     begin() {
       if (speaking || voice?.listener === undefined) return;
       speaking = true;

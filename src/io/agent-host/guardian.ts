@@ -60,6 +60,8 @@ export interface Guardian {
   disconnected(): void;
   lastBeatUs(): number;
   hasActed(): boolean;
+  /** For the hello. It stays true until a daemon is at work again, because the daemon that was told first may fail to start. */
+  hasActedSinceKeepalive(): boolean;
   /** The daemon knows: its starts are welcome again. */
   seen(): void;
   /** At once, without waiting for the deadline. `done`: every stop has been tried as often as it is. */
@@ -77,6 +79,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
   let clockwork: GuardianClockwork = { lastBeatUs: system.clock.nowUs(), deadtimeMs: 0, marginMs: 0 };
   let reportedBeatUs = 0;
   let acted = false;
+  let actedWhileSilent = false;
   /** The deadline has passed; the next keepalive arms it again. */
   let silent = false;
   let cancelTimer = (): void => undefined;
@@ -127,6 +130,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
 
   const armAgain = (): void => {
     silent = false;
+    actedWhileSilent = false;
     arm();
   };
 
@@ -149,6 +153,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
     // Nothing was started since it began, and all that is in flight are its own stops.
     if (acted && waitingForEnd !== undefined) return void waitingForEnd.push(done);
     acted = true;
+    actedWhileSilent = silent;
     const waiting = [done];
     waitingForEnd = waiting;
     const entries = system.inventory.entries();
@@ -243,13 +248,17 @@ export function createGuardian(system: GuardianSystem): Guardian {
       if (silent) armAgain();
     },
     disconnected() {
-      if (silent) endIfIdle();
+      if (!silent) return;
+      // If a daemon was connected when the deadline passed and nothing was held, the peer has not been told yet.
+      system.speech.begin();
+      endIfIdle();
     },
     lastBeatUs() {
       readNote();
       return reportedBeatUs;
     },
     hasActed: () => acted,
+    hasActedSinceKeepalive: () => acted || actedWhileSilent,
     seen() {
       acted = false;
     },

@@ -245,7 +245,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
         priority.take(message.terms);
         greet(session, message.terms, message.settings.lettingGo);
         session.send({ type: 'services', services: services.views() });
-        watchdog.configure(settings.watchdog);
+        watchdog.configureFromNextKeepalive(settings.watchdog);
         session.send(watchdogMessage(watchdog.view()));
         break;
       case 'terms':
@@ -312,8 +312,10 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
         fencer.endAll();
         if (message.keep) watchdog.bridge(bridgeSeconds);
         if (message.keep || !inventory.isEmpty()) break;
-        speech.fallSilent();
         watchdog.release();
+        // A daemon has given up its start. The guardian reports the end of the one before it, and then ends this process.
+        if (speech.isForPredecessor()) break;
+        speech.fallSilent();
         endAfterHooks(session);
     }
   };
@@ -339,7 +341,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
       inventory: held,
       ...(lettingGo === undefined ? {} : { lettingGo }),
       ...(before.lost ? { inventoryLost: true } : {}),
-      guardianActed: guardian.hasActed() || speech.isOver(),
+      guardianActed: guardian.hasActedSinceKeepalive() || speech.isOver(),
       lastBeatUs: guardian.lastBeatUs(),
       promisedDeadtimeMs: guardian.promisedDeadtimeMs(),
     };

@@ -23,6 +23,8 @@ export interface WatchdogSystem {
 export interface Watchdog {
   /** Of the daemon that introduces itself; undefined: it wants none (any more). */
   configure(settings: WatchdogSettings | undefined): void;
+  /** As `configure`, but an armed device stays as it is until the next keepalive: a daemon that fails to start must not disarm it. */
+  configureFromNextKeepalive(settings: WatchdogSettings | undefined): void;
   /** A keepalive of this node has gone out. */
   progress(): void;
   /** Something is still held that should have been let go: let the device do its work. */
@@ -50,6 +52,7 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
   let condemned = false;
   let silent = false;
   let bridging = false;
+  let deferred: { readonly wanted: WatchdogSettings | undefined } | undefined;
 
   const show = (next: WatchdogView | undefined): void => {
     view = next;
@@ -98,8 +101,13 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
     ...(armed?.timeoutSeconds === undefined ? {} : { seconds: armed.timeoutSeconds }),
   });
 
-  return {
+  const watchdog: Watchdog = {
+    configureFromNextKeepalive(wanted) {
+      if (device === undefined) watchdog.configure(wanted);
+      else deferred = { wanted };
+    },
     configure(wanted) {
+      deferred = undefined;
       if (wanted?.device !== settings?.device || wanted?.timeoutSeconds !== settings?.timeoutSeconds) {
         // Another device or another time: the old one is not left to fire.
         if (!condemned) release();
@@ -112,6 +120,7 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
       if (device === undefined && !condemned) show({ device: wanted.device, state: 'waiting' });
     },
     progress() {
+      if (deferred !== undefined) watchdog.configure(deferred.wanted);
       if (settings === undefined || condemned) return;
       if (device === undefined) open(settings);
       const tickled = device?.tickle();
@@ -147,4 +156,5 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
     },
     view: () => view,
   };
+  return watchdog;
 }

@@ -4,7 +4,8 @@
  * agreed about it since. Such overlaps are counted, and must end soon after the nodes hear each other. Where one of the
  * two has fence devices, and both know, only a false word excuses them.
  *
- * One promise holds even then: when only a daemon died, its guardian has let go before the peer starts.
+ * One promise holds even then: when only a daemon died, its guardian has released the addresses before the peer starts,
+ * and keeps reporting the services that it is still stopping.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -15,6 +16,9 @@ import { letterOf } from '../world/versions.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
 import { agree, someoneHears } from './contact.ts';
+
+/** The longest time between two reports of a guardian. */
+const reportIntervalUs = 500_000;
 
 export function createSingleOwner(): Checker {
   const overlapSinceUs = new Map<string, number>();
@@ -138,7 +142,13 @@ function guardianWasInTime(world: World, node: number, instance: Instance, other
   // Back from a silence that was only a cut, with its last breath: they are about to settle that.
   if (here.daemon?.engine.node.peer.presence === 'up') return;
   const peer = here.daemon?.engine.transport.peer;
-  if (peer === undefined || here.clockOf(there.lastBeatUs) > peer.lastStatusUs || !other.isAddress) return;
+  if (peer === undefined || here.clockOf(there.lastBeatUs) > peer.lastStatusUs) return;
+  if (!other.isAddress) {
+    const isReporting = world.nowUs - there.host.reportedUs <= there.worldUsFor(reportIntervalUs);
+    if (!isReporting && there.host.incarnationWithListener !== undefined)
+      world.violate('S1', `guardian silent: the peer started ${instance.written} and was not told that it still runs`);
+    return;
+  }
   if (there.agents.faults.stopFails > 0 || there.agents.faults.slow > 0 || there.agents.broken.size > 0) return;
   if (there.host.inventory.get(other.written)?.state === 'stop-failed') return;
   world.violate(

@@ -2,6 +2,7 @@
 import { adversary, flapping, sizeLoss } from './adversary.ts';
 import { death, failingDisk, lyingStatus, slowAgents, slowDisk, startFailure, stopFailure } from './agents.ts';
 import { bitRot, plugPulled } from './disk.ts';
+import { failedStarts } from './failed-starts.ts';
 import type { FaultKind } from './fault.ts';
 import { fenceLines, fenceMisbehaves, fenceUnreachable, operatorConfirms } from './fence.ts';
 import { keyRotation, wallJump } from './keys.ts';
@@ -39,6 +40,7 @@ const table = {
   daemonKill,
   hostKill,
   bothKill,
+  failedStarts,
   freeze,
   daemonStop,
   clockDrift,

@@ -6,7 +6,14 @@
 import type { StartEvidence } from '../../core/node/evidence.ts';
 import type { Guardian } from '../../io/agent-host/guardian.ts';
 import { createGuardianSpeech, type GuardianSpeech, type SpeechSystem } from '../../io/agent-host/guardian-speech.ts';
-import type { GroupRenamed, HostHello, InventoryEntry, Operation, OperationOutcome } from '../../ports/agents.ts';
+import type {
+  GroupRenamed,
+  HostHello,
+  HostVoice,
+  InventoryEntry,
+  Operation,
+  OperationOutcome,
+} from '../../ports/agents.ts';
 import { isRefused, migrate } from './clones.ts';
 import type { Daemon } from './daemon.ts';
 import { createSimulatedGuardian, guardianMarginOf } from './guardian.ts';
@@ -39,6 +46,12 @@ interface Lane {
 export class AgentHost {
   alive = true;
   daemon: Daemon | undefined;
+  /** A daemon is connected that will fail to start. */
+  hasStartingDaemon = false;
+  /** For the checkers: the incarnation that last knew of a peer that reads the guardian's reports. */
+  incarnationWithListener: string | undefined;
+  /** For the checkers: the world time of the guardian's last report. */
+  reportedUs = Number.NEGATIVE_INFINITY;
   readonly inventory: Map<string, InventoryEntry>;
   readonly speech: GuardianSpeech;
   readonly #guardian: Guardian;
@@ -68,12 +81,13 @@ export class AgentHost {
 
   connect(daemon: Daemon, adopted: boolean): HostHello {
     this.daemon = daemon;
+    this.hasStartingDaemon = false;
     this.speech.greet(daemon.voice);
     const hello = {
       hostPid: 1,
       adopted,
       inventory: [...this.inventory.values()],
-      guardianActed: this.acted || this.speech.isOver(),
+      guardianActed: this.#guardian.hasActedSinceKeepalive() || this.speech.isOver(),
       lastBeatUs: this.lastBeatUs,
       promisedDeadtimeMs: this.#guardian.promisedDeadtimeMs(),
     };
@@ -82,8 +96,23 @@ export class AgentHost {
     return hello;
   }
 
+  /** A daemon connects that will end before it sends anything. */
+  connectWithoutBoot(): void {
+    const { deadtimeMs } = this.#machine.files;
+    this.hasStartingDaemon = true;
+    this.speech.greet(undefined);
+    this.#guardian.greeted(deadtimeMs, guardianMarginOf(this.#machine, deadtimeMs));
+  }
+
+  speakFor(voice: HostVoice): void {
+    if (voice.listener !== undefined) this.incarnationWithListener = voice.incarnation;
+    else if (voice.incarnation === this.incarnationWithListener) this.incarnationWithListener = undefined;
+    this.speech.give(voice);
+  }
+
   /** The daemon's process has ended. */
   disconnect(): void {
+    this.hasStartingDaemon = false;
     this.daemon = undefined;
     if (this.alive) this.#guardian.disconnected();
   }
@@ -193,6 +222,9 @@ export class AgentHost {
   #speechSystem(): SpeechSystem {
     return speechSystemOf(this.#machine, {
       isAlive: () => this.alive,
+      reported: () => {
+        this.reportedUs = this.#machine.world.nowUs;
+      },
       held: () => [...this.inventory.values()].map(({ group }) => group),
       busy: () =>
         [...this.#lanes.values()].flatMap(({ current, waiting }) =>

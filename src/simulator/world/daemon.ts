@@ -303,7 +303,7 @@ export class Daemon {
         return machine.host?.counts(effect.deadtimeMs);
       case 'guardianVoice':
         this.voice = { ...effect.voice, authentication: this.engine.transport.authentication, links: [] };
-        return machine.host?.speech.give(this.voice);
+        return machine.host?.speakFor(this.voice);
       case 'keep':
         return machine.host?.keep(effect.operations);
       case 'regroup':

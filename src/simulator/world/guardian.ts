@@ -75,6 +75,6 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
     couldNotLetGo: () => undefined,
     silent: () => undefined,
     nothingLeft: () => host.kill(),
-    isConnected: () => host.daemon !== undefined,
+    isConnected: () => host.daemon !== undefined || host.hasStartingDaemon,
   });
 }

@@ -7,6 +7,8 @@ import type { Machine } from './machine.ts';
 /** The agent host that speaks. */
 interface Speaker {
   readonly isAlive: () => boolean;
+  /** Called for each report that is sent. */
+  readonly reported: () => void;
   readonly held: () => readonly GroupKey[];
   /** Groups with an operation in flight or waiting. */
   readonly busy: () => readonly GroupKey[];
@@ -28,6 +30,7 @@ export function speechSystemOf(machine: Machine, speaker: Speaker): SpeechSystem
     open: () => ({
       send(packet) {
         world.sometimes.count('guardian spoke');
+        speaker.reported();
         for (const link of world.setup.links) world.network.transmit(machine.index, link, packet);
       },
       close: () => undefined,

@@ -37,6 +37,12 @@ it('knows the parameters of what runs when neither the daemon nor the host that 
   });
 });
 
+it('keeps them for a running resource when the next daemon is in haresources mode', () => {
+  const memory = createCallMemory(file(), () => [runsBy('first')], fail);
+  memory(settings('first', '80'));
+  expect(Object.keys(memory(unsetSettings).calls ?? {})).toEqual(['first']);
+});
+
 it('forgets them once nothing runs by them', () => {
   const memory = createCallMemory(file(), () => [runsBy('second')], fail);
   memory(settings('first', '80'));

@@ -132,7 +132,29 @@ describe('the guardian', () => {
     expect([said, ended]).toEqual([[], undefined]);
     speech.give(voice);
     speech.begin();
-    speech.greet(undefined);
+    speech.give({ ...voice, generation: 8, incarnation: 'second' });
     expect([said.length, tick]).toEqual([1, undefined]);
+  });
+
+  it('goes on reporting while a new daemon is starting, and does not count that daemon as ended', () => {
+    const speech = speechOf();
+    speech.give(voice);
+    speech.begin();
+    speech.greet(undefined);
+    tick?.();
+    expect([said.length, speech.isForPredecessor(), speech.isOver()]).toEqual([2, true, false]);
+  });
+
+  it('reports to the peer that the previous incarnation knew, but not to one that has stopped reading reports', () => {
+    const speech = speechOf();
+    const { listener: _, ...unheard } = { ...voice, generation: 8, incarnation: 'second' };
+    speech.give(voice);
+    speech.give(unheard);
+    speech.begin();
+    expect([said.length, ended]).toEqual([1, 'second']);
+    speech.give({ ...voice, incarnation: 'third' });
+    speech.give({ ...unheard, incarnation: 'third' });
+    speech.begin();
+    expect(said).toHaveLength(1);
   });
 });

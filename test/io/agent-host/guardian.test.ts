@@ -125,6 +125,18 @@ it("says that the daemon is silent also where nothing is held: what it had begun
   expect(deeds).toEqual(['silent']);
 });
 
+it('tells every new daemon that it has acted, until one of them has sent a keepalive', async () => {
+  guardian.terms(1000, 100);
+  guardian.beat(1000);
+  await vi.advanceTimersByTimeAsync(950);
+  guardian.greeted(1000, 100);
+  guardian.disconnected();
+  expect([guardian.hasActed(), guardian.hasActedSinceKeepalive()]).toEqual([false, true]);
+  guardian.greeted(1000, 100);
+  guardian.beat(950_000);
+  expect(guardian.hasActedSinceKeepalive()).toBe(false);
+});
+
 it('counts by the longer deadtime from the first keepalive on', async () => {
   guardian.terms(1000, 100);
   guardian.beat(1000);

@@ -63,6 +63,15 @@ describe('the watchdog', () => {
     expect(logged).toEqual(['notice watchdog-armed']);
   });
 
+  it('stays armed while a daemon that wants no watchdog has sent no keepalive', () => {
+    watchdog.configure(settings);
+    watchdog.progress();
+    watchdog.configureFromNextKeepalive(undefined);
+    expect([deeds.at(-1), watchdog.view()?.state]).toEqual(['tickle', 'armed']);
+    watchdog.progress();
+    expect([deeds.at(-1), watchdog.view()]).toEqual(['V, close', undefined]);
+  });
+
   it('is disarmed when nothing is held, and armed again by the next daemon', () => {
     watchdog.configure(settings);
     watchdog.progress();
