@@ -113,13 +113,13 @@ export function createStoryReader(): StoryReader {
     epoch.moments.push({ us, node: epoch.node, phase, code, fields, ...(evidence === undefined ? {} : { evidence }) });
   }
 
-  function takeStep(epoch: MutableEpoch, { event, effects = [], digest }: StepRecord): void {
+  function takeStep(epoch: MutableEpoch, { event, effects = [], said, digest }: StepRecord): void {
     const taken = event as NodeEvent;
     noteStatus(last, taken);
     takeEvent(epoch, taken);
     const started = new Set<string>();
     for (const effect of effects as readonly NodeEffect[]) takeEffect(epoch, taken.nowUs, effect, started);
-    if (digest === undefined) note(epoch, taken.nowUs, '', 'moment-core-broke', {});
+    if (said === undefined && digest === undefined) note(epoch, taken.nowUs, '', 'moment-core-broke', {});
   }
 
   function takeEvent(epoch: MutableEpoch, event: NodeEvent): void {

@@ -51,6 +51,19 @@ const codes = (epoch: Epoch | undefined): string[] =>
   (epoch?.moments ?? []).map(({ code }) => code.slice('moment-'.length));
 
 describe('what a journal tells', () => {
+  it.each([
+    [{ said: 'report' }, false],
+    [{ digest: 'of an earlier release' }, false],
+    [{}, true],
+  ])('reports a broken invariant only for a step without an end: %j', (end, isBroken) => {
+    const reader = createStoryReader();
+    reader.take({ kind: 'segment', us: 0, format: 1, number: 1, bootId: 'a', wallSeconds: 1000 });
+    const state = { node: { options: { self: 'node1', peer: 'node2' } } };
+    reader.take({ kind: 'checkpoint', us: 0, state, step: 0, digest: '' });
+    reader.take({ kind: 'event', us: 0, to: 'node', step: 1, event: { ...boot(false).event, nowUs: 0 }, ...end });
+    expect(JSON.stringify(reader.end()).includes('moment-core-broke')).toBe(isBroken);
+  });
+
   it('has the fencing of a silent peer: each attempt, what became of it, and the start that waited for it', () => {
     const fenced = (at: number, confirmed: boolean): NodeEffect => ({
       type: 'record',
