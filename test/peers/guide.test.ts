@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { instructionsOf } from './guide.ts';
+import { firstMissingLine, instructionsOf } from './guide.ts';
 
 const page = `# A page
 ## First
@@ -27,5 +27,23 @@ describe('instructions of a page', () => {
       { node: 'node2', command: 'two "a \\\n  b" > file', prints: ['active', 'also this'], line: 5, section: 'First' },
       { node: 'node2', command: 'three', prints: ['# not a heading'], line: 15, section: 'Second' },
     ]);
+  });
+
+  it('may be indented, meant for both nodes, and contain a here-document', () => {
+    const lines = ['```console', "both# cat > f <<'EOF'", 'node1# text', 'EOF', '...', 'done', '```'];
+    const found = instructionsOf(lines.map((line) => `   ${line}`).join('\n'));
+    const command = "cat > f <<'EOF'\nnode1# text\nEOF";
+    expect(found).toMatchObject(['node1', 'node2'].map((node) => ({ node, command, prints: ['done'] })));
+  });
+});
+
+describe('expected output', () => {
+  it('may differ in durations and spacing', () => {
+    expect(firstMissingLine(['node2 active 0.2 s ago'], 'first\nnode2   active  12 s ago\n')).toBeUndefined();
+  });
+
+  it('must have the same words and addresses, in the same order', () => {
+    expect(firstMissingLine(['10.0.0.1 stopped'], '10.0.0.2 stopped')).toBe('10.0.0.1 stopped');
+    expect(firstMissingLine(['one', 'two'], 'two\none')).toBe('two');
   });
 });

@@ -2,6 +2,8 @@
  * Reads the commands out of a page of instructions, so that a test can do exactly what an administrator is told to do.
  * In a fenced block marked `console`, `node1# command` is typed on that node, a `\` at the end goes on in the next line,
  * and the lines that follow are what the command must print before one goes on; it may have to be repeated until then.
+ * `both# command` is typed on node1 and then on node2. A here-document belongs to its command, `...` stands for omitted
+ * output, and a block may be indented in a list.
  */
 export interface Instruction {
   readonly node: string;
@@ -14,30 +16,52 @@ export interface Instruction {
   readonly section: string;
 }
 
-const prompt = /^(node\d)# (.*)$/;
+const prompt = /^(node\d|both)# (.*)$/;
+const fence = /^( *)```(.*)$/;
 
 export function instructionsOf(page: string): Instruction[] {
-  const found: Array<Instruction & { prints: string[] }> = [];
+  const found: Array<Instruction & { command: string; prints: string[] }> = [];
   let section = '';
-  let inConsole = false;
-  let inFence = false;
+  let block: { readonly indent: number; readonly isConsole: boolean } | undefined;
   let continues = false;
-  for (const [index, text] of page.split('\n').entries()) {
-    if (text.startsWith('```')) {
-      inFence = !inFence;
-      inConsole = inFence && text.slice(3).trim() === 'console';
+  let delimiter: string | undefined;
+  for (const [index, line] of page.split('\n').entries()) {
+    const edge = fence.exec(line);
+    if (edge !== null) {
+      block = block === undefined ? { indent: edge[1]!.length, isConsole: edge[2]!.trim() === 'console' } : undefined;
       continue;
     }
-    if (!inFence && text.startsWith('#')) section = text.replace(/^#+\s*/, '');
-    if (!inConsole) continue;
+    if (block === undefined && line.startsWith('#')) section = line.replace(/^#+\s*/, '');
+    if (block?.isConsole !== true) continue;
+    const text = line.slice(block.indent);
     const last = found.at(-1);
     const typed = prompt.exec(text);
-    if (continues && last !== undefined) {
-      found[found.length - 1] = { ...last, command: `${last.command}\n${text}` };
+    if ((continues || delimiter !== undefined) && last !== undefined) {
+      last.command += `\n${text}`;
+      if (text === delimiter) delimiter = undefined;
     } else if (typed !== null) {
       found.push({ node: typed[1]!, command: typed[2]!, prints: [], line: index + 1, section });
-    } else if (text.trim() !== '') last?.prints.push(text.trim());
+      delimiter = /<<'(\w+)'$/.exec(text)?.[1];
+    } else if (!['', '...'].includes(text.trim())) last?.prints.push(text.trim());
     continues = text.endsWith('\\');
   }
-  return found;
+  return found.flatMap((each) => (each.node === 'both' ? ['node1', 'node2'].map((node) => ({ ...each, node })) : each));
+}
+
+/** Returns the first expected line that is not in the output, in order. Durations and the amount of space may differ. */
+export function firstMissingLine(expected: readonly string[], output: string): string | undefined {
+  const printed = output.split('\n').map(comparable);
+  let from = 0;
+  for (const line of expected) {
+    from = printed.indexOf(comparable(line), from) + 1;
+    if (from === 0) return line;
+  }
+  return undefined;
+}
+
+function comparable(line: string): string {
+  return line
+    .trim()
+    .replace(/\s+/g, ' ')
+    .replace(/\b\d+\.\d+ m?s\b|\b\d+ s(?= ago)/g, 'DURATION');
 }
