@@ -77,12 +77,14 @@ function unpack(archive: string): void {
 
 /** Pages and examples where Debian's users look for them; messages of the programs find them through links. */
 function arrangeProduct(): void {
-  mkdirSync(dirname(documentation), { recursive: true });
-  renameSync(join(product, 'docs'), documentation);
-  renameSync(join(product, 'README.md'), join(documentation, 'README.md'));
+  mkdirSync(documentation, { recursive: true });
+  // The layout is that of the repository, so that the links between the pages work.
+  for (const name of ['docs', 'README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md'])
+    renameSync(join(product, name), join(documentation, name));
   renameSync(join(product, 'ha.d'), join(documentation, 'examples'));
   rmSync(join(product, 'LICENSE'));
-  link(documentation, join(product, 'docs'));
+  link(join(documentation, 'docs'), join(product, 'docs'));
+  link(join(documentation, 'examples'), join(documentation, 'ha.d'));
   link(join(documentation, 'examples'), join(product, 'ha.d'));
   renameSync(join(product, 'dist/man'), join(tree, 'usr/share/man'));
   const natives = join(product, 'dist/native/@koromix');

@@ -38,7 +38,7 @@ function textOf(page: ManualPage, version: string): string {
     '.SH SEE ALSO',
     `${seeAlso.map((name) => name.replace(/^(.*)(\(\d\))$/, (_, word, number) => `\\fB${literal(word)}\\fP${number}`)).join(', ')}`,
     '.PP',
-    'Pages named *.md are in /usr/share/doc/pairbeat, or in the folder docs of the package of npm.',
+    'Pages named *.md are below /usr/share/doc/pairbeat/docs, or below docs in the npm package.',
   ];
   return `${lines.join('\n')}\n`;
 }

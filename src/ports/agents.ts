@@ -1,6 +1,6 @@
 /**
  * The agent host seen from the daemon. The host is a process of its own that runs agents, keeps what it started
- * (the inventory) and outlives the daemon as its guardian (docs/internals/architecture.md, "Silence, pauses, dying").
+ * (the inventory) and outlives the daemon as its guardian (docs/internals/architecture.md, "Stalls and crashes").
  */
 
 import type { GroupKey, Microseconds, NodeName } from '../core/base/types.ts';

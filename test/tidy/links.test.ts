@@ -1,6 +1,6 @@
 /**
  * Links lead somewhere: every relative link in README.md and docs, with its heading if it names one, and every page of
- * docs that a comment in the sources sends a reader to.
+ * docs that the sources, the example files or the units name. The index reaches every page.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, normalize } from 'node:path';
@@ -11,7 +11,7 @@ const root = join(import.meta.dirname, '../..');
 const read = (file: string): string => readFileSync(join(root, file), 'utf8');
 
 const pages = [
-  'README.md',
+  ...['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md'],
   ...readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.md'))
     .map((name) => `docs/${name}`),
@@ -19,6 +19,8 @@ const pages = [
 const sources = [
   ...sourceFiles(root, ['src', 'resource-agents', 'test']),
   ...readdirSync(join(root, 'scripts')).map((name) => `scripts/${name}`),
+  ...['ha.d/ha.cf', 'ha.d/pairbeat.conf', 'systemd/heartbeat.service', 'systemd/pairbeat-serve.service'],
+  ...sourceFiles(root, ['packaging']),
   'vitest.config.ts',
 ].filter((file) => file !== 'test/tidy/links.test.ts');
 
@@ -30,6 +32,16 @@ describe('pages', () => {
 
   it('link to files and headings that exist', () => {
     expect(pages.flatMap((page) => brokenLinks(page, read(page)))).toEqual([]);
+  });
+
+  it('are all listed in the index, or in the index of the recipes that it links to', () => {
+    const listed = ['README.md', 'docs/README.md', 'docs/recipes/README.md'].flatMap((index) =>
+      relativeLinks(read(index))
+        .map((link) => normalize(join(dirname(index), link.split('#')[0]!)))
+        // The README repeats some pages of the manual, which does not excuse them from the index.
+        .filter((page) => index !== 'README.md' || dirname(page) === '.' || page === 'docs/README.md'),
+    );
+    expect(pages.filter((page) => page !== 'README.md' && !listed.includes(page))).toEqual([]);
   });
 
   it.each([

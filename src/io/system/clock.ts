@@ -1,6 +1,6 @@
 /**
  * The real clock: CLOCK_BOOTTIME, which runs on while the machine is suspended, so that a node that slept past its
- * deadtime notices the gap in its own sending (docs/internals/architecture.md, "Silence, pauses, dying"). One reading
+ * deadtime notices the gap in its own sending (docs/internals/architecture.md, "Stalls and crashes"). One reading
  * takes 0.07 microseconds.
  */
 
