@@ -21,7 +21,6 @@ export async function play(scene: Scene, event: WeekEvent): Promise<void> {
   if (event.overlap !== undefined) await overlap(scene, event.overlap);
   // Commands are typed on the target, unless its disk is full.
   const terminal = event.handicap === 'full-disk' ? scene.other : scene.target;
-  if (event.handicap === 'full-disk') scene.repairLater(() => scene.startService(scene.target));
   switch (event.kind) {
     case 'action':
       return act(scene, event.action, terminal, event.handicap === 'full-disk');
@@ -105,7 +104,7 @@ async function systemctl(scene: Scene, verb: 'stop' | 'restart' | 'reboot'): Pro
     await target.run(['systemctl', 'reboot']);
     return scene.expect(() => (scene.wentDown(target) ? undefined : `${target.name} has not finished its shutdown`));
   }
-  scene.repairLater(() => scene.startService(target));
+  scene.stopped.add(target);
   // The exit code does not count: with a full disk the start may fail, and a crash is reported by systemd.
   let isDone = false;
   void target.run(['systemctl', verb, 'heartbeat'], { timeoutMs: 2 * pair.boundMs }).then(() => {

@@ -20,6 +20,8 @@ export class Scene {
   readonly other: Host;
   /** The nodes that the event strikes on purpose. */
   readonly struck = new Set<Host>();
+  /** The nodes whose cluster service the repair starts: it was stopped, or systemd may have given up on it. */
+  readonly stopped = new Set<Host>();
   readonly #primary: Host;
   readonly #before: ReadonlyMap<Host, { readonly downs: number; readonly stalls: number }>;
   readonly #repairs: Repair[] = [];
@@ -95,14 +97,12 @@ export class Scene {
   /** Repairs the machines, waits for both nodes, and then puts the configuration right. */
   async repair(): Promise<void> {
     for (const repair of this.#repairs) await repair();
+    for (const host of this.stopped) {
+      await host.run(['systemctl', 'reset-failed', 'heartbeat']);
+      await host.run(['systemctl', 'start', '--no-block', 'heartbeat']);
+    }
     await this.pair.until(() => this.pair.missingMember());
     for (const command of this.#commands) await command();
-  }
-
-  /** Starts the cluster service if it is not running, also if systemd has given up on it. */
-  async startService(host: Host): Promise<void> {
-    await host.run(['systemctl', 'reset-failed', 'heartbeat']);
-    await host.run(['systemctl', 'start', '--no-block', 'heartbeat']);
   }
 
   /** Places an order for the agents in /mnt/shared until the repair. */
@@ -147,6 +147,7 @@ export class Scene {
         return this.orderAgents('slow', '0.3\n');
       case 'full-disk':
         observer.note(target, 'disk-full');
+        this.stopped.add(target);
         this.repairLater(async () => {
           await target.freeDisk();
           observer.note(target, 'disk-freed');
