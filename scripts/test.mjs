@@ -1,6 +1,7 @@
 /**
  * `npm test`: everything that decides whether a change is good, on a fresh clone, with nothing but Node.js and npm.
- * Of simulator and lab it runs the short form, so that it ends within minutes; with LAB=required, as in `.ci/run`, all of both.
+ * Of simulator and lab it runs the short form, so that it ends within minutes; with LAB=required, as in `.ci/run`, all of both,
+ * and a short bad week.
  * Each part prints what it does; the last line adds up what the runners themselves counted. A part that ends without
  * a count, or with an error that no test explains, counts as one failure: silence is never success.
  */
@@ -8,16 +9,16 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ensureBuild, ensureDependencies, ensureSystemPackages, root } from './bootstrap.mjs';
+import { ensureBuild, ensureDependencies, ensureSystemPackages, hostsCommands, root } from './bootstrap.mjs';
 import { withHeartbeat3 } from './lend-heartbeat3.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-test-'));
 process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
 
 ensureDependencies();
-ensureSystemPackages();
 // With LAB=required nothing may be left out, not even what wants the real Heartbeat.
 const isWhole = process.env.LAB === 'required';
+ensureSystemPackages(isWhole ? hostsCommands : []);
 if (isWhole) withHeartbeat3();
 ensureBuild();
 
@@ -28,6 +29,7 @@ const parts = [
     ? [
         ['simulator', () => countingScript('sim')],
         ['lab', () => countingScript('test:lab')],
+        ['bad week, on two hosts with systemd', () => countingScript('test:week', ['--short'])],
       ]
     : [['simulator, and the first tests of the lab beside it', simulatorAndLab]]),
 ];

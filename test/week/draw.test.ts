@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { drawEvents, roundLength } from './draw.ts';
+import { drawEvents, roundLength, shortWeek } from './draw.ts';
 import { describeEvent, devices, handicaps, losses, programs, scopes, type WeekEvent } from './events.ts';
 
 function draw(seed: number, count: number): WeekEvent[] {
@@ -22,6 +22,16 @@ it.each([1, 2, 3])('has every main action and accident in the first round of see
     ...['pulled-cable', 'on the survivor', 'maintenance (cluster): split', 'ends early', 'failure: db'],
   ];
   expect(wanted.filter((words) => !text.includes(words))).toEqual([]);
+});
+
+it('has the main kinds of events in the short run', () => {
+  const text = draw(shortWeek.seed, shortWeek.events).map(describeEvent).join('\n');
+  const wanted = [
+    ...[/hang on the primary, device slow/, /loss: split/, /loss: power-cut/, /pulled-cable/, /with full-disk/],
+    ...[/action: (add|change)/, /action: (move|standby)/, /failure:/, /accident: (kill|stall)-daemon/],
+    ...[/\(cluster\): split/, /\): (stop|restart) on the primary/],
+  ];
+  expect(wanted.filter((pattern) => !pattern.test(text))).toEqual([]);
 });
 
 it('combines faults in a long week', () => {

@@ -84,6 +84,9 @@ const deck: readonly Card[] = [
 
 export const roundLength: number = deck.length;
 
+/** The run of `--short`. Its seed has the main kinds of events early. */
+export const shortWeek = { seed: 445, events: 18 } as const;
+
 /** A longer week of the same seed begins with the same events. */
 export function* drawEvents(seed: number): Generator<WeekEvent, never> {
   const random = createRandom(seed);

@@ -1,10 +1,10 @@
 /** `npm run test:week`: draws operator actions and accidents from a seed, and applies them to the installed package. */
 import { cpSync, mkdtempSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { Command, InvalidArgumentError } from 'commander';
+import { Command, InvalidArgumentError, Option } from 'commander';
 import { enterHosts } from '../hosts/enter.ts';
 import type { Site } from '../hosts/site.ts';
-import { drawEvents, roundLength } from './draw.ts';
+import { drawEvents, roundLength, shortWeek } from './draw.ts';
 import { describeEvent, type WeekEvent } from './events.ts';
 import type { Violation } from './judge.ts';
 import { Overdue, Pair } from './pair.ts';
@@ -31,6 +31,7 @@ const options = new Command('npm run test:week --')
   .description('Applies operator actions and accidents to the installed package on two hosts with systemd. Needs root.')
   .option('--seed <number>', 'the seed from which the events are drawn', wholeNumber, 1)
   .option('--events <count>', 'how many events to run', wholeNumber, roundLength)
+  .addOption(new Option('--short', 'the short run of the whole test suite').implies(shortWeek))
   .option('--first <number>', 'begin with this event of the seed', wholeNumber, 1)
   .option('--only <pattern>', 'skip events whose description does not match this regular expression', pattern)
   .option('--bound <seconds>', 'how long to wait for the service', wholeNumber, recoveryBound(timing) / 1000)
