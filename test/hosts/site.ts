@@ -1,6 +1,6 @@
 /** Two hosts, their networks and their power strip. `enterHosts` in enter.ts makes one. */
 import { randomBytes } from 'node:crypto';
-import { copyFileSync, cpSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { copyFileSync, cpSync, existsSync, lstatSync, mkdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { must, script } from './commands.ts';
 import { Host } from './host.ts';
@@ -94,13 +94,18 @@ export class Site {
       for (const path of ['/var/log/ha-log', '/var/log/journal', '/var/lib/heartbeat', '/etc/ha.d', ...more]) {
         if (!existsSync(host.path(path))) continue;
         try {
-          cpSync(host.path(path), join(folder, host.name, basename(path)), { recursive: true });
+          cpSync(host.path(path), join(folder, host.name, basename(path)), { recursive: true, filter: isCopyable });
         } catch (error) {
           // A running host renames and removes files during the copy.
           process.stderr.write(`The copy of ${path} of ${host.name} is incomplete: ${(error as Error).message}\n`);
         }
       }
   }
+}
+
+function isCopyable(path: string): boolean {
+  const entry = lstatSync(path, { throwIfNoEntry: false });
+  return entry !== undefined && (entry.isFile() || entry.isDirectory());
 }
 
 export function installFenceAgent(host: Host): void {
