@@ -11,6 +11,7 @@ import type { NodeSettings } from '../core/node/settings.ts';
 import { createNode } from '../core/node/state.ts';
 import { guardianCapability } from '../core/transport/guardian-word.ts';
 import { createTransport, type TransportSettings } from '../core/transport/machine.ts';
+import { partsCapability } from '../core/transport/parts.ts';
 import type { PersistedPeer } from '../core/transport/settings.ts';
 import { nodeHashes } from '../io/system/hashes.ts';
 import { nodeZlib } from '../io/system/zlib.ts';
@@ -41,7 +42,7 @@ export function createEngine(configuration: Configuration, inputs: EngineInputs)
     entropy: inputs.entropy,
     zlib: nodeZlib,
     ...(configuration.compression === undefined ? {} : { compression: configuration.compression }),
-    capabilities: ['groups', configurationCapability, 'zlib', 'bz2', 'probe', guardianCapability],
+    capabilities: ['groups', configurationCapability, 'zlib', 'bz2', 'probe', guardianCapability, partsCapability],
     wallSeconds: inputs.wallSeconds,
     loadAverage: inputs.loadAverage,
   });

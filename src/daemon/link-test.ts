@@ -3,6 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { failure, type Result, success } from '../core/base/result.ts';
 import { usPerMs } from '../core/base/types.ts';
 import type { Configuration } from '../core/config/configuration.ts';
+import { largeMessages } from '../core/transport/datagram-size.ts';
 import { answerPatienceUs, linkTestView } from '../core/transport/link-test.ts';
 import type { TransportState } from '../core/transport/state.ts';
 import { transportView } from '../core/transport/view.ts';
@@ -45,6 +46,7 @@ export function linkTestReport(configuration: Configuration, transport: Transpor
     durationMs: view?.durationMs ?? 0,
     keepaliveMs: configuration.timing.keepaliveMs,
     deadtimeMs: configuration.timing.deadtimeMs,
+    ...(largeMessages(transport) === 'parts' ? { avoidsFragments: true } : {}),
     links: (view?.links ?? []).map(({ link, reached, roundTripsUs, ...counts }) => ({
       link,
       device: configuration.links.find(({ id }) => id === link)?.device ?? '',

@@ -9,6 +9,8 @@ export interface LinkTestReport {
   readonly deadtimeMs: number;
   /** Without a daemon: the test used a UDP port of its own, on both nodes. */
   readonly sidePort?: number;
+  /** Both nodes cut large messages into small packets. Absent: they need IP fragments. */
+  readonly avoidsFragments?: true;
   readonly links: readonly LinkTestLink[];
 }
 
@@ -26,4 +28,6 @@ export interface LinkTestLink {
   /** Messages of the peer that came on this link, of those that it sent meanwhile. */
   readonly heard: number;
   readonly expected: number;
+  /** Set if large packets to the peer are dropped: the largest UDP payload that passed (0: none), and the next one tried. */
+  readonly sizeLimit?: { readonly passesBytes: number; readonly dropsBytes: number };
 }

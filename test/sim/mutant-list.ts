@@ -728,8 +728,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a question on the detour gets an answer of any size',
     file: 'src/core/transport/send.ts',
-    find: 'if (bytes === undefined || bytes.length > mostBytes) continue;',
-    replace: 'if (bytes === undefined) continue;',
+    find: 'if (packet === undefined || packet.length > mostBytes) continue;',
+    replace: 'if (packet === undefined) continue;',
     test: 'test/core/transport/detour.test.ts',
   },
   {

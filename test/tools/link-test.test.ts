@@ -109,3 +109,18 @@ it('judges by how often all keepalives of a deadtime would be lost', () => {
   const [hasty] = judgeLinks({ ...report, links: [lossy], deadtimeMs: 5000 });
   expect([patient!.carries, hasty!.carries]).toEqual([true, false]);
 });
+
+it.each([
+  [1472, 4000, true, { carries: true, word: 'good' }, 'does no harm'],
+  [972, 1232, true, { carries: true, word: 'low MTU' }, 'fall back to packets of 548 bytes'],
+  [1472, 4000, false, { carries: false, word: 'low MTU' }, 'node2 runs an earlier release'],
+] as const)(
+  'names the size on a link that passes %i bytes and drops %i',
+  (passesBytes, dropsBytes, isNew, judged, text) => {
+    const links = [{ ...good, sizeLimit: { passesBytes, dropsBytes } }];
+    const [verdict] = judgeLinks({ ...report, ...(isNew ? { avoidsFragments: true } : {}), links });
+    expect(verdict).toMatchObject(judged);
+    expect(verdict?.meaning).toContain(`${passesBytes} bytes pass (MTU ${passesBytes + 28})`);
+    expect(verdict?.meaning).toContain(text);
+  },
+);

@@ -6,12 +6,13 @@ import { createAdmission } from './admission.ts';
 import type { GuardianHearsay } from './guardian-state.ts';
 import type { PacketMemo } from './packet.ts';
 import { createPacketMemo } from './packet.ts';
+import type { Reassembly } from './reassembly.ts';
 
 /** Every counter there is, in the order in which status shows them. */
 // biome-ignore format: groups read better than one name a line
 export const counterNames = [
   'received', 'accepted', 'transmitted', 'keepalives', 'acknowledgements', 'retransmit-requests', 'retransmitted',
-  'detours',
+  'detours', 'send-delayed',
   // refused before anything in the packet was believed
   'rate-limited', 'oversized', 'truncated', 'malformed', 'too-many-fields', 'unknown-key', 'bad-mac',
   // verified, but without effect
@@ -30,6 +31,8 @@ export interface Accounts {
   readonly admission: Admission;
   /** As its bytes were read. Only there to save work. */
   readonly lastStatus: PacketMemo;
+  /** Authenticated parts of messages that are not complete yet, and so have had no effect. */
+  readonly parts: Reassembly;
   /** Who calls himself the peer and is refused as old, and where the peer says so of us. */
   refusedLife: RefusedLife | undefined;
   refusal: Refusal | undefined;
@@ -45,6 +48,7 @@ export function createAccounts(): Accounts {
     logged: new Map(),
     admission: createAdmission(),
     lastStatus: createPacketMemo(),
+    parts: new Map(),
     refusedLife: undefined,
     refusal: undefined,
     deafPeer: { generation: 0, sequence: 0, atUs: undefined },

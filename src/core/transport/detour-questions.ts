@@ -1,8 +1,11 @@
 /** What a node says on the detour by itself: the first question, and the answer to each one of the peer. */
 import { count } from './accounts.ts';
 import { detourDeadline } from './detour.ts';
+import { textOf } from './message.ts';
 import type { VerifiedPacket } from './packet-header.ts';
+import { namesParts } from './parts.ts';
 import { answerKeepalive, sendKeepalive } from './send.ts';
+import { maySend } from './send-rate.ts';
 import type { Turn } from './state.ts';
 
 /** On a timer. The first question leaves at once: half a deadtime may hold a single keepalive. */
@@ -25,5 +28,6 @@ export function answerQuestion(turn: Turn, packet: VerifiedPacket, source: strin
   const { answered } = detour;
   if (answered.uuid === uuid && answered.generation === generation && sequence <= answered.sequence) return;
   detour.answered = { uuid, generation, sequence };
-  answerKeepalive(turn, source, receivedBytes);
+  const readsParts = namesParts(textOf(packet.message, 'pbcaps'));
+  if (maySend(turn, 'answers')) answerKeepalive(turn, source, receivedBytes, readsParts);
 }

@@ -8,9 +8,12 @@
  *   pbpad     fills an `ask` up, so that the answer is never the larger of the two
  */
 import { type Microseconds, usPerMs } from '../base/types.ts';
+import { smallestLimit } from './datagram-size.ts';
+import { wireLimits } from './limits.ts';
 import { type Field, type Message, textOf } from './message.ts';
 import type { VerifiedPacket } from './packet-header.ts';
 import { readAddresses } from './peer-addresses.ts';
+import { isShortStatus } from './short-status.ts';
 import type { PeerState, TransportState, Turn } from './state.ts';
 
 /** Silence counts for the configured links alone. */
@@ -31,9 +34,14 @@ export function detourAddresses({ detour, options, peer }: TransportState): read
 }
 
 /** As it goes there. `linkBytes`: how large it was on the links. */
-export function forDetour({ peer }: TransportState, message: Message, linkBytes: number): Message {
+export function forDetour(state: TransportState, message: Message, linkBytes: number): Message {
+  const { peer } = state;
   const isQuestion = textOf(message, 't') === 'status';
-  const missing = isQuestion && peer !== undefined ? peer.statusBytes + answerRoom - linkBytes : 0;
+  // A short status must stay within one datagram. The complete one that follows makes room for a complete answer.
+  const mostBytes = isShortStatus(message)
+    ? smallestLimit(state) - detourFieldsBytes
+    : wireLimits.sentBytes - detourFieldsBytes;
+  const missing = isQuestion && peer !== undefined ? Math.min(peer.statusBytes + answerRoom, mostBytes) - linkBytes : 0;
   return {
     fields: [
       ...message.fields,
@@ -45,6 +53,8 @@ export function forDetour({ peer }: TransportState, message: Message, linkBytes:
 
 /** By how much the peer's next status may be longer than its last one and still be an answer. */
 const answerRoom = 128;
+/** Room for `pbdetour` and the frame of `pbpad`. */
+const detourFieldsBytes = 48;
 
 export const answerField: Field = { name: 'pbdetour', value: 'answer' };
 
@@ -75,7 +85,9 @@ export function tellDetour(turn: Turn, peer: PeerState): void {
 
 /** The last status says where the peer is; one without addresses is of a node that does not take part. */
 export function noteAddresses(peer: PeerState, packet: VerifiedPacket): void {
-  peer.statusBytes = packet.bytes;
+  if (isShortStatus(packet.message) && textOf(packet.message, 'pbaddr') === undefined) return;
+  // If the padding counted, two nodes that both ask would outbid each other with every keepalive.
+  if (!isShortStatus(packet.message)) peer.statusBytes = packet.bytes - (textOf(packet.message, 'pbpad')?.length ?? 0);
   const said = packet.forPairbeat === undefined ? '' : (textOf(packet.message, 'pbaddr') ?? '');
   if (said === peer.addressesSaid) return;
   peer.addressesSaid = said;

@@ -14,6 +14,8 @@ export interface GuardianVoice {
   readonly keepaliveMs: number;
   /** Absent: nobody is there who would understand it. */
   readonly listener?: { readonly node: NodeName; readonly generation: number };
+  /** Set if the listener reads parts: a larger packet is cut. An agent host of an earlier release ignores it. */
+  readonly datagramBytes?: number;
   /** Of the peer, for unicasts besides the links: the cable of the heartbeat may have been cut for days. */
   readonly addresses: readonly string[];
 }
@@ -32,6 +34,7 @@ export interface VoiceSaid {
   readonly authentication: Authentication;
   readonly generation: number;
   readonly listening: number;
+  readonly datagramBytes: number | undefined;
   readonly addresses: readonly string[];
 }
 

@@ -15,6 +15,7 @@
 import type { Microseconds } from '../base/types.ts';
 import { count, refuse } from './accounts.ts';
 import { bytesFromHex, parseHexNumber } from './bytes.ts';
+import { largeMessages, smallestLimit } from './datagram-size.ts';
 import type { GuardianHold, GuardianVoice } from './guardian-state.ts';
 import { type Field, type Message, textOf } from './message.ts';
 import type { VerifiedPacket } from './packet-header.ts';
@@ -40,15 +41,17 @@ export function giveVoice(turn: Turn): void {
   const hears = peer?.accepted === true && readsGuardian.test(peer.capabilities);
   const listening = hears ? peer.generation : 0;
   const addresses = options.detour === true && hears ? peer.addresses : nowhere;
+  const datagramBytes = hears && largeMessages(state) === 'parts' ? smallestLimit(state) : undefined;
   const said = state.voiceSaid;
   const isSame =
     said?.options === options &&
     said.authentication === authentication &&
     said.generation === generation &&
     said.listening === listening &&
+    said.datagramBytes === datagramBytes &&
     said.addresses === addresses;
   if (isSame) return;
-  state.voiceSaid = { options, authentication, generation, listening, addresses };
+  state.voiceSaid = { options, authentication, generation, listening, datagramBytes, addresses };
   const voice: GuardianVoice = {
     node: options.localNode,
     uuid: options.localUuid,
@@ -56,6 +59,7 @@ export function giveVoice(turn: Turn): void {
     incarnation: state.incarnation,
     keepaliveMs: options.timing.keepaliveMs,
     addresses,
+    ...(datagramBytes === undefined ? {} : { datagramBytes }),
     ...(hears ? { listener: { node: peer.name, generation: listening } } : {}),
   };
   turn.effects.push({ type: 'guardianVoice', voice });

@@ -6,6 +6,7 @@
 
 import { incarnationField } from './guardian-word.ts';
 import type { Field, Message } from './message.ts';
+import { netstringBytes } from './netstring.ts';
 import { encodeHead } from './packet.ts';
 import { ownKeyStatement } from './peer-keys.ts';
 import { refusalFields } from './refused-life.ts';
@@ -21,7 +22,8 @@ export function keepaliveHead(state: TransportState): KeepaliveHead {
     known.encoded ??= encodeHead(known.fields);
     return known;
   }
-  state.keepaliveHead = { fields: keepaliveFields(state, advertised.fields), encoded: undefined, from };
+  const fields = keepaliveFields(state, advertised.fields);
+  state.keepaliveHead = { fields, encoded: undefined, bytes: netstringBytes(fields), from };
   return state.keepaliveHead;
 }
 
@@ -66,7 +68,7 @@ export function pairbeatFields(state: TransportState): Field[] {
 // biome-ignore format: one name a line would say no more
 const stampedNames: ReadonlySet<string> = new Set([
   't', 'dest', 'destuuid', 'src', 'srcuuid', 'seq', 'hg', 'ts', 'ld', 'ttl', 'auth', 'pbver', 'pbcaps', 'pbto', 'pbsees', 'pbkeys',
-  'pbinc', 'pblife', 'pbold', 'pbread',
+  'pbinc', 'pblife', 'pbold', 'pbread', 'pbshort',
 ]);
 const statusNames: ReadonlySet<string> = new Set(['st', 'dt', 'protocol']);
 

@@ -22,6 +22,13 @@ export interface ProbedLink {
   /** How many arrived at the peer, as it said last. */
   reached: number | undefined;
   heard: number;
+  readonly sizes: SizeProbes;
+}
+
+export interface SizeProbes {
+  /** The size of each padded probe; its number is the place. */
+  readonly sent: number[];
+  largestAnswered: number;
 }
 
 /** What has arrived of the peer's present test. */

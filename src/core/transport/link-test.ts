@@ -10,10 +10,19 @@
 
 import { type LinkId, type Microseconds, usPerMs, usPerSecond } from '../base/types.ts';
 import { parseDecimalNumber } from './bytes.ts';
+import {
+  createSizeProbes,
+  nextSizeProbes,
+  noteSizeEcho,
+  type SizeLimit,
+  sizeLimitOf,
+  sizeSuffix,
+} from './link-test-sizes.ts';
 import type { LinkTest, ProbedLink } from './link-test-state.ts';
 import { type Field, textOf } from './message.ts';
 import type { VerifiedPacket } from './packet-header.ts';
-import { sendControl } from './send.ts';
+import { sendControl, sendPadded } from './send.ts';
+import { maySend } from './send-rate.ts';
 import type { PeerState, TransportState, Turn } from './state.ts';
 
 /** Answers may come this long after the last probe. */
@@ -35,6 +44,7 @@ export function beginLinkTest(turn: Turn, durationMs: number): void {
     answered: new Set(),
     reached: undefined,
     heard: 0,
+    sizes: createSizeProbes(),
   });
   state.linkTest = {
     id: `${state.generation.toString(16)}.${nowUs}`,
@@ -70,6 +80,10 @@ export function sendDueProbes(turn: Turn): void {
     probed.nextProbeUs = nowUs + (isSerial ? 2 * options.timing.keepaliveMs * usPerMs : probeEveryUs);
     const number = probed.sentUs.push(nowUs) - 1;
     sendControl(turn, 'NS_pbprobe', peer.name, probeFields(linkTest.id, link, number), [link]);
+    // A link on which nothing is answered tells nothing about sizes.
+    if (isSerial || probed.answered.size === 0) continue;
+    for (const { number, bytes } of nextSizeProbes(probed.sizes))
+      sendPadded(turn, 'NS_pbprobe', peer.name, probeFields(linkTest.id, link + sizeSuffix, number), link, bytes);
   }
 }
 
@@ -94,7 +108,11 @@ export function answerProbe(turn: Turn, peer: PeerState, packet: VerifiedPacket)
   const counted = probes.links.get(link) ?? { got: 0, last: -1 };
   if (number <= counted.last || (!probes.links.has(link) && probes.links.size === linksMax)) return;
   probes.links.set(link, { got: counted.got + 1, last: number });
-  const got = [...probes.links].map(([name, count]) => `${count.got}:${name}`).join(' ');
+  if (!maySend(turn, 'answers')) return;
+  const got = [...probes.links]
+    .filter(([name]) => !name.endsWith(sizeSuffix))
+    .map(([name, count]) => `${count.got}:${name}`)
+    .join(' ');
   sendControl(
     turn,
     'NS_pbecho',
@@ -108,8 +126,13 @@ export function noteEcho(turn: Turn, packet: VerifiedPacket): void {
   const { linkTest } = turn.state;
   if (linkTest === undefined || textOf(packet.message, 'probe') !== linkTest.id) return;
   noteReached(linkTest, textOf(packet.message, 'got') ?? '');
-  const probed = linkTest.links.get((textOf(packet.message, 'link') ?? '') as LinkId);
+  const name = textOf(packet.message, 'link') ?? '';
   const number = parseDecimalNumber(textOf(packet.message, 'number'));
+  const padded = name.endsWith(sizeSuffix)
+    ? linkTest.links.get(name.slice(0, -sizeSuffix.length) as LinkId)
+    : undefined;
+  if (padded !== undefined && number !== undefined) return noteSizeEcho(padded.sizes, number);
+  const probed = linkTest.links.get(name as LinkId);
   const sentUs = number === undefined ? undefined : probed?.sentUs[number];
   if (probed === undefined || sentUs === undefined || probed.answered.has(number!)) return;
   probed.answered.add(number!);
@@ -152,6 +175,8 @@ export interface TestedLink {
   /** Messages of the peer that came on this link, and how many it numbered meanwhile. */
   readonly heard: number;
   readonly expected: number;
+  /** Set if the link drops large packets on their way to the peer. */
+  readonly sizeLimit?: SizeLimit;
 }
 
 export function linkTestView({ linkTest, peer, options }: TransportState): LinkTestView | undefined {
@@ -164,8 +189,10 @@ export function linkTestView({ linkTest, peer, options }: TransportState): LinkT
   const links = [...linkTest.links].map(([link, probed]): TestedLink => {
     const sorted = [...probed.roundTripsUs].sort((left, right) => left - right);
     const [least, median, most] = [sorted[0], sorted[Math.floor(sorted.length / 2)], sorted.at(-1)];
+    const sizeLimit = sizeLimitOf(probed.sizes, 1 - sorted.length / Math.max(1, probed.sentUs.length));
     return {
       link,
+      ...(sizeLimit === undefined ? {} : { sizeLimit }),
       sent: probed.sentUs.length,
       reached: probed.reached ?? (known ? 0 : undefined),
       answered: sorted.length,

@@ -52,7 +52,7 @@ export function isSigningKey(key: AuthenticationKey): key is SigningKey {
 }
 
 /** Hexadecimal digits of a MAC; 0 for crc, which is printed without leading zeros. */
-const macDigits: Readonly<Record<SigningKey['method'], number>> = {
+export const macDigits: Readonly<Record<SigningKey['method'], number>> = {
   crc: 0,
   md5: 32,
   sha1: 40,

@@ -13,14 +13,17 @@ import { acceptPersistedGeneration, askDisk, pendingDeadline } from './generatio
 import { giveVoice } from './guardian-word.ts';
 import { markAllLinksDown } from './link-state.ts';
 import { beginLinkTest, nextProbeUs, sendDueProbes } from './link-test.ts';
+import { flushOutbox, outboxDeadline, postMessage, postStatus } from './outbox.ts';
 import { sayDeadtime, sayDeadtimeAnew } from './own-deadtime.ts';
+import { checkPaths } from './path-probe.ts';
 import { receiveDatagram, receivePacket } from './receive.ts';
 import { reconfigure } from './reconfigure.ts';
 import { nextRequestUs, requestMissing } from './retransmission.ts';
 import { beginSealing } from './sealed.ts';
-import { sendDueKeepalive, sendKeepalive, sendMessage } from './send.ts';
+import { sendDueKeepalive, sendKeepalive } from './send.ts';
+import { fullSendBudget } from './send-rate.ts';
 import { askForDrain, judgeAfterDrain, silenceDeadline } from './silence.ts';
-import { historyLength, namesOf, type TransportState, type Turn } from './state.ts';
+import { emptyOutbox, historyLength, namesOf, type TransportState, type Turn } from './state.ts';
 
 export type { TransportOptions, TransportSettings } from './settings.ts';
 export { createTransport, type TransportState } from './state.ts';
@@ -51,7 +54,7 @@ export function step(state: TransportState, event: TransportEvent): TransportEff
       if (isAwake(turn)) beginLinkTest(turn, event.durationMs);
       break;
     case 'send':
-      if (isAwake(turn)) sendMessage(turn, event.message, event.dest);
+      if (isAwake(turn)) postMessage(turn, event.message, event.dest);
       break;
     case 'datagram':
       if (isAwake(turn)) receiveDatagram(turn, event.link, event.bytes, event.source);
@@ -84,7 +87,9 @@ export function transportDeadline(state: TransportState): Microseconds | undefin
   if (pending !== undefined && pending < deadline) deadline = pending;
   const probe = nextProbeUs(state);
   if (probe !== undefined && probe < deadline) deadline = probe;
-  const request = state.peer === undefined ? undefined : nextRequestUs(state.peer);
+  const outbox = outboxDeadline(state);
+  if (outbox !== undefined && outbox < deadline) deadline = outbox;
+  const request = nextRequestUs(state);
   return request !== undefined && request < deadline ? request : deadline;
 }
 
@@ -124,8 +129,10 @@ function fallAsleep(turn: Turn): void {
 function advertise(turn: Turn, event: Extract<TransportEvent, { readonly type: 'advertise' }>): void {
   const awake = isAwake(turn);
   sayDeadtime(turn, event.deadtimeMs);
+  // A node changes its status a few times in its life, and the peer must learn at once that it has left.
+  if (event.status !== turn.state.advertised.status) turn.state.sendBudget.updates = 0;
   turn.state.advertised = { status: event.status, deadtimeMs: event.deadtimeMs, fields: event.fields };
-  if (awake && event.immediately) sendKeepalive(turn);
+  if (awake && event.immediately) postStatus(turn);
 }
 
 function start(turn: Turn): void {
@@ -148,6 +155,8 @@ function rejoin(turn: Turn, generation: number): void {
   state.sealing = beginSealing(state.options.hashes, state.options.entropy, { generation, nowUs, wallSeconds });
   sayDeadtimeAnew(turn);
   state.history = new Array(historyLength).fill(undefined);
+  state.outbox = emptyOutbox();
+  state.sendBudget = fullSendBudget();
   state.drain = undefined;
   state.startedUs = nowUs;
   const { peer } = state;
@@ -178,7 +187,8 @@ function beginKeepalives(turn: Turn): void {
 function runTimers(turn: Turn): void {
   if (turn.state.peer !== undefined) askDisk(turn, turn.state.peer);
   beginDetour(turn);
-  sendDueKeepalive(turn);
+  if (sendDueKeepalive(turn)) checkPaths(turn);
+  flushOutbox(turn);
   sendDueProbes(turn);
   askForDrain(turn);
   if (turn.state.peer !== undefined) requestMissing(turn, turn.state.peer);

@@ -94,6 +94,16 @@ export function encodeNetstringFields(fields: readonly Field[]): Uint8Array {
   return output.finish();
 }
 
+/** The length of `encodeNetstringFields(fields)`, without encoding them. */
+export function netstringBytes(fields: readonly Field[]): number {
+  let bytes = 0;
+  for (const { name, value } of fields) {
+    const content = '(0)='.length + name.length + (typeof value === 'string' ? textLength(value) : value.length);
+    bytes += String(content).length + content + ':,'.length;
+  }
+  return bytes;
+}
+
 function appendField(output: ByteBuilder, { name, value, opaqueType }: Field): void {
   const isText = typeof value === 'string';
   const length = textLength(name) + (isText ? textLength(value) : value.length) + 4;

@@ -8,7 +8,16 @@ import type { Authentication, AuthenticationKey } from '../config/configuration.
 import { ByteBuilder, hasMark } from './bytes.ts';
 import { appendClassicLines, classicStart, decodeClassic, encodeClassic, findClassicSeal } from './classic.ts';
 import { wireLimits } from './limits.ts';
-import { computeMac, type Hashes, isSealingKey, isSigningKey, keyOf, macMatches, type SigningKey } from './mac.ts';
+import {
+  computeMac,
+  type Hashes,
+  isSealingKey,
+  isSigningKey,
+  keyOf,
+  macDigits,
+  macMatches,
+  type SigningKey,
+} from './mac.ts';
 import type { Field, Message } from './message.ts';
 import {
   appendNetstringBody,
@@ -159,6 +168,14 @@ export function sealPacket(
     ? sign(message, key, hashes, format, head)
     : encrypt(message, key, hashes, nonce, head);
   return bytes.length > wireLimits.sentBytes ? failure('message-too-large') : success(bytes);
+}
+
+/** An upper bound of what `sealPacket` adds to the fields of a message in netstring form. */
+export function envelopeBytes(authentication: Authentication, format: PacketFormat): number {
+  const key = keyOf(authentication, authentication.sendIndex);
+  if (key === undefined || !isSigningKey(key)) return 64;
+  const macBytes = Math.max(8, macDigits[key.method]);
+  return 16 + macBytes + (format === 'netstring' ? 0 : 16 + macBytes);
 }
 
 /** For everything that is said over and over: `sealPacket` takes it from there. */

@@ -22,11 +22,15 @@ import { keyOf } from './mac.ts';
 import { bytesOf, type Message, textOf } from './message.ts';
 import { type OpenedPacket, openPacket } from './packet.ts';
 import { headerAgain, isTransportType, readHeader, type VerifiedPacket } from './packet-header.ts';
+import { namesParts, partType } from './parts.ts';
+import { noteCompleteStatus, receiveSizeMessage, sizeType } from './path-probe.ts';
 import { cannotReadUs, noteKeysOf } from './peer-keys.ts';
+import { isExpectedPart, receivePart } from './receive-part.ts';
 import { readRefusal } from './refused-life.ts';
 import { acknowledge, firstRequestUs, receiveControl } from './retransmission.ts';
 import { sendKeepalive } from './send.ts';
 import { takeSequence } from './sequence-window.ts';
+import { isShortStatus } from './short-status.ts';
 import type { PeerState, Turn } from './state.ts';
 
 export function receiveDatagram(turn: Turn, link: LinkId, bytes: Uint8Array, source: string): void {
@@ -54,17 +58,30 @@ export function receiveDatagram(turn: Turn, link: LinkId, bytes: Uint8Array, sou
 interface Datagram {
   readonly source: string;
   readonly bytes: number;
+  /** It was put together from parts, and so must not be a part itself. */
+  readonly isReassembled?: true;
 }
 
 /** Returns whether it said something new. */
-function takeOpened(turn: Turn, link: LinkId, opened: OpenedPacket, { source, bytes }: Datagram): boolean {
+function takeOpened(
+  turn: Turn,
+  link: LinkId,
+  opened: OpenedPacket,
+  { source, bytes, isReassembled }: Datagram,
+): boolean {
   const packet = readPacket(turn, link, opened, bytes);
-  if (packet === undefined) {
+  if (packet === undefined || (isReassembled && packet.type === partType)) {
     refuse(turn, 'malformed', link, source);
     return false;
   }
   const peer = identifySender(turn, packet);
   if (peer === undefined || isRefusedDetour(turn, packet)) return false;
+  if (packet.type === partType) {
+    const outcome = receivePart(turn, peer, packet);
+    if (outcome.kind !== 'complete') return outcome.kind === 'stored' && isExpectedPart(turn, peer, packet);
+    const whole: OpenedPacket = { message: outcome.message, keyIndex: opened.keyIndex, format: opened.format };
+    return takeOpened(turn, link, whole, { source, bytes: outcome.bytes, isReassembled: true });
+  }
   if (packet.type === guardianWordType) return takeGuardianWord(turn, peer, packet);
   const isForUs = isMeantForUs(turn, peer, packet);
   if (!isForUs) noteIfOld(turn, peer, packet);
@@ -96,12 +113,15 @@ function expanded({ state }: Turn, message: Message): Message | undefined {
 export function receivePacket(turn: Turn, peer: PeerState, packet: VerifiedPacket): boolean {
   if (!isFresh(turn, peer, packet)) return false;
   if (isTransportType(packet.type)) {
-    if (peer.heard === 'up' && isAddressedToUs(turn, packet)) receiveControl(turn, peer, packet);
+    if (!isAddressedToUs(turn, packet)) return false;
+    if (packet.type === sizeType) receiveSizeMessage(turn, peer, packet);
+    else if (peer.heard === 'up') receiveControl(turn, peer, packet);
     return false;
   }
   if (peer.heard !== 'up' && !becomeHeard(turn, peer, packet)) return false;
   const newsOnLink = noteLinkHeard(turn, peer, packet);
   if (newsOnLink) noteHeardInTest(turn.state, packet.link);
+  if (newsOnLink && packet.type === 'status' && !isShortStatus(packet.message)) noteCompleteStatus(turn, packet.link);
   tellDetour(turn, peer);
   // S16
   const verdict = takeSequence(peer.window, packet.sequence, () => firstRequestUs(turn, peer));
@@ -166,6 +186,7 @@ function becomeHeard(turn: Turn, peer: PeerState, packet: VerifiedPacket): boole
   peer.confirmationRequired = false;
   peer.pairbeat = packet.forPairbeat !== undefined;
   peer.life = packet.forPairbeat?.life;
+  peer.readsParts = namesParts(textOf(packet.message, 'pbcaps'));
   // The answer goes out below already in the form that the peer can check.
   peer.signsWith = packet.keyIndex;
   turn.state.accounts.deafPeer = { ...turn.state.accounts.deafPeer, atUs: undefined };
@@ -197,7 +218,7 @@ function recent<Refused extends { readonly atUs: number }>(
 
 const longestDeadtimeMs = 24 * 60 * 60 * 1000;
 
-/** Only a status that is newer than the last one refreshes the peer's life; a late one is out of date. */
+/** Only a status that is newer than the last one refreshes the peer's life. Returns whether the node is to read it. */
 function takeStatus(turn: Turn, peer: PeerState, packet: VerifiedPacket): boolean {
   if (packet.sequence <= peer.lastStatusSequence) {
     count(turn, 'superseded');
@@ -217,7 +238,11 @@ function takeStatus(turn: Turn, peer: PeerState, packet: VerifiedPacket): boolea
     logLimited(turn, 'peer-cannot-read-us', 'error', 'peer-cannot-read-us', { node: peer.name, method });
   }
   peer.capabilities = textOf(packet.message, 'pbcaps') ?? '';
+  peer.hearsUs = textOf(packet.message, 'pbsees') === 'up';
   noteIncarnation(peer, packet);
+  // A short status reaches the node only to tell it that the last report is older than a deadtime.
+  if (isShortStatus(packet.message)) return turn.nowUs - peer.completeStatusUs >= peer.deadtimeMs * usPerMs;
+  peer.completeStatusUs = turn.nowUs;
   return true;
 }
 

@@ -17,6 +17,7 @@ export function reconfigure(turn: Turn, settings: TransportSettings): void {
   // Before the first keepalive the peer has been told nothing.
   else sayDeadtime(turn, deadtimeMs);
   if (!state.started) state.advertised = { ...state.advertised, deadtimeMs };
+  for (const link of state.paths.keys()) if (!settings.links.includes(link)) state.paths.delete(link);
   const { peer } = state;
   if (peer === undefined) return;
   if (peer.heard === 'never') peer.deadtimeMs = deadtimeMs;

@@ -2,21 +2,30 @@
  * Both ends of retransmission, and acknowledgement. Nothing here decides about membership: these messages carry no
  * number, so the worst that an old one does is to make us send a copy of something that the peer already has.
  */
+import { type BackOff, pauseAfter } from '../base/back-off.ts';
 import { randomBetween } from '../base/random.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../base/types.ts';
 import { count } from './accounts.ts';
 import { parseDecimalNumber, parseHexNumber } from './bytes.ts';
+import { largeMessages, smallestLimit } from './datagram-size.ts';
 import { answerProbe, noteEcho } from './link-test.ts';
 import { type Field, type Message, textOf } from './message.ts';
+import { netstringBytes } from './netstring.ts';
 import { deadtimeArrived } from './own-deadtime.ts';
 import type { VerifiedPacket } from './packet-header.ts';
 import { sendControl, transmit } from './send.ts';
-import { historyLength, type PeerState, type SentMessage, type Turn } from './state.ts';
+import { maySend, nextTokenUs } from './send-rate.ts';
+import type { MissingMessage } from './sequence-window.ts';
+import { shortened } from './short-status.ts';
+import { historyLength, type PeerState, type SentMessage, type TransportState, type Turn } from './state.ts';
 
-const repeatUs = { pairbeat: 50 * usPerMs, heartbeat: 250 * usPerMs };
+const requestPauses: Readonly<Record<'pairbeat' | 'heartbeat', BackOff>> = {
+  pairbeat: { firstUs: 50 * usPerMs, longestUs: 400 * usPerMs, doublesEvery: 10 },
+  heartbeat: { firstUs: 250 * usPerMs, longestUs: 500 * usPerMs, doublesEvery: 10 },
+};
 /** Heartbeat resends a message at most this often; Pairbeat repeats its requests sooner, and lost answers with them. */
 const resendPauseUs = { pairbeat: 25 * usPerMs, heartbeat: 240 * usPerMs };
-/** Two seconds, and five: on a link that loses 30 % each way, twenty requests in a row failed once for 10^6 messages. */
+/** Both take 7.5 seconds. On a link that loses 30 % each way, twenty requests in a row failed once for 10^6 messages. */
 const maximumRequests = { pairbeat: 40, heartbeat: 20 };
 const maximumPerRequest = 50;
 
@@ -29,46 +38,48 @@ export function firstRequestUs(turn: Turn, peer: PeerState): Microseconds {
   return turn.nowUs + delayMs * usPerMs;
 }
 
-export function nextRequestUs(peer: PeerState): Microseconds | undefined {
+export function nextRequestUs({ peer, sendBudget }: TransportState): Microseconds | undefined {
   let earliest: Microseconds | undefined;
-  if (peer.heard !== 'up') return undefined;
+  if (peer?.heard !== 'up') return undefined;
   for (const { nextRequestUs: due } of peer.window.missing.values()) {
     if (earliest === undefined || due < earliest) earliest = due;
   }
-  return earliest;
+  return earliest === undefined ? undefined : Math.max(earliest, nextTokenUs(sendBudget, 'requests'));
 }
 
-/** Asks for what is due, neighbours in one request. */
+/** Asks for what is due, neighbours in one request. What exceeds the budget stays due, and the longest overdue goes first. */
 export function requestMissing(turn: Turn, peer: PeerState): void {
   if (peer.heard !== 'up') return;
-  let first = 0;
-  let last = -1;
-  for (const sequence of dueSequences(turn, peer)) {
-    if (sequence === last + 1 && sequence - first < maximumPerRequest) {
-      last = sequence;
-      continue;
-    }
-    if (last >= 0) sendRequest(turn, peer, first, last);
-    first = sequence;
-    last = sequence;
+  const backOff = requestPauses[peer.pairbeat ? 'pairbeat' : 'heartbeat'];
+  for (const { first, missing } of dueRanges(turn, peer).sort((one, other) => one.dueUs - other.dueUs)) {
+    if (!maySend(turn, 'requests')) return;
+    for (const each of missing) each.nextRequestUs = turn.nowUs + pauseAfter(++each.requests, backOff);
+    sendRequest(turn, peer, first, first + missing.length - 1);
   }
-  if (last >= 0) sendRequest(turn, peer, first, last);
 }
 
-function dueSequences(turn: Turn, peer: PeerState): number[] {
-  const due: number[] = [];
+interface Range {
+  readonly first: number;
+  readonly dueUs: Microseconds;
+  readonly missing: MissingMessage[];
+}
+
+/** The window lists missing messages in ascending order. */
+function dueRanges(turn: Turn, peer: PeerState): Range[] {
+  const ranges: Range[] = [];
   for (const [sequence, missing] of peer.window.missing) {
     if (missing.nextRequestUs > turn.nowUs) continue;
-    if (missing.requests === maximumRequests[peer.pairbeat ? 'pairbeat' : 'heartbeat']) {
+    if (missing.requests >= maximumRequests[peer.pairbeat ? 'pairbeat' : 'heartbeat']) {
       peer.window.missing.delete(sequence);
       count(turn, 'given-up');
       continue;
     }
-    missing.requests++;
-    missing.nextRequestUs = turn.nowUs + repeatUs[peer.pairbeat ? 'pairbeat' : 'heartbeat'];
-    due.push(sequence);
+    const last = ranges.at(-1);
+    const isNeighbour = last !== undefined && last.first + last.missing.length === sequence;
+    if (isNeighbour && last.missing.length < maximumPerRequest) last.missing.push(missing);
+    else ranges.push({ first: sequence, dueUs: missing.nextRequestUs, missing: [missing] });
   }
-  return due.sort((left, right) => left - right);
+  return ranges;
 }
 
 /** These two numbers are decimal, unlike all other counters on the wire (captures 15 and 17). */
@@ -119,9 +130,21 @@ function resend(turn: Turn, peer: PeerState, packet: VerifiedPacket): void {
   for (let sequence = from; sequence <= to; sequence++) {
     const sent = turn.state.history[sequence % historyLength];
     if (sent?.sequence !== sequence || turn.nowUs - (sent.resentUs ?? Number.NEGATIVE_INFINITY) < pauseUs) continue;
+    if (!maySend(turn, 'retransmissions')) return;
     sent.resentUs = turn.nowUs;
-    if (transmit(turn, peer.pairbeat ? sent.message : asItIsNow(turn, sent))) count(turn, 'retransmitted');
+    if (transmit(turn, peer.pairbeat ? worthRepeating(turn, sent) : asItIsNow(turn, sent)))
+      count(turn, 'retransmitted');
   }
+}
+
+/** The peer ignores the report of a status that a newer one has replaced, so a short status fills the gap as well. */
+function worthRepeating({ state }: Turn, { sequence, message }: SentMessage): Message {
+  if (textOf(message, 't') !== 'status' || largeMessages(state) !== 'parts') return message;
+  if (netstringBytes(message.fields) <= smallestLimit(state)) return message;
+  const isReplaced = state.history.some(
+    (sent) => sent !== undefined && sent.sequence > sequence && textOf(sent.message, 't') === 'status',
+  );
+  return isReplaced ? { fields: shortened(message.fields) } : message;
 }
 
 /**

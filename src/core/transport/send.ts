@@ -9,30 +9,53 @@ import { usPerMs } from '../base/types.ts';
 import { count, logLimited } from './accounts.ts';
 import { bytesFromHex, hasMark } from './bytes.ts';
 import { compressMessage } from './compression.ts';
+import { datagramLimit, type LargeMessages, largeMessages, needsShortStatus, smallestLimit } from './datagram-size.ts';
 import { answerField, detourAddresses, forDetour } from './detour.ts';
 import { detourLink } from './detour-state.ts';
 import { keepaliveAgain } from './keepalive-again.ts';
 import { keepaliveFields, keepaliveHead, pairbeatFields, senderFields, withoutStamped } from './keepalive-head.ts';
+import { wireLimits } from './limits.ts';
 import { type Field, type Message, textOf } from './message.ts';
 import type { EncodedHead } from './netstring.ts';
 import { deadtimeWasSaid } from './own-deadtime.ts';
-import { type PacketFormat, sealPacket } from './packet.ts';
+import { envelopeBytes, type PacketFormat, sealPacket } from './packet.ts';
 import { isTransportType } from './packet-header.ts';
+import { cutIntoParts } from './parts.ts';
 import { nextNonce, sealedStart } from './sealed.ts';
 import { frameForSerial } from './serial-framing.ts';
+import { shortened, shortField } from './short-status.ts';
 import { historyLength, type KeepaliveHead, type TransportState, type Turn } from './state.ts';
 
 /** Says that this node is alive. The only message that keeps the peer from declaring it dead. */
 export function sendKeepalive(turn: Turn): void {
+  sendStatus(turn, true);
+}
+
+/** A status ahead of schedule. It is sent for the sake of its report, so it needs no short status. */
+export function sendChangedStatus(turn: Turn): void {
+  sendStatus(turn, false);
+}
+
+function sendStatus(turn: Turn, isKeepalive: boolean): void {
   const { state } = turn;
   const head = keepaliveHead(state);
+  const bytes = head.bytes + stampBytes(turn) + envelopeBytes(state.authentication, formatFor(state));
+  const isWithheld = bytes > wireLimits.datagramBytes && largeMessages(state) === 'withheld';
+  const isShortSent =
+    (isKeepalive || isWithheld) && needsShortStatus(state, bytes) && sendNumbered(turn, shortened(head.fields));
   // Whatever the node wants to add, a keepalive that does not fit must not be missing.
-  if (!sendAgain(turn, head) && !sendHead(turn, head) && !sendNumbered(turn, keepaliveFields(state, []))) return;
+  const isSent =
+    !isWithheld && (sendAgain(turn, head) || sendHead(turn, head) || sendNumbered(turn, keepaliveFields(state, [])));
+  if (!isSent && !isShortSent) return;
+  state.outbox.isStatusDue = false;
   state.lastKeepaliveUs = turn.nowUs;
   deadtimeWasSaid(turn);
   count(turn, 'keepalives');
   turn.effects.push({ type: 'keepaliveSent', sentUs: turn.nowUs });
 }
+
+/** An upper bound of the size of `stamp`, whose fields but `ld` have at most 12 digits. */
+const stampBytes = ({ state }: Turn): number => 90 + state.environment.loadAverage.length;
 
 /** It says what the last one said. */
 function sendAgain(turn: Turn, head: KeepaliveHead): boolean {
@@ -52,14 +75,15 @@ function sendHead(turn: Turn, head: KeepaliveHead): boolean {
   return true;
 }
 
-/** When the keepalive is due: sends one and sets the next on the grid, however many were missed. */
-export function sendDueKeepalive(turn: Turn): void {
+/** When the keepalive is due: sends one and sets the next on the grid, however many were missed. Returns whether it was due. */
+export function sendDueKeepalive(turn: Turn): boolean {
   const { state } = turn;
-  if (turn.nowUs < state.nextKeepaliveUs) return;
+  if (turn.nowUs < state.nextKeepaliveUs) return false;
   const intervalUs = keepaliveIntervalUs(state);
   const missed = Math.floor((turn.nowUs - state.nextKeepaliveUs) / intervalUs);
   state.nextKeepaliveUs += (missed + 1) * intervalUs;
   sendKeepalive(turn);
+  return true;
 }
 
 /** As long as the peer counts by a shorter deadtime than the configured one, keepalives are as frequent as that needs. */
@@ -91,6 +115,31 @@ export function sendControl(
   fields: readonly Field[],
   links: readonly LinkId[] = turn.state.options.links,
 ): void {
+  transmit(turn, controlMessage(turn, type, dest, fields), undefined, links);
+}
+
+/** A control message in one datagram of `bytes` bytes, neither compressed nor cut: it tests whether a link carries that size. */
+export function sendPadded(
+  turn: Turn,
+  type: string,
+  dest: NodeName,
+  fields: readonly Field[],
+  link: LinkId,
+  bytes: number,
+): void {
+  let padding = 0;
+  let packet: Uint8Array | undefined;
+  // Padding also lengthens the decimal lengths around it, so the first guess may be off by a few bytes.
+  for (let guess = 0; guess < 4 && packet?.length !== bytes; guess++) {
+    padding = Math.max(0, padding + bytes - (packet?.length ?? bytes));
+    packet = sealed(turn, controlMessage(turn, type, dest, [...fields, { name: 'pbpad', value: 'x'.repeat(padding) }]));
+  }
+  if (packet === undefined) return;
+  turn.effects.push({ type: 'transmit', link, bytes: packet });
+  count(turn, 'transmitted');
+}
+
+function controlMessage(turn: Turn, type: string, dest: NodeName, fields: readonly Field[]): Message {
   const own = [
     { name: 't', value: type },
     { name: 'dest', value: dest },
@@ -99,7 +148,7 @@ export function sendControl(
     ...destUuid(turn, dest),
     ...senderFields(turn.state),
   ];
-  transmit(turn, { fields: [...own, ...stamp(turn, undefined)] }, undefined, links);
+  return { fields: [...own, ...stamp(turn, undefined)] };
 }
 
 /** Signs again, because the key may have changed since, and sends on every link (or those given). */
@@ -132,42 +181,78 @@ function leave(turn: Turn, plain: Message, message: Message, packet: Uint8Array,
   const { state } = turn;
   const { serialLinks = [] } = state.options;
   const serial = serialLinks.length === 0 ? serialLinks : links.filter((link) => serialLinks.includes(link));
+  const outgoing: Outgoing = { plain, message, packet };
   for (const link of links) {
-    if (!serial.includes(link)) turn.effects.push({ type: 'transmit', link, bytes: packet });
+    if (serial.includes(link)) continue;
+    for (const bytes of datagramsOf(turn, outgoing, datagramLimit(state, link)))
+      turn.effects.push({ type: 'transmit', link, bytes });
   }
   if (serial.length > 0) transmitSerially(turn, message, packet, serial);
   if (links === state.options.links) transmitByDetour(turn, plain, packet.length);
   count(turn, 'transmitted');
 }
 
+/** A signed message, and its parts once they were cut for some link. */
+interface Outgoing {
+  readonly plain: Message;
+  readonly message: Message;
+  readonly packet: Uint8Array;
+  cut?: { readonly limitBytes: number; readonly parts: readonly Uint8Array[] };
+}
+
+function datagramsOf(turn: Turn, outgoing: Outgoing, limitBytes: number, given?: LargeMessages): readonly Uint8Array[] {
+  const { plain, message, packet } = outgoing;
+  if (packet.length <= limitBytes) return [packet];
+  const large = given ?? largeMessages(turn.state);
+  if (large === 'whole') return [packet];
+  // The message stays in the history, so a peer that misses it can ask for it.
+  if (large === 'withheld') return [];
+  if (outgoing.cut?.limitBytes !== limitBytes) {
+    const { hashes } = turn.state.options;
+    const seal = (part: Message): Uint8Array | undefined => sealed(turn, part, 'netstring');
+    outgoing.cut = {
+      limitBytes,
+      parts: cutIntoParts({ plain, message, wholeBytes: packet.length, limitBytes, hashes, seal }),
+    };
+  }
+  return large === 'both' ? [...outgoing.cut.parts, packet] : outgoing.cut.parts;
+}
+
 /** What every link carries goes to the peer's own addresses too, while no link brings anything back. */
 function transmitByDetour(turn: Turn, message: Message, linkBytes: number): void {
   const addresses = detourAddresses(turn.state);
   if (addresses.length === 0) return;
-  const bytes = sealed(turn, forDetour(turn.state, message, linkBytes));
-  if (bytes === undefined) return;
-  for (const to of addresses) turn.effects.push({ type: 'transmit', link: detourLink, bytes, to });
+  const plain = forDetour(turn.state, message, linkBytes);
+  const packet = sealed(turn, plain);
+  if (packet === undefined) return;
+  const datagrams = datagramsOf(turn, { plain, message: plain, packet }, smallestLimit(turn.state));
+  for (const to of addresses)
+    for (const bytes of datagrams) turn.effects.push({ type: 'transmit', link: detourLink, bytes, to });
 }
 
 /** One status to one address, as large as allowed: what the node wants to add is left out where it does not fit. */
-export function answerKeepalive(turn: Turn, to: string, mostBytes: number): void {
+export function answerKeepalive(turn: Turn, to: string, mostBytes: number, readsParts: boolean): void {
   const { state } = turn;
   const { fields } = state.advertised;
-  for (const extra of [fields, fields.filter(({ name }) => name === 'pbaddr')]) {
+  const large = readsParts && largeMessages(state) !== 'whole' ? 'parts' : 'whole';
+  const short = [shortField, ...fields.filter(({ name }) => name === 'pbaddr')];
+  for (const own of [keepaliveFields(state, fields), [...keepaliveFields(state, []), ...short]]) {
     const sequence = state.sequence + 1;
-    const message = { fields: [...keepaliveFields(state, extra), ...stamp(turn, sequence)] };
-    const bytes = sealed(turn, { fields: [...message.fields, answerField] });
-    if (bytes === undefined || bytes.length > mostBytes) continue;
+    const message = { fields: [...own, ...stamp(turn, sequence)] };
+    const plain = { fields: [...message.fields, answerField] };
+    const packet = sealed(turn, plain);
+    if (packet === undefined || packet.length > mostBytes) continue;
     state.sequence = sequence;
     state.history[sequence % historyLength] = { sequence, message, resentUs: undefined };
-    turn.effects.push({ type: 'transmit', link: detourLink, bytes, to });
+    for (const bytes of datagramsOf(turn, { plain, message: plain, packet }, smallestLimit(state), large))
+      turn.effects.push({ type: 'transmit', link: detourLink, bytes, to });
     return;
   }
 }
 
-function sealed({ state }: Turn, message: Message): Uint8Array | undefined {
+function sealed({ state }: Turn, message: Message, format = formatFor(state)): Uint8Array | undefined {
   const { authentication, options, sealing } = state;
-  const done = sealPacket(message, authentication, options.hashes, formatFor(state), nextNonce(sealing));
+  const done = sealPacket(message, authentication, options.hashes, format, nextNonce(sealing));
   return done.ok ? done.value : undefined;
 }
 

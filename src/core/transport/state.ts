@@ -18,7 +18,9 @@ import type { LinkTest, ProbeCount } from './link-test-state.ts';
 import type { Field, Message } from './message.ts';
 import type { EncodedHead } from './netstring.ts';
 import type { VerifiedPacket } from './packet-header.ts';
+import type { Path } from './path-state.ts';
 import { beginSealing, type Sealing } from './sealed.ts';
+import { fullSendBudget, type SendBudget } from './send-rate.ts';
 import { createSequenceWindow, type SequenceWindow } from './sequence-window.ts';
 import type { TransportOptions } from './settings.ts';
 
@@ -56,6 +58,9 @@ export interface TransportState {
   nextKeepaliveUs: Microseconds;
   /** Ring of the last messages sent; the place of a message is its sequence number modulo the length. */
   history: (SentMessage | undefined)[];
+  sendBudget: SendBudget;
+  outbox: Outbox;
+  readonly paths: Map<LinkId, Path>;
   readonly peer: PeerState | undefined;
   readonly detour: Detour;
   /** The last test of the links that this node was asked for; it stays when it is over. */
@@ -81,6 +86,27 @@ export interface Advertised {
   readonly deadtimeMs: number;
   readonly fields: readonly Field[];
 }
+
+/** Waits for the send budget (outbox.ts). */
+export interface Outbox {
+  isStatusDue: boolean;
+  /** The last status was sent ahead of waiting messages, so a message is next. */
+  hasStatusOvertaken: boolean;
+  readonly messages: {
+    readonly message: Message;
+    readonly dest: NodeName | undefined;
+    readonly peerGeneration: number;
+  }[];
+  /** The latest period in which sending was delayed. */
+  delayed: { readonly sinceUs: Microseconds; readonly lastUs: Microseconds } | undefined;
+}
+
+export const emptyOutbox = (): Outbox => ({
+  isStatusDue: false,
+  hasStatusOvertaken: false,
+  messages: [],
+  delayed: undefined,
+});
 
 export interface SentMessage {
   readonly sequence: number;
@@ -111,10 +137,16 @@ export interface PeerState {
   keys: PeerKeyStatement | undefined;
   /** Its `pbcaps`, as sent. */
   capabilities: string;
+  /** Whether `pbcaps` of the last believed status had `parts`; `undefined` until there was one in this process. */
+  readsParts: boolean | undefined;
+  /** Its last status had `pbsees=up`. */
+  hearsUs: boolean;
   status: string;
   deadtimeMs: number;
   lastStatusUs: Microseconds;
   lastStatusSequence: number;
+  /** When the last status arrived that was not a short one. */
+  completeStatusUs: Microseconds;
   window: SequenceWindow;
   /** Lowest message refused because no status had been heard yet; asked for again once one is. */
   refused: RefusedMessage | undefined;
@@ -131,7 +163,7 @@ export interface PeerState {
   /** Its own addresses as it says them (`pbaddr`), and as `address:port`. */
   addressesSaid: string;
   addresses: readonly string[];
-  /** How large its last status was. */
+  /** How large its last status was, without padding. */
   statusBytes: number;
   pending: PendingGeneration | undefined;
   /** Of the generation that is believed, and whether its guardian has ended it. */
@@ -208,6 +240,9 @@ export function createTransport(options: TransportOptions): TransportState {
     lastKeepaliveUs: 0,
     nextKeepaliveUs: 0,
     history: new Array(historyLength).fill(undefined),
+    sendBudget: fullSendBudget(),
+    outbox: emptyOutbox(),
+    paths: new Map(),
     peer: options.peer === undefined ? undefined : createPeer(options, options.peer, persisted),
     persistedGenerations: persisted,
     voiceSaid: undefined,
@@ -244,10 +279,13 @@ function createPeer(options: TransportOptions, name: NodeName, persisted: Readon
     signsWith: undefined,
     keys: undefined,
     capabilities: '',
+    readsParts: undefined,
+    hearsUs: false,
     status: 'unknown',
     deadtimeMs: options.timing.deadtimeMs,
     lastStatusUs: 0,
     lastStatusSequence: 0,
+    completeStatusUs: Number.NEGATIVE_INFINITY,
     window: createSequenceWindow(0),
     refused: undefined,
     acknowledgementDue: false,
@@ -268,6 +306,8 @@ export interface KeepaliveHead {
   readonly fields: readonly Field[];
   /** Once it has been said twice: what is said once need not be kept. */
   encoded: EncodedHead | undefined;
+  /** Size of the fields in netstring form. */
+  readonly bytes: number;
   readonly from: {
     readonly advertised: Advertised;
     readonly options: TransportOptions;

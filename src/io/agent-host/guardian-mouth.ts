@@ -26,8 +26,8 @@ export function openMouth({ links, addresses }: Pick<HostVoice, 'links' | 'addre
   };
 
   return {
-    send(packet, forLines) {
-      senders.send(packet);
+    send(datagrams, forLines) {
+      for (const datagram of datagrams) senders.send(datagram);
       if (serial.length === 0) return;
       const frame = frameForSerial(forLines());
       for (const link of serial) portOf(link)?.send(frame);

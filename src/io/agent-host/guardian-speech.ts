@@ -12,7 +12,9 @@ import type { GroupKey } from '../../core/base/types.ts';
 import type { GuardianHold } from '../../core/transport/guardian-state.ts';
 import { anyGroup, guardianWord } from '../../core/transport/guardian-word.ts';
 import type { Hashes } from '../../core/transport/mac.ts';
+import type { Message } from '../../core/transport/message.ts';
 import { type PacketFormat, sealPacket } from '../../core/transport/packet.ts';
+import { cutIntoParts } from '../../core/transport/parts.ts';
 import { beginSealing, nextNonce, type Sealing } from '../../core/transport/sealed.ts';
 import type { HostVoice } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -37,7 +39,7 @@ export interface SpeechSystem {
 
 export interface Mouth {
   /** `forLines`: the same for serial lines, which carry another form. */
-  send(packet: Uint8Array, forLines: () => Uint8Array): void;
+  send(datagrams: readonly Uint8Array[], forLines: () => Uint8Array): void;
   close(): void;
 }
 
@@ -136,7 +138,15 @@ export function createGuardianSpeech(system: SpeechSystem): GuardianSpeech {
     const what: readonly GuardianHold[] = seal(now, 'netstring').ok ? now : [{ letter: 'p', key: anyGroup }];
     const packet = seal(what, 'netstring');
     if (!packet.ok) return;
-    mouth?.send(packet.value, () => {
+    const word = guardianWord(speaker, what, { number: lastNumber, wallSeconds });
+    const { datagramBytes: limitBytes = Number.POSITIVE_INFINITY } = speaker;
+    const sealPart = (part: Message): Uint8Array | undefined => {
+      const sealed = sealPacket(part, speaker.authentication, hashes, 'netstring', nextNonce(sealing!));
+      return sealed.ok ? sealed.value : undefined;
+    };
+    const wholeBytes = packet.value.length;
+    const cutting = { plain: word, message: word, wholeBytes, limitBytes, hashes, seal: sealPart };
+    mouth?.send(wholeBytes <= limitBytes ? [packet.value] : cutIntoParts(cutting), () => {
       const line = seal(what, 'classic');
       return line.ok ? line.value : packet.value;
     });

@@ -103,7 +103,21 @@ const packets: WordTable = {
     meaning: 'It is not believed. It is probably a copy of this machine.',
     advice: 'Stop heartbeat on the copy, remove its /var/lib/heartbeat/hb_uuid, and give it a name of its own.',
   },
-  'messages-lost': { what: 'Too many messages of {node} were lost to ask for them again.' },
+  'messages-lost': {
+    what: 'Too many messages of {node} were lost to ask for them again.',
+    meaning: 'The next keepalive of {node} brings its current state.',
+    advice: 'If this repeats, run "pairbeat link-test" and check the load of both nodes.',
+  },
+  'link-drops-large-packets': {
+    what: 'Link {link} drops UDP packets of {bytes} bytes on the way to {node}.',
+    meaning: 'This node now sends at most {small} bytes per packet on it. The link works, but needs more packets.',
+    advice: 'Run "pairbeat link-test" to see which size passes, and raise the MTU of the path to 1280 or more.',
+  },
+  'send-rate-limited': {
+    what: 'This node has had more to send than its rate limit allows for {seconds} s (next message: {messageType}).',
+    meaning: 'Updates reach the peer with a delay. Keepalives are not affected.',
+    advice: 'Look for a script or agent that changes attributes in a loop. If there is none, report this as a bug.',
+  },
   'peer-does-not-hear-us': {
     what: '{node} does not hear this node, although we hear it.',
     meaning: 'When its deadtime is over it takes over what runs here.',

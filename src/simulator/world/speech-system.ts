@@ -28,10 +28,11 @@ export function speechSystemOf(machine: Machine, speaker: Speaker): SpeechSystem
       return true;
     },
     open: () => ({
-      send(packet) {
+      send(datagrams) {
         world.sometimes.count('guardian spoke');
         speaker.reported();
-        for (const link of world.setup.links) world.network.transmit(machine.index, link, packet);
+        for (const link of world.setup.links)
+          for (const bytes of datagrams) world.network.transmit(machine.index, link, bytes);
       },
       close: () => undefined,
     }),

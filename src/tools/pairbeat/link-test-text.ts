@@ -1,4 +1,5 @@
 /** Judges the links of a test, and says it: figures in a table, then in words what is wrong with which and what to do. */
+import { wireLimits } from '../../core/transport/limits.ts';
 import type { LinkTestLink, LinkTestReport } from '../../protocol/link-test.ts';
 import type { Terminal } from '../terminal.ts';
 import { type Cell, span, type Tone, table, wrap } from '../text.ts';
@@ -7,7 +8,7 @@ export interface LinkVerdict {
   readonly link: string;
   /** Alone it would keep the pair together. */
   readonly carries: boolean;
-  readonly word: 'good' | 'dead' | 'one way out' | 'one way in' | 'slow' | 'lossy' | 'unprobed';
+  readonly word: 'good' | 'dead' | 'one way out' | 'one way in' | 'slow' | 'lossy' | 'unprobed' | 'low MTU';
   readonly meaning: string;
   readonly advice: string;
 }
@@ -39,7 +40,51 @@ function judge(link: LinkTestLink, report: LinkTestReport): Judgement {
       `What ${node} sends arrives at ${peer}, but nothing comes back on it.`,
       `Look at the firewall of ${node} (${portText(link, report)}), and at the line for this link in the ha.cf of ${peer}.`,
     );
-  return judgeLoss(link, report);
+  const byLoss = judgeLoss(link, report);
+  if (link.sizeLimit === undefined) return byLoss;
+  const bySize = judgeSize(link, link.sizeLimit, report);
+  return {
+    carries: byLoss.carries && bySize.carries,
+    word: !byLoss.carries || bySize.word === 'good' ? byLoss.word : bySize.word,
+    meaning: `${byLoss.meaning} ${bySize.meaning}`.trim(),
+    advice: `${byLoss.advice} ${bySize.advice}`.trim(),
+  };
+}
+
+function judgeSize(
+  { link, device }: LinkTestLink,
+  limit: NonNullable<LinkTestLink['sizeLimit']>,
+  report: LinkTestReport,
+): Judgement {
+  const { passesBytes, dropsBytes } = limit;
+  const headerBytes = /^\w+6\//.test(link) ? 48 : 28;
+  const passes = passesBytes === 0 ? '' : `; ${passesBytes} bytes pass (MTU ${passesBytes + headerBytes})`;
+  const found = `UDP packets of ${dropsBytes} bytes do not reach ${report.peer}${passes}. The path drops IP fragments, or its MTU is lower than that of ${device}.`;
+  const repair = `Let IP fragments pass the firewalls on the way, and give ${device} the MTU of the path on both nodes.`;
+  if (report.avoidsFragments !== true)
+    return {
+      carries: false,
+      word: 'low MTU',
+      meaning: `${found} ${report.peer} runs an earlier release, which needs large packets for commits and for keepalives with many resources.`,
+      advice: `${repair} Or upgrade ${report.peer}.`,
+    };
+  if (passesBytes >= wireLimits.datagramBytes)
+    return {
+      carries: true,
+      word: 'good',
+      meaning: `${found} This does no harm: the nodes send at most ${wireLimits.datagramBytes} bytes per packet.`,
+      advice: '',
+    };
+  const carries = passesBytes >= wireLimits.smallDatagramBytes;
+  const effect = carries
+    ? `The nodes fall back to packets of ${wireLimits.smallDatagramBytes} bytes, after a delay of up to half a deadtime.`
+    : `The nodes need packets of at least ${wireLimits.smallDatagramBytes} bytes.`;
+  return {
+    carries,
+    word: 'low MTU',
+    meaning: `${found} ${effect}`,
+    advice: `Raise the MTU of the path to 1280 or more. ${repair}`,
+  };
 }
 
 function judgeLoss(link: LinkTestLink, report: LinkTestReport): Judgement {

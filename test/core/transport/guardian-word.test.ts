@@ -39,6 +39,11 @@ describe('the voice of the guardian', () => {
     expect(voiceOf(silent).listener).toBeUndefined();
   });
 
+  it('limits the size of datagrams only for a listener that reads parts', () => {
+    const pair = new Pair({ capabilities: [guardianCapability, 'parts'] }).start('node1', 'node2').run(ms(500));
+    expect([voiceOf(pair).datagramBytes, voiceOf(talking()).datagramBytes]).toEqual([1232, undefined]);
+  });
+
   it('is given anew with another key', () => {
     const pair = talking();
     const authentication = keys('sha512', 'another');

@@ -34,6 +34,17 @@ describe('a test of the links', () => {
     }
   });
 
+  it.each([
+    [1472, { passesBytes: 1472, dropsBytes: 4000 }],
+    [1252, { passesBytes: 1252, dropsBytes: 1372 }],
+    [548, { passesBytes: 548, dropsBytes: 972 }],
+    [500, { passesBytes: 0, dropsBytes: 548 }],
+  ])('finds a link that carries only %i bytes, and does not count that as loss', (limit, sizeLimit) => {
+    const { links } = tested(({ link, bytes }) => (link === linkB && bytes.length > limit ? [] : [100]));
+    expect(links[linkB]).toMatchObject({ sent: 50, answered: 50, sizeLimit });
+    expect(links[linkA]?.sizeLimit).toBeUndefined();
+  });
+
   it('a link on which nothing passes', () => {
     const { links } = tested(({ link }) => (link === linkB ? [] : [100]));
     expect(links[linkB]).toMatchObject({ sent: 50, reached: 0, answered: 0 });
@@ -67,8 +78,9 @@ describe('a test of the links', () => {
   it('does not disturb the pair, and sends each probe over one link only', () => {
     const { pair } = tested(() => [100]);
     const probes = pair.recorded.filter(({ bytes }) => textOf(messageIn(bytes), 't') === 'NS_pbprobe');
-    expect(probes).toHaveLength(100);
-    for (const { link, bytes } of probes) expect(textOf(messageIn(bytes), 'link')).toBe(link);
+    // On each link: 50 probes, and one for each of eight sizes.
+    expect(probes).toHaveLength(2 * (50 + 8));
+    for (const { link, bytes } of probes) expect([link, `${link}#size`]).toContain(textOf(messageIn(bytes), 'link'));
     for (const name of ['node1', 'node2'] as const)
       expect(typesOf(pair.members[name].effects).filter((type) => type !== 'message status')).toEqual(
         expect.not.arrayContaining(['peerSilent', 'lateHeartbeat']),

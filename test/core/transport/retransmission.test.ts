@@ -77,17 +77,18 @@ describe('retransmission between Pairbeat nodes', () => {
     expect(transportView(pair.members.node1.state).counters.retransmitted).toBe(3);
   });
 
-  it('repeats the request each 50 ms, and ends after a while', () => {
+  it('repeats the request after 50 ms, backs off to 400 ms, and ends after a while', () => {
     const pair = pairWithLoss();
     pair.run(200);
     pair.network = ({ from, bytes }) =>
       from === 'node2' && textOf(messageIn(bytes), 't') === 'NS_rexmit' ? [] : [100];
-    pair.run(ms(2500));
+    pair.run(ms(8000));
     const forFirst = requests(pair).filter(
       ({ message }) => textOf(message, 'firstseq') === textOf(requests(pair)[0]!.message, 'firstseq'),
     );
     expect(forFirst.length).toBe(40);
-    expect(forFirst[1]!.atUs - forFirst[0]!.atUs).toBe(ms(50));
+    const pauses = [1, 10, 11, 21, 31, 39].map((at) => forFirst[at]!.atUs - forFirst[at - 1]!.atUs);
+    expect(pauses).toEqual([50, 50, 100, 200, 400, 400].map(ms));
     expect(transportView(pair.members.node2.state).counters['given-up']).toBe(3);
     expect(transportView(pair.members.node2.state).peer).toMatchObject({ missingMessages: 0, heard: 'up' });
   });

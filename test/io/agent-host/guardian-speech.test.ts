@@ -5,6 +5,7 @@ import { openPacket } from '../../../src/core/transport/packet.ts';
 import { createGuardianSpeech, type GuardianSpeech } from '../../../src/io/agent-host/guardian-speech.ts';
 import { nodeHashes } from '../../../src/io/system/hashes.ts';
 import type { HostVoice } from '../../../src/ports/agents.ts';
+import { linkA, ms, Pair } from '../../core/transport/harness.ts';
 import { keys } from '../../core/transport/support.ts';
 
 const voice: HostVoice = {
@@ -19,6 +20,7 @@ const voice: HostVoice = {
   links: [],
 };
 
+let sent: readonly Uint8Array[];
 let said: string[];
 let numbers: number[];
 let groups: Set<GroupKey>;
@@ -41,8 +43,9 @@ function speechOf(): GuardianSpeech {
       return sound;
     },
     open: ({ authentication }) => ({
-      send(packet) {
-        const opened = openPacket(packet, authentication, nodeHashes);
+      send(datagrams) {
+        sent = datagrams;
+        const opened = openPacket(datagrams[0]!, authentication, nodeHashes);
         if (!opened.ok) throw new Error(opened.problem.code);
         said.push(textOf(opened.value.message, 'pbhold') ?? '?');
         numbers.push(Number.parseInt(textOf(opened.value.message, 'pbnum') ?? '', 16));
@@ -64,6 +67,18 @@ beforeEach(() => {
 });
 
 describe('the guardian', () => {
+  it('names 300 groups in datagrams that the path carries, and the peer reads all of them', () => {
+    const pair = new Pair({ capabilities: ['guardian', 'parts'] }).start('node1', 'node2').run(ms(500));
+    const given = pair.members.node1.effects.findLast((effect) => effect.type === 'guardianVoice');
+    groups = new Set(Array.from({ length: 300 }, (_, at) => groupKey(`resource-${at}`)));
+    const speech = speechOf();
+    speech.give({ ...voice, ...given?.voice });
+    speech.begin();
+    expect(Math.max(...sent.map(({ length }) => length))).toBeLessThanOrEqual(1232);
+    for (const bytes of sent) pair.arrive('node2', { from: 'node1', link: linkA, bytes });
+    expect(pair.heard('node2', 'guardianSaid')).toMatchObject([{ event: { certain: true, holds: { length: 300 } } }]);
+  });
+
   it('names what is left, at once when it changes, and at last nothing, often enough to arrive', () => {
     const speech = speechOf();
     speech.give(voice);

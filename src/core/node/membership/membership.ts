@@ -6,6 +6,7 @@
 import { arm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
 import { type Message, textOf } from '../../transport/message.ts';
+import { isShortStatus } from '../../transport/short-status.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import { peerIsAnother } from '../fencing/order.ts';
@@ -116,6 +117,11 @@ export function peerMessage(state: NodeState, event: EventOf<'message'>): boolea
     endAlarm(state, 'peer-does-not-hear-us');
   }
   readStatus(state, event);
+  if (isShortStatus(event.message)) {
+    // The peer is alive, but none of its reports has arrived complete for a deadtime.
+    peer.fresh = false;
+    return false;
+  }
   // A real Heartbeat sends none: what its messages say is read by the rules beside it.
   if (!isClassic(state)) readReport(state, event);
   return true;

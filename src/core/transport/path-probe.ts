@@ -1,0 +1,97 @@
+/**
+ * Finds links whose MTU is below 1280. Only the receiver can notice that datagrams are missing, so it asks for small ones. The
+ * sender complies at once, and goes back to the usual size when a probe of that size is answered. After an ordinary outage that
+ * takes one round trip.
+ *
+ *   NS_pbsize  size=small: no complete status arrives on this link; size=probe: padded to the usual size; size=fits: the answer
+ *              token: identifies the probe
+ */
+import { type BackOff, pauseAfter } from '../base/back-off.ts';
+import { type LinkId, usPerMs, usPerSecond } from '../base/types.ts';
+import { logLimited } from './accounts.ts';
+import { largeMessages, suspicionUs } from './datagram-size.ts';
+import { wireLimits } from './limits.ts';
+import { type Field, textOf } from './message.ts';
+import type { VerifiedPacket } from './packet-header.ts';
+import type { Attempts, Path } from './path-state.ts';
+import { sendControl, sendKeepalive, sendPadded } from './send.ts';
+import { maySend } from './send-rate.ts';
+import type { PeerState, Turn } from './state.ts';
+
+export const sizeType = 'NS_pbsize';
+
+const probes: BackOff = { firstUs: usPerSecond, longestUs: 600 * usPerSecond, doublesEvery: 1 };
+/** So many unanswered probes on a link that is up are reported. */
+const probesUntilWarning = 5;
+
+/** Called with every scheduled keepalive. */
+export function checkPaths(turn: Turn): void {
+  const { state, nowUs } = turn;
+  const { peer, options } = state;
+  if (peer?.accepted !== true || largeMessages(state) !== 'parts') return;
+  for (const link of options.links) {
+    if (options.serialLinks?.includes(link) === true) continue;
+    const path = pathOf(turn, link);
+    if (nowUs - Math.max(path.completeStatusUs, peer.metUs) >= suspicionUs(state)) askForSmall(turn, peer, link, path);
+    if (path.narrow !== undefined && nowUs >= path.narrow.nextUs) probe(turn, peer, link, path.narrow);
+  }
+}
+
+export function noteCompleteStatus(turn: Turn, link: LinkId): void {
+  if (!turn.state.options.links.includes(link)) return;
+  const path = pathOf(turn, link);
+  path.completeStatusUs = turn.nowUs;
+  path.asking = undefined;
+}
+
+/** Also accepted from a peer that counts as silent: the size of the datagrams may be the reason. */
+export function receiveSizeMessage(turn: Turn, peer: PeerState, { link, message }: VerifiedPacket): void {
+  const { state, nowUs } = turn;
+  if (!state.options.links.includes(link) || largeMessages(state) !== 'parts') return;
+  const path = pathOf(turn, link);
+  const size = textOf(message, 'size');
+  const token = textOf(message, 'token') ?? '';
+  if (size === 'fits' && path.narrow !== undefined && token === tokenOf(path.narrow)) path.narrow = undefined;
+  if (size === 'probe' && token.length <= 20 && maySend(turn, 'answers'))
+    sendControl(turn, sizeType, peer.name, sizeFields('fits', token), [link]);
+  if (size !== 'small' || path.narrow !== undefined || !maySend(turn, 'answers')) return;
+  path.narrow = { sinceUs: nowUs, count: 0, nextUs: nowUs };
+  sendKeepalive(turn);
+  probe(turn, peer, link, path.narrow);
+}
+
+function askForSmall(turn: Turn, peer: PeerState, link: LinkId, path: Path): void {
+  const { state, nowUs } = turn;
+  path.asking ??= { sinceUs: nowUs, count: 0, nextUs: nowUs };
+  if (nowUs < path.asking.nextUs) return;
+  const keepaliveUs = state.options.timing.keepaliveMs * usPerMs;
+  const backOff: BackOff = { firstUs: keepaliveUs / 2, longestUs: 8 * keepaliveUs, doublesEvery: 2 };
+  path.asking.nextUs = nowUs + pauseAfter(++path.asking.count, backOff);
+  sendControl(turn, sizeType, peer.name, [{ name: 'size', value: 'small' }], [link]);
+}
+
+function probe(turn: Turn, peer: PeerState, link: LinkId, narrow: Attempts): void {
+  if (narrow.count === probesUntilWarning && peer.links.get(link)?.up === true) {
+    const fields = { link, node: peer.name, bytes: wireLimits.datagramBytes, small: wireLimits.smallDatagramBytes };
+    logLimited(turn, 'link-drops-large-packets', 'warning', 'link-drops-large-packets', fields);
+  }
+  narrow.nextUs = turn.nowUs + pauseAfter(++narrow.count, probes);
+  sendPadded(turn, sizeType, peer.name, sizeFields('probe', tokenOf(narrow)), link, wireLimits.datagramBytes);
+}
+
+function pathOf({ state, nowUs }: Turn, link: LinkId): Path {
+  let path = state.paths.get(link);
+  if (path === undefined) {
+    path = { narrow: undefined, completeStatusUs: nowUs, asking: undefined };
+    state.paths.set(link, path);
+  }
+  return path;
+}
+
+/** A replayed answer to an earlier series of probes does not match. */
+const tokenOf = ({ sinceUs }: Attempts): string => sinceUs.toString(16);
+
+const sizeFields = (size: string, token: string): Field[] => [
+  { name: 'size', value: size },
+  { name: 'token', value: token },
+];

@@ -1,0 +1,22 @@
+/**
+ * A short status is a status without the report, small enough for one datagram. It shows that the sender is alive and says nothing
+ * about resources, so the loss of a part can delay a report but never makes a node count as dead.
+ */
+import { type Field, type Message, textOf } from './message.ts';
+
+export const shortField: Field = { name: 'pbshort', value: '1' };
+
+/** The transport's own fields, and the small ones that an earlier release expects in every status. */
+// biome-ignore format: one name a line would say no more
+const keptNames: ReadonlySet<string> = new Set([
+  't', 'st', 'dt', 'protocol', 'pbdig', 'pbprot', 'pbalive', 'pbver', 'pbcaps', 'pbto', 'pblife', 'pbsees', 'pbkeys', 'pbinc',
+  'pbold', 'pbread', 'src', 'srcuuid', 'seq', 'hg', 'ts', 'ld', 'ttl',
+]);
+
+export function shortened(fields: readonly Field[]): Field[] {
+  return fields.flatMap((field) =>
+    field.name === 't' ? [field, shortField] : keptNames.has(field.name) ? [field] : [],
+  );
+}
+
+export const isShortStatus = (status: Message): boolean => textOf(status, shortField.name) !== undefined;
