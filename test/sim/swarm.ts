@@ -16,7 +16,8 @@ export function drawPlan(seed: number): Plan {
     withPingNodes(drawSetup(draw, fastShare(seed)), new Draw(seed, 'outside')),
     new Draw(seed, 'monitoring'),
   );
-  const setup = withVersions(withFencing(plain, new Draw(seed, 'fencing')), new Draw(seed, 'versions'));
+  const fenced = withFencing(withMtu(plain, new Draw(seed, 'mtu')), new Draw(seed, 'fencing'));
+  const setup = withVersions(fenced, new Draw(seed, 'versions'));
   const faultsForMs = draw.between(180_000, 600_000);
   const { deadtimeMs } = setup;
   const boot = {
@@ -33,6 +34,9 @@ export function drawPlan(seed: number): Plan {
     ...drawFaults(seed, { setup, together }, faultsForMs, seed < calmSeedsFrom ? 1500 : 8000),
   };
 }
+
+/** The UDP payloads of MTUs of 1500 (IPv4), 1280 (IPv6) and 576 (IPv4). */
+const withMtu = (setup: Setup, draw: Draw): Setup => ({ ...setup, payloadLimit: draw.pick([1472, 1232, 1232, 548]) });
 
 /** The release before refuses a configuration with fence devices. */
 function withVersions(setup: Setup, draw: Draw): Setup {

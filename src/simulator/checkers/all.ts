@@ -13,6 +13,7 @@ import { createOrder } from './s10-order.ts';
 import { createRoles } from './s10-roles.ts';
 import { createGenerations } from './s16-generations.ts';
 import { createBounds } from './s18-bounds.ts';
+import { createTraffic } from './s18-traffic.ts';
 import { createTruth } from './s20-truth.ts';
 import { createHandsOff } from './s21-hands-off.ts';
 import { createSecondOpinion } from './second-opinion.ts';
@@ -37,6 +38,7 @@ export function allCheckers(): readonly Checker[] {
     createChains(),
     createRoles(),
     createBounds(),
+    createTraffic(),
     createTruth(),
     createObservations(),
   ];

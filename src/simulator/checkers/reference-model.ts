@@ -21,9 +21,9 @@ import { decodeReport } from '../../core/node/holdings/report.ts';
 import type { Report } from '../../core/node/holdings/report-state.ts';
 import { guardianWordType } from '../../core/transport/guardian-word.ts';
 import { textOf } from '../../core/transport/message.ts';
-import { openPacket } from '../../core/transport/packet.ts';
-import { readHeader, type VerifiedPacket } from '../../core/transport/packet-header.ts';
+import type { VerifiedPacket } from '../../core/transport/packet-header.ts';
 import type { Daemon } from '../world/daemon.ts';
+import { WholePackets } from './whole-packets.ts';
 
 type Confirmed = Extract<StartEvidence, { kind: 'peerConfirmedStopped' }>;
 type Start = Extract<EngineEffect, { type: 'operation' }>;
@@ -49,6 +49,7 @@ export class ReferenceModel {
   readonly #guardians = new Map<number, { readonly number: number; readonly holds: string }>();
   /** Of each group: the report of ours that first did not offer it any more; Infinity while the last one did. */
   readonly #withdrawnAt = new Map<string, number>();
+  readonly #packets = new WholePackets();
   #highestSent = 0;
   #lease: Lease | undefined;
   /** The newest status of a life that was not on the disk yet: it is taken when that is, without arriving again. */
@@ -229,9 +230,7 @@ export class ReferenceModel {
   }
 
   #read(bytes: Uint8Array): VerifiedPacket | undefined {
-    const { authentication, options } = this.#daemon.engine.transport;
-    const opened = openPacket(bytes, authentication, options.hashes);
-    return opened.ok ? readHeader(options.links[0]!, opened.value) : undefined;
+    return this.#packets.read(this.#daemon.engine.transport, bytes);
   }
 
   #isMeantForUs({ forPairbeat, type }: VerifiedPacket): boolean {

@@ -2,9 +2,8 @@
  * S15 and S17: what was not sent by the peer under a key of the pair, or bears this node's own name, changes nothing and
  * causes nothing but a line in the log. S16: no message acts twice, whatever is played back and whoever was restarted.
  */
-import { openPacket } from '../../core/transport/packet.ts';
-import { readHeader } from '../../core/transport/packet-header.ts';
 import type { Daemon } from '../world/daemon.ts';
+import { WholePackets } from './whole-packets.ts';
 
 /** Called around the step that takes a datagram that somebody has made up. */
 export function expectNoEffect(daemon: Daemon, take: () => void): void {
@@ -45,17 +44,16 @@ const remembered = 20_000;
 
 export class ActedOn {
   readonly #seen = new Set<string>();
+  readonly #packets = new WholePackets();
 
   /** Called around the step that takes any datagram while somebody plays back what he has heard. */
   expectOnce(daemon: Daemon, bytes: Uint8Array, take: () => void): void {
     const { transport } = daemon.engine;
     const { counters } = transport.accounts;
     const before = counters.accepted ?? 0;
-    const opened = openPacket(bytes, transport.authentication, transport.options.hashes);
+    const packet = this.#packets.read(transport, bytes);
     take();
-    if ((counters.accepted ?? 0) === before || !opened.ok) return;
-    const packet = readHeader(transport.options.links[0]!, opened.value);
-    if (packet === undefined) return;
+    if ((counters.accepted ?? 0) === before || packet === undefined) return;
     const name = `${packet.uuid} ${packet.generation} ${packet.sequence}`;
     const { world, disk, name: node } = daemon.machine;
     if (this.#seen.has(name) && !disk.hasForgottenPeer)

@@ -16,6 +16,10 @@ function sizes({ engine: { transport, node } }: Daemon): readonly (readonly [str
     ['log limits', transport.accounts.logged.size, 60],
     ['packet sources', transport.accounts.admission.sources.size, 64],
     ['counters', Object.keys(transport.accounts.counters).length, 40],
+    // The earlier release has none of these three.
+    ['messages waiting to be sent', transport.outbox?.messages.length ?? 0, 256],
+    ['incomplete messages', transport.accounts.parts?.size ?? 0, 32],
+    ['changed attributes', node.attributes.telling?.changes.size ?? 0, 100],
     ['timers', node.timers.armed.size, 30 + 10 * groups],
     ['alarms', node.alarms.size, 20 + 10 * groups],
     ['probes', node.probes.size, 50 * Math.max(1, groups)],

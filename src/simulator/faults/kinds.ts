@@ -1,6 +1,7 @@
 /** Every kind of fault, by the name that lists and tables give it. */
 import { adversary, flapping, sizeLoss } from './adversary.ts';
 import { death, failingDisk, lyingStatus, slowAgents, slowDisk, startFailure, stopFailure } from './agents.ts';
+import { attributeChange } from './attributes.ts';
 import { bitRot, plugPulled } from './disk.ts';
 import { failedStarts } from './failed-starts.ts';
 import type { FaultKind } from './fault.ts';
@@ -64,6 +65,7 @@ const table = {
   upgrade,
   keyRotation,
   wallJump,
+  attributeChange,
 } satisfies Record<string, FaultKind>;
 
 export type FaultName = keyof typeof table;

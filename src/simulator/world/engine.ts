@@ -5,6 +5,7 @@ import type { Engine } from '../../core/engine.ts';
 import type { FencingSettings } from '../../core/node/fencing/settings.ts';
 import type { NodeSettings } from '../../core/node/settings.ts';
 import { guardianCapability } from '../../core/transport/guardian-word.ts';
+import { partsCapability } from '../../core/transport/parts.ts';
 import type { TransportSettings } from '../../core/transport/settings.ts';
 import type { FenceLines } from './fence-devices.ts';
 import type { Machine } from './machine.ts';
@@ -24,7 +25,7 @@ export function createEngine(machine: Machine, generation: number): Engine {
     persistedPeers: machine.disk.peers,
     hashes: world.hashes,
     entropy: `entropy of ${machine.name}, life ${++machine.lives}`,
-    capabilities: machine.version === 'present' ? [guardianCapability] : [],
+    capabilities: machine.version === 'present' ? [guardianCapability, partsCapability] : [],
     wallSeconds: 1_700_000_000,
     loadAverage: '0.00 0.00 0.00 1/1 1',
   });

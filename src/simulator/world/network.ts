@@ -26,6 +26,9 @@ export class SimNetwork {
   readonly paths: readonly [PathFaults[], PathFaults[]];
   readonly #recorded: readonly [Recording[], Recording[]] = [[], []];
   recording = false;
+  /** Every path drops larger datagrams, for the whole run, as long as `hasOneRelease` holds. */
+  readonly payloadLimit: number;
+  #hasOneRelease = true;
   /** Of each direction: what is always drawn, and what only faults draw. */
   readonly #streams: readonly { readonly latency: Draw; readonly draw: Draw }[];
   readonly #recorder: Draw;
@@ -41,10 +44,18 @@ export class SimNetwork {
       draw: new Draw(world.seed, `wire from ${from}`),
     }));
     this.#recorder = new Draw(world.seed, 'recorder');
+    this.payloadLimit = world.setup.payloadLimit ?? Number.POSITIVE_INFINITY;
     // The last one is that of the service network, which no link of the configuration uses.
     const ways = world.setup.links.length + (world.setup.serviceNetwork === true ? 1 : 0);
     const make = () => Array.from({ length: ways }, () => perfectPath());
     this.paths = [make(), make()];
+  }
+
+  /** No earlier release has been installed in this run. It would need IP fragments. */
+  get hasOneRelease(): boolean {
+    const [first, second] = this.#world.machines;
+    this.#hasOneRelease &&= first?.version === 'present' && second?.version === 'present';
+    return this.#hasOneRelease;
   }
 
   transmit(from: number, link: LinkId, bytes: Uint8Array): void {
@@ -55,6 +66,7 @@ export class SimNetwork {
     const path = this.paths[from]![linkIndex]!;
     if (this.recording) this.#record(from, link, bytes);
     if (world.adversary.active) world.adversary.hear(from, link, bytes);
+    if (this.hasOneRelease && bytes.length > this.payloadLimit) return world.count('datagram lost for its size');
     if (path.cut) return;
     if (bytes.length > path.largestBytes) return world.count('datagram lost for its size');
     if (draw.chance(path.loss)) {

@@ -49,6 +49,8 @@ export interface Setup {
   /** Which of the two has the lower uuid: it decides some ties. */
   readonly uuids: readonly [string, string];
   /** One way on the wire while nothing is wrong. */
+  /** The largest UDP payload that the network carries: it drops IP fragments. Absent: any size passes. */
+  readonly payloadLimit?: number;
   readonly latencyUs: number;
   readonly latencyJitterUs: number;
   /** Timers of a real event loop fire a little late. */

@@ -1,0 +1,103 @@
+/**
+ * S18, the part about traffic: the rate of sending is bounded, no exchange of messages goes on without end, requests for
+ * retransmission back off, and no datagram to a peer of this release exceeds what an MTU of 1280 carries.
+ */
+import { usPerMs, usPerSecond } from '../../core/base/types.ts';
+import type { EngineEffect } from '../../core/engine.ts';
+import { textOf } from '../../core/transport/message.ts';
+import type { Daemon } from '../world/daemon.ts';
+import type { World } from '../world/world.ts';
+import type { Checker } from './checker.ts';
+import { WholePackets } from './whole-packets.ts';
+
+/** The numbers are repeated here on purpose, so that a change of the transport's limits is noticed. */
+const datagramBytesMax = 1280 - 40 - 8;
+const windowUs = 2 * usPerSecond;
+/** The bursts and two seconds of all four budgets. */
+const budgetedPerWindow = 850 + 2 * 500;
+/** No simulated configuration needs the whole budget for so long. */
+const stormUs = 3 * usPerSecond;
+const quickRequests = 10;
+const requestsMax = 40;
+
+interface Traffic {
+  windowStartUs: number;
+  transmittedBefore: number;
+  /** The shortest interval that was in force in this window. */
+  keepaliveMs: number;
+  requestsSeen: number;
+  /** By generations and number of the missing message. */
+  readonly requests: Map<string, { readonly count: number; readonly lastUs: number }>;
+}
+
+export function createTraffic(): Checker {
+  const all = new WeakMap<Daemon, Traffic>();
+  return {
+    stepped(world, daemon, _event, effects) {
+      if (effects.length === 0 || daemon.core !== world.coreOf('present') || daemon.ended) return;
+      let traffic = all.get(daemon);
+      if (traffic === undefined) {
+        const windowStartUs = daemon.engine.transport.nowUs;
+        traffic = { windowStartUs, transmittedBefore: 0, keepaliveMs: Infinity, requestsSeen: 0, requests: new Map() };
+        all.set(daemon, traffic);
+      }
+      checkRate(world, daemon, traffic);
+      checkSizes(world, daemon, effects);
+      checkBackOff(world, daemon, traffic, effects);
+    },
+  };
+}
+
+function checkRate(world: World, { engine: { transport }, machine }: Daemon, traffic: Traffic): void {
+  const { nowUs, options, accounts, outbox, ownDeadtime } = transport;
+  if (outbox.delayed !== undefined && outbox.delayed.lastUs - outbox.delayed.sinceUs > stormUs)
+    world.violate('S18', `${machine.name}: a storm: it has been sending as fast as it may for 3 s`);
+  const transmitted = accounts.counters.transmitted ?? 0;
+  if (nowUs - traffic.windowStartUs >= windowUs)
+    Object.assign(traffic, { windowStartUs: nowUs, transmittedBefore: transmitted, keepaliveMs: Infinity });
+  traffic.keepaliveMs = Math.min(traffic.keepaliveMs, options.timing.keepaliveMs, ownDeadtime.deadtimeMs / 3);
+  // A keepalive is a short and a complete status, and for each link a request for small datagrams and a probe.
+  const scheduled = (1 + windowUs / usPerMs / traffic.keepaliveMs) * (2 + 2 * options.links.length);
+  const sent = transmitted - traffic.transmittedBefore;
+  if (sent > scheduled + budgetedPerWindow) world.violate('S18', `${machine.name}: ${sent} messages within 2 s`);
+}
+
+function checkSizes(world: World, { engine: { transport }, machine }: Daemon, effects: readonly EngineEffect[]): void {
+  for (const effect of effects) {
+    if (effect.type !== 'transmit' || effect.bytes.length <= datagramBytesMax) continue;
+    const { peer, nowUs, startedUs, options } = transport;
+    const mayBeOlder = peer?.readsParts === undefined && nowUs - startedUs >= options.timing.initdeadMs * usPerMs;
+    if (!mayBeOlder && world.network.hasOneRelease)
+      world.violate('S18', `${machine.name}: a datagram of ${effect.bytes.length} bytes, at most ${datagramBytesMax}`);
+  }
+}
+
+function checkBackOff(world: World, daemon: Daemon, traffic: Traffic, effects: readonly EngineEffect[]): void {
+  const { transport } = daemon.engine;
+  const requested = transport.accounts.counters['retransmit-requests'] ?? 0;
+  if (requested === traffic.requestsSeen) return;
+  traffic.requestsSeen = requested;
+  const packets = new WholePackets();
+  for (const effect of effects) {
+    if (effect.type !== 'transmit' || effect.link !== transport.options.links[0]) continue;
+    const packet = packets.read(transport, effect.bytes);
+    if (packet?.type !== 'NS_rexmit') continue;
+    const [first, last] = [Number(textOf(packet.message, 'firstseq')), Number(textOf(packet.message, 'lastseq'))];
+    for (let number = first; number <= last; number++) noteRequest(world, daemon, traffic, number);
+  }
+}
+
+function noteRequest(
+  world: World,
+  { engine: { transport }, machine }: Daemon,
+  { requests }: Traffic,
+  number: number,
+): void {
+  const key = `${transport.generation} ${transport.peer?.generation} ${number}`;
+  const { count, lastUs } = requests.get(key) ?? { count: 0, lastUs: -Infinity };
+  const pauseMs = (transport.nowUs - lastUs) / usPerMs;
+  if (count >= requestsMax || pauseMs < (count > quickRequests ? 100 : 50))
+    world.violate('S18', `${machine.name}: request ${count + 1} for message ${number} comes after ${pauseMs} ms`);
+  requests.set(key, { count: count + 1, lastUs: transport.nowUs });
+  if (requests.size > 1000) requests.delete(requests.keys().next().value!);
+}

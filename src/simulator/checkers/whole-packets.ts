@@ -1,0 +1,33 @@
+/** Reads datagrams for a checker, and joins parts without using the daemon's reassembly. */
+import { ByteBuilder } from '../../core/transport/bytes.ts';
+import { bytesOf, textOf } from '../../core/transport/message.ts';
+import { decodeNetstring } from '../../core/transport/netstring.ts';
+import { openPacket } from '../../core/transport/packet.ts';
+import { readHeader, type VerifiedPacket } from '../../core/transport/packet-header.ts';
+import { partType } from '../../core/transport/parts.ts';
+import type { TransportState } from '../../core/transport/state.ts';
+
+const messagesMax = 1000;
+
+export class WholePackets {
+  readonly #parts = new Map<string, Map<number, Uint8Array>>();
+
+  /** A part stands for its message as soon as all parts have been seen, and does so again whenever it is repeated. */
+  read({ authentication, options }: TransportState, bytes: Uint8Array): VerifiedPacket | undefined {
+    const opened = openPacket(bytes, authentication, options.hashes);
+    const link = options.links[0]!;
+    const packet = opened.ok ? readHeader(link, opened.value) : undefined;
+    if (packet?.type !== partType) return packet;
+    const [digest, index, count] = (textOf(packet.message, 'pbpart') ?? '').split(' ');
+    const key = `${digest} ${count}`;
+    const parts = this.#parts.get(key) ?? new Map<number, Uint8Array>();
+    this.#parts.set(key, parts.set(Number(index), bytesOf(packet.message, 'data') ?? new Uint8Array()));
+    if (this.#parts.size > messagesMax) this.#parts.delete(this.#parts.keys().next().value!);
+    if (parts.size < Number(count)) return undefined;
+    const joined = new ByteBuilder();
+    for (let at = 0; at < parts.size; at++) joined.raw(parts.get(at)!);
+    const body = joined.finish();
+    const message = decodeNetstring(body, body.length);
+    return message.ok ? readHeader(link, { message: message.value, keyIndex: packet.keyIndex }) : undefined;
+  }
+}
