@@ -15,6 +15,7 @@ import type { NodeEffect } from './effects.ts';
 import { createFencing, type FencingState } from './fencing/fencing-state.ts';
 import type { FormerGroup, GroupState, Handover, PendingTakeover } from './groups/group-state.ts';
 import { createGroup } from './groups/group-state.ts';
+import type { StandbyRequest } from './groups/vocabulary.ts';
 import { handoverMachine } from './haresources/handover-machine.ts';
 import type { Holding } from './holdings/holding.ts';
 import type { Report, ReportStage } from './holdings/report-state.ts';
@@ -61,6 +62,8 @@ export interface NodeState {
   handoverPhase: StoredSnapshot<undefined>;
   handover: Handover | undefined;
   pendingTakeover: PendingTakeover | undefined;
+  /** Waits for a real Heartbeat (haresources/heartbeat3/deferred-standby.ts). */
+  deferredStandby?: { readonly request: StandbyRequest; readonly untilUs: Microseconds } | undefined;
   readonly questions: ClientQuestions;
   reportVersion: number;
   /** The report as last said, without version and acknowledgement, and the text that it was compared by. */

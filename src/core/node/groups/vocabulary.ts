@@ -11,3 +11,10 @@ export interface UnmanagedGroup extends Unmanaged {
 }
 
 export type StandbyScope = 'all' | 'local' | 'foreign';
+
+/** A request to give groups to the peer. `requestId` is that of the operator's command, if one waits for the result. */
+export interface StandbyRequest {
+  readonly scope: StandbyScope;
+  readonly requestId: number | undefined;
+  readonly only: readonly string[] | undefined;
+}

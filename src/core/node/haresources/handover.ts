@@ -23,7 +23,9 @@ import { isClassic, type NodeState, stageOf } from '../state.ts';
 import { holdsEmptyClass } from './claim.ts';
 import { mayFailBack, noteFetched } from './going-home.ts';
 import { type HandoverEvent, handoverMachine } from './handover-machine.ts';
+import { armAskAgain, askGiveUpUs, goesOnAsking, warnOfIgnoredRequest } from './handover-retry.ts';
 import { askedGroups, cannotNarrow, groupsInScope } from './handover-scope.ts';
+import { deferStandby, resumeStandby, takeRequest } from './heartbeat3/deferred-standby.ts';
 import {
   cannotGive,
   canTake,
@@ -31,18 +33,12 @@ import {
   givenByPeer,
   groupsToGive,
   groupsToTake,
-  isEmptyScope,
   noteHanded,
   noteTakingEnded,
   takenByPeer,
 } from './heartbeat3/handover.ts';
-import { noteUnfinished, sayDoneForNothing, settleUnfinished } from './heartbeat3/unfinished.ts';
+import { noteUnfinished, settleUnfinished } from './heartbeat3/unfinished.ts';
 
-/** How often `me` is said again while nobody answers, and after how long we give up: 10 s, as Heartbeat. */
-const askAgainUs = 200 * usPerMs;
-const askGiveUpUs = 10 * usPerSecond;
-/** For so long a real Heartbeat that does not answer is asked again. */
-const ignoredUs = 60 * usPerSecond;
 /** Scripts may take long; heartbeat allows an hour as well. */
 const handingGiveUpUs = 3600 * usPerSecond;
 
@@ -59,6 +55,7 @@ export function askStandby(
   requestId: number | undefined,
   only?: readonly string[],
 ): void {
+  if (reason === 'standby' && deferStandby(state, { scope, requestId, only })) return;
   const problem = cannotNarrow(state, scope, only) ?? cannotHandOver(state, scope, only);
   if (problem !== undefined) {
     if (requestId !== undefined) state.effects.push({ type: 'reply', requestId, ok: false, problem, final: true });
@@ -78,8 +75,7 @@ export function askStandby(
     return peerAgrees(state);
   }
   sayAsk(state, 'me');
-  // A real Heartbeat counts a second `me` as a second request; it asks for what it misses.
-  if (!isClassic(state)) arm(state.timers, 'handover again', state.nowUs + askAgainUs);
+  armAskAgain(state);
   arm(state.timers, 'handover limit', state.nowUs + askGiveUpUs);
 }
 
@@ -96,34 +92,18 @@ export function handoverMessage(state: NodeState, event: MessageEvent): void {
 
 export function handoverTimer(state: NodeState, name: string): void {
   if (name === 'handover again' && state.handoverPhase.value === 'asking') {
+    if (isClassic(state)) warnOfIgnoredRequest(state);
     sayAsk(state, 'me');
-    arm(state.timers, 'handover again', state.nowUs + askAgainUs);
+    armAskAgain(state);
   }
-  if (name === 'handover limit' && isClassic(state) && isAskedAgain(state)) return;
+  if (name === 'handover limit' && isClassic(state) && goesOnAsking(state)) return;
   if (name === 'handover limit')
     finish(state, { type: 'timeout' }, { code: 'handover-timeout', fields: { peer: state.options.peer } });
 }
 
-/**
- * A real Heartbeat does not refuse: it ignores what comes while it is busy with something else, or waits for a `done` that
- * an earlier life of ours never said. So it is asked again, for a minute.
- */
-function isAskedAgain(state: NodeState): boolean {
-  const { handover } = state;
-  const limitUs = (handover?.startedUs ?? 0) + ignoredUs;
-  if (handover === undefined || state.handoverPhase.value !== 'asking' || state.nowUs >= limitUs) return false;
-  if (state.nowUs < handover.startedUs + 2 * askGiveUpUs) {
-    const fields = { peer: state.options.peer, scope: handover.scope, forMs: ignoredUs / usPerMs };
-    state.effects.push({ type: 'log', level: 'warning', message: { code: 'handover-ignored', fields } });
-  }
-  sayDoneForNothing(state);
-  sayAsk(state, 'me');
-  arm(state.timers, 'handover limit', state.nowUs + askGiveUpUs);
-  return true;
-}
-
 /** Called after every event: has the handshake come to its next phase? */
 export function settleHandover(state: NodeState): void {
+  resumeStandby(state, ({ scope, requestId, only }) => askStandby(state, scope, 'standby', requestId, only));
   const { handover } = state;
   if (handover === undefined) return settleUnfinished(state);
   if (state.peer.presence !== 'up' || !state.peer.fresh) {
@@ -193,9 +173,11 @@ function peerAsks(state: NodeState, event: MessageEvent, named: readonly string[
     : Number.parseInt(textOf(event.message, 'pbto') ?? '0', 16) === state.generation;
   const peerFirst = isClassic(state) || compareText(state.options.self, state.options.peer) > 0;
   const crossing = state.handoverPhase.value === 'asking' && peerFirst;
+  // Nothing moves in the peer's handover, so an operator's request follows it and does not fail.
+  const postponed = crossing && fresh && keys.length === 0 && isClassic(state) ? takeRequest(state) : undefined;
   if (crossing) finish(state, { type: 'refused' }, { code: 'peer-asked-first', fields: { peer: state.options.peer } });
   if (state.handoverPhase.value === 'asking' || state.handoverPhase.value === 'releasing') return;
-  const something = keys.length > 0 || (isClassic(state) && isEmptyScope(state, scope));
+  const something = keys.length > 0 || isClassic(state);
   const willing = fresh && stageOf(state) === 'member' && state.hostReady && something;
   if (willing && state.handoverPhase.value === 'idle') {
     state.handover = { reason: 'peer', scope, keys, requestId: undefined, startedUs: state.nowUs, moving: false };
@@ -204,6 +186,7 @@ function peerAsks(state: NodeState, event: MessageEvent, named: readonly string[
     recordRequest(state, 'standby', state.options.peer, state.options.self);
     arm(state.timers, 'handover limit', state.nowUs + askGiveUpUs);
   }
+  if (postponed !== undefined) askStandby(state, postponed.scope, 'standby', postponed.requestId);
   if (willing || !isClassic(state)) return sayAsk(state, willing ? 'other' : 'no');
   // It keeps everything when nobody answers.
   const fields = { peer: state.options.peer, scope };

@@ -49,20 +49,13 @@ export function cannotGive(state: NodeState, scope: StandbyScope): Problem | und
   return holds || empty ? undefined : { code: 'nothing-to-give', fields };
 }
 
-/** A peer that asks is answered only if all that it would give can be started here; else it keeps everything. */
+/**
+ * A peer that asks is answered only if all that it would give can be started here; else it keeps everything. It is also answered if the
+ * scope is empty or already runs here. Then only its accounting moves, but without an answer it ignores all requests for 10 s.
+ */
 export function canTake(state: NodeState, scope: StandbyScope): boolean {
   if (stageOf(state) !== 'member' || !state.hostReady || !state.peer.fresh || isTakingOver(state)) return false;
-  if (isEmptyScope(state, scope)) return true;
-  const groups = groupsToTake(state, scope);
-  return groups.length > 0 && groups.every((group) => group.letter === '-' || group.letter === 'o');
-}
-
-/**
- * haresources has nothing of the classes that the peer would give: only its accounting moves, and for that it wants the
- * whole handshake all the same.
- */
-export function isEmptyScope(state: NodeState, scope: StandbyScope): boolean {
-  return groupsOf(state, classesInScope(scope, 'peer')).length === 0;
+  return groupsToTake(state, scope).every((group) => group.letter === '-' || group.letter === 'o');
 }
 
 /** As taker: the peer has said that it is done with giving all of the scope. */

@@ -1,0 +1,37 @@
+/**
+ * Repeats a handover request that the peer has not answered. A real Heartbeat never refuses a request: it ignores one that comes while
+ * it is busy with another handover, or while it waits for a `done` that an earlier daemon of this node never sent.
+ */
+
+import { arm } from '../../base/timers.ts';
+import { usPerMs, usPerSecond } from '../../base/types.ts';
+import { isClassic, type NodeState } from '../state.ts';
+import { sayDoneForNothing } from './heartbeat3/unfinished.ts';
+
+/** A request that has no answer after this time has failed, as in Heartbeat. */
+export const askGiveUpUs = 10 * usPerSecond;
+const askAgainUs = 200 * usPerMs;
+/** A real Heartbeat counts each repetition as a new request, and asks for lost messages itself. */
+const askHeartbeatAgainUs = 2 * usPerSecond;
+const askHeartbeatForUs = 60 * usPerSecond;
+
+export function armAskAgain(state: NodeState): void {
+  arm(state.timers, 'handover again', state.nowUs + (isClassic(state) ? askHeartbeatAgainUs : askAgainUs));
+}
+
+/** Called before each repetition to a real Heartbeat; logs the first one. */
+export function warnOfIgnoredRequest({ handover, nowUs, options, effects }: NodeState): void {
+  if (handover === undefined || nowUs >= handover.startedUs + 2 * askHeartbeatAgainUs) return;
+  const fields = { peer: options.peer, scope: handover.scope, forMs: askHeartbeatForUs / usPerMs };
+  effects.push({ type: 'log', level: 'warning', message: { code: 'handover-ignored', fields } });
+}
+
+/** Called when a request to a real Heartbeat times out. Returns true if it gets more time. */
+export function goesOnAsking(state: NodeState): boolean {
+  const { handover, nowUs } = state;
+  if (handover === undefined || state.handoverPhase.value !== 'asking') return false;
+  if (nowUs >= handover.startedUs + askHeartbeatForUs) return false;
+  sayDoneForNothing(state);
+  arm(state.timers, 'handover limit', nowUs + askGiveUpUs);
+  return true;
+}

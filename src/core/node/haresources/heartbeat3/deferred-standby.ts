@@ -1,0 +1,43 @@
+/**
+ * Holds back an operator's handover request while a real Heartbeat hands over resources that already run here. Its ipfail does that a
+ * few seconds after every join. Nothing moves in such a handover, so it is no reason to refuse the operator, but Heartbeat ignores
+ * other requests until it is over.
+ */
+
+import { arm } from '../../../base/timers.ts';
+import { usPerSecond } from '../../../base/types.ts';
+import type { StandbyRequest } from '../../groups/vocabulary.ts';
+import { isClassic, type NodeState } from '../../state.ts';
+
+/** After this time the request is tried whatever Heartbeat does, and is refused if Heartbeat is still busy. */
+const deferUs = 15 * usPerSecond;
+
+/** Returns true if the request has been put aside. */
+export function deferStandby(state: NodeState, request: StandbyRequest): boolean {
+  const { handover } = state;
+  const movesNothing = isClassic(state) && handover?.reason === 'peer' && handover.keys.length === 0;
+  if (!movesNothing || state.deferredStandby !== undefined) return false;
+  state.deferredStandby = { request, untilUs: state.nowUs + deferUs };
+  arm(state.timers, 'deferred standby', state.deferredStandby.untilUs);
+  const { requestId } = request;
+  if (requestId !== undefined) state.effects.push({ type: 'reply', requestId, ok: true, final: false });
+  return true;
+}
+
+/** Calls `ask` once the request is due. The request still counts as deferred during that call, so it is not deferred again. */
+export function resumeStandby(state: NodeState, ask: (request: StandbyRequest) => void): void {
+  const { deferredStandby, handover, peer } = state;
+  if (deferredStandby === undefined) return;
+  const isBusy = handover !== undefined || (peer.presence === 'up' && peer.report?.stage === 'joining');
+  if (isBusy && state.nowUs < deferredStandby.untilUs) return;
+  ask(deferredStandby.request);
+  state.deferredStandby = undefined;
+}
+
+/** Takes an operator's request out of the handover that is under way, so that the end of that handover does not answer it. */
+export function takeRequest(state: NodeState): StandbyRequest | undefined {
+  const { handover } = state;
+  if (handover?.reason !== 'standby') return undefined;
+  state.handover = { ...handover, requestId: undefined };
+  return { scope: handover.scope, requestId: handover.requestId, only: undefined };
+}
