@@ -15,6 +15,7 @@ import type { Journal } from '../io/journal/journal.ts';
 import type { AgentHost, AgentHostHandlers } from '../ports/agents.ts';
 import type { Clock } from '../ports/clock.ts';
 import { createDaemonAlarms, type DaemonAlarm } from './daemon-alarms.ts';
+import { type PriorityParts, takePriority } from './priority.ts';
 import type { RunRecord } from './run-record.ts';
 import { createDaemonServices } from './services.ts';
 import { createSupervision } from './supervision.ts';
@@ -22,6 +23,8 @@ import { createSupervision } from './supervision.ts';
 export interface MachineCare {
   /** For the agent host's words about programs and watchdog. */
   readonly handlers: Required<Pick<AgentHostHandlers, 'services' | 'watchdog'>>;
+  /** Leaves the priority of the start for the configured one. */
+  takePriority(hostPid: () => number): void;
   keepaliveSent(): void;
   /** An operator's cleanup. */
   retry(): void;
@@ -34,7 +37,7 @@ export interface MachineCare {
   };
 }
 
-export interface MachineCareParts {
+export interface MachineCareParts extends PriorityParts {
   readonly configuration: Configuration;
   readonly engine: Engine;
   readonly host: Pick<AgentHost, 'runServices' | 'retryServices'>;
@@ -67,6 +70,7 @@ export function createMachineCare(parts: MachineCareParts): MachineCare {
         alarms.keep('watchdog-will-reset', troubled('condemned'));
       },
     },
+    takePriority: (hostPid) => takePriority(parts, alarms, hostPid),
     keepaliveSent() {
       if (stageOf(engine.node) === 'member') services.begin(configuration.services);
       supervision.progress();

@@ -8,14 +8,13 @@ import type { Configuration } from '../core/config/configuration.ts';
 import type { Engine, EngineEvent } from '../core/engine.ts';
 import { hasClient } from '../core/node/client-questions.ts';
 import { peerStatus } from '../core/node/cluster-events.ts';
+import { isHostThere } from '../io/agent-host/host-launch.ts';
 import type { Journal } from '../io/journal/journal.ts';
 import type { Logger } from '../io/log/logger.ts';
 import { endProcess } from '../io/system/end-process.ts';
 import { readLoadAverage } from '../io/system/load.ts';
-import { notifyServiceManager } from '../io/system/notify.ts';
+import { notifyServiceManager, withoutStartTimeout } from '../io/system/notify.ts';
 import { peerCredentials } from '../io/system/peer-credentials.ts';
-import { setRealtime } from '../io/system/realtime.ts';
-import { slowDown } from '../io/system/start-priority.ts';
 import type { AgentHost, AgentHostHandlers, HostHello } from '../ports/agents.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Network } from '../ports/network.ts';
@@ -163,14 +162,16 @@ export class RunningNode {
   async bringUp(): Promise<Result<void>> {
     process.on('uncaughtException', (error) => this.#fault(error));
     process.on('unhandledRejection', (error) => this.#fault(error));
-    // The host is a process that takes its time to start: everything else is done meanwhile.
-    const connecting = this.#connectHost();
+    // A new host takes its time to start, so everything else is done meanwhile. A running one is greeted only when the sockets
+    // are open: the guardian of an earlier release stops reporting to the peer at the hello, even if this start then fails.
+    let connecting = isHostThere(this.#parts.directories.runDir) ? undefined : this.#connectHost();
     const opened = await this.#openLinks();
     if (!opened.ok) return this.#giveUp(opened, connecting);
     this.#openPing();
     const served = await this.#serveTools();
     if (!served.ok) return this.#giveUp(served, connecting);
     this.#control = served.value;
+    connecting ??= this.#connectHost();
     // What is heavy is done before this process may starve others: the kernel stops a real-time thread that runs for
     // most of a second, longer than a short deadtime lasts. A daemon that has to adopt in time goes on with it afterwards.
     const preparation = prepare(this.#parts.configuration, this.#parts.log);
@@ -179,7 +180,7 @@ export class RunningNode {
     this.#hearSignals();
     if (connected.value.adopted) preparation.goOnBeside();
     else await Promise.all([preparation.done, this.#startStop.run('pre-start')]);
-    this.#becomeRealtime();
+    this.#care.takePriority(() => this.#hostPid);
     // The peer goes on counting by what it was told before a restart, until a keepalive says otherwise.
     const promisedMs = connected.value.promisedDeadtimeMs ?? 0;
     const isLonger = promisedMs > this.#parts.configuration.timing.deadtimeMs;
@@ -203,15 +204,6 @@ export class RunningNode {
   #feedChange(event: EngineEvent): void {
     this.#driver.feed(event);
     if (event.event.type === 'reconfigure') setImmediate(() => this.#networkEvents.reconsider());
-  }
-
-  #becomeRealtime(): void {
-    const { realtime } = this.#parts.configuration;
-    if (!realtime.enabled) return slowDown();
-    const done = setRealtime(realtime.priority);
-    if (done.ok) return;
-    this.#parts.log.write('warning', done.problem);
-    slowDown();
   }
 
   async #openLinks(): Promise<Result<void>> {
@@ -247,7 +239,7 @@ export class RunningNode {
   }
 
   /** Nothing is left that keeps this process from ending, or a host that holds nothing. */
-  async #giveUp<Failed extends Result<never>>(failed: Failed, connecting: Promise<unknown>): Promise<Failed> {
+  async #giveUp<Failed extends Result<never>>(failed: Failed, connecting?: Promise<unknown>): Promise<Failed> {
     this.#driver.close();
     this.#parts.network.close();
     this.#parts.ping.close();
@@ -270,7 +262,7 @@ export class RunningNode {
       saveLog: () => log.save(),
     };
     try {
-      const hello = await host.connect(guardianTerms(configuration), handlers);
+      const hello = await withoutStartTimeout(host.connect(guardianTerms(configuration), handlers));
       this.#hostPid = hello.hostPid;
       return success(hello);
     } catch (error) {

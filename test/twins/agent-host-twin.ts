@@ -207,7 +207,7 @@ export function createAgentHostTwin(time: VirtualTime): AgentHostTwin {
     for (const flight of flights) flight.cancel();
     host.flights.clear();
     host.lanes.clear();
-    for (const operation of killed) answer(operation, 'failed', time.nowUs(), { reason: 'stopped by the guardian' });
+    for (const operation of killed) answer(operation, 'unknown', time.nowUs(), { reason: 'stopped by the guardian' });
   };
 
   const newHost = (entries: readonly InventoryEntry[]): TwinHost => {

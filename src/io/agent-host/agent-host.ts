@@ -23,11 +23,13 @@ import type {
 import type { Log } from '../../ports/log.ts';
 import type { AgentCall } from '../../ports/planner.ts';
 import { createNetworkTools } from '../netlink/network-tools.ts';
+import { createBackoff } from '../system/backoff.ts';
 import { createClock } from '../system/clock.ts';
 import { createFenceCalls } from './fencing/fence-calls.ts';
 import { createFencer, daemonMarker, reapFencing } from './fencing/fencer.ts';
+import { connectHost } from './host-connect.ts';
 import { hostFiles } from './host-files.ts';
-import { builtHostEntry, killHost, launchHost, reachHost, recordedHost } from './host-launch.ts';
+import { builtHostEntry, killHost, recordedHost } from './host-launch.ts';
 import { type HostLine, openHostLine } from './host-line.ts';
 import type { HostSettings } from './host-messages.ts';
 import { createOwnRunner } from './own-runner.ts';
@@ -55,14 +57,14 @@ export interface AgentHostOptions {
   readonly hostEntry?: string;
 }
 
-const launchPatienceMs = 10_000;
-/** Within that time: a second one in the place of one that did not greet. */
-const launchesMax = 2;
-const reachPollMs = 5;
 /** Answers of the host to a release come within a millisecond; then this process's own release counts. */
 const releasePatienceMs = 50;
-const relaunchFirstMs = 20;
-const relaunchLongestMs = 5000;
+/** The pause before a lost host is replaced. The first replacements are immediate, because nothing is guarded meanwhile. */
+const relaunchPauseMs = { none: 0, first: 250, most: 10_000, free: 3, quietMs: 30_000 };
+/** The factor on the limits for a hang. It grows when hosts hang repeatedly, in case the limits are too short for this machine. */
+const hangPatience = { none: 1, first: 2, most: 4, quietMs: 300_000 };
+/** A host that stays slow is reported again after this time. */
+const slowReportUs = 60_000_000;
 
 export function createAgentHost(initial: AgentHostOptions): AgentHost {
   let options = initial;
@@ -101,6 +103,16 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   });
   let services: readonly ServiceConfiguration[] | undefined;
   let dismissed = false;
+  const relaunchPause = createBackoff(relaunchPauseMs);
+  const patience = createBackoff(hangPatience);
+  let slowReportedUs = Number.NEGATIVE_INFINITY;
+  const reportSlow = (): void => {
+    if (clock.nowUs() - slowReportedUs < slowReportUs) return;
+    slowReportedUs = clock.nowUs();
+    options.log.write('warning', { code: 'host-slow', fields: {} });
+  };
+  /** The starts and announcements that were sent to the host. Answered ones are removed when the next is added. */
+  let starts: readonly Operation[] = [];
   let voice: HostVoice | undefined;
   /** Hooks whose end somebody waits for. */
   const hooks = new Map<number, () => void>();
@@ -118,31 +130,29 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   /** Reaches a host, starting one if none is there, and introduces this daemon. */
   const open = async (terms: GuardianTerms, handlers: AgentHostHandlers): Promise<HostHello> => {
     mkdirSync(options.runDir, { recursive: true });
-    const until = clock.nowUs() + launchPatienceMs * 1000;
-    let launchFailure: string | undefined;
-    let launches = 0;
-    for (let launched = false; clock.nowUs() < until && launchFailure === undefined; ) {
-      const socket = await reachHost(files);
-      if (socket !== undefined) {
-        const opened = openHostLine(socket, terms, settingsOf(options), clock, lineHandlers(handlers), voice);
+    return connectHost<HostHello>({
+      entry: options.hostEntry ?? builtHostEntry,
+      runDir: options.runDir,
+      files,
+      patience: patience.value,
+      hung: patience.setback,
+      slow: reportSlow,
+      async greet(socket) {
+        const settings = settingsOf(options);
+        const opened = openHostLine(socket, terms, settings, patience.value(), lineHandlers(handlers), voice);
+        const [sentOptions, sentVoice] = [options, voice];
         const hello = await opened.hello;
-        if (hello !== undefined && opened.isOpen()) {
-          line = opened;
-          served = processRecord(hello.hostPid);
-          return hello;
-        }
-        // It listens and does not answer: it hangs, or belongs to a version that speaks otherwise.
-        if (killHost(recordedHost(files)) && launches < launchesMax) launched = false;
-      } else if (!launched) {
-        launched = true;
-        launches += 1;
-        launchHost(options.hostEntry ?? builtHostEntry, options.runDir, files, (reason) => {
-          launchFailure = reason;
-        });
-      }
-      await delay(reachPollMs);
-    }
-    throw new Error(`the agent host does not start: ${launchFailure ?? `see ${files.log}`}`);
+        if (typeof hello !== 'object') return hello;
+        if (!opened.isOpen()) return 'closed';
+        line = opened;
+        served = processRecord(hello.hostPid);
+        // The configuration or the incarnation may have changed while a slow host was waited for.
+        if (connected !== undefined && (options !== sentOptions || connected.terms !== terms))
+          line.send({ type: 'terms', terms: connected.terms, settings: settingsOf(options) });
+        if (voice !== undefined && voice !== sentVoice) line.send({ type: 'voice', voice });
+        return hello;
+      },
+    });
   };
 
   /** Before this daemon has made any attempt: all that run are of one that is gone. */
@@ -164,6 +174,8 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     log: (level: Parameters<Log['write']>[0], message: Parameters<Log['write']>[1]) =>
       options.log.write(level, message),
     hookEnded,
+    slow: reportSlow,
+    hung: patience.setback,
     fenced: fences.answered,
     fenceDeviceProbed: (result: Parameters<NonNullable<AgentHostHandlers['fenceDeviceProbed']>>[0]) =>
       handlers.fenceDeviceProbed?.(result),
@@ -190,7 +202,10 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     killHost(served);
     pending.answerAll('unknown', reason);
     handlers.lost(reason);
-    for (let waitMs = relaunchFirstMs; !dismissed; waitMs = Math.min(relaunchLongestMs, waitMs * 2)) {
+    while (!dismissed) {
+      relaunchPause.setback();
+      if (relaunchPause.value() > 0) await delay(relaunchPause.value());
+      if (dismissed) return;
       try {
         const hello = await open(connected.terms, handlers);
         sayServices();
@@ -198,7 +213,6 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
         return;
       } catch (error) {
         options.log.write('error', { code: 'host-start-failed', fields: { reason: String(error) } });
-        await delay(waitMs);
       }
     }
   };
@@ -211,6 +225,8 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
       return hello;
     },
     run(operation) {
+      if (operation.action === 'start' || operation.action === 'announce')
+        starts = [...starts.filter(pending.has), operation];
       pending.add(operation);
       if (line === undefined)
         setImmediate(() => pending.answerOne(operation, 'unknown', 'the agent host is being restarted'));
@@ -289,8 +305,11 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     if (line !== undefined) await delay(releasePatienceMs);
     const unanswered = outcomes.filter(({ operation }) => pending.has(operation));
     if (unanswered.length === 0) return;
-    // A host that does not answer may still have a start before it: it must not wake up and carry it out.
-    if (line !== undefined) killHost(served);
+    // A slow host is left alive, unless it could still bring one of these addresses up, or only it can release one.
+    const isAtRisk = (release: Operation): boolean =>
+      isLeftToHost(release) ||
+      starts.some((start) => pending.has(start) && start.resource.written === release.resource.written);
+    if (line !== undefined && unanswered.some(({ operation }) => isAtRisk(operation))) killHost(served);
     for (const { operation } of unanswered) {
       const { gone: _, ...result } = await own.run(operation, true);
       pending.answer({ id: operation.id, ...result, startedUs, finishedUs: clock.nowUs() });

@@ -7,6 +7,7 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createOutput, type Output } from './agent-output.ts';
+import { drain } from './drain.ts';
 import { allProcesses, signal } from './process-identity.ts';
 
 export interface AgentCommand {
@@ -89,7 +90,11 @@ function supervise(child: ChildProcess, pid: number, output: Output, command: Ag
     const killAfterMs = first === 'SIGKILL' ? 0 : (command.killAfterMs ?? defaultKillAfterMs);
     endProcessGroup(pid, killAfterMs, () => resolveEnd({ kind: 'timeout', ...texts(output) }));
   };
-  const timer = setTimeout(() => endGroup('SIGTERM'), command.timeoutMs);
+  const expire = (): void => {
+    if (child.exitCode === null && child.signalCode === null) endGroup('SIGTERM');
+  };
+  // After a stall of this process the timer runs before the exit of an agent is noticed that has finished in time.
+  const timer = setTimeout(() => drain(quietTurns, expire), command.timeoutMs);
   child.once('exit', (exitCode, signalName) => {
     clearTimeout(timer);
     if (ending) return;

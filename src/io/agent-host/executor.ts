@@ -155,7 +155,9 @@ export function createExecutor(system: ExecutorSystem): Executor {
         system.inventory.processStarted(operation, token, { pid, startTime });
       };
       current.script = runScript(operation, system.settings(), token, proven, started, changed);
-      return withoutAgent(current, await current.script.result);
+      const result = withoutAgent(current, await current.script.result);
+      const wasKilled = current.cancelled === byGuardian && result.outcome === 'timeout';
+      return wasKilled ? { ...result, ...notRun(operation, byGuardian) } : result;
     } finally {
       endTurn();
     }
@@ -243,8 +245,9 @@ function refusal(clock: Clock, operation: Operation, reason: string): OperationR
   return { id: operation.id, ...notRun(operation, reason), startedUs: nowUs, finishedUs: nowUs };
 }
 
+/** An operation that the guardian has ended is `unknown`: it is no failure of the resource, and must not be counted as one. */
 function notRun(operation: Operation, reason: string): Pick<OperationResult, 'outcome' | 'reason'> {
-  return { outcome: operation.action === 'status' ? 'unknown' : 'failed', reason };
+  return { outcome: operation.action === 'status' || reason === byGuardian ? 'unknown' : 'failed', reason };
 }
 
 /** A fault in one operation is that operation's failure: everything else here must go on, above all releases. */

@@ -7,7 +7,7 @@ import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { appendingFlags, readPlainFile } from '../files/plain-file.ts';
-import { peerCredentials } from '../system/peer-credentials.ts';
+import { credentialsOf } from '../system/peer-credentials.ts';
 import { productFile } from '../system/product-files.ts';
 import { hurry } from '../system/start-priority.ts';
 import { type HostFiles, hostFiles } from './host-files.ts';
@@ -32,7 +32,13 @@ const nodeFlags = [
 /** The built file, also when this runs from source (tests): Node 20 cannot start a child from TypeScript. */
 export const builtHostEntry = productFile('dist/bin/agent-host.js');
 
-export function launchHost(entry: string, runDir: string, files: HostFiles, failed: (reason: string) => void): void {
+/** Returns the process ID. `ended` is called when the process cannot be started or has ended. */
+export function launchHost(
+  entry: string,
+  runDir: string,
+  files: HostFiles,
+  ended: (reason: string) => void,
+): number | undefined {
   const log = openLog(files.log);
   try {
     const child = spawn(process.execPath, [...nodeFlags, entry, runDir], {
@@ -41,9 +47,11 @@ export function launchHost(entry: string, runDir: string, files: HostFiles, fail
       detached: true,
       stdio: ['ignore', log ?? 'ignore', log ?? 'ignore'],
     });
-    child.once('error', (error) => failed(error.message));
+    child.once('error', (error) => ended(error.message));
+    child.once('exit', (code, signalName) => ended(`it ended with ${signalName ?? `exit code ${code}`}`));
     if (child.pid !== undefined) hurry(child.pid);
     child.unref();
+    return child.pid;
   } finally {
     if (log !== undefined) closeSync(log);
   }
@@ -73,8 +81,7 @@ export function reachHost(files: HostFiles): Promise<Socket | undefined> {
 
 /** Agents run as whoever answers here: only root, or the user of this daemon, may. Unknown where the kernel does not say. */
 function isOurs(socket: Socket): boolean {
-  const { _handle: handle } = socket as unknown as { readonly _handle?: { readonly fd?: number } };
-  const peer = peerCredentials(handle?.fd ?? -1);
+  const peer = credentialsOf(socket);
   return peer === undefined || peer.uid === 0 || peer.uid === process.geteuid?.();
 }
 

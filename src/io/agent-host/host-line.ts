@@ -1,7 +1,6 @@
 /**
- * One connection of this daemon to its agent host, with the watch over it: the host answers pings, and one that has not
- * answered for the hang limit is given up. After a pause of this process itself nothing is concluded, and the socket is
- * read once more before silence is believed.
+ * One connection of this daemon to its agent host, with the watch over it. The host answers pings. One that does not is waited
+ * for while it is only slow, and given up when it hangs (hang-watch.ts).
  */
 import type { Socket } from 'node:net';
 import type { Problem } from '../../core/base/result.ts';
@@ -18,10 +17,10 @@ import type {
   InventoryEntry,
   OperationResult,
 } from '../../ports/agents.ts';
-import type { Clock } from '../../ports/clock.ts';
 import type { LogLevel } from '../../ports/log.ts';
+import { type HangWatch, hangLimits, samplerOf, watchForHang } from '../system/hang-watch.ts';
+import { credentialsOf } from '../system/peer-credentials.ts';
 import { Beats } from './beats.ts';
-import { drain } from './drain.ts';
 import {
   encodeLine,
   type FromHost,
@@ -43,13 +42,17 @@ export interface HostLineHandlers {
   watchdog(watchdog: WatchdogView | undefined): void;
   log(level: LogLevel, message: Problem): void;
   saveLog(): Promise<void>;
+  /** An answer is overdue, but the host is alive. */
+  slow(): void;
+  /** The host hangs, before or after its hello. The connection is closed next. */
+  hung(): void;
   /** Once, and not before a hello has been answered. `superseded`: the host lives and serves another daemon. */
   closed(reason: string, superseded: boolean): void;
 }
 
 export interface HostLine {
-  /** Undefined when the host does not answer properly within a second. */
-  readonly hello: Promise<HostHello | undefined>;
+  /** `closed`: the host has closed the connection instead. `unusable`: it hangs, or it speaks another protocol. */
+  readonly hello: Promise<HostHello | 'closed' | 'unusable'>;
   isOpen(): boolean;
   /** The host can run fence devices (one of an older version cannot). */
   fences(): boolean;
@@ -62,33 +65,43 @@ export interface HostLine {
   end(message: ToHost): void;
 }
 
-const helloPatienceMs = 1000;
-const drainTurns = 3;
+const shortestLimitMs = 1000;
+const longestLimitMs = 5000;
+const closedByHost = 'the agent host ended';
 /** What the daemon says of them at once the other node may have to start in one step. */
 export const resultsTogetherMax = 16;
 
+/** `patience`: the factor by which the limits for a hang are extended. */
 export function openHostLine(
   socket: Socket,
   terms: GuardianTerms,
   settings: HostSettings,
-  clock: Clock,
+  patience: number,
   handlers: HostLineHandlers,
   voice?: HostVoice,
 ): HostLine {
   let greeted = false;
   let fences = false;
   let tellsPower = false;
-  let answerHello: (hello: HostHello | undefined) => void = () => undefined;
-  const hello = new Promise<HostHello | undefined>((resolve) => {
+  let answerHello: (hello: Awaited<HostLine['hello']>) => void = () => undefined;
+  const hello: HostLine['hello'] = new Promise((resolve) => {
     answerHello = resolve;
   });
-  const watch = createWatch(
-    // A host at normal priority may wait 200 ms for its turn on a busy machine.
-    Math.min(5000, Math.max(1000, terms.deadtimeMs)),
-    clock,
-    (number) => send({ type: 'ping', number }),
-    () => give('the agent host hangs'),
-  );
+  const sample = samplerOf(credentialsOf(socket)?.pid || undefined);
+  const watchWithin = (limitMs: number, asking: { ask?: () => void } = {}): HangWatch =>
+    watchForHang({
+      ...asking,
+      sample,
+      limits: hangLimits(patience * Math.min(longestLimitMs, Math.max(shortestLimitMs, limitMs))),
+      slow: handlers.slow,
+      hangs() {
+        handlers.hung();
+        give('the agent host hangs');
+      },
+    });
+  // A restarted daemon sends no keepalive until it has a host, so most of the deadtime must be left for starting another.
+  let watch = watchWithin(terms.deadtimeMs / 4);
+  let pings = 0;
   const send = (message: ToHost): void => {
     if (message.type === 'terms') beats.terms(message.terms);
     if (!socket.destroyed) socket.write(encodeLine(message));
@@ -97,19 +110,11 @@ export function openHostLine(
   const give = (reason: string, superseded = false): void => {
     watch.stop();
     beats.close();
-    patience.stop();
     socket.destroy();
-    answerHello(undefined);
+    answerHello(reason === closedByHost ? 'closed' : 'unusable');
     if (greeted) handlers.closed(reason, superseded);
     greeted = false;
   };
-  const patience = createWatch(
-    helloPatienceMs,
-    clock,
-    () => undefined,
-    () => give('no answer'),
-  );
-  patience.start();
 
   let inARow = 0;
   const read = lineReader<FromHost>((message, isFollowed) => {
@@ -118,12 +123,12 @@ export function openHostLine(
         if (message.version !== hostProtocolVersion) return give('the agent host speaks another version');
         // It would find no agent, and after a change of names say that something has stopped which has not.
         if (settings.calls !== undefined && message.crm !== true) return give('the agent host knows no crm mode');
-        patience.stop();
+        watch.stop();
         greeted = true;
         fences = message.fences === true;
         tellsPower = message.power === true;
         if (message.beats !== undefined) beats.share(message.beats);
-        watch.start();
+        watch = watchWithin(terms.deadtimeMs, { ask: () => send({ type: 'ping', number: ++pings }) });
         return answerHello(message.hello);
       case 'superseded':
         return give('another daemon has taken over the agent host', true);
@@ -161,7 +166,7 @@ export function openHostLine(
     if (!read(chunk)) give('the agent host sent something that is not a message');
   });
   socket.on('error', () => undefined);
-  socket.once('close', () => give('the agent host ended'));
+  socket.once('close', () => give(closedByHost));
   send({ type: 'hello', version: hostProtocolVersion, terms, settings, ...(voice === undefined ? {} : { voice }) });
 
   return {
@@ -176,50 +181,6 @@ export function openHostLine(
       watch.stop();
       beats.close();
       socket.end(encodeLine(message));
-    },
-  };
-}
-
-interface Watch {
-  start(): void;
-  answered(): void;
-  stop(): void;
-}
-
-/** Pings four times within the limit. */
-function createWatch(limitMs: number, clock: Clock, ping: (number: number) => void, hangs: () => void): Watch {
-  const intervalMs = limitMs / 4;
-  let answeredUs = 0;
-  let tickedUs = 0;
-  let number = 0;
-  let timer: NodeJS.Timeout | undefined;
-
-  const tick = (): void => {
-    const nowUs = clock.nowUs();
-    // This process was held up itself, and perhaps the whole machine: begin to count anew.
-    if (nowUs - tickedUs > 2 * intervalMs * 1000) answeredUs = nowUs;
-    tickedUs = nowUs;
-    if (nowUs - answeredUs < limitMs * 1000) {
-      number += 1;
-      ping(number);
-      return;
-    }
-    drain(drainTurns, () => {
-      if (timer !== undefined && clock.nowUs() - answeredUs >= limitMs * 1000) hangs();
-    });
-  };
-
-  return {
-    start() {
-      answeredUs = tickedUs = clock.nowUs();
-      timer = setInterval(tick, intervalMs);
-    },
-    answered() {
-      answeredUs = clock.nowUs();
-    },
-    stop() {
-      clearInterval(timer);
-      timer = undefined;
     },
   };
 }

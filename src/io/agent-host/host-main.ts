@@ -365,7 +365,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
   // Or the first full collection falls into one of the first operations. With something to guard there is no time for it.
   const tidy = (): void => (inventory.isEmpty() && !executor.isBusy() ? collectGarbage() : undefined);
   const rehearsed = nativeNetwork() ? warmUp(net, clock, unsetSettings).then(tidy) : Promise.resolve();
-  const priority = createHostPriority(rehearsed, (problem) => log('warning', problem));
+  const priority = createHostPriority(rehearsed, clock, log, () => sessions.current()?.pid);
 }
 
 function endedBefore(files: HostFiles): string | undefined {

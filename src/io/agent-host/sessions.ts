@@ -9,9 +9,13 @@
 import { chmodSync, rmSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 import type { Operation } from '../../ports/agents.ts';
+import { credentialsOf } from '../system/peer-credentials.ts';
+import { drain } from './drain.ts';
 import { encodeLine, type FromHost, hostProtocolVersion, lineReader, type ToHost } from './host-messages.ts';
 
 export interface Session {
+  /** The daemon's process ID, if the kernel reports it. */
+  readonly pid: number | undefined;
   /** Without effect once the session has ended. */
   send(message: FromHost): void;
   refuse(operation: Operation, reason: string, nowUs: number): void;
@@ -45,10 +49,13 @@ export function createSessions(path: string): Sessions {
     disconnected: () => void,
   ): void => {
     const session = sessionOn(socket);
-    const patience = setTimeout(() => socket.destroy(), helloPatienceMs);
+    let hasGreeted = false;
+    // After a stall of this process the timer runs before the hello is read.
+    const patience = setTimeout(() => drain(2, () => hasGreeted || socket.destroy()), helloPatienceMs);
     const read = lineReader<ToHost>((message) => {
       if (message.type === 'hello' && message.version === hostProtocolVersion && current?.session !== session) {
         clearTimeout(patience);
+        hasGreeted = true;
         const former = current;
         current = { session, socket };
         if (former !== undefined) replace(former);
@@ -91,6 +98,7 @@ function sessionOn(socket: Socket): Session {
     if (socket.writableLength > maximumUnsentBytes) socket.destroy();
   };
   return {
+    pid: credentialsOf(socket)?.pid || undefined,
     send,
     refuse(operation, reason, nowUs) {
       send({

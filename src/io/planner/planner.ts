@@ -1,11 +1,13 @@
 /**
- * The planner as a child process. It is started again when it ends or does not answer in time, at most once in a while: a
- * configuration on which it breaks must not cost the machine its processor.
+ * The planner as a child process. It is started again when it ends or hangs, and waited for while it is only slow (hang-watch.ts).
+ * Restarts back off: a configuration on which it breaks must not cost the machine its processor.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { ClientAccess } from '../../core/config/client-access.ts';
 import type { CrmQuestion } from '../../core/node/crm-plan.ts';
 import type { OwedAttribute, PairWord, Planner, PlannerHandlers } from '../../ports/planner.ts';
+import { createBackoff } from '../system/backoff.ts';
+import { type HangWatch, hangLimits, samplerOf, watchForHang } from '../system/hang-watch.ts';
 import { productFile } from '../system/product-files.ts';
 import { hurry } from '../system/start-priority.ts';
 import type { FromPlanner, ToPlanner } from './messages.ts';
@@ -26,6 +28,7 @@ export interface PlannerOptions {
 const usualAnswerTimeoutMs = 20_000;
 const usualAgainAfterMs = 1000;
 const shortLifeMs = 10_000;
+const longestPauseMs = 16_000;
 /** A plan of the largest configuration has about 1 MB. */
 const lineBytesMax = 64 << 20;
 /** It answers now and then: what the optimizing compiler takes, in time and memory, it would hardly ever give back. */
@@ -45,7 +48,15 @@ export function createPlanner(options: PlannerOptions): Planner {
   const entry = options.entry ?? productFile('dist/bin/planner.js');
   let handlers: PlannerHandlers | undefined;
   let child: ChildProcess | undefined;
-  let waiting: NodeJS.Timeout | undefined;
+  /** Present while the planner owes an answer. */
+  let waiting: HangWatch | undefined;
+  const pause = createBackoff({
+    none: againAfterMs,
+    first: 2 * againAfterMs,
+    most: longestPauseMs,
+    free: 3,
+    quietMs: 30_000,
+  });
   let again: NodeJS.Timeout | undefined;
   let pair: PairWord | undefined;
   /** Asked while there was none to answer. */
@@ -53,7 +64,17 @@ export function createPlanner(options: PlannerOptions): Planner {
   let owed: readonly OwedAttribute[] = [];
   let begunMs = 0;
 
-  const send = (message: ToPlanner): void => void child?.stdin?.write(`${JSON.stringify(message)}\n`);
+  const send = (message: ToPlanner): void => {
+    if (child?.stdin == null) return;
+    child.stdin.write(`${JSON.stringify(message)}\n`);
+    // Its exit is reported in a later iteration of the event loop, outside the caller's step.
+    if (child.stdin.writableLength > lineBytesMax) child.kill('SIGKILL');
+  };
+
+  const stopWaiting = (): void => {
+    waiting?.stop();
+    waiting = undefined;
+  };
 
   const begin = (): void => {
     again = undefined;
@@ -87,11 +108,14 @@ export function createPlanner(options: PlannerOptions): Planner {
   };
 
   const ask = (question: CrmQuestion): void => {
-    clearTimeout(waiting);
     const asked = child;
     unheard = asked === undefined ? question : undefined;
     if (asked === undefined) return;
-    waiting = setTimeout(() => end(asked, `no answer within ${answerTimeoutMs} ms`), answerTimeoutMs);
+    waiting ??= watchForHang({
+      sample: samplerOf(asked.pid),
+      limits: hangLimits(answerTimeoutMs),
+      hangs: (reason) => end(asked, `no answer within ${answerTimeoutMs} ms: ${reason}`),
+    });
     send({ type: 'ask', question });
   };
 
@@ -114,7 +138,7 @@ export function createPlanner(options: PlannerOptions): Planner {
       const situation = handlers?.situation();
       send({ type: 'situation', id: message.id, ...(situation === undefined ? {} : { situation }) });
     } else if (message.type === 'planned') {
-      clearTimeout(waiting);
+      stopWaiting();
       handlers?.planned(message.plan);
     }
   };
@@ -127,10 +151,12 @@ export function createPlanner(options: PlannerOptions): Planner {
   const gone = (which: ChildProcess, reason: string): void => {
     if (child !== which) return;
     child = undefined;
-    clearTimeout(waiting);
+    stopWaiting();
     if (handlers === undefined) return;
     // One that has lived for a while has not ended by its configuration.
-    again = setTimeout(begin, performance.now() - begunMs < shortLifeMs ? againAfterMs : 0);
+    const wasShort = performance.now() - begunMs < shortLifeMs;
+    if (wasShort) pause.setback();
+    again = setTimeout(begin, wasShort ? pause.value() : 0);
     handlers.lost(reason);
   };
 
@@ -153,7 +179,7 @@ export function createPlanner(options: PlannerOptions): Planner {
     close() {
       handlers = undefined;
       clearTimeout(again);
-      clearTimeout(waiting);
+      stopWaiting();
       child?.stdin?.end();
       child?.unref();
       child = undefined;

@@ -48,7 +48,7 @@ export interface Libc {
   exitNow(code: number): void;
   /** flock(2): for the lock that only the owner's death releases. */
   flock(fd: number, operation: number): number;
-  /** sched_setscheduler(2) for the calling thread (pid 0). */
+  /** sched_setscheduler(2) for one thread; pid 0 is the calling one. */
   schedSetscheduler(pid: number, policy: number, parameter: Uint8Array): number;
   /** Name of the error of the last failed call in this thread: `EAGAIN`, or `errno 523` for one without a name. */
   lastError(): string;

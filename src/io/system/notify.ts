@@ -12,11 +12,26 @@ export interface NotifyEnvironment {
 
 const retryDelayMs = 100;
 const retriesMax = 20;
+const extendEveryMs = 5000;
+const extensionUs = 90_000_000;
 
 /** `state`: `READY=1\nSTATUS=text`. A service manager too busy to take it now is asked again for two seconds. */
 export function notifyServiceManager(state: string, environment: NotifyEnvironment = process.env): void {
   const { NOTIFY_SOCKET: path } = environment;
   if (path !== undefined && path !== '') send(path, state, retriesMax);
+}
+
+/** Keeps systemd's start timeout from expiring until `work` has settled. The work must detect by itself that it is stuck. */
+export async function withoutStartTimeout<Value>(
+  work: Promise<Value>,
+  notify: (state: string) => void = notifyServiceManager,
+): Promise<Value> {
+  const timer = setInterval(() => notify(`EXTEND_TIMEOUT_USEC=${extensionUs}`), extendEveryMs).unref();
+  try {
+    return await work;
+  } finally {
+    clearInterval(timer);
+  }
 }
 
 /** How often WATCHDOG=1 is due: half the limit (sd_watchdog_enabled(3)); `undefined` when nobody watches this process. */

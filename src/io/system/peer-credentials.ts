@@ -3,6 +3,7 @@
  * For the audit line and for `apiauth`, which can only take rights away: what a client may do at most comes from the
  * sockets' modes, never from here, and nothing ever from /proc (CVE-2018-16878).
  */
+import type { Socket } from 'node:net';
 import { intBytes, libc, littleEndian } from './libc.ts';
 
 export interface PeerCredentials {
@@ -20,6 +21,12 @@ const soPeergroups = 59;
 const ucredBytes = 12;
 /** NGROUPS_MAX of linux/limits.h is 65536; nobody is in more than some hundred. */
 const groupsMax = 4096;
+
+/** The credentials of the process at the other end of a connected socket. */
+export function credentialsOf(socket: Socket): PeerCredentials | undefined {
+  const { _handle: handle } = socket as unknown as { readonly _handle?: { readonly fd?: number } };
+  return peerCredentials(handle?.fd ?? -1);
+}
 
 /** `undefined` when the kernel or the C library does not answer: the audit line then says "unknown". */
 export function peerCredentials(descriptor: number): PeerCredentials | undefined {

@@ -20,8 +20,8 @@ export function keepPaceToOurselves(): void {
   if (!setNormalPriority('for this process alone').ok) slowDown();
 }
 
-export function slowDown(): void {
-  setNice(0, Number(process.env[ordinary] ?? 0));
+export function slowDown(pid = 0): void {
+  setNice(pid, Number(process.env[ordinary] ?? 0));
 }
 
 function setNice(pid: number, nice: number): void {

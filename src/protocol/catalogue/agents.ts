@@ -177,8 +177,22 @@ export const agentWords: WordTable = {
   },
   'host-start-failed': {
     what: 'The agent host does not start: {reason}.',
-    meaning: 'Nothing can be started or stopped until it does; it is tried again.',
+    meaning:
+      'No resource can be started or stopped without it. A running daemon keeps trying. A daemon that is starting exits with an error.',
   },
+  'host-slow': {
+    what: 'The agent host is alive but slow to answer.',
+    meaning: 'The daemon waits for it. Starts, stops and monitors are delayed until it gets enough CPU time.',
+    advice: 'Check the load of this machine and any CPU limit on the service.',
+  },
+  'realtime-dropped': {
+    what: 'The {subject} stayed busy at real-time priority and now runs at normal priority.',
+    meaning:
+      'It used at least 5 s of CPU time within 10 s, which can starve other programs. On a busy machine keepalives and takeovers may now be late. It returns to real-time priority after a quiet minute, or longer if this has happened before.',
+    advice:
+      'Check the log for a flood of messages or operations. If there is none, send the output of "pairbeat report".',
+  },
+  'realtime-restored': { what: 'The {subject} is no longer busy and runs at real-time priority again.' },
   'agent-name-invalid': {
     what: '"{name}" cannot be the name of a resource script.',
     advice: 'Use letters, digits, dot, dash and underscore.',

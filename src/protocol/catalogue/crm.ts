@@ -73,7 +73,7 @@ export const crmWords: WordTable = {
   },
   'planner-lost': {
     what: 'The planner, which decides what runs where, has ended ({reason}).',
-    meaning: 'What runs goes on running. Another planner is started at once.',
+    meaning: 'What runs goes on running. Another planner is started, after a pause if this keeps happening.',
     advice: 'If it comes again, see the lines before this one, and send them with "pairbeat report".',
   },
 };

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { type AgentCommand, type AgentEnd, runAgentProcess } from '../../../src/io/agent-host/agent-process.ts';
+import { processRecord } from '../../../src/io/agent-host/process-identity.ts';
 import { isAlive, until } from './real-harness.ts';
 
 let directory = '';
@@ -150,4 +151,17 @@ it('can be ended at once, with its group', async () => {
   process.kill();
   expect((await process.ended).kind).toBe('timeout');
   expect(isAlive(pidIn('child'))).toBe(false);
+});
+
+it('does not report a timeout for an agent that ended while this process was stalled', async () => {
+  // The timers come next after this phase of the event loop, before the exit of a child is noticed.
+  await new Promise((resolve) => setImmediate(resolve));
+  let pid = 0;
+  const started = (given: number): void => {
+    pid = given;
+  };
+  const { ended } = runAgentProcess({ file: '/bin/sh', args: ['-c', ':'], environment: {}, timeoutMs: 10, started });
+  do Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
+  while (processRecord(pid)?.state !== 'Z');
+  expect(await ended).toMatchObject({ kind: 'exited', exitCode: 0 });
 });

@@ -232,7 +232,9 @@ it('does not run a start that waited for a process when the guardian acted, and 
   executor.killInFlight();
   await soon(() => expect(results).toHaveLength(9));
   expect(existsSync(join(directory, 'started.9'))).toBe(false);
-  expect(results.find(({ id }) => id === 9)).toMatchObject({ outcome: 'failed', reason: 'stopped by the guardian' });
+  expect(results.find(({ id }) => id === 9)).toMatchObject({ outcome: 'unknown', reason: 'stopped by the guardian' });
+  // The eight that were killed have not failed either: a failure would be counted against the resource.
+  expect(new Set(results.map(({ outcome }) => outcome))).toEqual(new Set(['unknown']));
   expect(inventory.entries().map(({ resource }) => resource.type)).toEqual(Array.from({ length: 8 }, () => 'slow'));
 });
 

@@ -1,5 +1,5 @@
 /** The first moments between a daemon and its agent host. Runs from dist. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,6 +8,7 @@ import { createAgentHost } from '../../../src/io/agent-host/agent-host.ts';
 import { hostFiles } from '../../../src/io/agent-host/host-files.ts';
 import { builtHostEntry, killHost, recordedHost } from '../../../src/io/agent-host/host-launch.ts';
 import { hostProtocolVersion } from '../../../src/io/agent-host/host-messages.ts';
+import { signal } from '../../../src/io/agent-host/process-identity.ts';
 import { emptyHello } from '../../core/node/lone-node.ts';
 import { soon } from '../../soon.ts';
 
@@ -29,11 +30,11 @@ afterEach(() => {
   rmSync(directory, { recursive: true, force: true, maxRetries: 10 });
 });
 
-function connect(hostEntry = '/nonexistent') {
+function connect(hostEntry = '/nonexistent', deadtimeMs = terms.deadtimeMs) {
   const places = { runDir: directory, haDir: directory, stateDir: directory };
   const host = createAgentHost({ ...places, environment: {}, hostEntry, log: { write: nothing } });
   afterwards.push(() => host.dismiss(true));
-  return host.connect(terms, handlers);
+  return host.connect({ ...terms, deadtimeMs }, handlers);
 }
 
 /** Answers every daemon with these messages in one piece, after `first`. Returns what they have said, one text each. */
@@ -86,6 +87,42 @@ test('hosts that all hang before they greet are not launched without end', async
   writeFileSync(entry, hostThatHangs(`appendFileSync('${launches}', 'x') ?? true`));
   await expect(connect(entry)).rejects.toThrow('the agent host does not start');
   expect(readFileSync(launches, 'utf8').length).toBeLessThanOrEqual(2);
+});
+
+test('a host that is slow to start and slow to greet is waited for', async () => {
+  const [entry, launches] = [join(directory, 'entry.mjs'), join(directory, 'launches')];
+  writeFileSync(
+    entry,
+    `import { appendFileSync } from 'node:fs';
+    import { Server } from 'node:net';
+    const crawl = (ms) => {
+      for (const until = Date.now() + ms; Date.now() < until; ) process.kill(process.pid, 'SIGSTOP');
+    };
+    appendFileSync('${launches}', process.pid + ' ');
+    crawl(11_000);
+    const { emit } = Server.prototype;
+    Server.prototype.emit = function (name, ...rest) {
+      if (name === 'connection') crawl(2500);
+      return emit.call(this, name, ...rest);
+    };
+    await import('${builtHostEntry}');`,
+  );
+  const pids = (): number[] =>
+    (existsSync(launches) ? readFileSync(launches, 'utf8') : '').match(/\d+(?= )/g)?.map(Number) ?? [];
+  const waking = setInterval(() => pids().map((pid) => signal(pid, 'SIGCONT')), 100);
+  afterwards.push(() => clearInterval(waking));
+  const { hostPid } = await connect(entry, 4000);
+  expect(pids()).toEqual([hostPid]);
+});
+
+test('a host that exits at its start is tried twice, and the error gives its exit code', async () => {
+  const [entry, launches] = [join(directory, 'entry.mjs'), join(directory, 'launches')];
+  writeFileSync(
+    entry,
+    `import { appendFileSync } from 'node:fs'; appendFileSync('${launches}', 'x'); process.exit(3);`,
+  );
+  await expect(connect(entry)).rejects.toThrow('exit code 3');
+  expect(readFileSync(launches, 'utf8')).toBe('xx');
 });
 
 test('a new host that hangs before it greets is replaced', async () => {

@@ -266,7 +266,7 @@ it('kills a start that is under way when it acts as guardian, and stops that res
   const result = hand.run('start', script('web'), 240_000);
   await until(() => harness.runs(script('web')));
   hand.host.reconfigure({ terms: impatient });
-  expect(await result).toMatchObject({ outcome: 'timeout' });
+  expect(await result).toMatchObject({ outcome: 'unknown', reason: 'stopped by the guardian' });
   await until(() => !harness.runs(script('web')));
   await until(() => hand.acted.length > 0);
 });

@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { openHostLine } from '../../../src/io/agent-host/host-line.ts';
 import { type HostSettings, hostProtocolVersion, unsetSettings } from '../../../src/io/agent-host/host-messages.ts';
-import { createClock } from '../../../src/io/system/clock.ts';
 import { emptyHello } from '../../core/node/lone-node.ts';
 
 /** Whether a daemon with these settings takes a host with these abilities. */
@@ -25,17 +24,18 @@ async function isTaken(settings: Partial<HostSettings>, abilities: object): Prom
   const handlers = {
     ...{ result: nothing, guardianActed: nothing, conflict: nothing, outdated: nothing, fenced: nothing, log: nothing },
     ...{ fenceDeviceProbed: nothing, hookEnded: nothing, services: nothing, watchdog: nothing, closed: nothing },
+    ...{ slow: nothing, hung: nothing },
     saveLog: async () => undefined,
   };
   const terms = { deadtimeMs: 60_000, marginMs: 100, realtime: false, realtimePriority: 1 };
-  const line = openHostLine(connect(path), terms, { ...unsetSettings, ...settings }, createClock(), handlers);
+  const line = openHostLine(connect(path), terms, { ...unsetSettings, ...settings }, 1, handlers);
   onTestFinished(() => {
     vi.useRealTimers();
     line.end({ type: 'dismiss', keep: true });
     server.close();
     rmSync(folder, { recursive: true });
   });
-  return (await line.hello) !== undefined;
+  return (await line.hello) !== 'unusable';
 }
 
 it('goes on with it in haresources mode', async () => {

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { signal } from '../../../src/io/agent-host/process-identity.ts';
 import { createPlanner } from '../../../src/io/planner/planner.ts';
 
 /** Dies over its first question. Whoever comes after it answers. */
@@ -47,4 +48,51 @@ it('gives what it is asked while no planner is there to the next one', async () 
   planner.close();
   rmSync(directory, { recursive: true });
   expect(answered).toBe(2);
+});
+
+/** Stops itself again and again for two seconds before it answers. */
+const crawling = `
+import { createInterface } from 'node:readline';
+const lines = createInterface({ input: process.stdin });
+process.stdout.write(JSON.stringify({ type: 'settled', ids: [process.pid] }) + '\\n');
+for await (const line of lines) {
+  const { type, question } = JSON.parse(line);
+  if (type !== 'ask') continue;
+  for (const until = Date.now() + 2000; Date.now() < until; ) process.kill(process.pid, 'SIGSTOP');
+  process.stdout.write(JSON.stringify({ type: 'planned', plan: { id: question.id } }) + '\\n');
+}
+`;
+
+it.each([
+  ['waits for a planner that is slow', true, 'planned'],
+  ['replaces a planner that stays stopped', false, 'no answer within 800 ms: it is stopped'],
+])('%s', async (_name, isWoken, expected) => {
+  const directory = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
+  const entry = join(directory, 'crawling.mjs');
+  writeFileSync(entry, crawling);
+  const access = { users: [], groups: [] } as never;
+  const planner = createPlanner({
+    ...{ directory, node: 'node1', peer: 'node2', runDir: directory, access },
+    ...{ entry, answerTimeoutMs: 800 },
+  });
+  let waking: NodeJS.Timeout | undefined;
+  const outcome = await new Promise<string>((resolve) => {
+    planner.open({
+      configured: () => undefined,
+      planned: () => resolve('planned'),
+      situation: () => undefined,
+      // The program reports its process ID with this message.
+      settled([pid]) {
+        if (isWoken) waking = setInterval(() => signal(Number(pid), 'SIGCONT'), 50);
+        planner.ask({ id: 1, configuration: '', quorum: true, canFence: false, nodes: [] });
+      },
+      toPeer: () => undefined,
+      problem: () => undefined,
+      lost: resolve,
+    });
+  });
+  clearInterval(waking);
+  planner.close();
+  rmSync(directory, { recursive: true });
+  expect(outcome).toBe(expected);
 });

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
-import { notifyServiceManager, watchdogIntervalMs } from '../../../src/io/system/notify.ts';
+import { notifyServiceManager, watchdogIntervalMs, withoutStartTimeout } from '../../../src/io/system/notify.ts';
 import { openUnixDatagram } from '../../../src/io/system/unix-datagram.ts';
 import { openUnixDatagramReceiver, type UnixDatagramReceiver } from '../../helpers/unix-datagram-receiver.ts';
 
@@ -58,4 +58,17 @@ describe('watchdog interval', () => {
     for (const limit of ['0', '-1', 'soon', '']) expect(watchdogIntervalMs({ WATCHDOG_USEC: limit })).toBe(undefined);
     expect(watchdogIntervalMs({ WATCHDOG_USEC: '30000000', WATCHDOG_PID: '42' }, 43)).toBe(undefined);
   });
+});
+
+it('extends the start timeout for as long as the work lasts, and no longer', async () => {
+  vi.useFakeTimers();
+  try {
+    const sent: string[] = [];
+    const work = new Promise((resolve) => setTimeout(resolve, 12_000, 'done'));
+    const result = withoutStartTimeout(work, (state) => void sent.push(state));
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect([await result, sent]).toEqual(['done', Array(2).fill('EXTEND_TIMEOUT_USEC=90000000')]);
+  } finally {
+    vi.useRealTimers();
+  }
 });

@@ -1,0 +1,103 @@
+/**
+ * Connects to the agent host, and starts one if none is running. A host that is slow to start or to answer is waited for without
+ * a timeout. One that hangs (hang-watch.ts) or has ended is replaced, a limited number of times.
+ */
+import type { Socket } from 'node:net';
+import { setTimeout as delay } from 'node:timers/promises';
+import { type HangWatch, samplerOf, watchForHang } from '../system/hang-watch.ts';
+import { readActivity } from '../system/scheduling.ts';
+import type { HostFiles } from './host-files.ts';
+import { killHost, launchHost, reachHost, recordedHost } from './host-launch.ts';
+import { isStill, processRecord } from './process-identity.ts';
+
+export interface HostConnection<Line> {
+  readonly entry: string;
+  readonly runDir: string;
+  readonly files: HostFiles;
+  /** `closed`: the host has closed the connection. `unusable`: it hangs, or it speaks another protocol. */
+  greet(socket: Socket): Promise<Line | 'closed' | 'unusable'>;
+  /** The factor by which the limits for a hang are extended at present. */
+  patience(): number;
+  /** A host that was starting has been killed because it hung. */
+  hung(): void;
+  slow(): void;
+}
+
+const launchesMax = 2;
+const greetingsMax = 6;
+/** A host that is starting sleeps while it waits for its predecessor's lock and processes. */
+const startLimits = { stoppedMs: 10_000, asleepMs: 30_000, cpuMs: 20_000 };
+const shortestPollMs = 5;
+const longestPollMs = 100;
+
+/** Rejects if no host can be started. */
+export async function connectHost<Line extends object>(connection: HostConnection<Line>): Promise<Line> {
+  const { files } = connection;
+  const beganMs = performance.now();
+  let launch: Launch | undefined;
+  let launches = 0;
+  let closures = 0;
+  try {
+    for (let greetings = 0; greetings < greetingsMax; ) {
+      const socket = await reachHost(files);
+      if (socket !== undefined) {
+        greetings += 1;
+        const host = recordedHost(files);
+        const line = await connection.greet(socket);
+        if (typeof line === 'object') return line;
+        // A healthy host closes the connection of a daemon that stalled before its hello.
+        if (line === 'unusable' || ++closures > 1) killHost(host);
+      } else if (launch === undefined || launch.failure !== undefined) {
+        // A launch that only lost the lock to a host that is still starting or exiting is not counted.
+        if (launch !== undefined && makeWay(files) === 'wait') launches -= 1;
+        if (launches >= launchesMax) break;
+        launches += 1;
+        launch = launchWatched(connection);
+      }
+      await delay(Math.min(longestPollMs, Math.max(shortestPollMs, (performance.now() - beganMs) / 200)));
+    }
+  } finally {
+    launch?.watch.stop();
+  }
+  throw new Error(`the agent host does not start: ${launch?.failure ?? 'it does not answer'}; see ${files.log}`);
+}
+
+/** Deals with a recorded host that holds the lock and does not listen. */
+function makeWay(files: HostFiles): 'wait' | 'launch' {
+  const host = recordedHost(files);
+  if (host === undefined || !isStill(host)) return 'launch';
+  const activity = readActivity(host.pid);
+  if (activity === 'stopped') killHost(host);
+  return activity === 'runnable' ? 'wait' : 'launch';
+}
+
+interface Launch {
+  /** Set once the process has ended or has been killed. */
+  failure: string | undefined;
+  readonly watch: HangWatch;
+}
+
+function launchWatched({ entry, runDir, files, patience, hung, slow }: HostConnection<unknown>): Launch {
+  const ended = (reason: string): void => {
+    launch.failure ??= reason;
+    launch.watch.stop();
+  };
+  const pid = launchHost(entry, runDir, files, ended);
+  const identity = pid === undefined ? undefined : processRecord(pid);
+  const factor = patience();
+  const { stoppedMs, asleepMs, cpuMs } = startLimits;
+  const launch: Launch = {
+    failure: undefined,
+    watch: watchForHang({
+      sample: samplerOf(pid),
+      limits: { stoppedMs: stoppedMs * factor, asleepMs: asleepMs * factor, cpuMs: cpuMs * factor },
+      slow,
+      hangs(reason) {
+        killHost(identity);
+        hung();
+        ended(reason);
+      },
+    }),
+  };
+  return launch;
+}

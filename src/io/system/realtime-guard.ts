@@ -1,0 +1,124 @@
+/**
+ * Takes real-time priority from a process that stays busy, because such a process starves every ordinary program on the machine.
+ *
+ * The daemon and the agent host each run a guard over both processes. So a process whose event loop never reaches its timers is
+ * still caught by the other one. The guards exchange no messages: both read the priority from the kernel.
+ */
+import { setNormalPriority, setRealtime } from './realtime.ts';
+import { readScheduling, type Scheduling } from './scheduling.ts';
+import { slowDown } from './start-priority.ts';
+
+export type GuardedProcess = 'daemon' | 'agent host';
+
+export interface Scheduler {
+  read(pid: number): Scheduling | undefined;
+  /** Both return false if the kernel refuses. */
+  drop(pid: number): boolean;
+  restore(pid: number, priority: number): boolean;
+}
+
+export interface RealtimeGuardOptions {
+  readonly nowUs: () => number;
+  readonly pids: () => Readonly<Record<GuardedProcess, number | undefined>>;
+  /** This guard has dropped the process to normal priority. */
+  readonly dropped: (name: GuardedProcess) => void;
+  /** Only the guard that has this callback gives real-time priority back. */
+  readonly restored?: (name: GuardedProcess) => void;
+  readonly scheduler?: Scheduler;
+}
+
+export interface RealtimeGuard {
+  /** Must be called every `checkIntervalMs`. */
+  check(): void;
+  /** The processes that have lost real-time priority, through either guard. */
+  suspended(): readonly GuardedProcess[];
+}
+
+export const checkIntervalMs = 1000;
+/** A process is busy if it uses this share of one CPU over the window. */
+const busyShare = 0.5;
+const windowUs = 10_000_000;
+/** A process is quiet while it runs or waits for a CPU for less than this share of the window. */
+const quietShare = 0.25;
+/** How long it must be quiet to get its priority back. The time doubles with each further drop. */
+const firstQuietUs = 60_000_000;
+const longestQuietUs = 3_600_000_000;
+
+const kernel: Scheduler = {
+  read: readScheduling,
+  drop(pid) {
+    if (!setNormalPriority('for this process alone', pid).ok) return false;
+    // The process still has the nice value of its start, -20.
+    slowDown(pid);
+    return true;
+  },
+  restore: (pid, priority) => setRealtime(priority, pid).ok,
+};
+
+interface Sample extends Scheduling {
+  readonly atUs: number;
+}
+
+interface Watched {
+  readonly pid: number;
+  /** Oldest first. They cover the window, and all were taken at the present priority. */
+  samples: Sample[];
+  drops: number;
+  suspension: { readonly priority: number; quietSinceUs: number } | undefined;
+}
+
+export function createRealtimeGuard(options: RealtimeGuardOptions): RealtimeGuard {
+  const { scheduler = kernel } = options;
+  const watched = new Map<GuardedProcess, Watched>();
+
+  const checkProcess = (name: GuardedProcess, process: Watched, now: Sample): void => {
+    const before = process.samples.at(-1)?.realtimePriority;
+    if (before !== undefined && now.realtimePriority === undefined) suspend(process, before, now.atUs);
+    if (process.suspension !== undefined && now.realtimePriority !== undefined) resume(process);
+    const { samples, suspension } = process;
+    samples.push(now);
+    while (samples[1] !== undefined && now.atUs - samples[1].atUs >= windowUs) samples.shift();
+    const [oldest = now] = samples;
+    const spanUs = Math.max(windowUs, now.atUs - oldest.atUs);
+    const cpuUs = now.cpuUs - oldest.cpuUs;
+    if (now.realtimePriority !== undefined) {
+      if (cpuUs < busyShare * spanUs || !scheduler.drop(process.pid)) return;
+      suspend(process, now.realtimePriority, now.atUs);
+      options.dropped(name);
+    } else if (suspension !== undefined && options.restored !== undefined) {
+      // At normal priority a busy process may get little CPU time, so the time that it waits counts too.
+      if (cpuUs + now.waitUs - oldest.waitUs >= quietShare * spanUs) suspension.quietSinceUs = now.atUs;
+      const neededUs = Math.min(longestQuietUs, firstQuietUs * 2 ** (process.drops - 1));
+      if (now.atUs - suspension.quietSinceUs < neededUs || !scheduler.restore(process.pid, suspension.priority)) return;
+      resume(process);
+      options.restored(name);
+    }
+  };
+
+  return {
+    check() {
+      const pids = options.pids();
+      for (const name of ['daemon', 'agent host'] as const) {
+        const pid = pids[name];
+        const scheduling = pid === undefined ? undefined : scheduler.read(pid);
+        if (scheduling === undefined || watched.get(name)?.pid !== pid) watched.delete(name);
+        if (pid === undefined || scheduling === undefined) continue;
+        const process = watched.get(name) ?? { pid, samples: [], drops: 0, suspension: undefined };
+        watched.set(name, process);
+        checkProcess(name, process, { ...scheduling, atUs: options.nowUs() });
+      }
+    },
+    suspended: () => [...watched].flatMap(([name, { suspension }]) => (suspension === undefined ? [] : [name])),
+  };
+}
+
+function suspend(process: Watched, priority: number, nowUs: number): void {
+  process.samples = [];
+  process.drops += 1;
+  process.suspension = { priority, quietSinceUs: nowUs };
+}
+
+function resume(process: Watched): void {
+  process.samples = [];
+  process.suspension = undefined;
+}
