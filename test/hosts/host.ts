@@ -107,7 +107,7 @@ export class Host extends EventEmitter {
       if (boot !== undefined) {
         this.freeze();
         await this.#network.detach(this.number);
-        if (this.#boot === boot) process.kill(boot.init, 'SIGKILL');
+        if (this.#boot === boot) signal(boot.init, 'SIGKILL');
         this.thaw();
         await boot.ended;
       }
@@ -204,14 +204,14 @@ export class Host extends EventEmitter {
       complaints = `${complaints}${chunk}`.slice(-2000);
     });
     const ended = new Promise<void>((resolve) => {
-      child.on('exit', (code, signal) => {
+      child.on('exit', (code, cause) => {
         this.#boot = undefined;
         this.emit('down');
         resolve();
         // The kernel reports a reboot of a pid namespace as SIGHUP, and a poweroff as SIGINT.
-        if (signal === 'SIGHUP' || code === 129) void this.#inOrder(() => this.#start());
+        if (cause === 'SIGHUP' || code === 129) void this.#inOrder(() => this.#start());
         else this.#hasPower = false;
-        if (signal === 'SIGINT' || code === 130) void this.#network.detach(this.number);
+        if (cause === 'SIGINT' || code === 130) void this.#network.detach(this.number);
       });
     });
     const init = (): number => Number(textOf(`/proc/${child.pid}/task/${child.pid}/children`));
@@ -236,5 +236,14 @@ export function textOf(path: string): string {
     return fs.readFileSync(path, 'utf8');
   } catch {
     return '';
+  }
+}
+
+/** Sends a signal to a process of a host, which may have ended at this moment. */
+export function signal(pid: number, name: NodeJS.Signals): void {
+  try {
+    process.kill(pid, name);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
   }
 }

@@ -7,7 +7,7 @@ import { projectRoot, within } from '../hosts/commands.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
 import { type Committed, firstConfiguration, haCf, pairbeatConf } from './configuration.ts';
-import { idleWindowMs, missingIdleness } from './idle.ts';
+import { type Counters, idleWindowMs, missingIdleness } from './idle.ts';
 import type { Check } from './judge.ts';
 import { Observer } from './observer.ts';
 import { missingHealth, missingService } from './service.ts';
@@ -75,14 +75,14 @@ export class Pair {
   }
 
   /** Waits for a condition, and throws Overdue after the bound. */
-  async until(missing: Missing, check: Check = 'service'): Promise<void> {
+  async until(missing: Missing, check = (): Check => 'service'): Promise<void> {
     let last: string | undefined;
     const holds = async (): Promise<boolean> => {
       await this.#restorePower();
       last = await missing();
       return last === undefined;
     };
-    if (!(await within(this.boundMs, holds))) throw new Overdue(check, `After ${this.boundMs / 1000} s, ${last}.`);
+    if (!(await within(this.boundMs, holds))) throw new Overdue(check(), `After ${this.boundMs / 1000} s, ${last}.`);
   }
 
   /** Runs an operator's command once. Every command of the week can be repeated without harm. */
@@ -114,37 +114,30 @@ export class Pair {
   /** Waits until everything runs and both nodes have been idle for a whole window. */
   async settle(windowMs = idleWindowMs): Promise<void> {
     const { observer, site } = this;
-    const missingAnything = async (): Promise<string | undefined> =>
-      missingHealth(observer.view(), this.committed) ?? (await this.missingService()) ?? (await this.missingMember());
-    let check: Check = 'service';
-    let missing: string | undefined;
+    const missingState = (): string | undefined => missingHealth(observer.view(), this.committed);
     // The windows overlap, so the wait ends soon after the last activity.
-    let readings: ReturnType<Observer['counters']>[][] = [];
-    try {
-      await this.until(async () => {
-        const lacking = await missingAnything();
-        if (lacking !== undefined) {
-          [check, missing, readings] = ['service', lacking, []];
-          return missing;
-        }
-        const now = site.hosts.map((host) => observer.counters(host));
-        readings.push(now);
-        const before = readings.findLast(([first]) => now[0]!.atMs - first!.atMs >= windowMs);
-        if (before === undefined) return missing ?? 'the pair is not idle';
-        const busy = site.hosts.flatMap((host, index) => {
-          const rate = missingIdleness(before[index]!, now[index]!);
-          return rate === undefined ? [] : [`${host.name} is not idle: ${rate}`];
-        });
-        [check, missing] = [
-          'idle',
-          busy[0] ?? (observer.quietMs < windowMs ? 'the agents are still called' : undefined),
-        ];
-        if (missing !== undefined) await sleep(50);
-        return missing;
-      });
-    } catch (error) {
-      throw error instanceof Overdue ? new Overdue(check, error.message) : error;
-    }
+    let readings: Counters[][] = [];
+    const missingRest = (): string | undefined => {
+      const now = site.hosts.map((host) => observer.counters(host));
+      readings.push(now);
+      const before = readings.findLast(([first]) => now[0]!.atMs - first!.atMs >= windowMs);
+      if (before === undefined) return 'the pair has not been healthy for long enough';
+      for (const [index, host] of site.hosts.entries()) {
+        const rate = missingIdleness(before[index]!, now[index]!);
+        if (rate !== undefined) return `${host.name} is not idle: ${rate}`;
+      }
+      return observer.quietMs < windowMs ? 'the agents are still called' : undefined;
+    };
+    let check: Check = 'service';
+    const missingAnything = async (): Promise<string | undefined> => {
+      const state = missingState();
+      if (state !== undefined) readings = [];
+      const rest = state === undefined ? missingRest() : undefined;
+      check = rest === undefined ? 'service' : 'idle';
+      // The daemons are asked last, because the question costs them processor time.
+      return state ?? rest ?? (await this.missingService()) ?? (await this.missingMember());
+    };
+    await this.until(missingAnything, () => check);
   }
 
   async #restorePower(): Promise<void> {

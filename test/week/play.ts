@@ -184,10 +184,12 @@ async function strike(scene: Scene, { accident, lastsMs }: Of<'accident'>): Prom
     await network.pull(target, 'eth0');
     return scene.expectService(other);
   }
-  if (accident !== 'short-hang' && accident !== 'short-split') return scene.strike(target, accident, lastsMs);
-  const end = accident === 'short-hang' ? hang(scene) : await split(scene);
-  await sleep(lastsMs);
-  await end();
+  if (accident === 'short-hang' || accident === 'short-split') {
+    const end = accident === 'short-hang' ? hang(scene) : await split(scene);
+    await sleep(lastsMs);
+    await end();
+  } else await scene.strike(target, accident, lastsMs);
+  await scene.expectService();
 }
 
 async function fail(scene: Scene, { resource, recovery }: Of<'failure'>): Promise<void> {
@@ -236,7 +238,10 @@ async function maintain(scene: Scene, { scope, work, endsEarly }: Of<'maintenanc
   } else if (work === 'stop' || work === 'restart' || work === 'reboot') {
     await systemctl(scene, work);
     if (work === 'stop' && !endsEarly) await sleep(reactionTime(timing));
-  } else await scene.strike(target, work, reactionTime(timing));
+  } else {
+    await scene.strike(target, work, reactionTime(timing));
+    if (work.startsWith('kill-')) await sleep(timing.deadtime);
+  }
 
   if (!endsEarly) return;
   // From here on the peer may fence the node and take over. The judge sees a takeover without fencing.

@@ -2,7 +2,8 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Host } from '../hosts/host.ts';
+import { within } from '../hosts/commands.ts';
+import { type Host, signal } from '../hosts/host.ts';
 import type { Handicap, ProcessFault, Program, Role } from './events.ts';
 import { processOf } from './observer.ts';
 import type { Command, Missing, Pair } from './pair.ts';
@@ -122,7 +123,9 @@ export class Scene {
     if (fault.startsWith('kill-')) {
       this.pair.observer.note(host, `killed ${program}`);
       signal(pid, 'SIGKILL');
-      return this.pair.until(() => (processOf(host, program)?.pid === pid ? `the ${program} still runs` : undefined));
+      // The event lasts until the successor has begun. With a full disk there may be none.
+      await within(reactionTime(timing), () => ![pid, undefined].includes(processOf(host, program)?.pid));
+      return;
     }
     signal(pid, 'SIGSTOP');
     await sleep(lastsMs);
@@ -161,13 +164,5 @@ export class Scene {
       ([host, { stalls }]) =>
         !this.struck.has(host) && (this.wentDown(host) || this.pair.observer.stalls(host) > stalls),
     );
-  }
-}
-
-function signal(pid: number, name: NodeJS.Signals): void {
-  try {
-    process.kill(pid, name);
-  } catch {
-    // Its host was fenced at this moment.
   }
 }
