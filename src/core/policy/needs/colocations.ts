@@ -1,6 +1,6 @@
 /** Where one must be with another, it does not start while the other is held back, and stops when the other has to. */
 import { infinity } from '../../cib/values.ts';
-import { type Colocation, promoted, type Rung } from '../model.ts';
+import { type Colocation, type Need, promoted, type Rung, type Step, type Verdict } from '../model.ts';
 import { handsOff, topOf } from '../resource-queries.ts';
 import { bind, type Draft, leavesOf } from '../steps/draft.ts';
 import { beginOf, endOf, undoOf } from '../steps/ends.ts';
@@ -26,3 +26,22 @@ function addRows(draft: Draft, { id, dependent, primary, primaryRung, dependentR
 }
 
 const actionFor = (rung: Rung | undefined): 'start' | 'promote' => (rung === promoted ? 'promote' : 'start');
+
+/**
+ * The rows that stop a dependent although its primary stays on the node: the primary's restart is held back because it cannot
+ * be stopped there.
+ */
+export function needlessStops({ needs, ladders }: Draft, verdicts: ReadonlyMap<Step, Verdict>): ReadonlySet<Need> {
+  const isHeld = (step: Step): boolean => verdicts.get(step)?.outcome === 'held';
+  const staysOn = (node: Step['node'], { task, resource, node: target }: Step): boolean =>
+    task === 'start' &&
+    target === node &&
+    resource?.kind === 'primitive' &&
+    ladders.get(resource)?.stops.some((stop) => stop.node === node && isHeld(stop)) === true;
+  return new Set(
+    needs.filter(
+      ({ bond, why, step, others }) =>
+        bond === 'instead' && why.rule === 'colocation' && others.some((base) => staysOn(step.node, base)),
+    ),
+  );
+}

@@ -8,7 +8,7 @@ import { addMarks } from '../steps/marks.ts';
 import { addMonitors } from '../steps/monitors.ts';
 import { addNotifications } from '../steps/notifications.ts';
 import { addProbes } from '../steps/probes.ts';
-import { addColocations } from './colocations.ts';
+import { addColocations, needlessStops } from './colocations.ts';
 import { addContainers } from './containers.ts';
 import { addGroupOrder } from './groups.ts';
 import { addMigration, orderMigrations } from './migration.ts';
@@ -33,7 +33,12 @@ export function plan(facts: Facts, placement: Placement): Decision {
   addColocations(draft);
   addShutdowns(draft);
   const { steps, needs } = draft;
-  const verdicts = solve(steps, needs);
+  let verdicts = solve(steps, needs);
+  const needless = needlessStops(draft, verdicts);
+  if (needless.size > 0) {
+    for (const need of needless) needs.splice(needs.indexOf(need), 1);
+    verdicts = solve(steps, needs);
+  }
   passOverStarts(draft, verdicts);
   const rows = orderMigrations(draft, verdicts);
   return { facts, placement, steps, needs: rows, verdicts, ...sequence(steps, rows, verdicts) };

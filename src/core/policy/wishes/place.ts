@@ -12,12 +12,33 @@ import { isAboutPromotion, Parties } from './parties.ts';
 import { promote, promotionRank } from './promotion.ts';
 import { collectWishes, forbidden, ruled, type TicketRulings, ticketRulings } from './wishes.ts';
 
-export function place(facts: Facts): Placement {
+/**
+ * In a circle of mandatory colocations one dependent is assigned before its primary. If that primary then runs nowhere, the
+ * assignment is repeated with the dependent banned. Each repetition bans at least one more resource, so this ends.
+ */
+export function place(facts: Facts, banned: readonly Dependency[] = []): Placement {
   const table = new Table(facts);
+  for (const [dependent, tie] of banned)
+    for (const place of facts.nodes.keys()) table.board.ban(dependent, place, reasonOf(tie));
   for (const resource of table.inTurn()) table.seat(resource);
+  const unmet = table.unmetDependencies().filter(([dependent]) => !banned.some(([other]) => other === dependent));
+  if (unmet.length > 0) return place(facts, [...banned, ...unmet]);
   const { seats, board, scores, promotionScores } = table;
   return { seats, wishes: board.wishes, scores, promotionScores };
 }
+
+/** The steps of the dependent already wait for the start of this primary (needs/colocations.ts). */
+const holdsBackSteps = ({ primary }: Colocation): boolean =>
+  topOf(primary).kind !== 'group' &&
+  endsOf(primary).every(({ options, blocked }) => (options.unmanaged ?? blocked) === undefined);
+
+type Dependency = readonly [dependent: Primitive, tie: Colocation];
+
+const reasonOf = ({ id, primary }: Colocation): Reason => ({
+  rule: 'colocation',
+  by: id,
+  fields: { with: primary.id },
+});
 
 /**
  * Resources are seated one after the other, the most important first, of equals in the order of the configuration; whoever
@@ -35,6 +56,8 @@ export class Table {
   /** How many have been seated on each node. */
   readonly #guests: number[];
   readonly #begun = new Set<Resource>();
+  /** Mandatory colocations whose dependent was assigned before its primary. */
+  readonly #assumed: Dependency[] = [];
 
   constructor(facts: Facts) {
     this.facts = facts;
@@ -73,6 +96,15 @@ export class Table {
     this.#begun.add(resource);
     if (resource.kind === 'clone') this.#seatClone(resource);
     else this.#seatOne(resource);
+  }
+
+  /** Dependents that were given a node in the hope that their primary would get one, which it has not. */
+  unmetDependencies(): readonly Dependency[] {
+    return this.#assumed.filter(([dependent, tie]) => {
+      const { node, why } = this.seats.get(dependent) ?? {};
+      // A seat with a reason belongs to a resource that must not be touched.
+      return node !== undefined && why === undefined && this.placesOf(tie).every((places) => places.length === 0);
+    });
   }
 
   #seatClone(clone: Clone): void {
@@ -156,6 +188,9 @@ export class Table {
   #seatPrimitive(primitive: Primitive, offer?: Offer): number | undefined {
     for (const [place, { closed }] of this.facts.nodes.entries()) if (closed) this.board.ban(primitive, place, closed);
     this.#seatLeaders(primitive);
+    for (const tie of [...this.parties.leadersOf(primitive), ...(offer?.ties ?? [])])
+      if (tie.points >= infinity && !isAboutPromotion(tie) && !this.#isSettled(tie) && !holdsBackSteps(tie))
+        this.#assumed.push([primitive, tie]);
     const { points, rows, first } = this.#view(primitive, offer);
     for (const { place, amount, why } of rows)
       if (amount <= -infinity) this.board.ban(primitive, place, why);
@@ -189,7 +224,7 @@ export class Table {
 
   /** Adds what the places of the primary mean for its dependent, instance by instance. */
   #follow(tie: Colocation, points: Points, behind: readonly Primitive[] = []): View['rows'] {
-    const why: Reason = { rule: 'colocation', by: tie.id, fields: { with: tie.primary.id } };
+    const why = reasonOf(tie);
     const near = this.placesOf(tie);
     const all = [...points.keys()];
     const apart = all.filter((place) => !near.some((places) => places.includes(place)));

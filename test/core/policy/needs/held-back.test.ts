@@ -137,3 +137,21 @@ test('what could not be taken in by the target of its migration is still where i
   expect(actionsOf({ ...cluster, constraints: location('a', 'one', '-INFINITY') })).toBe('recover a one two');
   expect(actionsOf({ ...cluster, quorum: false })).toBe('stop a one');
 });
+
+const unmanaged = (id: string): string => dummy(id, meta(id, { 'is-managed': 'false' }));
+
+test('a dependent keeps running beside a failed primary that cannot be stopped', () => {
+  const resources = clone('c', `<group id="g">${dummy('a')}${unmanaged('b')}</group>`) + dummy('d');
+  const one = { did: { a: 'start=0 monitor/10000=1', b: 'start=0', d: 'start=0' } };
+  expect(actionsOf({ resources, constraints: together('d', 'c'), nodes: ['one'], one })).toBe('stop a:0 one blocked');
+});
+
+test.each([
+  ['not managed', unmanaged('b')],
+  ['switched off', dummy('b', meta('b', stopped))],
+])('in a circle of colocations a dependent stops when its primary in a group is %s and does not run', (_, primary) => {
+  const resources = `<group id="g">${dummy('a')}${primary}</group>${dummy('d')}`;
+  expect(actionsOf({ resources, constraints: together('a', 'd') + together('d', 'b'), two: runs('d') })).toBe(
+    'stop d two',
+  );
+});
