@@ -13,7 +13,8 @@ export const Stateful = agent({
   },
   words: [],
   async start(_given, { machine }) {
-    machine.note.write('started');
+    // A start of a running instance must not take its role away.
+    if (machine.note.read() === undefined) machine.note.write('started');
     return done;
   },
   async stop(_given, { machine }) {

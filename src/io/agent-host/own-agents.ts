@@ -2,12 +2,14 @@
  * Which resources are served by own agents, and with what parameters. Addresses always are. The others stand back: whatever script or
  * installed agent has the name goes before, as it did when they were not there yet.
  */
+
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { OwnAgent } from '../../../resource-agents/context.ts';
 import { ownAgent, spareAgent } from '../../../resource-agents/registry.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
+import { instanceOf as instanceOfRole } from '../../core/config/crm-configuration.ts';
 import type { HostSettings } from './host-messages.ts';
 import { readOcfParameters } from './ocf-parameters.ts';
 import { findAgentFile } from './script-lookup.ts';
@@ -59,8 +61,9 @@ export function parametersOf(
   return call === undefined ? failure('agent-call-unknown', { resource: resource.written }) : success(call.parameters);
 }
 
-/** What its notes are found by. */
+/** The name under which an agent keeps its notes. The Promoted role shares the notes of its instance. */
 export function instanceOf({ kind, written, args, type }: ResourceConfiguration): string {
+  if (kind === 'call') return instanceOfRole(written);
   return kind === 'ocf' ? `${type}-${args[0]}` : written;
 }
 

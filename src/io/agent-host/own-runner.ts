@@ -189,7 +189,11 @@ async function invokeRole(
   if (action === 'announce') return { exitCode: ocf.success };
   if (action !== 'status') {
     const change = agent.more?.[action === 'start' ? 'promote' : 'demote'];
-    return change === undefined ? { exitCode: ocf.unimplemented, reason: 'It has no Promoted role.' } : change(context);
+    const changed = (await change?.(context)) ?? { exitCode: ocf.unimplemented, reason: 'It has no Promoted role.' };
+    if (action === 'start' || changed.exitCode === ocf.success) return changed;
+    // As for installed agents (role-runner.ts), a demotion has succeeded if the instance does not have the role afterwards.
+    const { exitCode } = await invokeRole(agent, 'status', context);
+    return exitCode === ocf.notRunning ? { exitCode: ocf.success } : changed;
   }
   const answer = await agent.monitor(context);
   if (answer.exitCode === ocf.promoted) return { ...answer, exitCode: ocf.success };
