@@ -255,8 +255,8 @@ export const groupMachine = begun.createMachine({
         suspect: 'unknown',
       },
     },
-    /** Whether one has got away that is said to have failed only the other node can see. */
-    leaving: { on: { done: 'migrated', failed: 'migrated', lost: 'unknown', suspect: 'unknown' } },
+    /** After a failed `migrate_to` the resource may run on either node: both stop it, and there is no `migrate_from`. */
+    leaving: { on: { done: 'migrated', failed: 'unknown', lost: 'unknown', suspect: 'unknown' } },
     migrated: {
       on: { moved: { target: 'stopping', actions: [thenStop, fromEnd, runStop] }, suspect: 'unknown' },
     },

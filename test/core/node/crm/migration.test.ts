@@ -70,6 +70,23 @@ describe('a resource with allow-migrate', () => {
     expect(actions(pair, there)).toEqual(['migrate_from', 'stop', 'start']);
   });
 
+  it.each(['failed', 'timeout'] as const)(
+    'whose migrate_to ends as %s is stopped on both nodes, then started',
+    (end) => {
+      const { pair, home } = begin();
+      const there = other(home);
+      pair.nodes[home].answer = ({ action }) => (action === 'migrate_to' ? end : 'hold');
+      standby(pair, home);
+      pair.rounds(30);
+      expect(actions(pair, home, 1)).toEqual(['migrate_to', 'stop']);
+      expect(actions(pair, there)).toEqual(['stop']);
+      pair.nodes[home].result(pair.nodes[home].held[0]!, 'done');
+      pair.rounds(20);
+      expect(actions(pair, there)).toEqual(['stop', 'start']);
+      expect(pair.held[home]).toEqual([]);
+    },
+  );
+
   it('is looked for on a node that has lost its source on the way', () => {
     const { pair, home } = begin();
     const there = other(home);
