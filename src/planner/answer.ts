@@ -150,19 +150,29 @@ function fencedBy({ transition, facts }: Decision): string[] {
   );
 }
 
+interface Prerequisites {
+  readonly tasks: ReadonlySet<number>;
+  readonly fencing: boolean;
+  /** Stops and demotions that the fencing implies, except those that one of `tasks` already waits for. */
+  readonly lostStops: readonly string[];
+}
+
 /** Of the transition only what a node does; what lies between two such steps becomes one arrow. */
 function tasksOf(decision: Decision): CrmTask[] {
   const found: CrmTask[] = [];
   /** What must be over before whatever follows a step. */
-  const before = new Map<Step, { readonly tasks: ReadonlySet<number>; readonly fencing: boolean }>();
+  const before = new Map<Step, Prerequisites>();
   for (const step of decision.transition) {
     const earlier = (decision.after.get(step) ?? []).flatMap((each) => before.get(each) ?? []);
     const after = withoutEarlier(found, new Set(earlier.flatMap((each) => [...each.tasks])));
     const fencing = step.task === 'fence' || earlier.some((each) => each.fencing);
     const task = tasks[step.task];
     const { resource, node } = step;
+    const lostStops = new Set(earlier.flatMap((each) => each.lostStops));
+    if (task === 'stop' && step.implied && resource?.kind === 'primitive' && !isFenceDevice(resource))
+      lostStops.add(thingOf(resource, step.task));
     if (task === undefined || step.implied || node === undefined || resource === undefined || isFenceDevice(resource)) {
-      before.set(step, { tasks: after, fencing });
+      before.set(step, { tasks: after, fencing, lostStops: [...lostStops] });
       continue;
     }
     const notify = notifyOf(step);
@@ -172,9 +182,11 @@ function tasksOf(decision: Decision): CrmTask[] {
       node: node.name,
       ...(notify === undefined ? {} : { notify }),
       after: [...after],
-      ...(fencing ? { afterFencing: true } : {}),
+      ...(fencing ? { afterFencing: true, afterLostStops: [...lostStops] } : {}),
     });
-    before.set(step, { tasks: new Set([found.length - 1]), fencing });
+    // A notification is delivered without waiting for the lost node, so the tasks behind it wait themselves.
+    const open = task === 'notify' ? [...lostStops] : [];
+    before.set(step, { tasks: new Set([found.length - 1]), fencing, lostStops: open });
   }
   return found;
 }

@@ -100,6 +100,8 @@ export interface CrmTask {
   readonly after: readonly number[];
   /** Nothing is begun before the lost node is proven to be off. */
   readonly afterFencing?: true;
+  /** With `afterFencing`: the resources and roles on the lost node whose end this task waits for (crm/lost-peer.ts). */
+  readonly afterLostStops?: readonly string[];
 }
 
 export interface CrmPlan {

@@ -18,6 +18,7 @@ import { isTooCutOffFor } from '../ping/carrier-view.ts';
 import type { NodeState } from '../state.ts';
 import type { CrmState, RunningPlan } from './crm-state.ts';
 import { forgetCrmFailures } from './failures.ts';
+import { waitsForLostPeer } from './lost-peer.ts';
 import { beginCall, isCallOver, isWaitedFor } from './notices.ts';
 import { isWithoutRival, mayOffer } from './rivals.ts';
 
@@ -27,6 +28,8 @@ export function carryOut(state: NodeState, crm: CrmState, plan: RunningPlan): vo
     if (isWaitedFor(state, crm, task.resource)) continue;
     const isNotice = task.task === 'notify';
     const wasBegun = plan.begun.has(at);
+    // The proof of a fencing changes the situation, and with it comes another plan.
+    if (!isNotice && !wasBegun && waitsForLostPeer(state, task)) continue;
     if (isNotice ? isCallOver(state, crm, plan, at) : isDone(state, task, wasBegun)) plan.done.add(at);
     else if (isNotice && !wasBegun) {
       plan.begun.add(at);
@@ -61,10 +64,9 @@ function isTakenIn({ options, ...state }: NodeState, resource: string, source: s
   return ['s', 'r'].includes(letterAt({ options, ...state }, resource, target) ?? '-');
 }
 
-function begin(state: NodeState, { task, resource, node, afterFencing }: CrmTask): boolean {
+function begin(state: NodeState, { task, resource, node }: CrmTask): boolean {
   const group = groupNamed(state, resource);
-  // The proof changes the situation, and with it comes another plan.
-  if (group === undefined || afterFencing === true) return false;
+  if (group === undefined) return false;
   const isHere = node === state.options.self;
   if (task === 'forget') {
     if (isHere) forgetCrmFailures(state, resource);

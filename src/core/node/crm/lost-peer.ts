@@ -1,0 +1,36 @@
+/**
+ * A plan that has to fence a lost peer puts its tasks behind the fencing. If only the peer's daemon has died, its guardian stops the
+ * resources there instead, and no device is asked. A task then waits only for the stops that the plan orders before it.
+ */
+
+import type { CrmTask } from '../crm-plan.ts';
+import { groupNamed } from '../groups/group-named.ts';
+import { statementOf } from '../holdings/facts.ts';
+import { guardianLetter, isGuardianAtWork } from '../holdings/guardian-said.ts';
+import { isHeld } from '../holdings/letters.ts';
+import { unmanagedAtPeer } from '../holdings/unmanaged-at-peer.ts';
+import type { NodeState } from '../state.ts';
+
+/** A start still needs the evidence of the ownership gate afterwards. */
+export function waitsForLostPeer(state: NodeState, { afterFencing, afterLostStops }: CrmTask): boolean {
+  if (afterFencing !== true) return false;
+  if (afterLostStops === undefined || !isPlanAwareOfAllStops(state)) return true;
+  return !afterLostStops.every((key) => {
+    const group = groupNamed(state, key);
+    // The guardian does not list an unmanaged resource that it leaves running.
+    return group !== undefined && !unmanagedAtPeer(state).includes(key) && guardianLetter(state, group) === 'stopped';
+  });
+}
+
+/**
+ * The plan knows the peer's resources from its last report and from the configuration. If the guardian is stopping any other
+ * resource, the plan has not ordered anything after that stop, so every task waits.
+ */
+function isPlanAwareOfAllStops(state: NodeState): boolean {
+  const { guardian, presence } = state.peer;
+  if (presence !== 'silent' || guardian?.certain !== true || !isGuardianAtWork(state)) return false;
+  return guardian.holds.every(({ key }) => {
+    const group = groupNamed(state, key);
+    return group?.wanted !== undefined && isHeld(statementOf(state, group)?.letter ?? '-');
+  });
+}

@@ -1,0 +1,77 @@
+/** With fencing configured, the daemon of the promoted node dies and its guardian stops the resources there, some of them slowly. */
+import { describe, expect, it } from 'vitest';
+import { groupKey } from '../../../../src/core/base/types.ts';
+import { wantAttribute } from '../../../../src/core/node/attributes.ts';
+import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
+import { cibOf, dummy } from '../../../planner/cluster.ts';
+import { type Name, other, Pair } from './pair.ts';
+
+const fencing: FencingSettings = {
+  devices: [{ name: 'board', type: 'fence_ipmilan' }],
+  action: 'reset',
+  timeoutMs: 5000,
+  delayMs: 0,
+  waitForAll: false,
+  probeIntervalMs: 0,
+};
+const role = 'db#promoted';
+const stopsFirst =
+  '<rsc_order id="o" first="slow" first-action="stop" then="all" then-action="promote" symmetrical="false"/>';
+
+function daemonDies(primary: Name, notify: boolean, constraints = '') {
+  const options = `<nvpair id="m1" name="promotable" value="true"/><nvpair id="m2" name="notify" value="${notify}"/>`;
+  const resources = `<clone id="all"><meta_attributes id="m">${options}</meta_attributes>${dummy('db')}</clone>${dummy('slow')}`;
+  const home = `<rsc_location id="l" rsc="slow" node="${primary}" score="100"/>`;
+  const pair = new Pair(cibOf(resources, { 'stonith-enabled': 'true' }, home + constraints), 'node1', false, {
+    fencing,
+  });
+  for (const [at, score] of [[primary, '10'] as const, [other(primary), '5'] as const]) {
+    wantAttribute(pair.nodes[at].state, 'master-db', score, 0);
+    pair.nodes[at].heard();
+    pair.rounds(20);
+  }
+  expect(pair.held[primary]).toEqual(['db', role, 'slow']);
+  const survivor = pair.nodes[other(primary)].forget();
+  const { generation } = survivor.state.peer;
+  let number = 0;
+  const tell = (keys: readonly string[], letter: 'p' | 'f' = 'p', certain = true): void => {
+    const holds = keys.map((key) => ({ key: groupKey(key), letter }));
+    const node = survivor.state.options.peer;
+    survivor.give({ type: 'guardianSaid', node, generation, incarnation: 'a', number: ++number, certain, holds });
+  };
+  pair.off.add(primary);
+  tell(['db', role, 'slow']);
+  survivor.silent();
+  /** Returns the starts on the survivor after the guardian has reported that it still holds these. */
+  return (...report: Parameters<typeof tell>): string[] => {
+    tell(...report);
+    pair.rounds(4);
+    return survivor.changes.filter((words) => words.startsWith('start'));
+  };
+}
+
+describe.each([
+  ['node1', false],
+  ['node2', true],
+] as const)('after the daemon on %s has died (notify=%s)', (primary, notify) => {
+  it('the promotion waits for the stop of its own clone, and not for an unrelated resource', () => {
+    const stillHolds = daemonDies(primary, notify);
+    expect(stillHolds(['db', role, 'slow'])).toEqual([]);
+    expect(stillHolds(['slow'])).toEqual([`start ${role}#0`]);
+    expect(stillHolds([])).toEqual([`start ${role}#0`, 'start slow#0']);
+  });
+
+  it('the promotion waits for a stop that a constraint orders before it', () => {
+    const stillHolds = daemonDies(primary, notify, stopsFirst);
+    expect(stillHolds(['slow'])).toEqual([]);
+    expect(stillHolds([])).toContain(`start ${role}#0`);
+  });
+
+  it('everything waits for the stop of a resource that the plan does not know', () => {
+    expect(daemonDies(primary, notify)(['unheard-of'])).toEqual([]);
+  });
+
+  it('everything waits for the fencing once a stop has failed there', () => {
+    expect(daemonDies(primary, notify)(['slow'], 'f')).toEqual([]);
+  });
+});
