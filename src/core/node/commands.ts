@@ -15,6 +15,7 @@ import type { NodeCommand, NodeEvent } from './events.ts';
 import { believeAgain } from './fencing/devices.ts';
 import { orderFencing } from './fencing/order.ts';
 import { confirmPeerOff } from './fencing/workflow.ts';
+import { endBackOff } from './groups/back-off.ts';
 import { tryLeftOutAgain } from './groups/change.ts';
 import { lookAtStuck, lookFor } from './groups/found.ts';
 import type { GroupState } from './groups/group-state.ts';
@@ -72,14 +73,16 @@ export function cleanup(
   manager: Manager,
 ): void {
   const groups = state.groups.filter((group) => key === undefined || isMeantBy(state, group.configuration.key, key));
-  if (groups.length === 0) {
-    answer(state, requestId, noSuchGroup(state, key ?? ''));
+  // A node without a configuration cannot tell which names exist, and may have failures from an earlier daemon.
+  if (groups.length === 0 && key !== undefined && state.options.unmanaged !== true) {
+    answer(state, requestId, noSuchGroup(state, key));
     return;
   }
   let stuckThere: string | undefined;
   for (const group of groups) {
     const letter = group.letter;
     forgetFailures(state, group);
+    for (const action of ['start', 'stop'] as const) endBackOff(state, group, action);
     const isMissing = isNotInstalled(state, group.key);
     if (letter === 'f' && canTell(state, group)) lookAtStuck(state, group);
     else if (letter === 'x' || letter === 'f') sendToGroup(state, group, { type: 'cleanup' });

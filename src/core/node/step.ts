@@ -18,7 +18,7 @@ import { clientMessage } from './client-questions.ts';
 import { tellLink, tellMessage, tellOwnMessages, tellStatusChanges } from './cluster-events.ts';
 import { cleanup, runCommand } from './commands.ts';
 import { wishToForget } from './crm/cleanup.ts';
-import { recordFailures } from './crm/failures.ts';
+import { finishCleanups, recordFailures } from './crm/failures.ts';
 import { planned, plannerLost } from './crm/manager.ts';
 import { wishToCount } from './crm/set-failures.ts';
 import { waitNoLonger } from './crm/waiting.ts';
@@ -218,6 +218,7 @@ function take(state: NodeState, event: NodeEvent, manager: Manager): void {
       const before = state.options.crm;
       keepRule(state);
       reconfigure(state, event.settings);
+      finishCleanups(state);
       reprobeManagedAgain(state, before);
       return fenceDevicesChanged(state);
     }

@@ -125,6 +125,11 @@ const groups: WordTable = {
     meaning: 'It was stopped again, and the peer is asked to run it. It is not tried here again by itself.',
     advice: 'Remove the cause, then "pairbeat cleanup {group}".',
   },
+  'retry-delayed': {
+    what: 'The {action} of {group} has failed {failures} times in a row. The next attempt follows in {delayMs} ms.',
+    meaning: 'The delay doubles with each failure, up to 15 s, so that a failing agent does not load the node.',
+    advice: 'The log has the reason of each failure. Remove the cause; "pairbeat cleanup {group}" ends the delay.',
+  },
   'group-stop-failed': {
     what: '{group} could not be stopped[: {reason}].',
     meaning: 'It may still run here, so it is started nowhere else.',

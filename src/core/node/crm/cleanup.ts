@@ -14,7 +14,7 @@ export function askPeerToForget(state: NodeState, { group, node, looks }: Cleanu
   const { self, peer, crm } = state.options;
   const isForUs = node === self;
   // What waits for this node to come back the other one remembers, too.
-  if (crm === undefined || (isForUs && (looks !== true || crm.locksOnShutdown !== true))) return false;
+  if (state.crm === undefined || (isForUs && (looks !== true || crm?.locksOnShutdown !== true))) return false;
   // What a node has counted ends with it.
   if (state.peer.presence === 'up') {
     const message = messageOf(messageType, {
@@ -29,10 +29,10 @@ export function askPeerToForget(state: NodeState, { group, node, looks }: Cleanu
 
 /** `undefined`: another message. `node`: what is counted here is none of its business. */
 export function wishToForget(
-  { options }: NodeState,
+  { crm }: NodeState,
   message: Message,
 ): Pick<Cleanup, 'group' | 'looks' | 'node'> | undefined {
-  if (textOf(message, 't') !== messageType || options.crm === undefined) return undefined;
+  if (textOf(message, 't') !== messageType || crm === undefined) return undefined;
   const [group, node] = [textOf(message, 'group'), textOf(message, 'node')];
   return {
     ...(group === undefined ? {} : { group }),

@@ -76,6 +76,8 @@ export interface CrmState {
   /** The peer goes by another configuration since. */
   differsSinceUs?: Microseconds | undefined;
   failures: readonly OwnFailure[];
+  /** Names given to `cleanup` before the configuration was known, which says what belongs to a group or a clone. */
+  deferredCleanups?: readonly string[] | undefined;
   /** As last written down, as text. */
   failuresRecorded: string;
   /** When each failure of the peer was first heard of, by its text. */

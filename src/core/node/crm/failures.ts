@@ -126,6 +126,16 @@ export function forgetCrmFailures(state: NodeState, resource?: string): void {
   if (crm === undefined) return;
   const isLeft = ({ resource: key }: OwnFailure): boolean => resource !== undefined && !isMeantBy(state, key, resource);
   crm.failures = crm.failures.filter(isLeft);
+  if (resource !== undefined && state.options.crm === undefined)
+    crm.deferredCleanups = [...new Set([...(crm.deferredCleanups ?? []), resource])].slice(-failuresMax);
+}
+
+/** Completes the cleanups that came before the configuration. */
+export function finishCleanups(state: NodeState): void {
+  const { crm } = state;
+  if (crm?.deferredCleanups === undefined || state.options.crm === undefined) return;
+  for (const resource of crm.deferredCleanups) forgetCrmFailures(state, resource);
+  crm.deferredCleanups = undefined;
 }
 
 /** Of what runs, and is degraded by the word of its agent: no failure that counts, but tools show it. */

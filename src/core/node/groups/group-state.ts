@@ -37,6 +37,14 @@ export interface Found {
   lookAgainUs: Microseconds;
 }
 
+export type RetriedAction = 'start' | 'stop';
+
+/** Attempts in a row that did not succeed, and the earliest time of the next one. */
+export interface FailedAttempts {
+  readonly failures: number;
+  readonly untilUs: Microseconds;
+}
+
 export interface GroupState extends Holding {
   /** In force: what is started and stopped as this group. While a part of it changes, also what is on its way out. */
   configuration: GroupConfiguration;
@@ -64,6 +72,8 @@ export interface GroupState extends Holding {
   decidedUs: Microseconds;
   startedUs: Microseconds;
   lastFailure: string | undefined;
+  /** Delays retries (back-off.ts). */
+  backOff?: { readonly [Action in RetriedAction]?: FailedAttempts | undefined } | undefined;
   /** When it last ceased to run on a node of this pair, as far as this one knows. */
   ranUntilUs?: Microseconds | undefined;
   /** Crm mode: not here when the daemon began, and not looked for since. */
@@ -137,6 +147,7 @@ export function createGroup(configuration: GroupConfiguration, stopRetryMax: num
     decidedUs: 0,
     startedUs: 0,
     lastFailure: undefined,
+    backOff: undefined,
     monitor: createMonitor(configuration),
     found: undefined,
     unmanaged: undefined,

@@ -17,6 +17,7 @@ import { authorizeStart, evidenceForPart } from '../holdings/gate.ts';
 import { changeLetter, unpublished } from '../holdings/holding.ts';
 import { isOffered } from '../holdings/letters.ts';
 import type { NodeState } from '../state.ts';
+import { countAttempt, endBackOff } from './back-off.ts';
 import { chooseName } from './called.ts';
 import { changeDone, leaveOut, sameResource, takeName, tryLeftOutAgain } from './change.ts';
 import { type AfterStop, type GroupChange, type GroupEvent, groupMachine, letterOfState } from './group-machine.ts';
@@ -90,6 +91,7 @@ export function groupResult(state: NodeState, result: OperationResult): Operatio
   if (group?.inFlight === undefined) return undefined;
   const operation = group.inFlight;
   group.inFlight = undefined;
+  countAttempt(state, group, operation, result.outcome);
   if (result.outcome !== 'done') reportFailure(state, group, operation, result);
   if (result.conflictWith !== undefined) {
     const fields = {
@@ -177,6 +179,7 @@ function perform(state: NodeState, group: GroupState, type: string, params: unkn
       arm(state.timers, `retry ${key}`, state.nowUs + state.options.stopRetryDelayMs * usPerMs);
       return;
     case 'started':
+      endBackOff(state, group, 'start');
       group.startedUs = state.nowUs;
       group.lastFailure = undefined;
       state.effects.push({
@@ -186,6 +189,7 @@ function perform(state: NodeState, group: GroupState, type: string, params: unkn
       });
       return;
     case 'stopped':
+      endBackOff(state, group, 'stop');
       state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-stopped', fields: { group: key } } });
       return;
     case 'startFailed':

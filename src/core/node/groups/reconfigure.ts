@@ -28,6 +28,7 @@ import { changePingNodes } from '../ping/reach.ts';
 import type { NodeSettings } from '../settings.ts';
 import { type NodeState, stageOf, waitsUntilUs } from '../state.ts';
 import { armPeriodicAnnounce, isAddress } from './addresses.ts';
+import { isBackingOff } from './back-off.ts';
 import { isNameTaken } from './called.ts';
 import { isOutdated, setResources, tryLeftOutAgain } from './change.ts';
 import { type ChangePlan, planChange } from './change-plan.ts';
@@ -125,10 +126,11 @@ function saysTheSame(group: GroupState, letterBefore: GroupLetter, before: reado
   return before.every((resource) => inForce(group, resource) !== undefined);
 }
 
-/** Everything that haresources names is in force, or is not for this group to start. */
+/** Everything that haresources names is in force, or is not for this group to start, and no failed start delays the next. */
 export function isReadyToStart(state: NodeState, group: GroupState): boolean {
   if (group.wanted === undefined || group.isPending || isNameTaken(state, group)) return false;
-  return isListSettled(group) || claimsOf(lookAround(state), group).length === 0;
+  if (!isListSettled(group) && claimsOf(lookAround(state), group).length > 0) return false;
+  return !isBackingOff(state, group, 'start');
 }
 
 function takeGroups(state: NodeState, configured: readonly GroupConfiguration[]): void {

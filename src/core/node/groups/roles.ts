@@ -3,8 +3,10 @@
  * letters, offers and evidence of its own, and there is never more than one. What the two have to do with each other is here:
  * the role is taken up while the instance runs, and given up before it stops.
  */
+
 import { isHeld } from '../holdings/letters.ts';
 import type { NodeState } from '../state.ts';
+import { isBackingOff } from './back-off.ts';
 import type { AfterStop } from './group-machine.ts';
 import { groupNamed } from './group-named.ts';
 import type { GroupState } from './group-state.ts';
@@ -62,5 +64,6 @@ export function settleRole(state: NodeState, group: GroupState): void {
   const { roleOf } = group.configuration;
   if (roleOf === undefined || group.letter !== 'f' || group.inFlight !== undefined || !state.hostReady) return;
   const instance = groupNamed(state, roleOf);
-  if (instance === undefined || !isHeld(instance.letter)) sendToGroup(state, group, { type: 'cleanup' });
+  if (instance !== undefined && isHeld(instance.letter)) return;
+  if (!isBackingOff(state, group, 'stop')) sendToGroup(state, group, { type: 'cleanup' });
 }

@@ -1,8 +1,10 @@
 /** What becomes of each group, whoever manages it: what may run unasked for is stopped, what was taken on silence is agreed about. */
+
 import { isHeld } from '../holdings/letters.ts';
 import type { Manager } from '../manager.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { announce } from './addresses.ts';
+import { endBackOff, isBackingOff } from './back-off.ts';
 import { knowsOtherNames } from './claims.ts';
 import { settleFound } from './found.ts';
 import type { GroupState } from './group-state.ts';
@@ -25,7 +27,13 @@ export function settleGroups(state: NodeState, manager: Manager): void {
     const { letter } = group;
     const mayStop = !waiting.has(group.key);
     if (letter === 'u' && group.found !== undefined) settleFound(state, group, mayStop);
-    else if (letter === 'u' && state.hostReady && group.inFlight === undefined && mayStop) {
+    else if (
+      letter === 'u' &&
+      state.hostReady &&
+      group.inFlight === undefined &&
+      mayStop &&
+      !isBackingOff(state, group, 'stop')
+    ) {
       stopRoleFirst(state, group, stageOf(state) === 'leaving' || isGiving(state, group) ? 'offered' : 'stopped');
     }
     if (group.marked && letter === 'r') settleMark(state, group);
@@ -59,6 +67,7 @@ export function peerGone(state: NodeState): void {
     // The monitor of a database says whether it may take the place of the lost one: nobody waits for its next turn.
     if (withRole.has(group.configuration.key)) lookAgain(state, group, 0);
     group.disputedSinceUs = undefined;
+    endBackOff(state, group, 'start');
     if (group.letter === 'x') sendToGroup(state, group, { type: 'cleanup' });
   }
 }

@@ -8,7 +8,7 @@ import type { OperationResult } from '../../../../src/core/node/agents.ts';
 import type { NodeCommand } from '../../../../src/core/node/events.ts';
 import { messageOf, textOf } from '../../../../src/core/transport/message.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
-import { LoneNode, node1, resourceOf } from '../lone-node.ts';
+import { LoneNode, node1, nodeOptions, resourceOf } from '../lone-node.ts';
 import { Pair } from './pair.ts';
 
 const resources = ['db', 'web'].map((id) => ({
@@ -128,4 +128,35 @@ it.each(['present', 'former', 'node2'])('finds what could not be stopped before 
   for (const { message } of other.ofType('send')) if (textOf(message, 't') === 'pbcleanup') stuck.message(message);
   expect(pair.rounds(40).held).toEqual({ node1: [], node2: ['present'] });
   expect(failed(stuck)).toEqual([]);
+});
+
+describe('on a node that has no configuration yet', () => {
+  function waiting(): LoneNode {
+    const failure = { task: 'start', intervalMs: 0, exitCode: 1, count: 1_000_000, lastUs: 0 } as const;
+    const crmFailures = resources.map(({ id }) => ({ ...failure, resource: id }));
+    return new LoneNode({ groups: [], unmanaged: true }).boot({ adopted: true }, { crmFailures }).heard();
+  }
+  const failedAfterLoading = (node: LoneNode): string[] => {
+    node.give({ type: 'reconfigure', settings: nodeOptions('node1', { crm, groups, unmanaged: false }) });
+    return node.state.crm!.failures.map(({ resource }) => resource);
+  };
+  const others = resources.map(({ id }) => id).filter((id) => id !== 'db');
+
+  it('a cleanup of everything clears the failures of an earlier daemon', () => {
+    const node = waiting().command({ verb: 'cleanup' });
+    expect(node.replies).toEqual(['1 ok final']);
+    expect(failedAfterLoading(node)).toEqual([]);
+  });
+
+  it.each(['db', 'store'])('a cleanup of %s clears the failures of that resource only', (group) => {
+    const node = waiting().command({ verb: 'cleanup', group });
+    expect(node.replies).toEqual(['1 ok final']);
+    expect(failedAfterLoading(node)).toEqual(others);
+  });
+
+  it('a cleanup on the peer reaches it', () => {
+    const node = waiting().says();
+    node.message(messageOf('pbcleanup', { group: 'store', pbto: node.state.generation.toString(16) }));
+    expect(failedAfterLoading(node)).toEqual(others);
+  });
 });
