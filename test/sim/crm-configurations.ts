@@ -1,6 +1,6 @@
 /** What the pairs of `crm-lives.ts` run: as groups for the simulated world, and as a CIB for the policy. */
 
-import { nonEmpty } from '../../src/core/base/non-empty.ts';
+import { mapNonEmpty, nonEmpty } from '../../src/core/base/non-empty.ts';
 import { groupKey } from '../../src/core/base/types.ts';
 import { parseCib } from '../../src/core/cib/xml.ts';
 import type { GroupConfiguration } from '../../src/core/config/configuration.ts';
@@ -63,6 +63,16 @@ export function replicated(): CrmScene {
   };
 }
 
+/** Adds a service on the first node that has nothing to do with the other resources. */
+export function withLoneService(scene: CrmScene): CrmScene {
+  return {
+    ...scene,
+    groups: [...scene.groups, group('lone', 'service', scene.groups.length)],
+    resources: `${scene.resources}${primitive('lone')}`,
+    constraints: `${scene.constraints}<rsc_location id="lone-l" rsc="lone" node="${nodeNames[0]}" score="100"/>`,
+  };
+}
+
 /** A machine that moves while it runs when its node is stopped. */
 export function movable(): CrmScene {
   const migrates = '<meta_attributes id="vm-m"><nvpair id="vm-a" name="allow-migrate" value="true"/></meta_attributes>';
@@ -94,7 +104,12 @@ export function cibOf(scene: CrmScene, hasFencing: boolean) {
 
 /** What the scene says in a configuration of its own. */
 export function filesOf(scene: CrmScene): Pick<Setup, 'groups' | 'orders' | 'lettingGo'> {
-  const { groups, orders } = scene;
+  const { orders } = scene;
+  // As in the daemon, each configuration consists of new objects, also for the resources that it does not change.
+  const groups = scene.groups.map((each) => ({
+    ...each,
+    resources: mapNonEmpty(each.resources, (one) => ({ ...one })),
+  }));
   const names = new CallNames();
   const environment = { nowS: 0, md5: (text: string) => text, nameCall: (text: string) => names.name(text) };
   const { lettingGo = {} } = prepare(cibOf(scene, false), '', nodeNames[0], environment).configuration;

@@ -4,7 +4,7 @@ import { isSure } from './draw-faults.ts';
 
 it.each([
   2, 3, 4, 6, 8, 17, 20, 6082, 6115, 7173, 8134, 6051, 6187, 8125, 8148, 20017907, 20025398, 20035181, 20037249,
-  20040069, 20056202, 20052716, 20053118, 20059628, 20111737,
+  20040069, 20056202, 20052716, 20053118, 20059628, 20111737, 20113785,
 ])('life %i in crm mode: nothing runs twice, and in the end everything runs', (seed) => {
   const { violation, faults } = runCrm(crmPlan(seed));
   expect(violation).toBeUndefined();

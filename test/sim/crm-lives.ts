@@ -95,6 +95,8 @@ export function crmPlan(seed: number): Plan {
       ipfail: false,
       versions: ['present', 'present'],
       ...(seed >= everyFaultFrom && seed % 7 < 3 ? { answersTogether: true } : {}),
+      // The daemon tries a stop once in crm mode; the other lives keep their drawn retries.
+      ...(seed >= everyFaultFrom && [0, 3, 4].includes(seed % 10) ? { stopRetryMax: 1 } : {}),
     },
     mute: [],
     faults: [...left, ...more, ...enough],
@@ -103,7 +105,7 @@ export function crmPlan(seed: number): Plan {
 
 const environment = { nowS: 0, md5: (text: string) => createHash('md5').update(text).digest('hex') };
 
-export function adviserFor(scene: CrmScene, { setup }: Plan): Adviser {
+export function adviserFor(scene: CrmScene, { setup }: Pick<Plan, 'setup'>): Adviser {
   return new Adviser(cibOf(scene, setup.fencing !== undefined), environment);
 }
 

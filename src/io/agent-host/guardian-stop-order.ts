@@ -2,7 +2,6 @@
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import { heldBefore, inStopOrder, type LettingGoTable } from '../../core/config/letting-go.ts';
 import type { InventoryEntry } from '../../ports/agents.ts';
-import { isRole } from './role-runner.ts';
 
 /** Stops the entries of one group in the given order, and calls `done` whether or not that succeeded. */
 export type StopGroup = (entries: readonly InventoryEntry[], done: () => void) => void;
@@ -48,6 +47,8 @@ function byGroup(entries: readonly InventoryEntry[]): ReadonlyMap<string, Invent
   }
   return groups;
 }
+
+const isRole = ({ group }: InventoryEntry): boolean => instanceOf(group) !== group;
 
 /** A promoted instance is demoted before it is stopped, because many agents refuse to stop it otherwise. */
 function lastFirst(left: InventoryEntry, right: InventoryEntry): number {

@@ -1,7 +1,9 @@
 /** Every checker, fresh for one run. */
+
 import type { Checker } from './checker.ts';
 import { createObservations } from './observations.ts';
 import { createOutside } from './outside.ts';
+import { createRetries } from './retries.ts';
 import { createSingleOwner } from './s1-single-owner.ts';
 import { createTrueEvidence } from './s2-true-evidence.ts';
 import { createOneSurvivor } from './s5-one-survivor.ts';
@@ -37,6 +39,7 @@ export function allCheckers(): readonly Checker[] {
     createOrder(),
     createChains(),
     createRoles(),
+    createRetries(),
     createBounds(),
     createTraffic(),
     createTruth(),

@@ -14,7 +14,7 @@ import type {
   Operation,
   OperationOutcome,
 } from '../../ports/agents.ts';
-import { isRefused, migrate } from './clones.ts';
+import { isRefused, migrate, roleCodeOf } from './clones.ts';
 import type { Daemon } from './daemon.ts';
 import { createSimulatedGuardian, guardianMarginOf } from './guardian.ts';
 import type { Machine } from './machine.ts';
@@ -131,8 +131,9 @@ export class AgentHost {
   run(operation: Operation, evidence: StartEvidence | undefined, client: Daemon): void {
     const done = (outcome: OperationOutcome): void => {
       const nowUs = this.#machine.clock();
+      const code = outcome === 'running' ? roleCodeOf(this.#machine.world.truth, this.#machine.index, operation) : {};
       client.deliver('host', () =>
-        client.operationResult({ id: operation.id, outcome, startedUs: nowUs, finishedUs: nowUs }),
+        client.operationResult({ id: operation.id, outcome, ...code, startedUs: nowUs, finishedUs: nowUs }),
       );
     };
     if (this.alive && isStart(operation)) this.#guardian.startBegins();

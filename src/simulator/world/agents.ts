@@ -31,6 +31,8 @@ export class Agents {
   readonly faults: AgentFaults = { startFails: 0, stopFails: 0, slow: 0, wrongStatus: 0, hangs: 0.3, slowest: 100 };
   /** `group#index` of what cannot be started or stopped here, whatever is tried. */
   readonly broken = new Map<string, 'start' | 'stop'>();
+  /** `group#index` of services whose stop takes nearly all of its timeout. */
+  readonly slowToStop = new Set<string>();
   /** Services whose script knows no status: it says "stopped", always. */
   readonly mute = new Set<string>();
   /** What a scenario has the status of `group#index` say, whatever runs. */
@@ -58,7 +60,11 @@ export class Agents {
     const { truth } = this.#world;
     if (isRefused(truth, this.#node, operation))
       return { tookUs, outcome: 'failed', runsAfterwards: action === 'stop', isRefused: true };
-    if (hasGoneWithItsInstance(truth, this.#node, operation)) return { tookUs, outcome: 'done', runsAfterwards: false };
+    if (hasGoneWithItsInstance(truth, this.#node, operation)) {
+      // A broken agent also fails the demotion of an instance that does not run.
+      const isBroken = this.broken.get(`${operation.group}#${operation.index}`) === 'stop';
+      return { tookUs, outcome: isBroken ? 'failed' : 'done', runsAfterwards: false };
+    }
     if (!this.#fails(operation, action)) return { tookUs, outcome: 'done', runsAfterwards: action === 'start' };
     const draw = this.#streams.failures;
     this.#world.sometimes.count(`${action} failed`);
@@ -104,6 +110,8 @@ export class Agents {
   }
 
   #duration(operation: Operation): number {
+    const { action, group, index, timeoutMs } = operation;
+    if (action === 'stop' && this.slowToStop.has(`${group}#${index}`)) return timeoutMs * usPerMs - 1;
     const { setup } = this.#world;
     const draw = this.#streams.agents;
     const [low, high] = operation.resource.type === 'IPaddr' ? setup.addressActionUs : setup.serviceActionUs;

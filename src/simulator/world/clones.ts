@@ -36,3 +36,9 @@ export function migrate(machine: Machine, { resource }: Operation): 'done' | 'fa
 /** Nothing that does not run has a role. */
 export const hasGoneWithItsInstance = (truth: Truth, node: number, { action, group }: Operation): boolean =>
   action === 'stop' && instanceOf(group) !== group && truth.ofGroup(node, instanceOf(group)).length === 0;
+
+/** The exit code with which the monitor of a running instance reports its role. */
+export function roleCodeOf(truth: Truth, node: number, { action, group }: Operation): { readonly exitCode?: number } {
+  if (action !== 'status' || instanceOf(group) !== group) return {};
+  return { exitCode: truth.ofGroup(node, `${group}${promotedMark}`).length > 0 ? 8 : 0 };
+}

@@ -1,0 +1,41 @@
+/** What follows a failed action of an agent: it is not repeated at a high rate, and a failed migration is not continued. */
+import { usPerSecond } from '../../core/base/types.ts';
+import type { Operation } from '../../ports/agents.ts';
+import type { Daemon } from '../world/daemon.ts';
+import type { Checker } from './checker.ts';
+
+/** The first attempt, its immediate retry, and as many again for an operator's cleanup or a lost peer. */
+const failuresPerSecondMax = 4;
+
+export function createRetries(): Checker {
+  const inFlight = new WeakMap<Daemon, Map<number, Operation>>();
+  const failedAtUs = new Map<string, readonly number[]>();
+  const hasNotLeft = new Set<string>();
+  return {
+    effect(world, daemon, effect) {
+      if (effect.type !== 'operation') return;
+      const { id, action, group } = effect.operation;
+      if (action === 'status' || action === 'announce') return;
+      inFlight.set(daemon, (inFlight.get(daemon) ?? new Map()).set(id, effect.operation));
+      if (action === 'migrate_to') hasNotLeft.delete(group);
+      if (action === 'migrate_from' && hasNotLeft.has(group))
+        world.violate('S1', `${daemon.machine.name}: migrate_from of ${group} after a failed migrate_to`);
+    },
+    stepped(world, daemon, step) {
+      if (step?.to !== 'node' || step.event.type !== 'operationResult') return;
+      const { id, outcome } = step.event.result;
+      const operation = inFlight.get(daemon)?.get(id);
+      inFlight.get(daemon)?.delete(id);
+      if (operation === undefined || outcome === 'done') return;
+      const { action, group, index } = operation;
+      if (action === 'migrate_to') hasNotLeft.add(group);
+      // In haresources mode the administrator configures how often and how fast a stop is retried.
+      if (action === 'stop' && outcome !== 'unknown' && daemon.engine.node.options.stopRetryMax > 1) return;
+      const name = `${daemon.machine.name}: ${action} of ${group}#${index}`;
+      const recent = [...(failedAtUs.get(name) ?? []), world.nowUs].filter((atUs) => world.nowUs - atUs < usPerSecond);
+      failedAtUs.set(name, recent);
+      if (recent.length > failuresPerSecondMax)
+        world.violate('S18', `${name} failed ${recent.length} times in a second`);
+    },
+  };
+}
