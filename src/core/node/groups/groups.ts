@@ -91,7 +91,6 @@ export function groupResult(state: NodeState, result: OperationResult): Operatio
   if (group?.inFlight === undefined) return undefined;
   const operation = group.inFlight;
   group.inFlight = undefined;
-  countAttempt(state, group, operation, result.outcome);
   if (result.outcome !== 'done') reportFailure(state, group, operation, result);
   if (result.conflictWith !== undefined) {
     const fields = {
@@ -108,6 +107,8 @@ export function groupResult(state: NodeState, result: OperationResult): Operatio
   else if (operation.action === 'start' && carriesSomething(state, group))
     sendToGroup(state, group, { type: 'suspect' });
   else sendToGroup(state, group, { type: 'failed' });
+  // The configured retries of a stop have their own delay, and count as one attempt.
+  if (!state.timers.armed.has(`retry ${group.key}`)) countAttempt(state, group, operation, result.outcome);
   return operation;
 }
 
