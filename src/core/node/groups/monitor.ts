@@ -46,6 +46,11 @@ export function checkResult(state: NodeState, result: OperationResult, manager: 
   for (const group of state.groups) {
     const index = group.monitor.watches.findIndex((watch) => watch.check?.id === result.id);
     if (index < 0) continue;
+    // Results that arrive together are taken before the rules run (pace.ts): an earlier one may have ended the monitoring.
+    if (group.letter !== 'r') {
+      for (const watch of group.monitor.watches) watch.check = undefined;
+      return true;
+    }
     answered(state, group, index, result, manager);
     restartWhatWasAsked(state, group);
     return true;

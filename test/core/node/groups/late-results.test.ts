@@ -1,0 +1,21 @@
+/** Results that arrive together are taken before the rules run, so one may be about a group that the one before it has changed. */
+import { expect, it } from 'vitest';
+import { LoneNode, nodeOptions, wordsOf } from '../lone-node.ts';
+
+it.each([
+  ['restarted', 3],
+  ['given up', 1],
+])('a monitor result is dropped when the one before it has had the group %s', (_, failuresMax) => {
+  const monitoring = { ...nodeOptions('node1').monitoring, intervalMs: 50, failuresMax };
+  const node = LoneNode.settled({ monitoring });
+  node.answer = ({ action }) => (action === 'status' ? 'running' : 'hold');
+  node.pass(200).answer = () => 'hold';
+  const checks = node.pass(60).forget().held;
+  expect(checks.map(wordsOf).sort()).toEqual(['status vip#0', 'status vip#1']);
+  for (const { id } of checks.toSorted((left, right) => left.index - right.index)) {
+    const result = { id, outcome: 'not-running', startedUs: node.nowUs, finishedUs: node.nowUs } as const;
+    node.give({ type: 'operationResult', result, isFollowed: true });
+  }
+  expect(node.pass(1).changes).toEqual(['stop vip#1']);
+  expect(node.logged.filter((code) => code === 'resource-failed')).toHaveLength(1);
+});
