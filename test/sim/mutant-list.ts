@@ -100,8 +100,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the guardian leaves out what is still being stopped',
     file: 'src/io/agent-host/guardian-speech.ts',
-    find: 'return [...new Set([...groups, ...busy])].map((key) => ({',
-    replace: 'return [...new Set([...groups, ...busy])].slice(1).map((key) => ({',
+    find: '[...new Set([...groups, ...busy])].map(',
+    replace: '[...new Set([...groups, ...busy])].slice(1).map(',
     by: 'S2',
   },
   {
@@ -423,8 +423,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the simulated guardian never acts',
     file: 'src/io/agent-host/guardian.ts',
-    find: 'if (!isIdle()) return act();',
-    replace: 'if (!isIdle()) return;',
+    find: '!system.inventory.isEmpty()) return act();',
+    replace: '!system.inventory.isEmpty()) return;',
     by: 'S1',
   },
   {

@@ -113,6 +113,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   };
   /** The starts and announcements that were sent to the host. Answered ones are removed when the next is added. */
   let starts: readonly Operation[] = [];
+  let replaced: ProcessIdentity | undefined;
   let voice: HostVoice | undefined;
   /** Hooks whose end somebody waits for. */
   const hooks = new Map<number, () => void>();
@@ -282,6 +283,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     },
     beat(sentUs) {
       line?.beat(sentUs);
+      if (line?.knowsMaintenance() === false) replaceForMaintenance();
     },
     dismiss(keep) {
       dismissed = true;
@@ -290,6 +292,18 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
       line = undefined;
     },
   };
+
+  /**
+   * An agent host that outlived an upgrade would stop unmanaged resources. It is killed while it has nothing to do, and its successor
+   * reads its inventory.
+   */
+  function replaceForMaintenance(): void {
+    if (!pending.isEmpty() || hooks.size > 0 || served === undefined || served === replaced) return;
+    if (!Object.values(options.lettingGo ?? {}).some(({ isUnmanaged }) => isUnmanaged)) return;
+    replaced = served;
+    options.log.write('notice', { code: 'host-replaced-for-maintenance', fields: {} });
+    killHost(served);
+  }
 
   /** In this process and at once, whatever the host does; its answer only decides what is reported. */
   async function releaseHere(operations: readonly Operation[]): Promise<void> {

@@ -26,6 +26,8 @@ export interface SpeechSystem {
   readonly entropy: string;
   /** What may still run here, and what of it is being worked on. */
   held(): { readonly groups: ReadonlySet<GroupKey>; readonly busy: ReadonlySet<GroupKey> };
+  /** The held groups that are unmanaged, and are left running. */
+  leftRunning?(): ReadonlySet<GroupKey>;
   /** False: more may run than `held` knows. */
   knowsAll(): boolean;
   /** The incarnation that was ended last, by this host or one before it. */
@@ -107,17 +109,19 @@ export function createGuardianSpeech(system: SpeechSystem): GuardianSpeech {
 
   const holds = (): GuardianHold[] => {
     const { groups, busy } = system.held();
-    if (!certain || !system.knowsAll()) return groups.size + busy.size === 0 ? [] : [{ letter: 'p', key: anyGroup }];
-    return [...new Set([...groups, ...busy])].map((key) => ({
-      letter: failed.has(key) && !busy.has(key) ? 'f' : 'p',
-      key,
-    }));
+    const left = system.leftRunning?.();
+    const all = [...new Set([...groups, ...busy])].map((key): GuardianHold => {
+      if (left?.has(key) === true) return { letter: 'p', key, isUnmanaged: true };
+      return { letter: failed.has(key) && !busy.has(key) ? 'f' : 'p', key };
+    });
+    if (certain && system.knowsAll()) return all;
+    return all.every(({ isUnmanaged }) => isUnmanaged) ? [] : [{ letter: 'p', key: anyGroup }];
   };
 
   const speak = (): void => {
     if (!speaking || voice === undefined) return;
     const now = holds();
-    const isLast = now.length === 0;
+    const isLast = now.every(({ isUnmanaged }) => isUnmanaged);
     if (isLast && (!certain || !system.knowsAll())) return stop();
     said = JSON.stringify(now);
     say(voice, now);

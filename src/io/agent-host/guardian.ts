@@ -6,6 +6,8 @@
  * A connection alone does not move the deadline: only the daemon's word does that it has sent a keepalive. Whether the
  * kernel took the packet (a device that is down refuses it) or the network lost it is not looked at here.
  *
+ * Unmanaged resources are left running (left-running.ts), and the peer is told so.
+ *
  * The simulator runs this code too, so it uses no promises and no timers but those of `GuardianSystem`.
  */
 
@@ -21,6 +23,7 @@ import { stopInOrder } from './guardian-stop-order.ts';
 import type { GuardianTimers } from './guardian-timers.ts';
 import { acceptBeat, type GuardianClockwork, isDue, newTerms, waitUs } from './guardian-timing.ts';
 import type { Inventory } from './inventory.ts';
+import { isLeftRunning, markLeftRunning } from './left-running.ts';
 
 export interface GuardianSystem {
   readonly clock: Pick<Clock, 'nowUs'>;
@@ -35,14 +38,16 @@ export interface GuardianSystem {
   /** Crm mode: what stops before what. */
   lettingGo?(): LettingGoTable | undefined;
   log(level: LogLevel, message: Problem): void;
-  /** Addresses are released; what is listed is still being stopped. */
+  /** Addresses are released; what is listed is still being stopped, or is marked as left running. */
   acted(remaining: readonly InventoryEntry[]): void;
   /** Something is still held that the peer may be starting by now. */
   couldNotLetGo(): void;
   /** The deadline has passed, whatever is held. */
   silent(): void;
-  /** Nobody is connected, the deadline has passed, and nothing is held. */
+  /** Nobody is connected, the deadline has passed, and nothing is held but unmanaged resources. */
   nothingLeft(): void;
+  /** Everything else has stopped, and unmanaged resources keep running: the machine must not be reset. */
+  onlyUnmanagedLeft?(): void;
   isConnected(): boolean;
 }
 
@@ -86,6 +91,8 @@ export function createGuardian(system: GuardianSystem): Guardian {
   let operationIds = 0;
   /** Starts that were let through. */
   let starts = 0;
+  /** When it last acted, it left something running. */
+  let hasSpared = false;
   /** While it is stopping things. */
   let waitingForEnd: (() => void)[] | undefined;
 
@@ -122,7 +129,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
     }
     silent = true;
     system.silent();
-    if (!isIdle()) return act();
+    if (!isIdle() || !system.inventory.isEmpty()) return act();
     // A daemon that only hangs, and holds nothing, may go on.
     if (!system.isConnected()) system.speech.begin();
     endIfIdle();
@@ -134,7 +141,11 @@ export function createGuardian(system: GuardianSystem): Guardian {
     arm();
   };
 
-  const isIdle = (): boolean => system.inventory.isEmpty() && !system.executor.isBusy();
+  const isSpared = (entry: InventoryEntry): boolean => isLeftRunning(entry, system.lettingGo?.());
+
+  const toStop = (): InventoryEntry[] => system.inventory.entries().filter((entry) => !isSpared(entry));
+
+  const isIdle = (): boolean => toStop().length === 0 && !system.executor.isBusy();
 
   const endIfIdle = (): void => {
     const isOver = (): boolean => isIdle() && !system.isConnected();
@@ -156,7 +167,8 @@ export function createGuardian(system: GuardianSystem): Guardian {
     actedWhileSilent = silent;
     const waiting = [done];
     waitingForEnd = waiting;
-    const entries = system.inventory.entries();
+    const entries = toStop();
+    hasSpared = system.inventory.entries().some(isSpared);
     const addresses = entries.filter(system.servesAddress);
     system.executor.release(addresses.map(stopOperation), (result) => {
       report(result, 'address-release-failed');
@@ -166,13 +178,22 @@ export function createGuardian(system: GuardianSystem): Guardian {
     // Releases run to their end before this callback: they do not wait for anything.
     timers.soon(() => {
       system.log('warning', { code: 'guardian-acted', fields: { held: entries.length, addresses: addresses.length } });
-      system.acted(system.inventory.entries());
+      system.acted(markLeftRunning(system.inventory.entries(), system.lettingGo?.()));
       tell();
-      stopInOrder(system.inventory.entries(), system.lettingGo?.(), stopGroup, () => {
+      stopInOrder(toStop(), system.lettingGo?.(), stopGroup, () => {
         if (waitingForEnd === waiting) waitingForEnd = undefined;
+        if (hasSpared) endSparing();
         for (const then of waiting) then();
       });
     });
+  };
+
+  const endSparing = (): void => {
+    if (!silent || toStop().length > 0) return;
+    system.onlyUnmanagedLeft?.();
+    // A probe that was killed a moment ago may still count as an operation in flight.
+    if (system.executor.isBusy()) timers.after(stopRetryUs, endSparing);
+    else endIfIdle();
   };
 
   const stopGroup = (entries: readonly InventoryEntry[], done: () => void): void => {
@@ -189,7 +210,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
 
   const stopEntry = (entry: InventoryEntry, startsBefore: number, attempt: number, done: () => void): void => {
     // A daemon that starts anything again has stopped everything itself before: this may be what it has just started.
-    if (starts !== startsBefore) return done();
+    if (starts !== startsBefore || isSpared(entry)) return done();
     const retry = (): void => {
       // A daemon that came back takes over from here: it knows the entry from its inventory. One that has only greeted may give up.
       if (!acted && !silent) return done();
@@ -249,6 +270,8 @@ export function createGuardian(system: GuardianSystem): Guardian {
     },
     disconnected() {
       if (!silent) return;
+      // This daemon has ended maintenance and has gone before its first keepalive.
+      if (hasSpared && waitingForEnd === undefined && toStop().length > 0) return act();
       // If a daemon was connected when the deadline passed and nothing was held, the peer has not been told yet.
       system.speech.begin();
       endIfIdle();

@@ -61,6 +61,8 @@ export interface HostLine {
   send(message: ToHost): void;
   /** A keepalive has left. */
   beat(sentUs: Microseconds): void;
+  /** False for an older agent host, whose guardian stops unmanaged resources too. */
+  knowsMaintenance(): boolean;
   /** Says a last word and closes; `closed` is not called. */
   end(message: ToHost): void;
 }
@@ -82,6 +84,7 @@ export function openHostLine(
 ): HostLine {
   let greeted = false;
   let fences = false;
+  let knowsMaintenance = false;
   let tellsPower = false;
   let answerHello: (hello: Awaited<HostLine['hello']>) => void = () => undefined;
   const hello: HostLine['hello'] = new Promise((resolve) => {
@@ -126,6 +129,7 @@ export function openHostLine(
         watch.stop();
         greeted = true;
         fences = message.fences === true;
+        knowsMaintenance = message.maintenance === true;
         tellsPower = message.power === true;
         if (message.beats !== undefined) beats.share(message.beats);
         watch = watchWithin(terms.deadtimeMs, { ask: () => send({ type: 'ping', number: ++pings }) });
@@ -172,6 +176,7 @@ export function openHostLine(
   return {
     hello,
     isOpen: () => !socket.destroyed,
+    knowsMaintenance: () => knowsMaintenance,
     fences: () => fences,
     tellsPower: () => tellsPower,
     send,

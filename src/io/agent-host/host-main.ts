@@ -40,6 +40,7 @@ import { type FromHost, type HostSettings, hostProtocolVersion, type ToHost, uns
 import { createHostPriority } from './host-priority.ts';
 import { createInventory, type InventoryRecord } from './inventory.ts';
 import { type LeftBehind, leftBehind } from './left-behind.ts';
+import { groupsLeftRunning, isLeftRunning, markLeftRunning } from './left-running.ts';
 import { runOutdate } from './outdate.ts';
 import { createOwnRunner } from './own-runner.ts';
 import { processRecord } from './process-identity.ts';
@@ -174,6 +175,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
     hashes: nodeHashes,
     entropy: randomBytes(32).toString('hex'),
     held: () => ({ groups: new Set(inventory.entries().map(({ group }) => group)), busy: executor.busyGroups() }),
+    leftRunning: () => groupsLeftRunning(inventory.entries(), settings?.lettingGo),
     knowsAll: () => !before.lost,
     ended: () => ended,
     end(incarnation) {
@@ -207,6 +209,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
     log,
     acted: (remaining) => sessions.current()?.send({ type: 'guardianActed', inventory: remaining }),
     couldNotLetGo: () => watchdog.condemn(),
+    onlyUnmanagedLeft: () => watchdog.release(),
     silent: () => fencer.endAll(),
     nothingLeft: () => endUnless(() => sessions.current() !== undefined),
     isConnected: () => sessions.current() !== undefined,
@@ -311,7 +314,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
       case 'dismiss':
         fencer.endAll();
         if (message.keep) watchdog.bridge(bridgeSeconds);
-        if (message.keep || !inventory.isEmpty()) break;
+        if (message.keep || !inventory.entries().every((entry) => isLeftRunning(entry, settings?.lettingGo))) break;
         watchdog.release();
         // A daemon has given up its start. The guardian reports the end of the one before it, and then ends this process.
         if (speech.isForPredecessor()) break;
@@ -321,7 +324,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
   };
   /** With a word of its own for this daemon, once that of the one before has been read for the last time. */
   const greet = (session: Session, terms: GuardianTerms, order: LettingGoTable = {}): void => {
-    const abilities = { fences: true, power: true, crm: true } as const;
+    const abilities = { fences: true, power: true, crm: true, maintenance: true } as const;
     const answer = { type: 'hello', version: hostProtocolVersion, hello: hello(order), ...abilities } as const;
     beats?.close();
     beats = createBeatWord();
@@ -338,7 +341,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
     return {
       hostPid: process.pid,
       adopted,
-      inventory: held,
+      inventory: markLeftRunning(held, settings?.lettingGo),
       ...(lettingGo === undefined ? {} : { lettingGo }),
       ...(before.lost ? { inventoryLost: true } : {}),
       guardianActed: guardian.hasActedSinceKeepalive() || speech.isOver(),

@@ -111,6 +111,8 @@ export type FromHost =
       readonly power?: true;
       /** It can do what crm mode asks of it: calls by name, new names, new parameters. */
       readonly crm?: true;
+      /** Its guardian leaves unmanaged resources running. */
+      readonly maintenance?: true;
       /** Where keepalives are to be noted (beat-word.ts). */
       readonly beats?: BeatPlace;
     }

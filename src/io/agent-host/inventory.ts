@@ -33,7 +33,7 @@ export interface Inventory {
   reorder(group: string, resources: readonly string[]): void;
   /** What is held of a group belongs to another one from now on. Returns the former key of each entry, and the present one. */
   rename(renamed: GroupRenamed): readonly (readonly [former: string, present: string])[];
-  /** Found running, and left alone until it is decided what becomes of it. */
+  /** Found running, and left alone until it is decided what becomes of it, or adopted without a start. */
   keep(operation: Operation): void;
   /** Before an operation begins. */
   begin(operation: Operation, token: string): void;
@@ -89,8 +89,10 @@ export function createInventory(
     },
     keep(operation) {
       const key = inventoryKey(operation);
-      if (entries.has(key)) return;
-      entries.set(key, { ...entryOf(operation, 'running'), found: true });
+      const held = entries.get(key);
+      if (operation.isAdopted === true) entries.set(key, { ...entryOf(operation, 'running'), ...seenRunning(held) });
+      else if (held === undefined) entries.set(key, { ...entryOf(operation, 'running'), found: true });
+      else return;
       write(key);
     },
     begin(operation, token) {

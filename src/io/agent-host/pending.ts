@@ -6,6 +6,7 @@ import type { Clock } from '../../ports/clock.ts';
 export interface Pending {
   add(operation: Operation): void;
   has(operation: Operation): boolean;
+  isEmpty(): boolean;
   /** Answers nobody waits for (any more) are dropped. */
   answer(result: OperationResult, isFollowed?: boolean): void;
   answerOne(operation: Operation, outcome: OperationOutcome, reason: string): void;
@@ -26,6 +27,7 @@ export function createPending(clock: Clock, deliver: Pending['answer']): Pending
   return {
     add: (operation) => void waiting.set(operation.id, { startedUs: clock.nowUs() }),
     has: (operation) => waiting.has(operation.id),
+    isEmpty: () => waiting.size === 0,
     answer,
     answerOne: (operation, outcome, reason) => answerId(operation.id, outcome, reason),
     answerAll(outcome, reason) {

@@ -63,6 +63,7 @@ beforeEach(() => {
     silent: () => void deeds.push('silent'),
     couldNotLetGo: () => void deeds.push('could not let go'),
     nothingLeft: () => void deeds.push('end'),
+    onlyUnmanagedLeft: () => void deeds.push('only unmanaged left'),
     isConnected: () => true,
   });
 });
@@ -223,4 +224,36 @@ it('does not kill its own stops when the deadline passes after it was told to ac
   guardian.act(() => deeds.push('done'));
   await vi.advanceTimersByTimeAsync(10_000);
   expect(deeds).toEqual(['stop IPaddr', 'kill', 'acted', 'silent', 'could not let go', 'done']);
+});
+
+const unmanaged = { after: [], timeoutMs: 1000, isUnmanaged: true } as const;
+
+it('leaves unmanaged resources running, stops the others, and then lets the watchdog be closed', async () => {
+  entries.push({ ...entry('database', 0), group: groupKey('managed') });
+  chains = { g: unmanaged };
+  guardian.terms(1000, 100);
+  guardian.beat(1000);
+  await vi.advanceTimersByTimeAsync(5000);
+  expect(deeds).toEqual(['silent', 'kill', 'acted', 'stop database', 'only unmanaged left']);
+});
+
+it('keeps the watchdog armed while a managed resource beside an unmanaged one cannot be stopped', async () => {
+  entries.push({ ...entry('database', 0), group: groupKey('managed') });
+  [chains, stuck] = [{ g: unmanaged }, new Set(['database'])];
+  guardian.terms(1000, 100);
+  guardian.beat(1000);
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect(deeds).toEqual(['silent', 'kill', 'acted', 'could not let go']);
+});
+
+it('stops what it had left running when a daemon ends maintenance and dies before its first keepalive', async () => {
+  chains = { g: unmanaged };
+  guardian.terms(1000, 100);
+  guardian.beat(1000);
+  await vi.advanceTimersByTimeAsync(2000);
+  chains = {};
+  guardian.greeted(1000, 100);
+  guardian.disconnected();
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(deeds.filter((deed) => deed.startsWith('stop'))).toEqual(['stop IPaddr', 'stop web']);
 });
