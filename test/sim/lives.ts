@@ -3,6 +3,7 @@ import type { FaultName } from '../../src/simulator/faults/kinds.ts';
 import type { Plan } from '../../src/simulator/plan.ts';
 import { commitsPlan, runCommits } from './crm-commits.ts';
 import { crmPlan, everyFaultFrom, notInCrmMode, runCrm } from './crm-lives.ts';
+import { maintenancePlan, runMaintenance } from './crm-maintenance.ts';
 import { type Outcome, type RunOptions, runPlan } from './run-seed.ts';
 import { drawPlan } from './swarm.ts';
 
@@ -17,12 +18,19 @@ export interface Lives {
 /** The real configuration stores take twice the time of a world that knows what each node has read. */
 const hasStores = (seed: number): boolean => seed % 11 === 0;
 
+const hasMaintenance = (seed: number): boolean => seed % 13 === 5;
+
+function crmLife(seed: number): Pick<Lives, 'plan' | 'run'> {
+  if (hasStores(seed)) return { plan: commitsPlan, run: runCommits };
+  return hasMaintenance(seed) ? { plan: maintenancePlan, run: runMaintenance } : { plan: crmPlan, run: runCrm };
+}
+
 export const lives = {
   haresources: { firstSeed: 1, plan: drawPlan, run: runPlan, spared: [] },
   crm: {
     firstSeed: everyFaultFrom,
-    plan: (seed) => (hasStores(seed) ? commitsPlan(seed) : crmPlan(seed)),
-    run: (plan, options) => (hasStores(plan.seed) ? runCommits(plan, options) : runCrm(plan, options)),
+    plan: (seed) => crmLife(seed).plan(seed),
+    run: (plan, options) => crmLife(plan.seed).run(plan, options),
     spared: notInCrmMode,
   },
 } satisfies Record<string, Lives>;

@@ -20,7 +20,7 @@ export const maintenanceWords = {
   },
   'condition-left-running': {
     what: '{group} was unmanaged when {peer} went away and may still run there, so it is not started here.',
-    advice: bringBack,
+    advice: 'Start heartbeat on {peer}.',
   },
   'start-refused-unmanaged-at-peer': {
     what: 'Not started: the resource was unmanaged when the peer went away, and it may still run there.',

@@ -18,6 +18,7 @@ import { createBounds } from './s18-bounds.ts';
 import { createTraffic } from './s18-traffic.ts';
 import { createTruth } from './s20-truth.ts';
 import { createHandsOff } from './s21-hands-off.ts';
+import { createMaintenance } from './s21-maintenance.ts';
 import { createSecondOpinion } from './second-opinion.ts';
 import { createSilenceIsTrue } from './silence-is-true.ts';
 import { createSplitKeeper } from './split-keeper.ts';
@@ -33,6 +34,7 @@ export function allCheckers(): readonly Checker[] {
     createStickyStop(),
     createGenerations(),
     createHandsOff(),
+    createMaintenance(),
     createSplitKeeper(),
     createOutside(),
     createSecondOpinion(),

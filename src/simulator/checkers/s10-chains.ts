@@ -2,6 +2,7 @@
  * S10 between resources of crm mode: what rests on another one is started only where that runs, and stopped before it. Addresses
  * that are released at once, for S1, are out of turn on purpose.
  */
+import { crmResource } from '../../core/config/crm-configuration.ts';
 import { stageOf } from '../../core/node/state.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { Checker } from './checker.ts';
@@ -38,6 +39,7 @@ const isUp = ({ engine }: Daemon, key: string): boolean =>
  */
 function isToStop(daemon: Daemon, key: string, base: string): boolean {
   const group = daemon.engine.node.groups.find((each) => each.key === key);
+  if (crmResource(daemon.engine.node.options.crm, key)?.isUnmanaged === true) return false;
   return group?.letter === 'r' && (group.unmanaged === undefined || isLeavingInOrder(daemon, base));
 }
 

@@ -3,9 +3,12 @@
  * product's own (`guardian.ts` connects it).
  */
 
+import type { GroupKey } from '../../core/base/types.ts';
+import type { LettingGoTable } from '../../core/config/letting-go.ts';
 import type { StartEvidence } from '../../core/node/evidence.ts';
 import type { Guardian } from '../../io/agent-host/guardian.ts';
 import { createGuardianSpeech, type GuardianSpeech, type SpeechSystem } from '../../io/agent-host/guardian-speech.ts';
+import { groupsLeftRunning, markLeftRunning } from '../../io/agent-host/left-running.ts';
 import type {
   GroupRenamed,
   HostHello,
@@ -57,12 +60,15 @@ export class AgentHost {
   readonly #guardian: Guardian;
   readonly #machine: Machine;
   readonly #lanes = new Map<string, Lane>();
+  #lettingGo: LettingGoTable | undefined;
 
   /** `recorded`: what the host before it wrote down. Whether any of it still runs is not in the record. */
   constructor(machine: Machine, recorded: ReadonlyMap<string, InventoryEntry>) {
     this.#machine = machine;
     this.inventory = new Map([...recorded].map(([key, entry]) => [key, leftBehind(entry)]));
-    this.speech = createGuardianSpeech(this.#speechSystem());
+    this.#lettingGo = machine.host?.lettingGo;
+    const leftRunning = (): Set<GroupKey> => groupsLeftRunning([...this.inventory.values()], this.lettingGo);
+    this.speech = createGuardianSpeech({ ...this.#speechSystem(), leftRunning });
     this.#guardian = createSimulatedGuardian(machine, this, {
       submit: (operation, done) => this.#enqueue({ operation, evidence: undefined, client: undefined, done }),
       killInFlight: () => this.#killInFlight(),
@@ -79,14 +85,22 @@ export class AgentHost {
     return this.#guardian.lastBeatUs();
   }
 
+  /** As a daemon last sent it. The guardian knows nothing of a configuration that no daemon has read. */
+  get lettingGo(): LettingGoTable | undefined {
+    return this.daemon?.engine.node.options.crm?.lettingGo ?? this.#lettingGo;
+  }
+
   connect(daemon: Daemon, adopted: boolean): HostHello {
     this.daemon = daemon;
     this.hasStartingDaemon = false;
     this.speech.greet(daemon.voice);
+    const inventory = markLeftRunning([...this.inventory.values()], this.lettingGo);
+    const lettingGo = inventory.some(({ isLeftRunning }) => isLeftRunning) ? this.lettingGo : undefined;
     const hello = {
       hostPid: 1,
       adopted,
-      inventory: [...this.inventory.values()],
+      inventory,
+      ...(lettingGo === undefined ? {} : { lettingGo }),
       guardianActed: this.#guardian.hasActedSinceKeepalive() || this.speech.isOver(),
       lastBeatUs: this.lastBeatUs,
       promisedDeadtimeMs: this.#guardian.promisedDeadtimeMs(),
@@ -113,6 +127,7 @@ export class AgentHost {
   /** The daemon's process has ended. */
   disconnect(): void {
     this.hasStartingDaemon = false;
+    this.#lettingGo = this.lettingGo;
     this.daemon = undefined;
     if (this.alive) this.#guardian.disconnected();
   }
@@ -149,14 +164,18 @@ export class AgentHost {
   /** Found running, and left alone for now. */
   keep(operations: readonly Operation[]): void {
     this.#guardian.startBegins();
-    for (const { group, index, resource } of operations)
-      if (!this.inventory.has(resource.written))
+    for (const operation of operations) {
+      const { group, index, resource } = operation;
+      if (operation.isAdopted === true) this.#note(operation, 'running');
+      else if (!this.inventory.has(resource.written))
         this.inventory.set(resource.written, { group, index, resource, state: 'running', found: true });
+    }
   }
 
   /** In one go, before anything that waits. */
-  release(operations: readonly Pick<Operation, 'resource'>[]): void {
-    for (const { resource } of operations) {
+  release(operations: readonly Pick<Operation, 'group' | 'resource'>[]): void {
+    for (const { group, resource } of operations) {
+      this.#machine.world.stopOrdered(this.#machine, group);
       const lane = this.#lanes.get(resource.written);
       const overtaken = [lane?.current, ...(lane?.waiting.splice(0) ?? [])];
       if (lane?.current !== undefined) this.#abandon(lane, lane.current);
@@ -246,6 +265,7 @@ export class AgentHost {
   }
 
   #enqueue(job: Job): void {
+    if (job.operation.action === 'stop') this.#machine.world.stopOrdered(this.#machine, job.operation.group);
     const key = job.operation.resource.written;
     let lane = this.#lanes.get(key);
     if (lane === undefined) {
@@ -305,6 +325,7 @@ export class AgentHost {
       const said = this.#machine.agents.statusOf(operation, world.truth.find(node, written) !== undefined);
       const held = this.inventory.get(written);
       if (said === 'running' && held !== undefined) this.inventory.set(written, { ...held, statusSeenRunning: true });
+      if (said === 'not-running' && operation.endsHold === true) this.inventory.delete(written);
       return said;
     }
     if (operation.action === 'reload-agent') {

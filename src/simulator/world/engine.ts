@@ -9,6 +9,7 @@ import { partsCapability } from '../../core/transport/parts.ts';
 import type { TransportSettings } from '../../core/transport/settings.ts';
 import type { FenceLines } from './fence-devices.ts';
 import type { Machine } from './machine.ts';
+import { withMaintenance } from './maintenance.ts';
 import type { Setup } from './setup.ts';
 
 export function createEngine(machine: Machine, generation: number): Engine {
@@ -81,9 +82,11 @@ function fencingSettings({ fencing }: Setup, lines: FenceLines): FencingSettings
 }
 
 /** In crm mode the daemon may have to begin before it knows what there is to run. */
-export function settingsOf({ files, fenceLines, isConfigured }: Machine): NodeSettings {
+export function settingsOf({ name, files, fenceLines, isConfigured }: Machine): NodeSettings {
   const settings = nodeSettings(files, fenceLines);
-  return isConfigured ? settings : { ...settings, groups: [], crm: undefined, unmanaged: true };
+  if (!isConfigured) return { ...settings, groups: [], crm: undefined, unmanaged: true };
+  const { crm } = settings;
+  return crm === undefined ? settings : { ...settings, crm: withMaintenance(crm, files.maintenance?.[name]) };
 }
 
 function nodeSettings(files: Setup, lines: FenceLines): NodeSettings {

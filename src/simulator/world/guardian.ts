@@ -67,7 +67,7 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
     notedBeatUs: () => undefined,
     servesAddress: ({ resource }) => resource.type === 'IPaddr',
     stopTimeoutMs: () => world.setup.stopTimeoutMs,
-    lettingGo: () => machine.files.lettingGo,
+    lettingGo: () => host.lettingGo,
     log: () => undefined,
     acted(remaining) {
       unsent = remaining;

@@ -224,7 +224,8 @@ export class Machine {
     if (!keepHost) {
       this.host.speech.fallSilent();
       this.host.kill();
-      this.host = undefined;
+      // Its record of unmanaged resources stays for the next one.
+      if (this.host.inventory.size === 0) this.host = undefined;
     }
   }
 

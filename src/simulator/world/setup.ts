@@ -6,6 +6,7 @@ import type { GroupConfiguration } from '../../core/config/configuration.ts';
 import type { LettingGoTable } from '../../core/config/letting-go.ts';
 import type { MonitoringOptions } from '../../core/config/monitoring.ts';
 import type { FenceSetup } from './fence-devices.ts';
+import type { NodeMaintenance } from './maintenance.ts';
 import type { Version } from './versions.ts';
 
 export const nodeNames: readonly [NodeName, NodeName] = [nodeName('node1'), nodeName('node2')];
@@ -26,6 +27,8 @@ export interface Setup {
   readonly crmDigest?: string;
   /** What that version says of the order in which things stop; they start the other way round. */
   readonly lettingGo?: LettingGoTable;
+  /** By node: what that version leaves unmanaged there. */
+  readonly maintenance?: Readonly<Record<string, NodeMaintenance>>;
   /** For whoever looks on: the second of two starts only where the first one runs, and stops before it. */
   readonly orders?: readonly (readonly [first: string, then: string])[];
   readonly startTimeoutMs: number;

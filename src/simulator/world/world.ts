@@ -214,6 +214,10 @@ export class World {
     for (const checker of this.#checkers) checker.stepped?.(this, daemon, event, effects);
   }
 
+  stopOrdered(machine: Machine, group: string): void {
+    for (const checker of this.#checkers) checker.stopOrdered?.(this, machine, group);
+  }
+
   violate(checker: string, text: string): void {
     if (this.violation !== undefined) return;
     this.violation = { checker, atUs: this.nowUs, text };

@@ -1,0 +1,48 @@
+/**
+ * S21 in crm mode: while the configuration leaves a resource unmanaged, neither a daemon nor a guardian starts or stops it, and no node
+ * is fenced automatically in maintenance mode. The one exception is a resource that the peer holds too (S1).
+ */
+import { crmResource } from '../../core/config/crm-configuration.ts';
+import { isHeld } from '../../core/node/holdings/letters.ts';
+import { isShared } from '../world/clones.ts';
+import type { Machine } from '../world/machine.ts';
+import type { Checker } from './checker.ts';
+
+export function createMaintenance(): Checker {
+  /** By machine: the resources that ran there when its daemon last knew them as unmanaged. */
+  const unmanaged = [new Set<string>(), new Set<string>()];
+  return {
+    stepped(world, { machine, engine: { node } }) {
+      if (node.options.crm === undefined) return;
+      const here = unmanaged[machine.index]!;
+      for (const { key, letter } of node.groups) {
+        if (crmResource(node.options.crm, key)?.isUnmanaged !== true) here.delete(key);
+        else if (letter === 'r' && world.truth.ofGroup(machine.index, key).length > 0) here.add(key);
+        else if (here.has(key) && isClaimedByPeer(machine, key)) here.delete(key);
+      }
+    },
+    stopped: (_, node, { group }) => void unmanaged[node]!.delete(group),
+    stopOrdered(world, machine, group) {
+      if (!unmanaged[machine.index]!.has(group) || machine.host?.lettingGo?.[group]?.isUnmanaged !== true) return;
+      if (!isClaimedByPeer(machine, group))
+        world.violate('S21', `${machine.name}: stop of ${group}, which is unmanaged`);
+    },
+    effect(world, { machine, engine: { node } }, effect) {
+      const { crm } = node.options;
+      const isOrdered = node.fencing.ordered !== undefined || node.fencing.word !== undefined;
+      if (effect.type === 'fence' && crm?.maintenance?.isClusterWide === true && !isOrdered)
+        world.violate('S21', `${machine.name}: fences ${effect.target} in maintenance mode`);
+      if (effect.type !== 'operation' || effect.operation.action !== 'start') return;
+      if (crmResource(crm, effect.operation.group)?.isUnmanaged === true)
+        world.violate('S21', `${machine.name}: start of ${effect.operation.group}, which is unmanaged`);
+    },
+  };
+}
+
+function isClaimedByPeer({ world, daemon }: Machine, group: string): boolean {
+  const peer = daemon?.engine.node.peer;
+  if (peer?.presence !== 'up' || isShared(world, group)) return false;
+  return [peer.report, peer.overheard].some((report) =>
+    report?.groups.some(({ key, letter }) => key === group && isHeld(letter)),
+  );
+}
