@@ -7,8 +7,10 @@ import type { Engine } from '../core/engine.ts';
 import { ownStatus, peerStatus } from '../core/node/cluster-events.ts';
 import { whyIdle } from '../core/node/condition.ts';
 import type { GroupState } from '../core/node/groups/group-state.ts';
+import { runsUnconfirmed } from '../core/node/groups/maintenance.ts';
 import { statementOf } from '../core/node/holdings/facts.ts';
 import { letterMeaning } from '../core/node/holdings/letters.ts';
+import { unmanagedAtPeer } from '../core/node/holdings/unmanaged-at-peer.ts';
 import { peerReach, reachReport } from '../core/node/ping/reach.ts';
 import { protectionOf } from '../core/node/protection.ts';
 import { resourceClass } from '../core/node/publish.ts';
@@ -160,7 +162,7 @@ function groupReport(node: NodeState, group: GroupState, nowUs: number): GroupRe
   const statement = statementOf(node, group);
   const current = node.peer.presence === 'up' && node.peer.fresh;
   const theirs =
-    node.peer.presence === 'left'
+    node.peer.presence === 'left' && !unmanagedAtPeer(node).includes(group.key)
       ? 'stopped'
       : current && statement !== undefined
         ? letterMeaning[statement.letter]
@@ -181,7 +183,10 @@ function groupReport(node: NodeState, group: GroupState, nowUs: number): GroupRe
     resources: group.configuration.resources.map((resource) => resource.written),
     ...(group.isShared ? { shared: true } : {}),
     ...(group.configuration.roleOf === undefined ? {} : { roleOf: group.configuration.roleOf }),
-    holdings: { [node.options.self]: letterMeaning[group.letter], [node.options.peer]: theirs },
+    holdings: {
+      [node.options.self]: letterMeaning[runsUnconfirmed(node, group) ? 'r' : group.letter],
+      [node.options.peer]: theirs,
+    },
     ...(node.peer.reportUs === 0 ? {} : { peerStatementMs: ms(nowUs - node.peer.reportUs) }),
     ...because,
     ...(group.lastFailure === undefined ? {} : { lastFailure: group.lastFailure }),
