@@ -4,6 +4,7 @@
  * transport know.
  */
 import { usPerMs } from '../../core/base/types.ts';
+import { hasLeftResourcesRunning } from '../../core/node/fencing/maintenance.ts';
 import { saysThatStopFailed } from '../failed-stop.ts';
 import type { Checker } from './checker.ts';
 
@@ -16,6 +17,8 @@ export function createOnlyTheGone(): Checker {
       if (effect.target !== machine.other.name) object('which is not its peer');
       if (engine.node.options.fencing?.devices.every(({ name }) => name !== effect.device))
         object(`with ${effect.device}, which is not its device`);
+      // An administrator may insist on the end of a node that has left unmanaged resources running.
+      if (engine.node.fencing.word !== undefined && hasLeftResourcesRunning(engine.node)) return;
       if (engine.node.peer.presence === 'left') object('which has said goodbye');
       if (peer === undefined || peer.heard === 'never') return;
       if (saysThatStopFailed(engine.node)) return;
