@@ -63,7 +63,7 @@ const otherHyphenatedWords = new Set(
     missing-segment
     netstring-with-auth
     no-effect
-    not-a-message-of-the-node
+    not-a-message-of-the-node send-queue-full send-delayed
     not-executable
     not-running
     not-sent

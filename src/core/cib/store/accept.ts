@@ -3,11 +3,12 @@
  * version that lost, and one on trial with the version before it: if that is only on the other node, a copy is fetched first, so that
  * either node can go back to it.
  */
+import { pauseAfter } from '../../base/back-off.ts';
 import type { Entry, VersionFile } from './entry.ts';
 import type { Current } from './load.ts';
 import { activeVersion, currentDigest, type Incoming, type Step, send } from './state.ts';
 import { sendHead } from './synchronize.ts';
-import { askAgainUs } from './transfer.ts';
+import { askPauses } from './transfer.ts';
 import { verifiedVersion } from './verify.ts';
 import { isAbove } from './version.ts';
 import { fileOfVersion } from './versions.ts';
@@ -59,8 +60,9 @@ function neededVersion(step: Step, incoming: Incoming, { settled, trial }: Entry
   if (nowUs >= incoming.askAtUs || state.wanted !== needed) {
     const isArriving = state.incoming.copy?.digest === needed && copy === undefined;
     if (state.peer.head !== incoming.headWhenAsked && !isArriving) incoming.asked += 1;
+    incoming.copyRequests = state.peer.head === incoming.headWhenAsked ? (incoming.copyRequests ?? 0) + 1 : 1;
     incoming.headWhenAsked = state.peer.head;
-    incoming.askAtUs = nowUs + askAgainUs;
+    incoming.askAtUs = nowUs + pauseAfter(incoming.copyRequests, askPauses);
     state.wanted = needed;
     send(step, { kind: 'want', digest: needed });
   }

@@ -3,6 +3,7 @@
  * version that comes back names the request. Whoever has that version durable knows that both nodes have. A request may arrive
  * twice and is carried out once: its digest is in the version. A request that the coordinator cannot write is committed here.
  */
+import { pauseAfterWaiting } from '../../base/back-off.ts';
 import { failure, success } from '../../base/result.ts';
 import { answer, currentFrom, enqueue, objection } from './commit.ts';
 import { type Digest, decodeVersionFile, type Entry, tidyName } from './entry.ts';
@@ -13,6 +14,7 @@ import {
   activeDigest,
   activeVersion,
   type Committed,
+  commitTimeUs,
   currentDigest,
   type Step,
   type StoreState,
@@ -53,7 +55,7 @@ export function proposeAgain(step: Step): void {
   const { state, nowUs } = step;
   const { proposal } = state;
   if (proposal === undefined || nowUs < proposal.offerAtUs) return;
-  proposal.offerAtUs = nowUs + offerAgainUs;
+  proposal.offerAtUs = nowUs + pauseAfterWaiting(nowUs - (proposal.answerByUs - commitTimeUs), offerAgainUs);
   resendOffer(step, 'proposal');
 }
 

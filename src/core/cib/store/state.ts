@@ -161,6 +161,8 @@ export interface Incoming {
   whole: Uint8Array | undefined;
   /** The peer's last head when a copy was asked for; each that arrives is another object. */
   headWhenAsked?: Head | undefined;
+  /** Requests for the copy since the peer last answered one. */
+  copyRequests?: number;
 }
 
 /** A commit that the peer was asked to make. */

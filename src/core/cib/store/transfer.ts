@@ -4,6 +4,7 @@
  * at a time, each way, so that a peer cannot make this node keep more than that; a receiver that gets nothing gives up.
  */
 
+import { type BackOff, pauseAfter } from '../../base/back-off.ts';
 import { usPerMs, usPerSecond } from '../../base/types.ts';
 import type { Digest } from './entry.ts';
 import type { Current } from './load.ts';
@@ -24,7 +25,8 @@ import { fileOfVersion, readVersion } from './versions.ts';
 type Offer = StoreMessage & { readonly kind: 'offer' };
 
 export const purposes: readonly Purpose[] = ['version', 'proposal', 'copy'];
-export const askAgainUs = 150 * usPerMs;
+const askAgainUs = 150 * usPerMs;
+export const askPauses: BackOff = { firstUs: askAgainUs, longestUs: 4 * askAgainUs, doublesEvery: 10 };
 /** Without a new part in between. */
 const asksMax = 40;
 /** 32 MiB a second. */
@@ -121,7 +123,7 @@ function ask(step: Step, incoming: Incoming): void {
   const window = missingWindow(incoming.reassembly);
   if (window === undefined) return;
   incoming.windowEnd = window.to;
-  incoming.askAtUs = step.nowUs + askAgainUs;
+  incoming.askAtUs = step.nowUs + pauseAfter(incoming.asked, askPauses);
   send(step, { kind: 'ask', file: incoming.reassembly.file, ...window });
 }
 

@@ -3,6 +3,7 @@
  * it is busy with another handover, or while it waits for a `done` that an earlier daemon of this node never sent.
  */
 
+import { pauseAfterWaiting } from '../../base/back-off.ts';
 import { arm } from '../../base/timers.ts';
 import { usPerMs, usPerSecond } from '../../base/types.ts';
 import { isClassic, type NodeState } from '../state.ts';
@@ -16,7 +17,9 @@ const askHeartbeatAgainUs = 2 * usPerSecond;
 const askHeartbeatForUs = 60 * usPerSecond;
 
 export function armAskAgain(state: NodeState): void {
-  arm(state.timers, 'handover again', state.nowUs + (isClassic(state) ? askHeartbeatAgainUs : askAgainUs));
+  const waitedUs = state.nowUs - (state.handover?.startedUs ?? state.nowUs);
+  const pauseUs = isClassic(state) ? askHeartbeatAgainUs : pauseAfterWaiting(waitedUs, askAgainUs);
+  arm(state.timers, 'handover again', state.nowUs + pauseUs);
 }
 
 /** Called before each repetition to a real Heartbeat; logs the first one. */

@@ -1,5 +1,6 @@
 /** An operator asks the other node for its groups (`hb_takeover`): it is asked to give them, and answered when they run here. */
 
+import { pauseAfterWaiting } from '../../base/back-off.ts';
 import { setOf } from '../../base/derived.ts';
 import type { Problem } from '../../base/result.ts';
 import { arm, disarm } from '../../base/timers.ts';
@@ -41,7 +42,9 @@ function askAgain(state: NodeState, pending: PendingTakeover): void {
   if (state.nowUs >= again.untilUs)
     return answerTakeover(state, { code: 'handover-timeout', fields: { peer: state.options.peer } });
   state.effects.push({ type: 'send', message: again.question });
-  pending.again = { ...again, atUs: state.nowUs + (isClassic(state) ? askHeartbeatAgainUs : askAgainUs) };
+  const waitedUs = state.nowUs - (again.untilUs - askedForUs);
+  const pauseUs = isClassic(state) ? askHeartbeatAgainUs : pauseAfterWaiting(waitedUs, askAgainUs);
+  pending.again = { ...again, atUs: state.nowUs + pauseUs };
   arm(state.timers, 'takeover again', pending.again.atUs);
 }
 
