@@ -1,10 +1,11 @@
-/** Removes a node that no longer belongs to the pair from the CIB: `crm node delete`, `crm cluster remove` and `crm_node -R`. */
+/** Nodes that the CIB still has and ha.cf no longer names, and their removal by `crm node delete`, `crm cluster remove` and `crm_node -R`. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ask } from '../client/connection.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import type { Cib } from '../core/cib/model.ts';
 import { readText } from '../core/config/decode-text.ts';
+import { formerNodeAttribute } from '../core/policy/facts/nodes.ts';
 import type { Directories } from '../protocol/directories.ts';
 
 export interface NodeRemoved {
@@ -27,6 +28,21 @@ export function nodesOfHaCf(haDir: string): readonly string[] {
   } catch {
     return [];
   }
+}
+
+/** The nodes of the CIB that a running cluster has marked as not named by ha.cf. Without a status section there are none. */
+export function formerNodesOf({ status }: Cib): readonly string[] {
+  return status.nodes
+    .filter(({ transientAttributes }) =>
+      transientAttributes.some(({ pairs }) => pairs.some(({ name }) => name === formerNodeAttribute)),
+    )
+    .map(({ id, uname }) => uname ?? id);
+}
+
+/** The names of the nodes of the CIB that can run resources. */
+export function pairNodesOf(cib: Cib): readonly string[] {
+  const former = formerNodesOf(cib);
+  return cib.configuration.nodes.map(({ uname }) => uname).filter((name) => !former.includes(name));
 }
 
 /** @param wanted - a name or an ID. @param named - the nodes that must stay. */

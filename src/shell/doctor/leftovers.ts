@@ -3,6 +3,7 @@
 import { parseBoolean } from '../../core/cib/values.ts';
 import { isValidValue, namesOf, optionNamed, vocabulary } from '../../core/cib/vocabulary.ts';
 import { nearestWord } from '../../core/config/nearest.ts';
+import { formerNodesOf } from '../../tools/former-node.ts';
 import { isFenceDevice, type Rule } from './patient.ts';
 
 const forgottenMoves: Rule = ({ cib }) =>
@@ -136,6 +137,15 @@ const secretsElsewhere: Rule = ({ primitives }) =>
       })),
   );
 
+const formerNodes: Rule = ({ cib }) =>
+  formerNodesOf(cib).map((node) => ({
+    id: 'former-node',
+    severity: 'warning',
+    about: node,
+    reason: 'ha.cf no longer names this node. Its attributes and the constraints that name it have no effect.',
+    fix: `crm node delete ${node}`,
+  }));
+
 /** Without a status section or a running cluster no node may be known yet. */
 const threeNodes: Rule = ({ nodes }) =>
   nodes.length === 2 || nodes.length === 0
@@ -152,8 +162,15 @@ const threeNodes: Rule = ({ nodes }) =>
           fix:
             nodes.length < 2
               ? 'crm cluster join, on the other node'
-              : `crm configure delete ${nodes.slice(2).join(' ')}`,
+              : 'crm node delete NODE, for each node that ha.cf does not name',
         },
       ];
 
-export const leftoverRules: readonly Rule[] = [forgottenMoves, handsOff, unknownOptions, secretsElsewhere, threeNodes];
+export const leftoverRules: readonly Rule[] = [
+  forgottenMoves,
+  handsOff,
+  unknownOptions,
+  secretsElsewhere,
+  formerNodes,
+  threeNodes,
+];

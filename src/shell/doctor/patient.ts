@@ -1,4 +1,5 @@
 /** A configuration as the rules of the doctor look at it: primitives with their values, and what they are in. */
+
 import type {
   Cib,
   Clone,
@@ -11,6 +12,7 @@ import type {
   Template,
 } from '../../core/cib/model.ts';
 import { optionValue } from '../../core/cib/vocabulary.ts';
+import { pairNodesOf } from '../../tools/former-node.ts';
 import type { AgentFacts } from '../configure/agents.ts';
 
 export type Values = Readonly<Record<string, string>>;
@@ -92,7 +94,7 @@ export function examine(cib: Cib, ask: Ask): Patient {
   const locations = configuration.constraints.filter((each) => each.kind === 'location');
   return {
     cib,
-    nodes: configuration.nodes.map(({ uname }) => uname),
+    nodes: pairNodesOf(cib),
     primitives: configuration.resources.flatMap((resource) => organsIn(resource)),
     option: (name) => optionValue('cluster', properties, name) ?? '',
     locationsOf: ({ id, group, clone }) =>

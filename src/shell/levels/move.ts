@@ -2,11 +2,13 @@
  * `move`, `ban`, `clear`. A move needs a constraint while it goes on, and a constraint that is forgotten keeps the resource from ever
  * coming back. So it goes again when the resource has arrived, unless that would send it back at once: then it stays, and that is said.
  */
+
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { findById, removeById } from '../../core/cib/edit.ts';
 import type { Cib, LocationConstraint } from '../../core/cib/model.ts';
 import { parseDurationMs } from '../../core/cib/values.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
+import { pairNodesOf } from '../../tools/former-node.ts';
 import type { Call } from '../desk/command.ts';
 import { noSuchObject, type Reading } from '../desk/desk.ts';
 import { sayNotice } from '../desk/tell.ts';
@@ -128,7 +130,7 @@ function wordsOf({ words }: Call): Result<Asked> {
 
 function targetOf(cib: Cib, id: string, node: string | undefined): Result<string> {
   if (findById(cib, id) === undefined) return noSuchObject(id, 'resource');
-  const names = cib.configuration.nodes.map(({ uname }) => uname);
+  const names = pairNodesOf(cib);
   const here = seatOf(cib, id).nodes;
   const target = node ?? names.find((name) => !here.includes(name));
   if (target === undefined || !names.includes(target)) return noSuchObject(target ?? 'the other node', 'node');

@@ -1,6 +1,8 @@
 /** `script`: ready configurations, filled in and committed as if somebody had typed them. */
+
 import { nearestWord } from '../../core/config/nearest.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
+import { pairNodesOf } from '../../tools/former-node.ts';
 import { type Recipe, recipes } from '../configure/recipes.ts';
 import type { Call, Level } from '../desk/command.ts';
 import { fail, placeOf } from '../desk/tell.ts';
@@ -58,7 +60,7 @@ function recipeNamed(call: Call): Recipe | number {
 async function nodesFor(call: Call): Promise<readonly string[] | number> {
   const reading = await call.desk.read();
   if (!reading.ok) return call.refuse(reading.problem);
-  return reading.value.cib.configuration.nodes.map(({ uname }) => uname);
+  return pairNodesOf(reading.value.cib);
 }
 
 async function show(call: Call): Promise<number> {

@@ -5,6 +5,7 @@ import { asBranch, type Branch, childOf, findId, sectionOf, walk } from '../../c
 import type { Cib } from '../../core/cib/model.ts';
 import { writeXml } from '../../core/cib/xml/write.ts';
 import { parseCib } from '../../core/cib/xml.ts';
+import type { Terminal } from '../terminal.ts';
 
 export { asBranch, type Branch, childOf, findId, sectionOf, walk };
 
@@ -25,10 +26,13 @@ export async function readTree(source: CibSource): Promise<Result<OpenTree>> {
   return success({ cib, root: asBranch(positions.root), base: reading.value.base, source });
 }
 
-/** A change of the status alone counts as an update, any other one as a new epoch; a running cluster numbers by itself. */
-export function commitTree(
+/**
+ * Commits, and prints the warning if the change is stored on one node only. A change of the status alone counts as an update, any other
+ * one as a new epoch; a running cluster numbers by itself.
+ */
+export async function commitTree(
   { root, base, source }: OpenTree,
-  tool: string,
+  { name, terminal }: { readonly name: string; readonly terminal: Pick<Terminal, 'error'> },
   kind: 'configuration' | 'status' = 'configuration',
 ): Promise<Result<CibCommitted>> {
   const { attributes } = root;
@@ -38,5 +42,7 @@ export function commitTree(
     attributes['epoch'] = next('epoch');
     attributes['num_updates'] = '0';
   }
-  return source.commit(writeXml(root), base, tool);
+  const committed = await source.commit(writeXml(root), base, name);
+  if (committed.ok && committed.value.notice !== undefined) terminal.error(`${name}: ${committed.value.notice}\n`);
+  return committed;
 }

@@ -198,10 +198,8 @@ const notValid = 'Update does not conform to the configured schema';
 async function commit(call: Call, tree: OpenTree): Promise<number> {
   const parsed = parseCib(writeXml(tree.root));
   if (!parsed.ok || isRefused(parsed.value)) return failed(call, exitCodes.configuration, notValid);
-  const committed = await commitTree(tree, call.name);
-  if (!committed.ok) return call.refuse(committed.problem);
-  if (committed.value.notice !== undefined) call.terminal.error(`${call.name}: ${committed.value.notice}\n`);
-  return exitCodes.ok;
+  const committed = await commitTree(tree, call);
+  return committed.ok ? exitCodes.ok : call.refuse(committed.problem);
 }
 
 /** The exit code where it ends; undefined: to be committed. */

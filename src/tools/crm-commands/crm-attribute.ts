@@ -170,7 +170,7 @@ async function remove(call: Call, request: AttributeRequest, { tree, place, foun
   if (found.length === 0) return exitCodes.ok;
   if (isLiveStatus(tree, place)) return tellDaemon(call, tree, place, found.map(nameOfPair), undefined);
   for (const each of found) removePair(each);
-  const committed = await commitTree(tree, call.name, place.scope === 'status' ? 'status' : 'configuration');
+  const committed = await commitTree(tree, call, place.scope === 'status' ? 'status' : 'configuration');
   if (!committed.ok) return call.refuse(committed.problem);
   const kind = isOfNode(request.scope) ? 'attribute' : 'option';
   if (!request.isQuiet)
@@ -193,10 +193,8 @@ async function change(call: Call, request: AttributeRequest, { tree, place, foun
   );
   if (isSo && tree.source.isLive) return exitCodes.ok;
   for (const each of names) setPair(tree.root, place, each, value);
-  const committed = await commitTree(tree, call.name, place.scope === 'status' ? 'status' : 'configuration');
-  if (!committed.ok) return call.refuse(committed.problem);
-  if (committed.value.notice !== undefined) call.terminal.error(`${call.name}: ${committed.value.notice}\n`);
-  return exitCodes.ok;
+  const committed = await commitTree(tree, call, place.scope === 'status' ? 'status' : 'configuration');
+  return committed.ok ? exitCodes.ok : call.refuse(committed.problem);
 }
 
 const nameOfPair = ({ pair }: FoundPair): string => pair.attributes['name'] ?? '';

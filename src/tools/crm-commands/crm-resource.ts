@@ -166,7 +166,7 @@ async function setProperty(call: Call, cluster: ClusterView, id: string, name: s
   const value = call.given.get('parameter-value');
   if (value === undefined) return call.fail(exitCodes.usage);
   resourceElement(cluster, id)!.attributes[name] = value;
-  const committed = await commitTree(cluster.tree, call.name);
+  const committed = await commitTree(cluster.tree, call);
   return committed.ok ? exitCodes.ok : call.refuse(committed.problem);
 }
 
@@ -176,7 +176,7 @@ async function deleteResource(call: Call, { tree }: ClusterView, id: string): Pr
   // Whatever still names it would make the configuration invalid.
   const parsed = parseCib(writeXml(tree.root));
   if (!parsed.ok || isRefused(parsed.value)) return call.fail(exitCodes.configuration);
-  const committed = await commitTree(tree, call.name);
+  const committed = await commitTree(tree, call);
   return committed.ok ? exitCodes.ok : call.refuse(committed.problem);
 }
 
@@ -229,7 +229,7 @@ async function restart(call: Call, _cluster: ClusterView, id: string): Promise<n
       const attributes = { id: `${set.attributes['id']}-target-role`, name: 'target-role', value };
       set.children.push({ name: 'nvpair', attributes, children: [] });
     }
-    const committed = await commitTree(cluster.value.tree, call.name);
+    const committed = await commitTree(cluster.value.tree, call);
     return committed.ok ? exitCodes.ok : call.refuse(committed.problem);
   };
   const before = await clusterNow(call);

@@ -60,7 +60,7 @@ export async function setOption(call: Call, cluster: ClusterView, id: string, na
       addTo(holder, { name: setName, attributes: { id: setId }, children: [] });
     addTo(set, { name: 'nvpair', attributes: { id: `${setId}-${name}`, name, value }, children: [] });
   } else known.pair.attributes['value'] = value;
-  const committed = await commitTree(cluster.tree, call.name);
+  const committed = await commitTree(cluster.tree, call);
   if (!committed.ok) return call.refuse(committed.problem);
   const where = known === undefined ? `id=${setId}-${name} set=${setId}` : `id=${known.pair.attributes['id']}`;
   if (!call.given.has('quiet'))
@@ -73,7 +73,7 @@ export async function deleteOption(call: Call, cluster: ClusterView, id: string,
   const known = pairOf(holder, setNameOf(call), name);
   if (known === undefined) return exitCodes.ok;
   known.set.children.splice(known.set.children.indexOf(known.pair), 1);
-  const committed = await commitTree(cluster.tree, call.name);
+  const committed = await commitTree(cluster.tree, call);
   if (!committed.ok) return call.refuse(committed.problem);
   if (!call.given.has('quiet'))
     call.say(`Deleted '${holder.attributes['id']}' option: id=${known.pair.attributes['id']} name=${name}`);

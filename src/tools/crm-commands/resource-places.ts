@@ -54,10 +54,8 @@ export async function clearResource(call: Call, cluster: ClusterView, resource: 
 }
 
 async function commit(call: Call, { tree }: ClusterView): Promise<number> {
-  const committed = await commitTree(tree, call.name);
-  if (!committed.ok) return call.refuse(committed.problem);
-  if (committed.value.notice !== undefined) call.terminal.error(`${call.name}: ${committed.value.notice}\n`);
-  return exitCodes.ok;
+  const committed = await commitTree(tree, call);
+  return committed.ok ? exitCodes.ok : call.refuse(committed.problem);
 }
 
 function nodeAsked(call: Call, { view }: ClusterView): NodeView | undefined | number {

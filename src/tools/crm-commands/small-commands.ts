@@ -146,10 +146,8 @@ async function removeNode(call: Call): Promise<number> {
   const named = tree.value.source.isLive ? await namedNodes(directoriesFrom({}, call.terminal.environment)) : [];
   const removed = removeFormerNode(tree.value.cib, name, named);
   if (!removed.ok) return call.refuse(removed.problem);
-  const committed = await commitTree({ ...tree.value, root: asBranch(cibToTree(removed.value.cib)) }, call.request);
-  if (!committed.ok) return call.refuse(committed.problem);
-  if (committed.value.notice !== undefined) call.terminal.error(`${call.name}: ${committed.value.notice}\n`);
-  return exitCodes.ok;
+  const committed = await commitTree({ ...tree.value, root: asBranch(cibToTree(removed.value.cib)) }, call);
+  return committed.ok ? exitCodes.ok : call.refuse(committed.problem);
 }
 
 export const crmadmin: CrmCommand = {

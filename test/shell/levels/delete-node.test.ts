@@ -45,3 +45,31 @@ it.each([
   expect([code === 0, said]).toEqual([false, expect.stringContaining(text)]);
   expect(nodes()).toEqual(['alpha', 'beta', 'gamma']);
 });
+
+function runningWithFormerBeta(): void {
+  const member = 'in_ccm="true" crmd="online" join="member" expected="member"';
+  const former = '<nvpair id="s2-f" name="#former-node" value="true"/>';
+  const states = `<node_state id="1" uname="alpha" ${member}/><node_state id="3" uname="gamma" ${member}/>
+    <node_state id="2" uname="beta" in_ccm="false" crmd="offline" join="down" expected="down">
+    <transient_attributes id="2"><instance_attributes id="s2">${former}</instance_attributes></transient_attributes></node_state>`;
+  writeFileSync(room.cib, readFileSync(room.cib, 'utf8').replace('<status/>', `<status>${states}</status>`));
+}
+
+it('"crm doctor" names the node to delete', async () => {
+  runningWithFormerBeta();
+  const { out } = await room.crm(['doctor']);
+  expect(out).toContain('crm node delete beta');
+  expect(out).not.toContain('too-many-nodes');
+});
+
+it('"crm resource move" without a node does not choose the former node', async () => {
+  await room.crm(['-F', 'configure'], 'property stonith-enabled=false\ncommit\n');
+  runningWithFormerBeta();
+  const started = `<lrm id="1"><lrm_resources><lrm_resource id="web" class="ocf" provider="heartbeat" type="Dummy">
+    <lrm_rsc_op id="web_last_0" operation="start" call-id="1" rc-code="0" op-status="0" interval="0"/></lrm_resource></lrm_resources></lrm>`;
+  writeFileSync(
+    room.cib,
+    readFileSync(room.cib, 'utf8').replace('expected="member"/>', `expected="member">${started}</node_state>`),
+  );
+  expect((await room.crm(['resource', 'move', 'web'])).out).toContain('kept on gamma');
+});

@@ -195,3 +195,15 @@ describe('command lines', () => {
     }
   });
 });
+
+it('crm_node -R removes a node from the CIB', async () => {
+  const three = sample.replace('<nodes>', '<nodes><node id="9" uname="former"/>');
+  expect((await call('crm_node -f -R former', three)).code).toBe(0);
+  const after = readFileSync(join(scratch, 'cib.xml'), 'utf8');
+  expect([three.includes('"former"'), after.includes('"former"'), after.includes('<node ')]).toEqual([
+    true,
+    false,
+    true,
+  ]);
+  expect((await call('crm_node -f -R former', sample)).code).toBe(105);
+});
