@@ -160,6 +160,30 @@ export const storeMutants: readonly StoreMutant[] = [
     rule: 'comes to rest',
     round: 17,
   },
+  {
+    name: 'a commit that the coordinator cannot write is refused',
+    file: `${store}/propose.ts`,
+    find: 'isDiskProblem(outcome.code) &&',
+    replace: 'false &&',
+    rule: 'a sick disk blocks nothing',
+    round: 6,
+  },
+  {
+    name: 'a node runs only by versions that it has written',
+    file: `${store}/state.ts`,
+    find: 'unwritten?.version ?? current',
+    replace: 'current',
+    rule: 'a sick disk blocks nothing',
+    round: 3,
+  },
+  {
+    name: 'the ring drops the version at which the peer stands',
+    file: `${store}/work.ts`,
+    find: ', ...atPeer]',
+    replace: ']',
+    rule: 'a sick disk blocks nothing',
+    round: 90,
+  },
 ];
 
 interface Bundle {
