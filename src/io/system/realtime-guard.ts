@@ -38,8 +38,10 @@ export const checkIntervalMs = 1000;
 /** A process is busy if it uses this share of one CPU over the window. */
 const busyShare = 0.5;
 const windowUs = 10_000_000;
-/** A process is quiet while it runs or waits for a CPU for less than this share of the window. */
+/** A process is quiet while it runs for less than this share of the window... */
 const quietShare = 0.25;
+/** ...and is runnable for less than this one. On a loaded machine a busy process gets little CPU time, but it hardly ever sleeps. */
+const quietRunnableShare = 0.8;
 /** How long it must be quiet to get its priority back. The time doubles with each further drop. */
 const firstQuietUs = 60_000_000;
 const longestQuietUs = 3_600_000_000;
@@ -86,8 +88,8 @@ export function createRealtimeGuard(options: RealtimeGuardOptions): RealtimeGuar
       suspend(process, now.realtimePriority, now.atUs);
       options.dropped(name);
     } else if (suspension !== undefined && options.restored !== undefined) {
-      // At normal priority a busy process may get little CPU time, so the time that it waits counts too.
-      if (cpuUs + now.waitUs - oldest.waitUs >= quietShare * spanUs) suspension.quietSinceUs = now.atUs;
+      const runnableUs = cpuUs + now.waitUs - oldest.waitUs;
+      if (cpuUs >= quietShare * spanUs || runnableUs >= quietRunnableShare * spanUs) suspension.quietSinceUs = now.atUs;
       const neededUs = Math.min(longestQuietUs, firstQuietUs * 2 ** (process.drops - 1));
       if (now.atUs - suspension.quietSinceUs < neededUs || !scheduler.restore(process.pid, suspension.priority)) return;
       resume(process);

@@ -82,6 +82,12 @@ it('keeps a process at normal priority that only looks quiet because it waits fo
   expect(inDaemon.suspended()).toEqual(['daemon']);
 });
 
+it('gives the priority back to a quiet process on a loaded machine', () => {
+  pass(5, daemonPid, { cpu: 1 });
+  pass(60, daemonPid, { cpu: 0.02, wait: 0.5 });
+  expect(inDaemon.suspended()).toEqual([]);
+});
+
 it('ends the alarm about an agent host that has ended', () => {
   pass(5, hostPid, { cpu: 1 });
   processes.delete(hostPid);
