@@ -25,8 +25,14 @@ function crmLife(seed: number): Pick<Lives, 'plan' | 'run'> {
   return hasMaintenance(seed) ? { plan: maintenancePlan, run: runMaintenance } : { plan: crmPlan, run: runCrm };
 }
 
+/** In some lives results of agents arrive together, so that the rules do not run between them. */
+function haresourcesPlan(seed: number): Plan {
+  const plan = drawPlan(seed);
+  return seed % 7 === 4 ? { ...plan, setup: { ...plan.setup, answersTogether: true } } : plan;
+}
+
 export const lives = {
-  haresources: { firstSeed: 1, plan: drawPlan, run: runPlan, spared: [] },
+  haresources: { firstSeed: 1, plan: haresourcesPlan, run: runPlan, spared: [] },
   crm: {
     firstSeed: everyFaultFrom,
     plan: (seed) => crmLife(seed).plan(seed),

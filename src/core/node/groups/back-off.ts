@@ -4,14 +4,14 @@
  *
  * Starts and stops are counted apart: the stop that cleans up after a failed start neither waits nor resets the count.
  */
+import { type BackOff, pauseAfter } from '../../base/back-off.ts';
 import { arm, disarm } from '../../base/timers.ts';
-import { usPerMs } from '../../base/types.ts';
+import { usPerMs, usPerSecond } from '../../base/types.ts';
 import type { Operation, OperationOutcome } from '../agents.ts';
 import type { NodeState } from '../state.ts';
 import type { GroupState, RetriedAction } from './group-state.ts';
 
-const firstDelayMs = 1000;
-const longestDelayMs = 15_000;
+const delays: BackOff = { firstUs: usPerSecond, longestUs: 15 * usPerSecond, doublesEvery: 1 };
 
 const timerOf = ({ key }: GroupState, action: RetriedAction): string => `back-off ${action} ${key}`;
 
@@ -21,8 +21,8 @@ export function countAttempt(state: NodeState, group: GroupState, ended: Operati
   if (outcome === 'done' || ended.action === 'migrate_to') return;
   const action = ended.action === 'stop' ? 'stop' : 'start';
   const failures = (group.backOff?.[action]?.failures ?? 0) + 1;
-  const delayMs = failures === 1 ? 0 : Math.min(longestDelayMs, firstDelayMs * 2 ** (failures - 2));
-  group.backOff = { ...group.backOff, [action]: { failures, untilUs: state.nowUs + delayMs * usPerMs } };
+  const delayUs = failures === 1 ? 0 : pauseAfter(failures - 1, delays);
+  group.backOff = { ...group.backOff, [action]: { failures, untilUs: state.nowUs + delayUs } };
 }
 
 /** True while the action has to wait. A timer then ends the wait, and the log says once how long it lasts. */
