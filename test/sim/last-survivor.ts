@@ -138,7 +138,7 @@ function restartsWhilePeerHangs(world: World): void {
     const missing = notRunning(world, survivor);
     if (missing.length === 0 && !other.frozen) return;
     if (world.nowUs > untilUs)
-      world.violate('L6', `${survivor.name}: restarted, has not fenced its hung peer or lacks ${missing.join(' ')}`);
+      world.violate('L6', `${survivor.name}: restarted, and has not taken over from its hung peer`);
   }
 }
 

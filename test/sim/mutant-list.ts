@@ -582,7 +582,7 @@ export const mutants: readonly Mutant[] = [
     file: 'src/core/node/fencing/predecessor.ts',
     find: 'if (contact.writerUs < predecessor.beganUs) return undefined;',
     replace: 'if (contact.writerUs >= 0) return undefined;',
-    by: 'L6',
+    test: 'test/sim/last-survivor.test.ts',
   },
   {
     name: 'a daemon fences the peer of its predecessor however late it follows',
@@ -596,7 +596,7 @@ export const mutants: readonly Mutant[] = [
     file: 'src/core/node/fencing/workflow.ts',
     find: "if (stageOf(state) === 'joining') return settleJoining(state);",
     replace: '',
-    by: 'L6',
+    test: 'test/sim/last-survivor.test.ts',
   },
   {
     name: 'a stalled daemon counts as a one-way link',

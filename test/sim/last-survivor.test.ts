@@ -1,0 +1,19 @@
+/** The endings of last-survivor.ts on their own, in pairs with fencing that have met no other fault. */
+import { expect, it } from 'vitest';
+import { type Lives, lives } from './lives.ts';
+
+it.each(['haresources', 'crm'] as const)(
+  'a node serves alone after a boot, and after a restart of its daemon (%s)',
+  (manager) => {
+    const { firstSeed, plan: planOf, run }: Lives = lives[manager];
+    const plans = Array.from({ length: 40 }, (_, at) => planOf(firstSeed + at));
+    const outcomes = plans
+      .filter(({ setup }) => setup.fencing !== undefined)
+      .map((plan) => run({ ...plan, faults: [], faultsForMs: plan.boot.secondMs + 1000 }));
+    expect(outcomes.flatMap(({ seed, violation }) => (violation === undefined ? [] : [{ seed, violation }]))).toEqual(
+      [],
+    );
+    for (const name of ['daemon restarted while its peer hangs', 'both off, the first with power serves'] as const)
+      expect(outcomes.filter(({ sometimes }) => (sometimes.counts.get(name) ?? 0) > 0).length, name).toBeGreaterThan(1);
+  },
+);
