@@ -622,7 +622,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'both nodes strike at once',
     file: 'src/core/node/fencing/precedence.ts',
-    find: 'return first ? 0 : (state.options.fencing?.delayMs ?? 0);',
+    find: 'return first ? 0 : delayMs;',
     replace: 'return first ? 0 : 0;',
     test: 'test/core/node/fencing/workflow.test.ts',
   },
