@@ -1,4 +1,4 @@
-/** Wrong versions of what clones, roles and migrations rest on: the simulator's usual pairs have none of these. */
+/** Wrong versions of what clones, roles, migrations and maintenance rest on: the simulator's usual pairs have none of these. */
 import type { Mutant } from './mutant-list.ts';
 
 export const mutantsOfClones: readonly Mutant[] = [
@@ -56,7 +56,28 @@ export const mutantsOfClones: readonly Mutant[] = [
     file: 'src/core/node/crm/leave.ts',
     find: "letter === 'r' && isNext(key)",
     replace: "letter === 'r'",
-    test: 'test/core/node/crm/leave.test.ts',
+    test: 'test/core/node/crm/maintenance.test.ts',
+  },
+  {
+    name: 'the guardian stops unmanaged resources',
+    file: 'src/io/agent-host/left-running.ts',
+    find: 'table?.[group]?.isUnmanaged === true &&',
+    replace: 'table?.[group] === undefined &&',
+    test: 'test/sim/maintenance.test.ts',
+  },
+  {
+    name: 'a lost peer is fenced in maintenance mode',
+    file: 'src/core/node/fencing/maintenance.ts',
+    find: 'if (options.crm?.maintenance?.isClusterWide === true) return true;',
+    replace: 'if (options.crm?.maintenance?.isClusterWide === true) return false;',
+    test: 'test/sim/maintenance.test.ts',
+  },
+  {
+    name: 'a node forgets what its peer has left running',
+    file: 'src/core/node/holdings/unmanaged-at-peer.ts',
+    find: 'groups.length === 0 ? undefined : {',
+    replace: 'groups.length >= 0 ? undefined : {',
+    test: 'test/sim/maintenance.test.ts',
   },
   {
     name: 'what was found goes on beside a peer that runs it by another name',
