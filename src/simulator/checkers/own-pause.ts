@@ -1,4 +1,5 @@
-/** F2: after an own pause longer than the deadtime nothing is done before the addresses are released. */
+/** F2: after an own pause longer than the deadtime nothing is done before the managed addresses are released. */
+import { isUnmanaged } from '../../core/node/groups/maintenance.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { Instance } from '../world/truth.ts';
 import type { World } from '../world/world.ts';
@@ -11,7 +12,11 @@ export function expectRelease(world: World, daemon: Daemon): () => void {
   const slept = transport.started && !transport.paused && gapUs > transport.ownDeadtime.deadtimeMs * 1000;
   if (!slept) return () => {};
   world.count('own pause noticed');
-  const held: readonly Instance[] = [...world.truth.all(machine.index)].filter((instance) => instance.isAddress);
+  const { node } = daemon.engine;
+  // S21: an unmanaged address stays.
+  const held: readonly Instance[] = [...world.truth.all(machine.index)].filter(
+    ({ isAddress, group }) => isAddress && !node.groups.some((each) => each.key === group && isUnmanaged(node, each)),
+  );
   return () => {
     if (daemon.ended) return;
     for (const { group, index, written } of held) {
