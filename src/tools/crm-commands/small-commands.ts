@@ -76,7 +76,12 @@ export const crmNode: CrmCommand = {
     { long: 'partition', short: 'p', help: 'the members that this node sees' },
     { long: 'quorum', short: 'q', help: '1 with quorum, else 0' },
     { long: 'name-for-id', short: 'N', value: 'ID', help: 'the name of the node with that id' },
-    { long: 'remove', short: 'R', value: 'NODE', help: 'remove a node that ha.cf no longer names; needs --force' },
+    {
+      long: 'remove',
+      short: 'R',
+      value: 'NODE',
+      help: 'remove a former node from the CIB, or forget a dead peer; needs --force',
+    },
     { long: 'force', short: 'f', help: 'do it' },
     { long: 'quiet', short: 'Q', help: 'accepted' },
   ],
@@ -136,14 +141,15 @@ async function removeNode(call: Call): Promise<number> {
   }
   const name = call.given.get('remove') ?? '';
   const source = await call.openRunning();
-  // In haresources mode there is no CIB, and the command does what hb_delnode does.
-  if (!source.ok && !call.terminal.environment['CIB_file']) {
+  const isFile = Boolean(call.terminal.environment['CIB_file']);
+  const named = isFile ? [] : await namedNodes(directoriesFrom({}, call.terminal.environment));
+  // For a node that ha.cf names, and in haresources mode, which has no CIB, the command does what hb_delnode does.
+  if (named.includes(name) || (!source.ok && !isFile)) {
     const forgotten = await ask(call.runDir, 'deleteNode', { nodes: [name] });
     return forgotten.ok ? exitCodes.ok : call.refuse(forgotten.problem);
   }
   const tree = source.ok ? await readTree(source.value) : source;
   if (!tree.ok) return call.refuse(tree.problem);
-  const named = tree.value.source.isLive ? await namedNodes(directoriesFrom({}, call.terminal.environment)) : [];
   const removed = removeFormerNode(tree.value.cib, name, named);
   if (!removed.ok) return call.refuse(removed.problem);
   const committed = await commitTree({ ...tree.value, root: asBranch(cibToTree(removed.value.cib)) }, call);

@@ -4,8 +4,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { agentsHere } from '../../../src/bin/agents-here.ts';
+import { success } from '../../../src/core/base/result.ts';
 import { crmCommands } from '../../../src/tools/all-crm-commands.ts';
+import { cibFile } from '../../../src/tools/cib-file.ts';
 import { runCrmCommand } from '../../../src/tools/crm-commands/command.ts';
+import { startFakeDaemon } from '../fake-daemon.ts';
+import { healthy } from '../fixtures.ts';
 import { type Run, run } from '../run-command.ts';
 import { folder } from './answers.ts';
 
@@ -206,4 +210,18 @@ it('crm_node -R removes a node from the CIB', async () => {
     true,
   ]);
   expect((await call('crm_node -f -R former', sample)).code).toBe(105);
+});
+
+it('crm_node -R of a node that the running daemon names is passed to the daemon, as in earlier releases', async () => {
+  const daemon = await startFakeDaemon({ status: success(healthy) });
+  const file = join(scratch, 'live.xml');
+  writeFileSync(file, sample);
+  const cluster = { ...cibFile(file), isLive: true };
+  const { code } = await run(
+    (terminal) => runCrmCommand('crm_node', crmCommands['crm_node']!, ['-f', '-R', 'node2'], { ...terminal, cluster }),
+    { environment: { PAIRBEAT_RUN_DIR: daemon.runDir } },
+  );
+  await daemon.end();
+  expect([code, daemon.asked.at(-1)]).toMatchObject([0, { verb: 'deleteNode', args: { nodes: ['node2'] } }]);
+  expect(readFileSync(file, 'utf8')).toBe(sample);
 });
