@@ -107,7 +107,8 @@ export class Host extends EventEmitter {
       if (boot !== undefined) {
         this.freeze();
         await this.#network.detach(this.number);
-        if (this.#boot === boot) signal(boot.init, 'SIGKILL');
+        // Killing pid 1 alone would let the others run for a moment after the thaw.
+        if (this.#boot === boot) for (const pid of processesBeside(boot.init)) signal(pid, 'SIGKILL');
         this.thaw();
         await boot.ended;
       }
@@ -246,4 +247,19 @@ export function signal(pid: number, name: NodeJS.Signals): void {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error;
   }
+}
+
+/** All processes in the pid namespace of `init`, including itself. */
+function processesBeside(init: number): number[] {
+  const namespaceOf = (pid: number): string | undefined => {
+    try {
+      return fs.readlinkSync(`/proc/${pid}/ns/pid`);
+    } catch {
+      return undefined;
+    }
+  };
+  const namespace = namespaceOf(init);
+  if (namespace === undefined) return [];
+  const pids = fs.readdirSync('/proc').map(Number).filter(Number.isInteger);
+  return pids.filter((pid) => namespaceOf(pid) === namespace);
 }
