@@ -8,21 +8,26 @@ export function agentReference(): string {
   const lines = [
     '# Built-in resource agents',
     '',
-    'Made from their descriptions (`resource-agents/`); `UPDATE_GOLDEN=1 npx vitest run test/resource-agents` writes it anew. How they are written in haresources: [addresses.md](../configure/addresses.md).',
+    'These agents run inside the agent host. In crm mode, name the parameters in the resource:',
+    '',
+    '    crm configure primitive vip ocf:pairbeat:IPaddr params ip=192.168.1.100 cidr_netmask=24 nic=eth0',
+    '',
+    'In [haresources](haresources.md), write `OCF::TYPE::INSTANCE`, and put `NAME=VALUE` lines into `/etc/ha.d/conf/OCF/TYPE/INSTANCE`. [Addresses](../configure/addresses.md) also have a short form. `pairbeat ra info TYPE` prints the parameters of an agent.',
   ];
   for (const agent of [...agents, ...spares]) {
     const { name, description, parameters } = agent.description;
     const others = ownAgentTypes.filter((type) => type !== name && ownAgent(type) === agent);
-    if (agent === spares[0]) lines.push('', '# Where nothing else has the name', '', aboutSpares);
+    if (agent === spares[0]) lines.push('', '# Fallback agents', '', aboutSpares);
     lines.push('', `## ${name}`, '', description);
     if (others.length > 0) lines.push('', `Also called ${others.join(', ')}.`);
     lines.push('', '| parameter | |', '|---|---|', ...parameters.map(row));
   }
+  lines.push('', 'Generated from `resource-agents`.');
   return `${lines.join('\n')}\n`;
 }
 
 const aboutSpares =
-  'These serve a word of haresources when neither `resource.d` nor `/etc/init.d` has a script of the name, `OCF::TYPE::INSTANCE` and `ocf:heartbeat:TYPE` when that agent is not installed, and always `ocf:pairbeat:TYPE`.';
+  'Pairbeat uses the following agents only if no script or stock agent of the same name is installed. `ocf:pairbeat:TYPE` always selects them.';
 
 function row({ name, required, description, noEffect, default: usual }: AgentParameter): string {
   const facts = [

@@ -50,7 +50,11 @@ const synopsisOf = (line: string): string =>
 function described({ reference: { page, heading }, tables = 'OPTIONS', section }: ManualPage): string[] {
   const [title, ...all] = blocksOf(readFileSync(join(reference, page), 'utf8'));
   const blocks = heading === undefined ? all : partBelow([title!, ...all], heading);
-  const text = blocks.filter((block) => block.kind !== 'paragraph' || !/^Made from /.test(block.text));
+  // A man page has its own section of examples, and needs no note on how it was made.
+  const isExample = (block: Block | undefined): boolean => block?.kind === 'paragraph' && /^Example: /.test(block.text);
+  const text = blocks
+    .filter((block, index) => !isExample(block) && !isExample(blocks[index - 1]))
+    .filter((block) => block.kind !== 'paragraph' || !/^Generated from /.test(block.text));
   const first = text.findIndex(({ kind }) => kind === 'table');
   const hasEntries = text.some((block) => block.kind === 'heading' && block.level === 3);
   if (section === 5 && hasEntries) return directives(text);

@@ -84,7 +84,6 @@ export const manualPages: readonly ManualPage[] = [
     summary: 'watch, check and operate a pair of nodes',
     synopsis: ['pairbeat SUBCOMMAND [options]', 'pairbeat help SUBCOMMAND'],
     reference: commands('pairbeat'),
-    tables: 'SUBCOMMANDS',
     exitStatus: "pairbeat (Pacemaker's crm_exit_t)",
     files: configuration,
     examples: [

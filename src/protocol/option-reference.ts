@@ -15,9 +15,9 @@ const typeWords: Readonly<Record<OptionWord['type'], string>> = {
 };
 
 const standingWords: Readonly<Record<NonNullable<OptionWord['standing']>, string>> = {
-  informative: 'Says what is so; setting it changes nothing.',
-  deprecated: 'Still works, and will go.',
-  gone: 'Of the past.',
+  informative: 'It is informational, and setting it changes nothing.',
+  deprecated: 'Deprecated in Pacemaker.',
+  gone: 'Obsolete.',
 };
 
 const sections: readonly (readonly [heading: string, text: string, options: readonly OptionWord[]])[] = [
@@ -32,12 +32,15 @@ export function clusterOptionsReference(): string {
   return [
     '# Options of cluster, resources and operations',
     '',
-    'Made from the vocabulary (`src/core/cib/vocabulary`); `UPDATE_GOLDEN=1 npx vitest run test/core/cib` writes it anew.',
+    'These are the options of crm mode, under their names in Pacemaker 2.1. The names of Pacemaker 3.0 work too. A time is',
+    'a number of seconds, a number with `ms`, `s`, `min` or `h`, or an ISO 8601 duration (`PT30S`). A score is a number or',
+    '`INFINITY` (1,000,000). For example:',
     '',
-    'For crm mode. The names are those of Pacemaker 2.1; those of 3.0 are read too, and both mean the same. A time is a',
-    'number with `ms`, `s`, `min` or `h` (without a unit: seconds) or an ISO 8601 duration (`PT30S`). A score is a number',
-    'or `INFINITY` (1,000,000).',
+    '    crm configure property stonith-timeout=90s',
+    '    crm configure rsc_defaults resource-stickiness=100',
+    '    crm resource meta web set migration-threshold 3',
     ...sections.flatMap(([heading, text, options]) => ['', `## ${heading}`, '', text, '', ...options.flatMap(entry)]),
+    'Generated from `src/core/cib/vocabulary`.',
   ]
     .join('\n')
     .trimEnd()
@@ -50,12 +53,12 @@ function entry(option: OptionWord): string[] {
     ...(option.newName === undefined ? [] : [`In 3.0: \`${option.newName}\`.`]),
     ...(option.oldName === undefined ? [] : [`Formerly \`${option.oldName}\`.`]),
     ...(option.since === undefined ? [] : [`Since ${option.since}.`]),
-    ...(option.standing === undefined ? [] : [standingWords[option.standing]]),
+    ...(option.standing === undefined || option.isIgnored ? [] : [standingWords[option.standing]]),
   ];
   return [
     `### ${option.name}: ${kindOf(option)}`,
     '',
-    option.meaning,
+    option.isIgnored ? `**Has no effect in Pairbeat.** In Pacemaker: ${option.meaning}` : option.meaning,
     ...(facts.length === 0 ? [] : ['', facts.join(' ')]),
     '',
   ];

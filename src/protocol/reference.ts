@@ -1,39 +1,54 @@
 /** docs/reference/problems.md and the tables of exit-codes.md, written from the same data that the commands use. */
 import { catalogue } from './catalogue.ts';
-import { exitCodeOf, exitCodes } from './exit-codes.ts';
+import { type ExitName, exitCodeOf, exitCodes } from './exit-codes.ts';
 
 export function problemsReference(): string {
   const parts = [
-    '# Problems by code',
+    '# Messages',
     '',
-    'Everything that Pairbeat reports, in its log, on the terminal and in JSON (`problem.code`). Codes keep their meaning;',
-    'texts may become better. Words in braces are filled in; what stands in square brackets is left out where it is not',
-    'known.',
+    'This page lists every message that Pairbeat reports in its log, on the terminal and in JSON (`problem.code`). A code',
+    'keeps its meaning in later releases, but its text may change. Words in braces are placeholders. Text in square',
+    'brackets is omitted if its placeholder has no value.',
     '',
-    '`pairbeat explain CODE`, or a line of the log in quotes, adds what it means for the service and what to do.',
+    '`pairbeat explain` prints the same information for a code, or for a log line in quotes.',
     '',
   ];
   for (const [area, words] of Object.entries(catalogue)) {
-    parts.push(`## ${area}`, '', '| code | says |', '|---|---|');
-    for (const [code, { what }] of Object.entries(words).sort(byCode)) parts.push(`| \`${code}\` | ${escaped(what)} |`);
+    parts.push(`## ${area}`, '', '| Code | Message | Meaning | Remedy |', '|---|---|---|---|');
+    for (const [code, { what, meaning = '', advice = '' }] of Object.entries(words).sort(byCode))
+      parts.push(`| \`${code}\` | ${[what, meaning, advice].map(escaped).join(' | ')} |`);
     parts.push('');
   }
+  parts.push('Generated from `src/protocol/catalogue`.', '');
   return parts.join('\n');
 }
+
+/** Exit codes that report a result, and so have no problem code to explain them. */
+const outcomes: Partial<Record<ExitName, string>> = {
+  ok: 'success',
+  error: 'any error that is not listed here',
+  'not-running': '`status`: a resource is down',
+  digest: '`check --peer`, `replay`: a difference was found',
+  quorum: '`quorum`: this node has no quorum',
+  'not-yet-in-effect': '`rotate-key`: the rotation is not complete yet',
+  degraded: '`status`: the pair is degraded',
+};
 
 /** Problem codes that `pairbeat` exits with anything but 1 for. */
 export function exitCodeTable(): string {
   const codes = Object.values(catalogue).flatMap((words) => Object.keys(words));
-  const rows = Object.entries(exitCodes).map(([name, code]) => {
+  const rows = Object.entries(exitCodes).flatMap(([name, code]) => {
     const problems = codes.filter(
       (problem) => code !== exitCodes.error && exitCodeOf({ code: problem, fields: {} }) === code,
     );
-    return `| ${code} | ${name.replaceAll('-', ' ')} | ${problems
+    const meaning = outcomes[name as ExitName];
+    if (problems.length === 0 && meaning === undefined) return [];
+    return `| ${code} | ${meaning ?? name.replaceAll('-', ' ')} | ${problems
       .sort()
       .map((problem) => `\`${problem}\``)
       .join(', ')} |`;
   });
-  return ['| code | name | problems |', '|---|---|---|', ...rows, ''].join('\n');
+  return ['| code | meaning | problems |', '|---|---|---|', ...rows, ''].join('\n');
 }
 
 function byCode([left]: readonly [string, unknown], [right]: readonly [string, unknown]): number {

@@ -5,21 +5,21 @@ import type { Option } from './crm-commands/options.ts';
 
 const introduction = `# Commands of crm mode
 
-What Pacemaker's administrators, agents and monitoring call, with its words, exit codes (\`crm_error -X -l\`) and XML, those of 2.1.5. They
-work on the running cluster, or on the file that \`CIB_file\` names. The Debian package has them in /usr/lib/pairbeat/bin, so that nothing of
-Pacemaker is in their way; agents find them first in their PATH. This page is written from the tables of the commands:
-\`UPDATE_GOLDEN=1 npx vitest run test/tools/crm-commands\`.
+These commands have the options, output, XML and exit codes (\`crm_error -X -l\`) of Pacemaker 2.1.5. They work on the running cluster, or on
+the file that \`CIB_file\` names. The Debian package installs them in \`/usr/lib/pairbeat/bin\`, which comes first in the PATH of resource agents.
 
-All of them know, unless their own table says otherwise:
+Every command accepts these options, unless its own table defines them differently:
 `;
 
 export function crmCommandsReference(): string {
   const parts = [introduction, ...table(commonOptions)];
-  for (const [name, { summary, synopsis, grammar }] of Object.entries(crmCommands)) {
+  for (const [name, { summary, synopsis, grammar, examples }] of Object.entries(crmCommands)) {
     const idle = grammar.filter(({ help }) => help === 'accepted');
     parts.push(`## ${name}`, '', `${summary} \`${name} ${synopsis}\``, '');
     parts.push(...table(grammar.filter((option) => !idle.includes(option))));
     if (idle.length > 0) parts.push(`Accepted, without effect: ${idle.map(written).join('; ')}.`, '');
+    for (const [purpose, example] of examples)
+      parts.push(`Example: ${purpose}`, '', example.replace(/^/gm, '    '), '');
   }
   return parts.join('\n');
 }

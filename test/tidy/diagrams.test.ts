@@ -6,18 +6,21 @@ import { fenceRequestMachine } from '../../src/core/node/fencing/request-machine
 import { groupMachine } from '../../src/core/node/groups/group-machine.ts';
 import { handoverMachine } from '../../src/core/node/haresources/handover-machine.ts';
 import { lifeMachine } from '../../src/core/node/membership/life-machine.ts';
+import { legends } from './diagram-legends.ts';
 import { diagramOf } from './diagrams.ts';
 
 const folder = join(import.meta.dirname, '../../docs/diagrams');
 
 it.each([
-  ['node', 'The life of a node', lifeMachine],
-  ['group', 'The life of a group on one node', groupMachine],
-  ['handover', 'Handing groups over', handoverMachine],
-  ['fencing', 'Fencing a peer that is gone', fenceRequestMachine],
+  ['node', 'The membership of a node', lifeMachine],
+  ['group', 'The states of a group on one node', groupMachine],
+  ['handover', 'The states of a handover', handoverMachine],
+  ['fencing', 'The states of a request to fence the peer', fenceRequestMachine],
 ] as const)('docs/diagrams/%s.md shows the machine as it is', (name, title, machine) => {
   const path = join(folder, `${name}.md`);
-  const drawn = diagramOf(machine, title);
+  const legend = legends[name] ?? {};
+  expect(Object.keys(legend).sort()).toEqual(Object.keys(machine.states).sort());
+  const drawn = diagramOf(machine, title, legend);
   if (process.env['UPDATE_GOLDEN'] === '1') writeFileSync(path, drawn);
   expect(readFileSync(path, 'utf8')).toBe(drawn);
   // Every state of the machine is in the picture, and so is a transition out of it.

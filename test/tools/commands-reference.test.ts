@@ -36,7 +36,7 @@ it('has every option of heartbeat and every sub-command of cl_status', () => {
   for (const [, name] of clStatusUsage.matchAll(/^ {2}([a-z]+) /gm)) expect(page).toContain(`\`${name}\``);
 });
 
-it('has every subcommand of pairbeat with its options', async () => {
+it('has a section for every subcommand of pairbeat, with its options and an example', async () => {
   const services = { version: '0' } as Parameters<typeof runPairbeat>[2];
   const help = async (...argv: string[]) =>
     (await run((terminal) => runPairbeat(argv, terminal, services), { columns: 200 })).out;
@@ -45,10 +45,10 @@ it('has every subcommand of pairbeat with its options', async () => {
     .filter((name) => name !== 'help');
   expect(subcommands.length).toBeGreaterThan(7);
   for (const name of subcommands) {
-    const row = page.split('\n').find((line) => line.startsWith(`| \`${name}`));
-    expect(row, `a row for ${name}`).toBeDefined();
+    const section = page.split(/^#+ /m).find((part) => part.startsWith(`pairbeat ${name}\n`)) ?? '';
+    expect(section, `an example of ${name}`).toMatch(new RegExp(`^ {4}.*pairbeat ${name}\\b`, 'm'));
     for (const [, option] of (await help(name, '--help')).matchAll(/^ {2}(--[a-z-]+)/gm)) {
-      if (!['--json', '--ha-dir', '--run-dir', '--help'].includes(option ?? '')) expect(row).toContain(option);
+      if (!['--json', '--ha-dir', '--run-dir', '--help'].includes(option ?? '')) expect(section).toContain(option);
     }
   }
 });

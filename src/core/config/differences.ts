@@ -3,6 +3,7 @@
  * starts, and what we accept although it does not. docs/reference/differences.md is made from this.
  */
 import { type FindingCode, findingCodes, findingText } from './finding-texts.ts';
+import { findingCell } from './reference.ts';
 
 /** Each of these makes the two verdicts differ where it stands alone. */
 export function differingCodes(): readonly string[] {
@@ -11,26 +12,27 @@ export function differingCodes(): readonly string[] {
 
 export function differencesReference(): string {
   return [
-    '# Where our verdict on a file is not that of Heartbeat 3.0.6',
+    '# Files that Heartbeat judges differently',
     '',
-    'Pairbeat starts with every other file that 3.0.6 starts with, and refuses every other one that it refuses:',
-    '`npm run test:verdicts` holds both against each other, on recorded files and on files made at random.',
-    '`pairbeat check --as-heartbeat` says it of your own. The words of each finding are in [findings.md](findings.md); this page is made from the same table.',
+    'Pairbeat and Heartbeat 3.0.6 accept and refuse the same configuration files, except in the cases below. To check your',
+    'own files, run `pairbeat check --as-heartbeat`. [Findings](findings.md) has the remedy for each code.',
     '',
-    '| | findings |',
-    '|---|---|',
-    ...rows('refused here; 3.0.6', weRefuse()),
-    ...rows('accepted here; 3.0.6', weAccept()),
+    ...sections('Pairbeat refuses the file', weRefuse()),
+    ...sections('Pairbeat accepts the file', weAccept()),
+    'Generated from `src/core/config/finding-texts`. `npm run test:verdicts` compares both programs on recorded and random files.',
     '',
   ].join('\n');
 }
 
-/** One for each thing that 3.0.6 does. */
-function rows(verdict: string, codes: readonly FindingCode[]): string[] {
-  return [...new Set(codes.map(sentence))].map((does) => {
-    const listed = codes.filter((code) => sentence(code) === does).map((code) => `\`${code}\``);
-    return `| ${verdict} ${does} | ${listed.join(', ')} |`;
-  });
+/** Returns one section for each reaction of Heartbeat. */
+function sections(verdict: string, codes: readonly FindingCode[]): string[] {
+  return [...new Set(codes.map(sentence))].flatMap((does) => [
+    ...[`## ${verdict}, and Heartbeat ${does}`, '', '| Code | Finding |', '|---|---|'],
+    ...codes
+      .filter((code) => sentence(code) === does)
+      .map((code) => `| \`${code}\` | ${findingCell(findingText(code).problem)} |`),
+    '',
+  ]);
 }
 
 const all = (wanted: (code: FindingCode) => boolean): readonly FindingCode[] => findingCodes.filter(wanted);
@@ -49,9 +51,9 @@ const weAccept = (): readonly FindingCode[] =>
 
 const words: Readonly<Record<string, string>> = {
   refuses: 'does not start',
-  accepts: 'starts and says nothing',
+  accepts: 'starts without a warning',
   warns: 'starts and warns',
-  misreads: 'starts and does something else than the text says',
+  misreads: 'misreads it',
   ignores: 'never looks at it',
 };
 

@@ -1,21 +1,19 @@
 /** The reference pages docs/reference/ha.cf.md, pairbeat.conf.md and findings.md, made from the tables. */
 import type { Directive } from './directives.ts';
 import { directives } from './directives.ts';
-import { findingCodes, findingText } from './finding-texts.ts';
+import { type FindingText, findingCodes, findingText } from './finding-texts.ts';
 
 export function haCfReference(): string {
   const introduction = [
     '# ha.cf',
     '',
-    'Made from the directive table (`src/core/config/directives.ts`); `UPDATE_GOLDEN=1 npx vitest run test/core/config` writes it anew.',
+    '`/etc/ha.d/ha.cf` defines the nodes, their links and their timeouts. Each line has one directive, and `#` starts a comment. Names are case-sensitive. The order matters only for `udpport` and `baud`, which apply to the links below them. If a directive takes one value, its last line wins.',
     '',
-    'One directive a line; `#` starts a comment anywhere; names are case-sensitive; the order of lines matters only for `udpport` and `baud`, which hold for the links below them. Where a directive takes one value, the last one written holds.',
-    '',
-    '- **time**: seconds without a unit (`2`, `0.5`), or with `ms` or `us` attached (`500ms`). `1s` and `2min` are no times.',
+    '- **time**: seconds without a unit (`2`, `0.5`), or with `ms` or `us` attached (`500ms`). `1s` and `2min` are not valid.',
     '- **on|off**: also `yes`, `no`, `true`, `false`, `y`, `n`, `1`, `0`.',
-    '- Lists are separated by blanks or commas.',
+    '- Lists are separated by spaces or commas.',
     '',
-    'Every directive of Heartbeat 3.0.6 is recognised. Those marked *refused* would be unsafe to ignore, so a configuration that has one is not loaded. Those that have nothing left to do are [at the end](#without-effect).',
+    'Every directive of Heartbeat 3.0.6 is recognised. Those marked *refused* would be unsafe to ignore, so a file that has one is not loaded. Those without an effect are listed [at the end](#without-effect).',
   ];
   return page(introduction, 'ha.cf');
 }
@@ -24,9 +22,7 @@ export function pairbeatConfReference(): string {
   const introduction = [
     '# pairbeat.conf',
     '',
-    'Made from the directive table (`src/core/config/directives.ts`); `UPDATE_GOLDEN=1 npx vitest run test/core/config` writes it anew.',
-    '',
-    'Lies beside ha.cf and has its syntax. The file may be missing: every directive has a default. Heartbeat never reads it, so the way back to Heartbeat stays open.',
+    '`/etc/ha.d/pairbeat.conf` has the settings that Heartbeat does not know, in the syntax of `ha.cf`. The file is optional, because every directive has a default. Heartbeat never reads it, so it does not prevent a return to Heartbeat.',
   ];
   return page(introduction, 'pairbeat.conf');
 }
@@ -42,6 +38,7 @@ function page(introduction: readonly string[], file: Directive['file']): string 
   const idle = all.filter(({ status }) => status === 'no-effect');
   if (idle.length > 0)
     lines.push('', '## Without effect', '', '| directive | why |', '|---|---|', ...idle.map(idleRow));
+  lines.push('', 'Generated from `src/core/config/directives`.');
   return `${lines.join('\n')}\n`;
 }
 
@@ -56,11 +53,14 @@ function entry(directive: Directive): string[] {
   return [
     `### ${directive.name} ${directive.usage}`,
     '',
-    directive.summary,
+    withLinks(directive.summary),
     ...(facts.length === 0 ? [] : ['', facts.join(' ')]),
     ...(directive.reason === undefined ? [] : ['', `*Refused.* ${directive.reason}`]),
   ];
 }
+
+/** The summaries also appear on the terminal, so they name pages by their path. */
+const withLinks = (text: string): string => text.replace(/\bdocs\/([\w/-]+\.md)/g, 'See [$1](../$1)');
 
 function idleRow({ name, reason }: Directive, index: number, all: readonly Directive[]): string {
   return `| \`${name}\` | ${all[index - 1]?.reason === reason ? 'The same.' : reason} |`;
@@ -71,18 +71,25 @@ export function findingsReference(): string {
   const lines = [
     '# Findings',
     '',
-    'What `pairbeat check` and the daemon can say about the configuration files; `pairbeat explain CODE` adds what to do. Made from `src/core/config/finding-texts`; `UPDATE_GOLDEN=1 npx vitest run test/core/config` writes it anew.',
+    'These are the findings that `pairbeat check` and the daemon report about the files in `/etc/ha.d`. An error keeps the files from being loaded. Words in angle brackets are placeholders.',
     '',
     'The last column is what Heartbeat 3.0.6 does with the same text: *refuses* to start, *accepts* silently, *warns*, *misreads* (starts and does something else), *ignores* (never reads it).',
     '',
-    '| code | severity | says | Heartbeat |',
-    '|---|---|---|---|',
+    '| Code | Severity | Finding | Remedy | Heartbeat |',
+    '|---|---|---|---|---|',
   ];
-  const placeholders = new Proxy({}, { get: (_target, name) => (typeof name === 'string' ? `<${name}>` : undefined) });
   for (const code of [...findingCodes].sort()) {
-    const text = findingText(code);
-    const problem = text.problem(placeholders).replaceAll('|', '\\|').replaceAll('<', '&lt;');
-    lines.push(`| \`${code}\` | ${text.severity} | ${problem} | ${text.heartbeat} |`);
+    const { severity, problem, advice, heartbeat } = findingText(code);
+    lines.push(`| \`${code}\` | ${severity} | ${findingCell(problem)} | ${findingCell(advice)} | ${heartbeat} |`);
   }
+  lines.push('', 'Generated from `src/core/config/finding-texts`.');
   return `${lines.join('\n')}\n`;
+}
+
+const placeholders = new Proxy({}, { get: (_target, name) => (typeof name === 'string' ? `<${name}>` : undefined) });
+
+/** Returns a text of a finding as a table cell, with the names of its fields in place of their values. */
+export function findingCell(text: FindingText['advice']): string {
+  const cell = (text?.(placeholders) ?? '').replaceAll('|', '\\|');
+  return cell.replace(/`[^`]*`|</g, (match) => (match === '<' ? '&lt;' : match));
 }

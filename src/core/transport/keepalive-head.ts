@@ -51,7 +51,7 @@ export function senderFields({ options, localUuid }: TransportState): Field[] {
   ];
 }
 
-/** What a real Heartbeat ignores and another Pairbeat relies on: docs/internals/wire-protocol.md, "Fields of our own". */
+/** What a real Heartbeat ignores and another Pairbeat relies on: docs/internals/wire-protocol.md, "Fields that Pairbeat adds". */
 export function pairbeatFields(state: TransportState): Field[] {
   const { capabilities } = state.options;
   const fields: Field[] = [{ name: 'pbver', value: '1' }];

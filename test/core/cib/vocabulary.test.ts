@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import {
@@ -11,6 +12,7 @@ import {
 } from '../../../src/core/cib/vocabulary.ts';
 import { clusterOptionsReference } from '../../../src/protocol/option-reference.ts';
 import { expectGolden } from '../../golden.ts';
+import { sourceFiles } from '../../tidy/imports.ts';
 
 const everyOption = Object.values(vocabulary).flat();
 
@@ -85,6 +87,22 @@ describe('the table', () => {
       expect(option.values?.length, option.name).toBeGreaterThan(1);
       for (const word of Object.values(option.otherValues ?? {})) expect(option.values).toContain(word);
     }
+  });
+
+  it('marks as ignored the cluster options that no source file outside the vocabulary names, and no others', () => {
+    const root = join(import.meta.dirname, '../../..');
+    const source = sourceFiles(root, ['src'])
+      .filter((file) => !file.startsWith('src/core/cib/vocabulary'))
+      .map((file) => readFileSync(join(root, file), 'utf8'))
+      .join('\n');
+    const settable = vocabulary.cluster.filter(({ standing }) => standing !== 'informative' && standing !== 'gone');
+    // The scheduler builds the names of the health scores from their colour.
+    const unread = settable.filter(
+      ({ name }) => !source.includes(name.replace(/^(node-health-)(green|yellow|red)$/, '$1')),
+    );
+    expect(settable.filter(({ isIgnored }) => isIgnored).map(({ name }) => name)).toEqual(
+      unread.map(({ name }) => name),
+    );
   });
 
   it('is what docs/reference/cluster-options.md says', () => {

@@ -61,6 +61,7 @@ export const clusterOptions: readonly OptionWord[] = [
   },
   {
     name: 'stonith-max-attempts',
+    isIgnored: true,
     newName: 'fencing-max-attempts',
     type: 'integer',
     default: '10',
@@ -68,6 +69,7 @@ export const clusterOptions: readonly OptionWord[] = [
   },
   {
     name: 'stonith-watchdog-timeout',
+    isIgnored: true,
     newName: 'fencing-watchdog-timeout',
     type: 'duration',
     default: '0',
@@ -75,6 +77,7 @@ export const clusterOptions: readonly OptionWord[] = [
   },
   {
     name: 'fence-reaction',
+    isIgnored: true,
     newName: 'fencing-reaction',
     type: 'choice',
     default: 'stop',
@@ -84,6 +87,7 @@ export const clusterOptions: readonly OptionWord[] = [
   },
   {
     name: 'concurrent-fencing',
+    isIgnored: true,
     type: 'boolean',
     default: 'false',
     standing: 'deprecated',
@@ -97,6 +101,7 @@ export const clusterOptions: readonly OptionWord[] = [
   },
   {
     name: 'fence-remote-without-quorum',
+    isIgnored: true,
     type: 'boolean',
     default: 'false',
     since: '3.0.0',
@@ -111,6 +116,7 @@ export const clusterOptions: readonly OptionWord[] = [
   },
   {
     name: 'node-pending-timeout',
+    isIgnored: true,
     type: 'duration',
     default: '0',
     since: '2.1.7',
@@ -125,30 +131,35 @@ export const clusterOptions: readonly OptionWord[] = [
   },
   {
     name: 'cluster-delay',
+    isIgnored: true,
     type: 'duration',
     default: '60s',
     meaning: 'How long an answer of the other node may take beyond the time of the action itself.',
   },
   {
     name: 'batch-limit',
+    isIgnored: true,
     type: 'integer',
     default: '0',
     meaning: 'How many actions may run at the same time; 0: as many as the load allows.',
   },
   {
     name: 'migration-limit',
+    isIgnored: true,
     type: 'integer',
     default: '-1',
     meaning: 'How many live migrations may run on a node at the same time; -1: any number.',
   },
   {
     name: 'load-threshold',
+    isIgnored: true,
     type: 'percentage',
     default: '80%',
     meaning: 'The load of a node from which on less is done at the same time.',
   },
   {
     name: 'node-action-limit',
+    isIgnored: true,
     type: 'integer',
     default: '0',
     meaning: 'How many actions may run on one node at the same time; 0: twice the number of its cores.',
@@ -175,6 +186,7 @@ export const clusterOptions: readonly OptionWord[] = [
   },
   {
     name: 'remove-after-stop',
+    isIgnored: true,
     type: 'boolean',
     default: 'false',
     standing: 'deprecated',
@@ -237,36 +249,42 @@ export const clusterOptions: readonly OptionWord[] = [
   },
   {
     name: 'enable-acl',
+    isIgnored: true,
     type: 'boolean',
     default: 'false',
     meaning: 'Whether access control lists of the configuration hold.',
   },
   {
     name: 'cluster-recheck-interval',
+    isIgnored: true,
     type: 'duration',
     default: '15min',
     meaning: 'How often everything is thought over anew when nothing happens, for rules with a time in them.',
   },
   {
     name: 'dc-deadtime',
+    isIgnored: true,
     type: 'duration',
     default: '20s',
     meaning: 'How long a node that starts waits to hear of the other. Here initdead of ha.cf decides.',
   },
   {
     name: 'election-timeout',
+    isIgnored: true,
     type: 'duration',
     default: '2min',
     meaning: 'How long an election may take. Two nodes need none.',
   },
   {
     name: 'shutdown-escalation',
+    isIgnored: true,
     type: 'duration',
     default: '20min',
     meaning: 'How long a shutdown may take before it goes on by force.',
   },
   {
     name: 'join-integration-timeout',
+    isIgnored: true,
     oldName: 'crmd-integration-timeout',
     type: 'duration',
     default: '3min',
@@ -274,6 +292,7 @@ export const clusterOptions: readonly OptionWord[] = [
   },
   {
     name: 'join-finalization-timeout',
+    isIgnored: true,
     oldName: 'crmd-finalization-timeout',
     type: 'duration',
     default: '30min',
@@ -281,6 +300,7 @@ export const clusterOptions: readonly OptionWord[] = [
   },
   {
     name: 'transition-delay',
+    isIgnored: true,
     oldName: 'crmd-transition-delay',
     type: 'duration',
     default: '0s',
@@ -288,24 +308,28 @@ export const clusterOptions: readonly OptionWord[] = [
   },
   {
     name: 'pe-error-series-max',
+    isIgnored: true,
     type: 'integer',
     default: '-1',
     meaning: 'How many inputs of the policy that led to errors are kept; -1: all, 0: none.',
   },
   {
     name: 'pe-warn-series-max',
+    isIgnored: true,
     type: 'integer',
     default: '5000',
     meaning: 'How many inputs of the policy that led to warnings are kept.',
   },
   {
     name: 'pe-input-series-max',
+    isIgnored: true,
     type: 'integer',
     default: '4000',
     meaning: 'How many other inputs of the policy are kept.',
   },
   {
     name: 'cluster-ipc-limit',
+    isIgnored: true,
     type: 'integer',
     default: '500',
     standing: 'deprecated',

@@ -20,6 +20,7 @@ export const operationOptions: readonly OptionWord[] = [
   { name: 'enabled', type: 'boolean', default: 'true', meaning: 'Whether it runs at all.' },
   {
     name: 'record-pending',
+    isIgnored: true,
     type: 'boolean',
     default: 'true',
     standing: 'deprecated',
@@ -34,6 +35,7 @@ export const operationOptions: readonly OptionWord[] = [
   },
   {
     name: 'interval-origin',
+    isIgnored: true,
     type: 'text',
     meaning: 'A date from which intervals count, so that it runs at a certain hour.',
   },

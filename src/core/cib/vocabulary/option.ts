@@ -16,6 +16,8 @@ export interface OptionWord {
   readonly since?: string;
   /** For options that only say what is so, and for those of the past. */
   readonly standing?: 'informative' | 'deprecated' | 'gone';
+  /** Pairbeat accepts the option and does nothing with it. `meaning` then describes its effect in Pacemaker. */
+  readonly isIgnored?: true;
   /** One sentence, for a person who looks it up. */
   readonly meaning: string;
 }
