@@ -76,7 +76,7 @@ export function createGuardianSpeech(system: SpeechSystem): GuardianSpeech {
   let voice: HostVoice | undefined;
   let isForPredecessor = false;
   /** The peer as an earlier incarnation knew it. It is used until the present incarnation has heard the peer itself. */
-  let formerPeer: Pick<HostVoice, 'listener' | 'addresses'> | undefined;
+  let formerPeer: PeerOfVoice | undefined;
   let mouth: Mouth | undefined;
   let sealing: Sealing | undefined;
   let speaking = false;
@@ -98,7 +98,7 @@ export function createGuardianSpeech(system: SpeechSystem): GuardianSpeech {
   const take = (next: HostVoice | undefined): void => {
     if (next?.incarnation !== voice?.incarnation) {
       stop();
-      formerPeer = voice?.listener === undefined ? undefined : { listener: voice.listener, addresses: voice.addresses };
+      formerPeer = voice === undefined ? undefined : peerOf(voice);
     }
     if (next?.listener !== undefined) formerPeer = undefined;
     isForPredecessor = false;
@@ -187,4 +187,12 @@ export function createGuardianSpeech(system: SpeechSystem): GuardianSpeech {
       take(undefined);
     },
   };
+}
+
+type PeerOfVoice = Pick<HostVoice, 'listener' | 'addresses' | 'datagramBytes'>;
+
+/** What an incarnation has learned about the peer; undefined if the peer does not read the guardian's reports. */
+function peerOf({ listener, addresses, datagramBytes }: HostVoice): PeerOfVoice | undefined {
+  if (listener === undefined) return undefined;
+  return { listener, addresses, ...(datagramBytes === undefined ? {} : { datagramBytes }) };
 }

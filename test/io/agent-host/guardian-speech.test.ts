@@ -172,4 +172,15 @@ describe('the guardian', () => {
     speech.begin();
     expect(said).toHaveLength(1);
   });
+
+  it('keeps to the datagram size that the previous incarnation knew', () => {
+    const speech = speechOf();
+    const { listener: _, ...unheard } = { ...voice, generation: 8, incarnation: 'second' };
+    groups = new Set(Array.from({ length: 300 }, (_, at) => groupKey(`resource-${at}`)));
+    speech.give({ ...voice, datagramBytes: 548 });
+    speech.give(unheard);
+    speech.begin();
+    expect(sent.length).toBeGreaterThan(1);
+    expect(Math.max(...sent.map(({ length }) => length))).toBeLessThanOrEqual(548);
+  });
 });
