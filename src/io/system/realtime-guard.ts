@@ -76,20 +76,23 @@ export function createRealtimeGuard(options: RealtimeGuardOptions): RealtimeGuar
   const checkProcess = (name: GuardedProcess, process: Watched, now: Sample): void => {
     const before = process.samples.at(-1)?.realtimePriority;
     if (before !== undefined && now.realtimePriority === undefined) suspend(process, before, now.atUs);
-    if (process.suspension !== undefined && now.realtimePriority !== undefined) resume(process);
+    if (before === undefined && now.realtimePriority !== undefined) resume(process);
     const { samples, suspension } = process;
     samples.push(now);
     while (samples[1] !== undefined && now.atUs - samples[1].atUs >= windowUs) samples.shift();
     const [oldest = now] = samples;
     const spanUs = Math.max(windowUs, now.atUs - oldest.atUs);
     const cpuUs = now.cpuUs - oldest.cpuUs;
+    const runnableUs = cpuUs + now.waitUs - oldest.waitUs;
+    const [isRunningOften, isRarelyAsleep] = [cpuUs >= quietShare * spanUs, runnableUs >= quietRunnableShare * spanUs];
     if (now.realtimePriority !== undefined) {
-      if (cpuUs < busyShare * spanUs || !scheduler.drop(process.pid)) return;
+      // Two busy real-time processes on one CPU get less than half of it each, and starve the machine together.
+      const isBusy = cpuUs >= busyShare * spanUs || (isRunningOften && isRarelyAsleep);
+      if (!isBusy || !scheduler.drop(process.pid)) return;
       suspend(process, now.realtimePriority, now.atUs);
       options.dropped(name);
     } else if (suspension !== undefined && options.restored !== undefined) {
-      const runnableUs = cpuUs + now.waitUs - oldest.waitUs;
-      if (cpuUs >= quietShare * spanUs || runnableUs >= quietRunnableShare * spanUs) suspension.quietSinceUs = now.atUs;
+      if (isRunningOften || isRarelyAsleep) suspension.quietSinceUs = now.atUs;
       const neededUs = Math.min(longestQuietUs, firstQuietUs * 2 ** (process.drops - 1));
       if (now.atUs - suspension.quietSinceUs < neededUs || !scheduler.restore(process.pid, suspension.priority)) return;
       resume(process);

@@ -188,7 +188,7 @@ export const agentWords: WordTable = {
   'realtime-dropped': {
     what: 'The {subject} stayed busy at real-time priority and now runs at normal priority.',
     meaning:
-      'It used at least 5 s of CPU time within 10 s, which can starve other programs. On a busy machine keepalives and takeovers may now be late. It returns to real-time priority after a quiet minute, or longer if this has happened before.',
+      'Within 10 s it used at least 5 s of CPU time, or used half as much and hardly ever slept. That can starve other programs. On a busy machine keepalives and takeovers may now be late. It returns to real-time priority after a quiet minute, or longer if this has happened before.',
     advice:
       'Check the log for a flood of messages or operations. If there is none, send the output of "pairbeat report".',
   },

@@ -64,6 +64,26 @@ it('drops a daemon that uses two thirds of a CPU, also without the help of its a
   expect(events).toEqual(['8 s: daemon dropped by the daemon']);
 });
 
+it('drops a busy daemon that shares its CPU with another busy real-time process', () => {
+  pass(20, daemonPid, { cpu: 0.47, wait: 0.53 }, [inDaemon]);
+  expect(events).toEqual(['8 s: daemon dropped by the daemon']);
+});
+
+it('leaves a daemon alone that mostly waits for another real-time process', () => {
+  pass(60, daemonPid, { cpu: 0.1, wait: 0.9 });
+  expect(events).toEqual([]);
+});
+
+it('does not count the CPU time that a starting daemon used at normal priority', () => {
+  processes.delete(daemonPid);
+  inHost.check();
+  processes.set(daemonPid, { cpuUs: 0, waitUs: 0 });
+  pass(8, daemonPid, { cpu: 1 }, [inHost]);
+  scheduler.restore(daemonPid, 11);
+  pass(20, daemonPid, { cpu: 0.01 }, [inHost]);
+  expect(events).toEqual([]);
+});
+
 it('gives the priority back after a quiet minute, and after two minutes the next time', () => {
   for (let round = 0; round < 2; round++) {
     pass(5, hostPid, { cpu: 1 });
