@@ -5,7 +5,7 @@
 import type { Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type HangWatch, samplerOf, watchForHang } from '../system/hang-watch.ts';
-import { readActivity } from '../system/scheduling.ts';
+import { readActivity, readScheduling } from '../system/scheduling.ts';
 import type { HostFiles } from './host-files.ts';
 import { killHost, launchHost, reachHost, recordedHost } from './host-launch.ts';
 import { isStill, processRecord } from './process-identity.ts';
@@ -37,6 +37,7 @@ export async function connectHost<Line extends object>(connection: HostConnectio
   let launch: Launch | undefined;
   let launches = 0;
   let closures = 0;
+  const checkRecordedHost = recordedHostCheck(connection);
   try {
     for (let greetings = 0; greetings < greetingsMax; ) {
       const socket = await reachHost(files);
@@ -49,7 +50,7 @@ export async function connectHost<Line extends object>(connection: HostConnectio
         if (line === 'unusable' || ++closures > 1) killHost(host);
       } else if (launch === undefined || launch.failure !== undefined) {
         // A launch that only lost the lock to a host that is still starting or exiting is not counted.
-        if (launch !== undefined && makeWay(files) === 'wait') launches -= 1;
+        if (launch !== undefined && checkRecordedHost() === 'wait') launches -= 1;
         if (launches >= launchesMax) break;
         launches += 1;
         launch = launchWatched(connection);
@@ -62,13 +63,19 @@ export async function connectHost<Line extends object>(connection: HostConnectio
   throw new Error(`the agent host does not start: ${launch?.failure ?? 'it does not answer'}; see ${files.log}`);
 }
 
-/** Deals with a recorded host that holds the lock and does not listen. */
-function makeWay(files: HostFiles): 'wait' | 'launch' {
-  const host = recordedHost(files);
-  if (host === undefined || !isStill(host)) return 'launch';
-  const activity = readActivity(host.pid);
-  if (activity === 'stopped') killHost(host);
-  return activity === 'runnable' ? 'wait' : 'launch';
+/** Checks a recorded host that holds the lock and does not listen. It is killed if it is stopped, or if it stays busy. */
+function recordedHostCheck({ files, patience }: HostConnection<unknown>): () => 'wait' | 'launch' {
+  let first: { readonly pid: number; readonly cpuUs: number } | undefined;
+  return () => {
+    const host = recordedHost(files);
+    if (host === undefined || !isStill(host)) return 'launch';
+    const activity = readActivity(host.pid);
+    const cpuUs = readScheduling(host.pid)?.cpuUs ?? 0;
+    if (first?.pid !== host.pid) first = { pid: host.pid, cpuUs };
+    const hangs = activity === 'stopped' || cpuUs - first.cpuUs >= startLimits.cpuMs * patience() * 1000;
+    if (hangs) killHost(host);
+    return activity === 'runnable' && !hangs ? 'wait' : 'launch';
+  };
 }
 
 interface Launch {

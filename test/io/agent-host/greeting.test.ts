@@ -1,14 +1,17 @@
 /** The first moments between a daemon and its agent host. Runs from dist. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createAgentHost } from '../../../src/io/agent-host/agent-host.ts';
+import { connectHost } from '../../../src/io/agent-host/host-connect.ts';
 import { hostFiles } from '../../../src/io/agent-host/host-files.ts';
 import { builtHostEntry, killHost, recordedHost } from '../../../src/io/agent-host/host-launch.ts';
 import { hostProtocolVersion } from '../../../src/io/agent-host/host-messages.ts';
-import { signal } from '../../../src/io/agent-host/process-identity.ts';
+import { processRecord, signal } from '../../../src/io/agent-host/process-identity.ts';
 import { emptyHello } from '../../core/node/lone-node.ts';
 import { soon } from '../../soon.ts';
 
@@ -129,4 +132,18 @@ test('a new host that hangs before it greets is replaced', async () => {
   const [entry, once] = [join(directory, 'entry.mjs'), join(directory, 'once')];
   writeFileSync(entry, hostThatHangs(`!existsSync('${once}') && (appendFileSync('${once}', '') ?? true)`));
   expect(await connect(entry)).toMatchObject({ adopted: false });
+});
+
+test('a host that has no socket and is in an endless loop is killed', async () => {
+  const files = hostFiles(directory);
+  const stuck = spawn(process.execPath, ['-e', 'for (;;);'], { stdio: 'ignore' });
+  afterwards.push(() => stuck.kill('SIGKILL'));
+  const exited = once(stuck, 'exit');
+  writeFileSync(files.identity, JSON.stringify(processRecord(stuck.pid!)));
+  const entry = join(directory, 'entry.mjs');
+  writeFileSync(entry, '');
+  const greet = async () => 'unusable' as const;
+  const connection = { entry, runDir: directory, files, greet, patience: () => 0.02, hung: nothing, slow: nothing };
+  await expect(connectHost(connection)).rejects.toThrow('the agent host does not start');
+  expect(await exited).toEqual([null, 'SIGKILL']);
 });
