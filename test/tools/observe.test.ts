@@ -8,6 +8,7 @@ import { createObservation, type SeenDatagram } from '../../src/tools/observe/ob
 import { intervals, lost, suggest, summarize } from '../../src/tools/observe/summary.ts';
 import type { PairbeatServices } from '../../src/tools/pairbeat/command.ts';
 import { runPairbeat } from '../../src/tools/pairbeat/pairbeat.ts';
+import { ms, Pair } from '../core/transport/harness.ts';
 import { hashes, keys, readCaptures } from '../core/transport/support.ts';
 import { noAgents } from './fixtures.ts';
 import { expectGolden, run, transcribe } from './run-command.ts';
@@ -66,6 +67,16 @@ const observe = (datagrams: readonly SeenDatagram[], authentication: Authenticat
 };
 
 describe('an observation', () => {
+  it.each([300, 8000])('finds the keepalive interval of a lone node whose report has %i bytes', (bytes) => {
+    const pair = new Pair({ capabilities: ['parts'], authentication: strong });
+    const status = { status: 'active', deadtimeMs: 300, fields: [{ name: 'pbgrp', value: 'r'.repeat(bytes) }] } as const;
+    pair.give('node1', { type: 'advertise', nowUs: pair.nowUs, ...status, immediately: false });
+    pair.start('node1').run(ms(3000));
+    const route = { device: 'eth0', source: '192.168.1.6', destination: '192.168.1.255' };
+    const [sender] = observe(pair.recorded.map(({ nowUs, bytes }) => ({ ...route, atUs: nowUs, bytes }))).senders;
+    expect(sender?.links).toMatchObject([{ lost: 0, keepalive: { count: 30, p50Ms: 100, maxMs: 100 } }]);
+  });
+
   it('measures the interval of keepalives, and counts what never came', () => {
     const beats = [1, 2, 3, 5, 6].map((sequence) => packet({ atMs: 1000 + sequence * 100, sequence }));
     const [sender] = observe(beats).senders;

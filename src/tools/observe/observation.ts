@@ -10,6 +10,7 @@ import { type Message, textOf } from '../../core/transport/message.ts';
 import { decodeNetstring, findNetstringSeal } from '../../core/transport/netstring.ts';
 import { openPacket } from '../../core/transport/packet.ts';
 import { findSealed, sealedStart } from '../../core/transport/sealed.ts';
+import { isShortStatus } from '../../core/transport/short-status.ts';
 
 export interface ObservationPlan {
   readonly nodes: readonly string[];
@@ -35,6 +36,8 @@ export interface Track {
   readonly beats: Map<number, number>;
   /** Sequence numbers of all messages seen, keepalives or not. */
   readonly sequences: Set<number>;
+  /** Sequence number of the last short status. The complete status that follows it belongs to the same keepalive. */
+  lastShort: number | undefined;
   generation: string;
   restarts: number;
   deadtimeMs: number | undefined;
@@ -104,9 +107,12 @@ function record(track: Track, message: Message, atUs: number): void {
     track.generation = generation;
     track.beats.clear();
     track.sequences.clear();
+    track.lastShort = undefined;
   }
   if (track.sequences.size < mostBeats) track.sequences.add(sequence);
   if (textOf(message, 't') !== 'status') return;
+  if (isShortStatus(message)) track.lastShort = sequence;
+  else if (track.lastShort === sequence - 1) return;
   if (track.beats.size < mostBeats && !track.beats.has(sequence)) track.beats.set(sequence, atUs);
   const deadtimeMs = Number.parseInt(textOf(message, 'dt') ?? '', 16);
   if (Number.isSafeInteger(deadtimeMs)) track.deadtimeMs = deadtimeMs;
@@ -121,6 +127,7 @@ function emptyTrack(node: string, link: string, source: string): Track {
     source,
     beats: new Map(),
     sequences: new Set(),
+    lastShort: undefined,
     generation: '',
     restarts: 0,
     deadtimeMs: undefined,
