@@ -54,6 +54,7 @@ export function receiveSizeMessage(turn: Turn, peer: PeerState, { link, message 
   if (size === 'fits' && path.narrow !== undefined && token === tokenOf(path.narrow)) path.narrow = undefined;
   if (size === 'probe' && token.length <= 20 && maySend(turn, 'answers'))
     sendControl(turn, sizeType, peer.name, sizeFields('fits', token), [link]);
+  if (size === 'small') path.askedUs = nowUs;
   if (size !== 'small' || path.narrow !== undefined || !maySend(turn, 'answers')) return;
   path.narrow = { sinceUs: nowUs, count: 0, nextUs: nowUs };
   sendKeepalive(turn);
@@ -71,7 +72,9 @@ function askForSmall(turn: Turn, peer: PeerState, link: LinkId, path: Path): voi
 }
 
 function probe(turn: Turn, peer: PeerState, link: LinkId, narrow: Attempts): void {
-  if (narrow.count === probesUntilWarning && peer.links.get(link)?.up === true) {
+  // If the peer is still asking, small datagrams do not arrive either, and the size is not the cause.
+  const doSmallArrive = pathOf(turn, link).askedUs < (narrow.sinceUs + turn.nowUs) / 2;
+  if (narrow.count === probesUntilWarning && doSmallArrive && peer.links.get(link)?.up === true) {
     const fields = { link, node: peer.name, bytes: wireLimits.datagramBytes, small: wireLimits.smallDatagramBytes };
     logLimited(turn, 'link-drops-large-packets', 'warning', 'link-drops-large-packets', fields);
   }
@@ -82,7 +85,7 @@ function probe(turn: Turn, peer: PeerState, link: LinkId, narrow: Attempts): voi
 function pathOf({ state, nowUs }: Turn, link: LinkId): Path {
   let path = state.paths.get(link);
   if (path === undefined) {
-    path = { narrow: undefined, completeStatusUs: nowUs, asking: undefined };
+    path = { narrow: undefined, askedUs: 0, completeStatusUs: nowUs, asking: undefined };
     state.paths.set(link, path);
   }
   return path;

@@ -4,6 +4,8 @@ import type { Microseconds } from '../base/types.ts';
 export interface Path {
   /** Set while this node sends small datagrams on the link, because the peer has asked for them. */
   narrow: Attempts | undefined;
+  /** When the peer last asked for small datagrams. */
+  askedUs: Microseconds;
   /** When the last complete status of the peer arrived on the link. */
   completeStatusUs: Microseconds;
   /** Set while no complete status arrives and this node asks the peer for small datagrams. */

@@ -132,6 +132,16 @@ describe('on a path with an MTU below 1280', () => {
     for (const name of names) expect(reports(pair, name).at(-1)).toBe(reportOf(bytes));
   });
 
+  it('a link that drops everything in one direction is not reported for its MTU', () => {
+    const pair = pairOn(1232, { links: [linkA, linkB] }, 10).start('node1', 'node2');
+    pair.run(ms(500));
+    pair.network = ({ from, link }) => (from === 'node1' && link === linkB ? [] : [100]);
+    pair.run(ms(35_000));
+    const logged = pair.members.node1.effects.flatMap((effect) => (effect.type === 'log' ? [effect.message.code] : []));
+    expect(pair.members.node1.state.paths.get(linkB)?.narrow?.count).toBeGreaterThan(5);
+    expect(logged).not.toContain('link-drops-large-packets');
+  });
+
   it('a route that shrinks in one direction causes no silence, is reported, and is used fully once it recovers', () => {
     const pair = pairOn(1232, {}, 500).start('node1', 'node2').run(ms(500));
     pair.network = ({ from, bytes }) => (from === 'node1' && bytes.length > 548 ? [] : [100]);
