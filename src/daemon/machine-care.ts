@@ -23,7 +23,7 @@ import { createSupervision } from './supervision.ts';
 export interface MachineCare {
   /** For the agent host's words about programs and watchdog. */
   readonly handlers: Required<Pick<AgentHostHandlers, 'services' | 'watchdog'>>;
-  /** Leaves the priority of the start for the configured one. */
+  /** Switches from the startup priority to the configured one. */
   takePriority(hostPid: () => number): void;
   keepaliveSent(): void;
   /** An operator's cleanup. */

@@ -86,7 +86,7 @@ export function tellDetour(turn: Turn, peer: PeerState): void {
 /** The last status says where the peer is; one without addresses is of a node that does not take part. */
 export function noteAddresses(peer: PeerState, packet: VerifiedPacket): void {
   if (isShortStatus(packet.message) && textOf(packet.message, 'pbaddr') === undefined) return;
-  // If the padding counted, two nodes that both ask would outbid each other with every keepalive.
+  // If the padding counted, the questions of two nodes that both ask would grow with every keepalive.
   if (!isShortStatus(packet.message)) peer.statusBytes = packet.bytes - (textOf(packet.message, 'pbpad')?.length ?? 0);
   const said = packet.forPairbeat === undefined ? '' : (textOf(packet.message, 'pbaddr') ?? '');
   if (said === peer.addressesSaid) return;

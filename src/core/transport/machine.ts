@@ -129,7 +129,7 @@ function fallAsleep(turn: Turn): void {
 function advertise(turn: Turn, event: Extract<TransportEvent, { readonly type: 'advertise' }>): void {
   const awake = isAwake(turn);
   sayDeadtime(turn, event.deadtimeMs);
-  // A node changes its status a few times in its life, and the peer must learn at once that it has left.
+  // A new status refills the send budget: that is rare, and the peer must learn at once that this node has left.
   if (event.status !== turn.state.advertised.status) turn.state.sendBudget.updates = 0;
   turn.state.advertised = { status: event.status, deadtimeMs: event.deadtimeMs, fields: event.fields };
   if (awake && event.immediately) postStatus(turn);

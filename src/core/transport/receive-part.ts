@@ -17,7 +17,7 @@ export function receivePart(turn: Turn, peer: PeerState, part: VerifiedPacket): 
   return outcome;
 }
 
-/** Only the parts of a message that can have an effect are free of charge (admission.ts). */
+/** A part of a message that can have no effect counts against the sender's limit for useless packets (admission.ts). */
 export function isExpectedPart({ state }: Turn, peer: PeerState, part: VerifiedPacket): boolean {
   return part.generation === peer.generation && part.forPairbeat?.acceptedGeneration === state.generation;
 }

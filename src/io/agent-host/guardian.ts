@@ -91,7 +91,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
   let operationIds = 0;
   /** Starts that were let through. */
   let starts = 0;
-  /** When it last acted, it left something running. */
+  /** Whether the guardian left an unmanaged resource running when it last acted. */
   let hasSpared = false;
   /** While it is stopping things. */
   let waitingForEnd: (() => void)[] | undefined;
@@ -255,7 +255,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
     terms,
     greeted(deadtimeMs, marginMs) {
       acted = false;
-      // The peer goes on counting by the longer one before it hears otherwise: the daemon begins with it.
+      // The peer uses the longer deadtime until a keepalive announces another, so the new daemon starts with that one.
       if (deadtimeMs >= promisedDeadtimeMs()) terms(deadtimeMs, marginMs);
     },
     promisedDeadtimeMs,

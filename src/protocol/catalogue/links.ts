@@ -104,7 +104,7 @@ const packets: WordTable = {
     advice: 'Stop heartbeat on the copy, remove its /var/lib/heartbeat/hb_uuid, and give it a name of its own.',
   },
   'messages-lost': {
-    what: 'Too many messages of {node} were lost to ask for them again.',
+    what: 'So many messages from {node} were lost that they cannot be requested again.',
     meaning: 'The next keepalive of {node} brings its current state.',
     advice: 'If this repeats, run "pairbeat link-test" and check the load of both nodes.',
   },
