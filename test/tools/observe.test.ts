@@ -69,7 +69,11 @@ const observe = (datagrams: readonly SeenDatagram[], authentication: Authenticat
 describe('an observation', () => {
   it.each([300, 8000])('finds the keepalive interval of a lone node whose report has %i bytes', (bytes) => {
     const pair = new Pair({ capabilities: ['parts'], authentication: strong });
-    const status = { status: 'active', deadtimeMs: 300, fields: [{ name: 'pbgrp', value: 'r'.repeat(bytes) }] } as const;
+    const status = {
+      status: 'active',
+      deadtimeMs: 300,
+      fields: [{ name: 'pbgrp', value: 'r'.repeat(bytes) }],
+    } as const;
     pair.give('node1', { type: 'advertise', nowUs: pair.nowUs, ...status, immediately: false });
     pair.start('node1').run(ms(3000));
     const route = { device: 'eth0', source: '192.168.1.6', destination: '192.168.1.255' };
