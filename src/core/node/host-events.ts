@@ -21,7 +21,7 @@ import { askAgain, forgetFound, foundResult, lookFor } from './groups/found.ts';
 import { type GroupState, isListSettled } from './groups/group-state.ts';
 import { adoptInventory, groupResult, sendToGroup } from './groups/groups.ts';
 import { findLeftovers } from './groups/leftovers.ts';
-import { isUnmanaged, staysRunning } from './groups/maintenance.ts';
+import { isUnmanaged, staysRunning, wasLeftRunning } from './groups/maintenance.ts';
 import { adoptMarks, adoptStuck } from './groups/marks.ts';
 import { checkResult } from './groups/monitor.ts';
 import { underPresentNames } from './groups/new-names.ts';
@@ -55,9 +55,9 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   for (const group of state.groups) {
     adoptInventory(state, group, event.hello.inventory);
     const isSticky = event.stickyStopFailures.includes(group.configuration.key);
-    if (event.hello.inventoryLost === true && group.letter === '-') mayRun(state, group, 'its record is damaged');
+    if (event.hello.inventoryLost === true && group.letter === '-') lostTrackOf(state, group, isSticky);
     else if (!isSticky && isLeftRunning(state, group, event.hello, byHand))
-      lookFor(state, group, entriesOf(group, event.hello));
+      lookFor(state, group, entriesOf(group, event.hello), true);
     else if (!isSticky && (isOpen(state, group, event.hello) || isDoubtful(group))) {
       if (renamed.has(group.key)) group.isNew = false;
       lookFor(state, group, entriesOf(group, event.hello));
@@ -70,7 +70,10 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   }
   adoptMarks(state, event.takenOnSilence?.map(nameNow) ?? []);
   // Agents set promotion scores when they start a resource, and an unmanaged one is not started again.
-  if (event.hello.adopted || inventory.some(({ group }) => isUnmanaged(state, { key: group })))
+  if (
+    event.hello.adopted ||
+    inventory.some(({ group, isLeftRunning }) => isLeftRunning ?? isUnmanaged(state, { key: group }))
+  )
     adoptAttributes(state, event.attributes ?? []);
   adoptUnmanagedAtPeer(state, event.unmanagedAtPeer);
   adoptFailures(state, event.crmFailures ?? [], event.hello.adopted);
@@ -125,7 +128,8 @@ function isOpen(state: NodeState, group: NodeState['groups'][number], hello: Hos
 /** An unmanaged resource outlives daemon and agent host, and is probed however short the gap was. */
 function isLeftRunning(state: NodeState, group: GroupState, hello: HostHello, byHand: ReadonlySet<string>): boolean {
   const entries = entriesOf(group, hello);
-  if (entries.length === 0 || group.letter === 'f' || byHand.has(group.key) || !isUnmanaged(state, group)) return false;
+  if (entries.length === 0 || group.letter === 'f' || byHand.has(group.key)) return false;
+  if (!wasLeftRunning(state, group, entries)) return false;
   return !hello.guardianActed || !isStoppedByGuardian(group, entries);
 }
 
@@ -144,6 +148,17 @@ const entriesOf = (
   { configuration }: NodeState['groups'][number],
   { inventory }: HostHello,
 ): readonly InventoryEntry[] => inventory.filter((entry) => entry.group === configuration.key);
+
+/** The inventory is damaged, so the resource may run. A managed one is stopped; an unmanaged one is probed. */
+function lostTrackOf(state: NodeState, group: GroupState, isSticky: boolean): void {
+  if (isSticky || !isUnmanaged(state, group)) return mayRun(state, group, 'its record is damaged');
+  const { key, resources } = group.configuration;
+  lookFor(
+    state,
+    group,
+    resources.map((resource, index) => ({ group: key, index, resource, state: 'unknown' })),
+  );
+}
 
 function letGo(state: NodeState, group: NodeState['groups'][number]): void {
   if (group.letter === 'r') mayRun(state, group, 'unguarded');

@@ -51,6 +51,9 @@ export function createCallMemory(
   };
 }
 
+/** The table of the last settings that any agent host of this boot was given. */
+export const lastLettingGo = (file: string): LettingGoTable => lastKnown(file).lettingGo;
+
 function lastKnown(file: string): Known {
   try {
     const known = JSON.parse(readPlainFile(file, bytesMax)?.toString() ?? '{}') as Partial<Known> | null;

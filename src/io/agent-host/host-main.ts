@@ -24,7 +24,7 @@ import { keepPaceToOurselves } from '../system/start-priority.ts';
 import { openWatchdogDevice } from '../system/watchdog-device.ts';
 import { agentEnvironment } from './agent-environment.ts';
 import { type BeatWord, createBeatWord } from './beat-word.ts';
-import { createCallMemory } from './call-memory.ts';
+import { createCallMemory, lastLettingGo } from './call-memory.ts';
 import { createExecutor } from './executor.ts';
 import { createFailfast } from './failfast.ts';
 import { createFencer, daemonMarker, reapFencing } from './fencing/fencer.ts';
@@ -82,6 +82,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
     sessions.current()?.send({ type: 'log', level, message });
   };
   let settings: HostSettings | undefined;
+  let formerOrder: LettingGoTable | undefined;
   let recordFileBroken = false;
   const recordFile = openRecordFile(files.inventory, before.entries.map(asRecord), (reason) => {
     if (!recordFileBroken) log('error', { code: 'host-inventory-unwritable', fields: { reason } });
@@ -241,6 +242,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
       case 'hello':
         // Of a daemon that this one supersedes.
         fencer.endAll();
+        formerOrder = lastLettingGo(files.calls);
         settings = withFormerCalls(message.settings);
         mkdirSync(settings.agentStateDir, { recursive: true });
         speech.greet(message.voice);
@@ -341,7 +343,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
     return {
       hostPid: process.pid,
       adopted,
-      inventory: markLeftRunning(held, settings?.lettingGo),
+      inventory: markLeftRunning(markLeftRunning(held, formerOrder), settings?.lettingGo),
       ...(lettingGo === undefined ? {} : { lettingGo }),
       ...(before.lost ? { inventoryLost: true } : {}),
       guardianActed: guardian.hasActedSinceKeepalive() || speech.isOver(),

@@ -53,6 +53,24 @@ it.each([
   expect(inventory).toMatchObject([{ group: 'g', wasRunning: true }]);
 });
 
+it('tells a daemon that knows of no maintenance what was left running', async () => {
+  const host = harness.createHost();
+  const { hostPid } = await runWeb(host);
+  host.reconfigure({ calls: {}, lettingGo });
+  host.dismiss(false);
+  await until(() => !isAlive(hostPid));
+  const { directory, runDir, haDir } = harness;
+  const managed = { g: { after: [], timeoutMs: 10_000 } };
+  const places = { runDir, haDir, stateDir: directory, hostEntry: builtHostEntry };
+  const next = createAgentHost({ ...places, environment: {}, calls: {}, lettingGo: managed, log: { write: nothing } });
+  try {
+    const handlers = { result: nothing, lost: nothing, ready: nothing, guardianActed: nothing };
+    expect((await next.connect(patient, handlers)).inventory).toMatchObject([{ group: 'g', isLeftRunning: true }]);
+  } finally {
+    next.dismiss(true);
+  }
+});
+
 /** The first process that is launched from it greets like release 0373321f, which knows no maintenance. */
 const olderAtFirst = (once: string): string => `import { existsSync, writeFileSync } from 'node:fs';
   import { Socket } from 'node:net';

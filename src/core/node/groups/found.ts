@@ -28,7 +28,7 @@ import { isHeld } from '../holdings/letters.ts';
 import type { FoundWord } from '../holdings/report-state.ts';
 import { isClassic, type NodeState, stageOf } from '../state.ts';
 import { isAddress, releaseAddresses } from './addresses.ts';
-import { sameResource } from './change.ts';
+import { isOutdated, sameResource } from './change.ts';
 import { heldByOtherName } from './former-names.ts';
 import { groupNamed } from './group-named.ts';
 import type { Found, GroupState } from './group-state.ts';
@@ -314,6 +314,8 @@ function release(state: NodeState, group: GroupState, ground: ReturnType<typeof 
 function nothingRuns(state: NodeState, group: GroupState, mayStop: boolean): void {
   const isRecorded = group.found?.recorded === true && !isTakenAsFound(state, group);
   if (isRecorded && (endWhatRestsOn(state, group) || !mayStop)) return;
+  // The administrator may have restarted it by hand with the new parameters, so it is probed with those too (lookOnce).
+  if (isTakenAsFound(state, group) && isOutdated(group)) group.isNew = true;
   forgetFound(state, group);
   if (isRecorded) stopRoleFirst(state, group, stageOf(state) === 'leaving' ? 'offered' : 'stopped');
   else sendToGroup(state, group, { type: 'absent' });

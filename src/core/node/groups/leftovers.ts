@@ -7,6 +7,7 @@ import type { NodeState } from '../state.ts';
 import { sameResource, setResources } from './change.ts';
 import { groupNamed } from './group-named.ts';
 import { createGroup, type GroupState } from './group-state.ts';
+import { wasLeftRunning } from './maintenance.ts';
 import { resourceId } from './resource-lists.ts';
 
 /**
@@ -41,7 +42,7 @@ export function findLeftovers(state: NodeState, inventory: readonly InventoryEnt
         group.wanted = { ...group.wanted, resources: spelled };
     }
   }
-  for (const group of state.groups) takePart(group, inventory);
+  for (const group of state.groups) takePart(state, group, inventory);
   if (state.crm === undefined) for (const group of state.groups) waitForOthers(state, group, inventory);
 }
 
@@ -56,9 +57,11 @@ function waitForOthers(state: NodeState, group: GroupState, inventory: readonly 
   if (inventory.some(isLosing)) group.isPending = true;
 }
 
-function takePart(group: GroupState, inventory: readonly InventoryEntry[]): void {
+function takePart(state: NodeState, group: GroupState, inventory: readonly InventoryEntry[]): void {
   const entries = inventory.filter((entry) => entry.group === group.configuration.key);
-  if (entries.length === 0 || entries.some((entry) => entry.state !== 'running' || entry.found)) return;
+  const isInDoubt = entries.some((entry) => entry.state !== 'running' || entry.found);
+  // An unmanaged resource keeps the parameters of its start, whatever the configuration says by now.
+  if (entries.length === 0 || (isInDoubt && !wasLeftRunning(state, group, entries))) return;
   const { resources } = group.configuration;
   const runs = resources.filter((resource) => entries.some((entry) => sameResource(entry.resource, resource)));
   if (isNonEmpty(runs) && runs.length < resources.length) setResources(group, runs);

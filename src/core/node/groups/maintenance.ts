@@ -4,6 +4,7 @@
  * from any of these that it has stopped (holdings/unmanaged-at-peer.ts).
  */
 import { isUnmanagedIn } from '../../config/crm-configuration.ts';
+import type { InventoryEntry } from '../agents.ts';
 import type { NodeState } from '../state.ts';
 import type { GroupState } from './group-state.ts';
 
@@ -13,16 +14,26 @@ export function isUnmanaged({ options, formerOrder }: NodeState, { key }: Pick<G
   return options.unmanaged === true && formerOrder?.[key]?.isUnmanaged === true;
 }
 
+/**
+ * At the start of a daemon: the resource is unmanaged, or was under the previous daemon. The two differ if the disk could not store the
+ * commit that began the maintenance.
+ */
+export function wasLeftRunning(state: NodeState, group: GroupState, entries: readonly InventoryEntry[]): boolean {
+  if (state.crm === undefined) return false;
+  return isUnmanaged(state, group) || entries.some(({ isLeftRunning }) => isLeftRunning === true);
+}
+
 /** The resource runs here or is being probed, and neither this daemon nor its guardian will stop it. */
 export function staysRunning(state: NodeState, group: GroupState): boolean {
   return (group.letter === 'r' || group.found !== undefined) && isUnmanaged(state, group);
 }
 
 /**
- * A probe has found an unmanaged resource running, and the gate cannot accept it before the absent peer is back or fenced. For
- * status and the scheduler it runs here.
+ * A probe has found an unmanaged resource running, and the gate cannot accept it: the peer is absent, or does not list the
+ * resource because it was deleted. For status and the scheduler it runs here.
  */
 export function runsUnconfirmed(state: NodeState, group: GroupState): boolean {
   const { found } = group;
-  return found?.told === true && found.running.length > 0 && state.peer.presence !== 'up' && isUnmanaged(state, group);
+  if (found?.told !== true || found.running.length === 0 || !isUnmanaged(state, group)) return false;
+  return state.peer.presence !== 'up' || group.wanted === undefined;
 }

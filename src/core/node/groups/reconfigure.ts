@@ -55,6 +55,7 @@ import {
 import { changeGroup, stopGroup } from './groups.ts';
 import { isHandingOver, isInHandover } from './handover-phase.ts';
 import { settleLeftOut } from './left-out.ts';
+import { isUnmanaged } from './maintenance.ts';
 import { nameStuck } from './marks.ts';
 import { mayRunHere } from './migration.ts';
 import { isFoundRunning } from './monitor.ts';
@@ -175,7 +176,8 @@ function settleList(look: Look, group: GroupState, wanted: GroupConfiguration): 
   const { state } = look;
   // When it may stop, and what stops before it, is for the planner to say.
   if (state.crm !== undefined && mayRunHere(group) && isOutdated(group)) {
-    if (group.letter === 'r' && group.unmanaged === undefined) offerParameters(state, group, wanted);
+    const isManaged = group.unmanaged === undefined && !isUnmanaged(state, group);
+    if (group.letter === 'r' && isManaged) offerParameters(state, group, wanted);
     return;
   }
   // The target of a migration keeps the list with which the resource is arriving.

@@ -62,10 +62,10 @@ export function isUnmanagedOnPeer({ options: { crm, peer } }: NodeState, key: st
 export const managedAgainAtPeer = (state: NodeState): string[] =>
   unmanagedAtPeer(state).filter((key) => !isUnmanagedOnPeer(state, key));
 
-/** A record about a node that ha.cf no longer names blocks nothing. */
+/** The record also holds for a peer with another name, because a renamed machine still runs what it left running. */
 export function adoptUnmanagedAtPeer({ crm, options }: NodeState, record: UnmanagedAtPeer | undefined): void {
-  if (crm === undefined || record?.node !== options.peer || record.groups.length === 0) return;
-  crm.unmanagedAtPeer = record;
+  if (crm === undefined || record === undefined || record.groups.length === 0) return;
+  crm.unmanagedAtPeer = { ...record, node: options.peer };
   crm.unmanagedAtPeerRecorded = textOf(record);
 }
 

@@ -1,0 +1,116 @@
+/** A daemon that starts in maintenance leaves its resources alone, also if the configuration is not the one that started them. */
+import { describe, expect, it } from 'vitest';
+import type { HostHello, InventoryEntry } from '../../../../src/core/node/agents.ts';
+import { isQuiet } from '../../../../src/core/node/crm/question.ts';
+import { sameResource } from '../../../../src/core/node/groups/change.ts';
+import { factsFor } from '../../../../src/core/node/holdings/facts.ts';
+import { evidenceFor } from '../../../../src/core/node/holdings/gate.ts';
+import type { NodeOptions } from '../../../../src/core/node/settings.ts';
+import { cibOf, dummy } from '../../../planner/cluster.ts';
+import { emptyHello, inventoryOf, LoneNode } from '../lone-node.ts';
+import { Pair } from './pair.ts';
+
+type Cib = ReturnType<typeof cibOf>;
+const inMaintenance = { 'maintenance-mode': 'true' };
+const onNode1 = '<rsc_location id="l" rsc="web" node="node1" score="9"/>';
+const web = (file: string, options = {}, location = onNode1): Cib =>
+  cibOf(
+    dummy('web', `<instance_attributes id="p"><nvpair id="p1" name="state" value="${file}"/></instance_attributes>`),
+    options,
+    location,
+  );
+const optionsOf = (cib: Cib): NodeOptions => new Pair(cib).nodes.node1.state.options;
+
+/** What the agent host reports after each kind of end of the daemon. */
+const ends: Readonly<Record<string, readonly [Partial<InventoryEntry>, Partial<HostHello>]>> = {
+  'a stop': [{ state: 'unknown', wasRunning: true }, {}],
+  'a short crash': [{}, { adopted: true, lastBeatUs: 9_990_000 }],
+  'a long crash': [{}, { adopted: true, guardianActed: true, lastBeatUs: 1 }],
+};
+
+/** The previous daemon ran everything of `before`. Only these very calls answer that they run. */
+function restarted(before: NodeOptions, now: NodeOptions, end: string): LoneNode {
+  const [entry, hello] = ends[end]!;
+  const inventory = before.groups
+    .flatMap((group) => inventoryOf(group))
+    .map((each) => ({ ...each, ...entry, isLeftRunning: true as const }));
+  const node = new LoneNode(now);
+  node.answer = ({ action, resource }) => {
+    if (action !== 'status') return 'done';
+    return inventory.some((each) => sameResource(each.resource, resource)) ? 'running' : 'not-running';
+  };
+  return node.boot({ ...hello, inventory });
+}
+
+describe.each(Object.keys(ends))('after %s', (end) => {
+  it('a resource whose parameters were changed in maintenance goes on with the old ones', () => {
+    const before = optionsOf(web('/old', inMaintenance));
+    const node = restarted(before, optionsOf(web('/new', inMaintenance)), end)
+      .heard()
+      .says()
+      .says();
+    expect(node.changes).toEqual([]);
+    expect(node.letters).toBe('r');
+    expect(node.state.groups[0]!.configuration.resources).toEqual(before.groups[0]!.resources);
+  });
+
+  it('a node whose disk could not store the begin of maintenance leaves its resources alone', () => {
+    const node = restarted(optionsOf(web('/old', inMaintenance)), optionsOf(web('/old')), end);
+    node.pass(400).heard().says().says();
+    expect(node.changes).toEqual([]);
+    expect(node.letters).toBe('r');
+  });
+
+  it('a resource that was deleted in maintenance does not keep the scheduler from running', () => {
+    const node = restarted(optionsOf(web('/old', inMaintenance)), optionsOf(cibOf('', inMaintenance)), end);
+    node.heard().says({}, { groups: [] }).says({}, { groups: [] });
+    expect(node.changes).toEqual([]);
+    expect(isQuiet(node.state)).toBe(true);
+  });
+});
+
+it('new parameters reach the agent only when maintenance ends', () => {
+  const pair = new Pair(web('/old')).rounds(5);
+  const { node1 } = pair.nodes;
+  node1.forget().answer = ({ action }) => (action === 'status' ? 'running' : 'done');
+  const commit = (cib: Cib) => pair.reload('node1', cib).reload('node2', cib).rounds(8);
+  commit(web('/new', inMaintenance));
+  expect(node1.changes).toEqual([]);
+  commit(web('/new'));
+  expect(node1.changes).toEqual(['reload-agent web#0']);
+});
+
+it('a resource that was restarted by hand with its new parameters is not started a second time', () => {
+  const pair = new Pair(web('/old')).rounds(5);
+  const { node1, node2 } = pair.nodes;
+  const commit = (cib: Cib) => pair.reload('node2', cib).reload('node1', cib).rounds(8);
+  const [started] = node1.state.groups[0]!.configuration.resources;
+  commit(web('/new', inMaintenance));
+  node1.forget().answer = ({ action, resource }) => {
+    if (action !== 'status') return 'done';
+    return sameResource(resource, started) ? 'not-running' : 'running';
+  };
+  node2.forget();
+  commit(web('/new', {}, onNode1.replace('node1', 'node2')));
+  expect(node2.changes).toEqual(['start web#0']);
+  expect(node1.changes.at(-1)).toBe('stop web#0');
+});
+
+it('a damaged inventory is a reason to probe an unmanaged resource, not to stop it', () => {
+  const node = new LoneNode(optionsOf(web('/old', inMaintenance)));
+  node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
+  node.boot({ inventoryLost: true }).heard().says().says();
+  expect(node.changes).toEqual([]);
+  expect(node.letters).toBe('r');
+});
+
+it('what the peer left running is not started after the peer has been renamed, until it reports', () => {
+  const node = new LoneNode(optionsOf(web('/old')));
+  const unmanagedAtPeer = { node: 'former-name', groups: ['web'], others: [] };
+  node.give({ type: 'boot', generation: 100, hello: emptyHello, stickyStopFailures: [], unmanagedAtPeer });
+  const evidence = () => evidenceFor(factsFor(node.state, node.state.groups[0]!));
+  node.pass(700);
+  expect(evidence()).toMatchObject({ problem: { code: 'start-refused-unmanaged-at-peer' } });
+  node.heard().says().says();
+  expect(evidence().ok).toBe(true);
+});
