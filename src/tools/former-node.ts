@@ -50,7 +50,7 @@ export function removeFormerNode(cib: Cib, wanted: string, named: readonly strin
   const { nodes, constraints } = cib.configuration;
   const found = nodes.find(({ uname }) => uname === wanted) ?? nodes.find(({ id }) => id === wanted);
   const node = found?.uname ?? wanted;
-  if (named.includes(node)) return failure('crm-node-still-named', { node });
+  if (named.includes(node)) return failure('crm-pair-has-two', { node });
   if (found === undefined) return failure('crm-no-such-object', { id: wanted, kind: 'node' });
   const configuration = { ...cib.configuration, nodes: nodes.filter((each) => each !== found) };
   const status = {

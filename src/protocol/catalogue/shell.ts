@@ -74,7 +74,7 @@ export const shellWords: WordTable = {
     meaning: 'Nothing was done.',
     advice: 'Say it with --yes if it is meant.',
   },
-  'crm-node-still-named': {
+  'crm-pair-has-two': {
     what: '{node} is one of the two nodes that ha.cf names, so it cannot be removed.',
     advice:
       'Put its successor into the "node" line of ha.cf on both nodes and run "heartbeat -R"; then remove it. A new machine under the same name needs no removal.',
