@@ -45,8 +45,8 @@ export function prepare(cib: Cib, digest: string, node: string, environment: Pre
   const { fencing, leftOut: withoutProof } = prepareFencing(reading, node);
   const leftOut: Prepared['leftOut'][number][] = [...withoutProof];
 
-  const resting = nodesInMaintenance(facts);
-  const isInMaintenance = options.maintenance || resting.includes(node);
+  const maintained = nodesInMaintenance(facts);
+  const isInMaintenance = options.maintenance || maintained.includes(node);
   const managed: string[] = [];
   const holders = holdersOf(cib);
   const withinOf = (primitive: string, id: string): readonly string[] => [
@@ -139,7 +139,7 @@ export function prepare(cib: Cib, digest: string, node: string, environment: Pre
     }),
   );
   const isClusterWide = options.maintenance || (resources.length > 0 && managed.length === 0);
-  const maintenance = { isClusterWide, nodes: resting, ...(isInMaintenance ? { onlyHere: managed } : {}) };
+  const maintenance = { isClusterWide, nodes: maintained, ...(isInMaintenance ? { onlyHere: managed } : {}) };
   const isStartFailureFatal = isTrue(reading, 'start-failure-is-fatal');
   return {
     configuration: {
@@ -150,7 +150,7 @@ export function prepare(cib: Cib, digest: string, node: string, environment: Pre
       lettingGo,
       noQuorumPolicy: options.noQuorumPolicy,
       ...(options.stopRemovedResources && !isInMaintenance ? {} : { keepsRemoved: true }),
-      ...(isClusterWide || resting.length > 0 ? { maintenance } : {}),
+      ...(isClusterWide || maintained.length > 0 ? { maintenance } : {}),
       ...(options.shutdownLock ? { locksOnShutdown: true } : {}),
     },
     calls,

@@ -239,6 +239,14 @@ it.each(['crash', 'stall', 'crash with the agent host'])(
   },
 );
 
+it('the administrator fences a node that was stopped in maintenance, and its resources are started', () => {
+  const pair = new Pair(replicated(), true);
+  accidents['stop']!(pair.node1);
+  pair.pass(1).commit('none', [pair.node2]).pass(2);
+  pair.node2.daemon?.command({ verb: 'fence', node: 'node1', action: 'off' });
+  expect(pair.pass(4).deeds).toEqual(['node2 fences', 'node2 starts db#promoted', 'node2 starts vip']);
+});
+
 it('a node that ends maintenance during a split fences the one that does not know of it', () => {
   const pair = new Pair(replicated(), true).cut(true).pass(3);
   pair.commit('none', [pair.node2]).pass(5);

@@ -18,7 +18,8 @@ export function createOnlyTheGone(): Checker {
       if (engine.node.options.fencing?.devices.every(({ name }) => name !== effect.device))
         object(`with ${effect.device}, which is not its device`);
       // An administrator may insist on the end of a node that has left unmanaged resources running.
-      if (engine.node.fencing.word !== undefined && hasLeftResourcesRunning(engine.node)) return;
+      const { word, ordered } = engine.node.fencing;
+      if ((word ?? ordered) !== undefined && hasLeftResourcesRunning(engine.node)) return;
       if (engine.node.peer.presence === 'left') object('which has said goodbye');
       if (peer === undefined || peer.heard === 'never') return;
       if (saysThatStopFailed(engine.node)) return;

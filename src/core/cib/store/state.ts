@@ -136,7 +136,7 @@ export interface Work {
 export interface Unwritten {
   readonly version: Current;
   readonly aside: readonly Current[];
-  /** Of the last write. */
+  /** Why the last write failed. */
   readonly problem: Problem;
   readonly delayUs: Microseconds;
   readonly retryAtUs: Microseconds;

@@ -1,5 +1,5 @@
 /**
- * A version of the peer that this node's disk does not take. It is durable on the peer, so this node runs by it from memory: two nodes
+ * A version of the peer that this node cannot write to its disk. It is durable on the peer, so this node uses it from memory: two nodes
  * with different configurations would start and move nothing. It is never confirmed to the peer and no version is made from it here
  * before it is on this disk. The write is retried with a growing delay, also after the peer has gone.
  */

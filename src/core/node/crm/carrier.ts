@@ -61,7 +61,7 @@ export function noCarrierAt({ carriers = {} }: CrmState, node: NodeName): Pick<C
   return found.length === 0 ? {} : { noCarrier: Object.fromEntries(found) };
 }
 
-/** `undefined`: all is well with this address, and has been for long enough. */
+/** Returns `undefined` if both nodes have had a carrier for this address for long enough. */
 function follow(
   state: NodeState,
   group: GroupState,

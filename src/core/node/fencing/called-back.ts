@@ -5,10 +5,10 @@ import { usPerSecond } from '../../base/types.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeState } from '../state.ts';
 
-/** After an attempt was called back its device may strike for so long. */
+/** How long a device may still carry out an attempt that was cancelled. */
 const lateStrikeUs = 30 * usPerSecond;
 
-/** S6: the target is heard. Some devices have taken the order already, and carry it out late. */
+/** S6: the target is heard again. The device may have accepted the request already, and may carry it out late. */
 export function callBack(state: NodeState): void {
   const { attempt } = state.fencing;
   if (attempt === undefined) return;

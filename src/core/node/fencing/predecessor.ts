@@ -85,7 +85,7 @@ function contactOf(state: NodeState): PeerContact | undefined {
   return { kind: 'lost', ...incarnation, atUs };
 }
 
-/** Its goodbye may arrive while no daemon is there to receive it. */
+/** The peer's `shutdone` may arrive while no daemon runs here. */
 const isLeaving = ({ peer }: NodeState): boolean => peer.report?.stage === 'leaving' || peer.report?.stage === 'left';
 
 const recordOf = (contact: PeerContact | undefined): string =>

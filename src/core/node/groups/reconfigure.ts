@@ -127,7 +127,7 @@ function saysTheSame(group: GroupState, letterBefore: GroupLetter, before: reado
   return before.every((resource) => inForce(group, resource) !== undefined);
 }
 
-/** Everything that haresources names is in force, or is not for this group to start, and no failed start delays the next. */
+/** The group may start if it waits for no claimed resource, and no earlier failure delays the start. */
 export function isReadyToStart(state: NodeState, group: GroupState): boolean {
   if (group.wanted === undefined || group.isPending || isNameTaken(state, group)) return false;
   if (!isListSettled(group) && claimsOf(lookAround(state), group).length > 0) return false;

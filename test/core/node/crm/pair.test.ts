@@ -91,16 +91,17 @@ it.each(['all', 'local', 'foreign'] as const)('hb_takeover %s ends the standby o
 describe('a node that leaves', () => {
   const unmanaged = '<meta_attributes id="m"><nvpair id="m1" name="is-managed" value="false"/></meta_attributes>';
   it.each([
-    ['with maintenance-mode', cibOf(dummy('web'), { 'maintenance-mode': 'true' })],
-    ['with an unmanaged resource', cibOf(dummy('web', unmanaged))],
-    ['with everything as usual', cibOf(dummy('web'))],
-  ])('comes to its end %s', (_, cib) => {
+    ['with maintenance-mode', cibOf(dummy('web'), { 'maintenance-mode': 'true' }), ['web']],
+    ['with an unmanaged resource', cibOf(dummy('web', unmanaged)), ['web']],
+    ['with everything as usual', cibOf(dummy('web')), []],
+  ])('comes to its end %s', (_, cib, leftRunning) => {
     const pair = new Pair(cibOf(dummy('web')));
     expect(pair.held.node1).toEqual(['web']);
     pair.reload('node1', cib).reload('node2', cib).rounds(6);
     pair.nodes.node1.give({ type: 'stopRequested' });
     pair.rounds(30);
-    expect(pair.held.node1).toEqual([]);
+    expect(pair.nodes.node1.stage).toBe('left');
+    expect(pair.held.node1).toEqual(leftRunning);
   });
 
   it('comes to its end beside a node with another configuration', () => {
