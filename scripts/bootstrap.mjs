@@ -51,7 +51,7 @@ const pacemakerCommands = [
 ];
 
 /** Resource agents that others wrote. */
-const stockAgents = [
+export const stockAgents = [
   ['/usr/lib/ocf/resource.d/heartbeat/Dummy', 'resource-agents'],
   ['/usr/lib/ocf/resource.d/pacemaker/Dummy', 'pacemaker-resource-agents'],
 ];

@@ -9,7 +9,14 @@ import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ensureBuild, ensureDependencies, ensureSystemPackages, hostsCommands, root } from './bootstrap.mjs';
+import {
+  ensureBuild,
+  ensureDependencies,
+  ensureSystemPackages,
+  hostsCommands,
+  root,
+  stockAgents,
+} from './bootstrap.mjs';
 import { withHeartbeat3 } from './lend-heartbeat3.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-test-'));
@@ -18,7 +25,7 @@ process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
 ensureDependencies();
 // With LAB=required nothing may be left out, not even what wants the real Heartbeat.
 const isWhole = process.env.LAB === 'required';
-ensureSystemPackages(isWhole ? hostsCommands : []);
+ensureSystemPackages(isWhole ? [...hostsCommands, ...stockAgents] : []);
 if (isWhole) withHeartbeat3();
 ensureBuild();
 
