@@ -35,7 +35,9 @@ export function parseHaresources(
     const group = parseGroup(parts, groups, nodes, host, reporter);
     if (group !== undefined) groups.push(...divided(group, groups, nodes, reporter));
   }
-  if (groups.length === 0) reporter.report('groups-missing', wholeFile('haresources'));
+  // A file whose only groups were refused is not empty.
+  const hasErrors = reporter.findings.some(({ file, severity }) => file === 'haresources' && severity === 'error');
+  if (groups.length === 0 && !hasErrors) reporter.report('groups-missing', wholeFile('haresources'));
   return groups;
 }
 
