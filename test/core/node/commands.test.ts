@@ -111,7 +111,7 @@ describe('takeover', () => {
     expect(node.replies).toEqual(['1 ok', '1 ok final']);
   });
 
-  it('asks a peer that is busy again every second, and gives up after a minute', () => {
+  it('asks a busy peer again, at first every second, and gives up after a minute', () => {
     const node = LoneNode.settled().command(takeover);
     expect(node.forget().pass(2000).said).toEqual(['hb_takeover', 'hb_takeover']);
     expect(node.pass(57_999).replies).toEqual([]);

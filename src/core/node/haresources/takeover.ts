@@ -44,7 +44,7 @@ function askAgain(state: NodeState, pending: PendingTakeover): void {
   state.effects.push({ type: 'send', message: again.question });
   const waitedUs = state.nowUs - (again.untilUs - askedForUs);
   const pauseUs = isClassic(state) ? askHeartbeatAgainUs : pauseAfterWaiting(waitedUs, askAgainUs);
-  pending.again = { ...again, atUs: state.nowUs + pauseUs };
+  pending.again = { ...again, atUs: Math.min(state.nowUs + pauseUs, again.untilUs) };
   arm(state.timers, 'takeover again', pending.again.atUs);
 }
 
