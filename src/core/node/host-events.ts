@@ -17,6 +17,7 @@ import { inheritPeer } from './fencing/predecessor.ts';
 import { adoptProof } from './fencing/proof.ts';
 import { standDownFencing } from './fencing/workflow.ts';
 import { armPeriodicAnnounce, releaseAddresses } from './groups/addresses.ts';
+import { endBackOff } from './groups/back-off.ts';
 import { askAgain, forgetFound, foundResult, lookFor } from './groups/found.ts';
 import { type GroupState, isListSettled } from './groups/group-state.ts';
 import { adoptInventory, groupResult, sendToGroup } from './groups/groups.ts';
@@ -190,6 +191,8 @@ export function hostReady(state: NodeState, hello: HostHello): void {
   state.hostReady = true;
   endAlarm(state, 'host-lost');
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'host-ready', fields: { pid: hello.hostPid } } });
+  // Stops that failed for want of an agent host are retried at once. The replacement of agent hosts has its own back-off.
+  for (const group of state.groups) endBackOff(state, group, 'stop');
   if (hello.guardianActed) {
     pause(state, undefined, hello.inventory);
     return askAgain(state);
