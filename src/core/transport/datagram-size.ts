@@ -44,8 +44,12 @@ export function suspicionUs({ options, peer, ownDeadtime }: TransportState): num
  */
 export function needsShortStatus(state: TransportState, statusBytes: number): boolean {
   if (statusBytes <= wireLimits.smallDatagramBytes) return false;
+  return (statusBytes > smallestLimit(state) && largeMessages(state) !== 'whole') || mayNeedSmallDatagrams(state);
+}
+
+/** The nodes do not hear each other, so the peer may be unable to ask for small datagrams (path-probe.ts). */
+export function mayNeedSmallDatagrams(state: TransportState): boolean {
   const { peer, nowUs, startedUs } = state;
   if (peer === undefined || largeMessages(state) === 'whole') return false;
-  if (statusBytes > smallestLimit(state)) return true;
   return peer.heard === 'never' ? nowUs - startedUs >= suspicionUs(state) : peer.heard === 'silent' || !peer.hearsUs;
 }

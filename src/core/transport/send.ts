@@ -9,7 +9,14 @@ import { usPerMs } from '../base/types.ts';
 import { count, logLimited } from './accounts.ts';
 import { bytesFromHex, hasMark } from './bytes.ts';
 import { compressMessage } from './compression.ts';
-import { datagramLimit, type LargeMessages, largeMessages, needsShortStatus, smallestLimit } from './datagram-size.ts';
+import {
+  datagramLimit,
+  type LargeMessages,
+  largeMessages,
+  mayNeedSmallDatagrams,
+  needsShortStatus,
+  smallestLimit,
+} from './datagram-size.ts';
 import { answerField, detourAddresses, forDetour } from './detour.ts';
 import { detourLink } from './detour-state.ts';
 import { keepaliveAgain } from './keepalive-again.ts';
@@ -23,7 +30,7 @@ import { isTransportType } from './packet-header.ts';
 import { cutIntoParts } from './parts.ts';
 import { nextNonce, sealedStart } from './sealed.ts';
 import { frameForSerial } from './serial-framing.ts';
-import { shortened, shortField } from './short-status.ts';
+import { isShortStatus, shortened, shortField } from './short-status.ts';
 import { historyLength, type KeepaliveHead, type TransportState, type Turn } from './state.ts';
 
 /** Says that this node is alive. The only message that keeps the peer from declaring it dead. */
@@ -184,8 +191,9 @@ function leave(turn: Turn, plain: Message, message: Message, packet: Uint8Array,
   const outgoing: Outgoing = { plain, message, packet };
   for (const link of links) {
     if (serial.includes(link)) continue;
-    for (const bytes of datagramsOf(turn, outgoing, datagramLimit(state, link)))
-      turn.effects.push({ type: 'transmit', link, bytes });
+    const limitBytes = datagramLimit(state, link);
+    for (const bytes of datagramsOf(turn, outgoing, limitBytes)) turn.effects.push({ type: 'transmit', link, bytes });
+    for (const bytes of smallCopyOf(turn, outgoing, limitBytes)) turn.effects.push({ type: 'transmit', link, bytes });
   }
   if (serial.length > 0) transmitSerially(turn, message, packet, serial);
   if (links === state.options.links) transmitByDetour(turn, plain, packet.length);
@@ -216,6 +224,17 @@ function datagramsOf(turn: Turn, outgoing: Outgoing, limitBytes: number, given?:
     };
   }
   return large === 'both' ? [...outgoing.cut.parts, packet] : outgoing.cut.parts;
+}
+
+/**
+ * Long names, long MACs or several keys make even a short status too large for the smallest path. The nodes need it to meet, so it
+ * is repeated in small parts until they hear each other.
+ */
+function smallCopyOf(turn: Turn, outgoing: Outgoing, limitBytes: number): readonly Uint8Array[] {
+  const { smallDatagramBytes } = wireLimits;
+  if (outgoing.packet.length <= smallDatagramBytes || limitBytes <= smallDatagramBytes) return [];
+  if (!mayNeedSmallDatagrams(turn.state) || !isShortStatus(outgoing.plain)) return [];
+  return datagramsOf(turn, outgoing, smallDatagramBytes, 'parts');
 }
 
 /** What every link carries goes to the peer's own addresses too, while no link brings anything back. */

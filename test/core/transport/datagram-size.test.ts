@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { AuthenticationMethod } from '../../../src/core/config/configuration.ts';
 import { createTransport, type TransportOptions } from '../../../src/core/transport/machine.ts';
-import { type Field, messageOf, textOf } from '../../../src/core/transport/message.ts';
+import { type Field, type Message, messageOf, textOf } from '../../../src/core/transport/message.ts';
 import { type Delivery, linkA, linkB, messageIn, ms, optionsFor, Pair } from './harness.ts';
 import { keys } from './support.ts';
 
@@ -130,6 +130,52 @@ describe('on a path with an MTU below 1280', () => {
     const pair = pairOn(548, {}, bytes).start('node1', 'node2').run(ms(2000));
     expect(silences(pair)).toEqual([]);
     for (const name of names) expect(reports(pair, name).at(-1)).toBe(reportOf(bytes));
+  });
+
+  describe.each([500, 8000])('with reports of %i bytes and a short status above 548 bytes', (bytes) => {
+    const authentication = { ...keys('sha512'), keys: [1, 2, 3, 4].flatMap((at) => keys('sha512', 'secret', at).keys) };
+    const started = (limit: number): Pair =>
+      pairOn(limit, { authentication, messageFormat: 'classic' }, bytes).start('node1', 'node2');
+
+    it('the nodes meet before initdead and exchange their reports', () => {
+      const pair = started(548).run(ms(590));
+      const short = pair.recorded.find(
+        (delivery) => textOf(messageIn(delivery.bytes, authentication), 'pbshort') === '1',
+      );
+      expect(short?.bytes.length).toBeGreaterThan(548);
+      for (const name of names) expect(pair.heard(name, 'peerHeard')).toHaveLength(1);
+      pair.run(ms(2000));
+      expect(silences(pair)).toEqual([]);
+      for (const name of names) expect(reports(pair, name).at(-1)).toBe(reportOf(bytes));
+    });
+
+    it('the nodes meet when the path appears after initdead', () => {
+      const pair = started(0).run(ms(2000));
+      pair.network = (delivery) => (delivery.bytes.length > 548 ? [] : [100]);
+      pair.run(ms(2000));
+      for (const name of names) expect(reports(pair, name).at(-1)).toBe(reportOf(bytes));
+    });
+
+    it('a restarted node meets its peer again', () => {
+      const pair = started(548).run(ms(2000));
+      const options = optionsFor('node2', { capabilities, authentication, messageFormat: 'classic', generation: 101 });
+      pair.members.node2.state = createTransport(options);
+      advertise(pair, 'node2', reportOf(bytes, 's'));
+      pair.start('node2').run(ms(2000));
+      expect(reports(pair, 'node1').at(-1)).toBe(reportOf(bytes, 's'));
+    });
+
+    it('nodes that hear each other on a wider path send it in one datagram only', () => {
+      const pair = started(1232).run(ms(1000));
+      const settled = pair.recorded.length;
+      pair.run(ms(1000));
+      const messages = pair.recorded.slice(settled).map((delivery) => messageIn(delivery.bytes, authentication));
+      const whole = messages.filter((message) => textOf(message, 't') === 'status');
+      const cut = messages.filter((message) => textOf(message, 't') === 'NS_pbpart');
+      const idOf = (message: Message): string => `${textOf(message, 'src')} ${textOf(message, 'seq')}`;
+      expect(whole.length).toBeGreaterThan(0);
+      expect(whole.map(idOf).filter((id) => cut.map(idOf).includes(id))).toEqual([]);
+    });
   });
 
   it('a link that drops everything in one direction is not reported for its MTU', () => {
