@@ -29,7 +29,7 @@ export const crmWords: WordTable = {
     meaning:
       'What runs goes on running. Nothing is started or moved, also not after a failure, until they are the same.',
     advice:
-      'Commits reach the other node only under a good key: see "pairbeat rotate-key". Until then copy crm/cib.xml to both nodes, then "heartbeat -r" on both.',
+      'A commit may not have reached the other node. Run "pairbeat link-test" on both nodes to find lost packets or a low MTU, and check the log of the other node for a full or failing disk. Commits also need a good key: see "pairbeat rotate-key". If the difference remains, copy crm/cib.xml to both nodes, then run "heartbeat -r" on both.',
   },
   'crm-left-out-clone': {
     what: '{resource} is promotable and globally unique, and some of its instances may be promoted, but not all: such a clone is not run.',
