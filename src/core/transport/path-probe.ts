@@ -1,7 +1,8 @@
 /**
  * Finds links whose MTU is below 1280. Only the receiver can notice that datagrams are missing, so it asks for small ones. The
  * sender complies at once, and goes back to the usual size when a probe of that size is answered. After an ordinary outage that
- * takes one round trip.
+ * takes one round trip. If statuses still fit, the receiver only asks for the same large message again and again, and the sender
+ * treats that as a request for small datagrams on every link.
  *
  *   NS_pbsize  size=small: no complete status arrives on this link; size=probe: padded to the usual size; size=fits: the answer
  *              token: identifies the probe
@@ -11,7 +12,9 @@ import { type LinkId, usPerMs, usPerSecond } from '../base/types.ts';
 import { logLimited } from './accounts.ts';
 import { largeMessages, suspicionUs } from './datagram-size.ts';
 import { wireLimits } from './limits.ts';
-import { type Field, textOf } from './message.ts';
+import { type Field, type Message, textOf } from './message.ts';
+import { netstringBytes } from './netstring.ts';
+import { envelopeBytes } from './packet.ts';
 import type { VerifiedPacket } from './packet-header.ts';
 import type { Attempts, Path } from './path-state.ts';
 import { sendControl, sendKeepalive, sendPadded } from './send.ts';
@@ -23,6 +26,8 @@ export const sizeType = 'NS_pbsize';
 const probes: BackOff = { firstUs: usPerSecond, longestUs: 600 * usPerSecond, doublesEvery: 1 };
 /** So many unanswered probes on a link that is up are reported. */
 const probesUntilWarning = 5;
+/** Every so many retransmissions of one message, its size is suspected. */
+const resendsUntilSuspicion = 4;
 
 /** Called with every scheduled keepalive. */
 export function checkPaths(turn: Turn): void {
@@ -42,6 +47,21 @@ export function noteCompleteStatus(turn: Turn, link: LinkId): void {
   const path = pathOf(turn, link);
   path.completeStatusUs = turn.nowUs;
   path.asking = undefined;
+}
+
+/** Called before a retransmission, so that it already leaves in small parts. `resends` includes this one. */
+export function noteRetransmission(turn: Turn, peer: PeerState, message: Message, resends: number): void {
+  const { state, nowUs } = turn;
+  if (resends % resendsUntilSuspicion !== 0 || largeMessages(state) !== 'parts') return;
+  const bytes = netstringBytes(message.fields) + envelopeBytes(state.authentication, 'netstring');
+  if (bytes <= wireLimits.smallDatagramBytes) return;
+  for (const link of state.options.links) {
+    if (state.options.serialLinks?.includes(link) === true) continue;
+    const path = pathOf(turn, link);
+    if (path.narrow !== undefined || !maySend(turn, 'answers')) continue;
+    path.narrow = { sinceUs: nowUs, count: 0, nextUs: nowUs };
+    probe(turn, peer, link, path.narrow);
+  }
 }
 
 /** Also accepted from a peer that counts as silent: the size of the datagrams may be the reason. */

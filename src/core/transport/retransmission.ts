@@ -13,6 +13,7 @@ import { type Field, type Message, textOf } from './message.ts';
 import { netstringBytes } from './netstring.ts';
 import { deadtimeArrived } from './own-deadtime.ts';
 import type { VerifiedPacket } from './packet-header.ts';
+import { noteRetransmission } from './path-probe.ts';
 import { sendControl, transmit } from './send.ts';
 import { maySend, nextTokenUs } from './send-rate.ts';
 import type { MissingMessage } from './sequence-window.ts';
@@ -132,8 +133,10 @@ function resend(turn: Turn, peer: PeerState, packet: VerifiedPacket): void {
     if (sent?.sequence !== sequence || turn.nowUs - (sent.resentUs ?? Number.NEGATIVE_INFINITY) < pauseUs) continue;
     if (!maySend(turn, 'retransmissions')) return;
     sent.resentUs = turn.nowUs;
-    if (transmit(turn, peer.pairbeat ? worthRepeating(turn, sent) : asItIsNow(turn, sent)))
-      count(turn, 'retransmitted');
+    sent.resends = (sent.resends ?? 0) + 1;
+    const message = peer.pairbeat ? worthRepeating(turn, sent) : asItIsNow(turn, sent);
+    noteRetransmission(turn, peer, message, sent.resends);
+    if (transmit(turn, message)) count(turn, 'retransmitted');
   }
 }
 

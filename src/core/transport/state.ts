@@ -113,6 +113,8 @@ export interface SentMessage {
   readonly message: Message;
   /** When it last left as a repetition. */
   resentUs: Microseconds | undefined;
+  /** How often it was retransmitted; absent until the first time. */
+  resends?: number;
 }
 
 export interface PeerState {

@@ -205,6 +205,64 @@ describe('on a path with an MTU below 1280', () => {
   });
 });
 
+describe('when the MTU shrinks while the pair runs and keepalives still fit', () => {
+  const running = (): Pair =>
+    pairOn(1232, { links: [linkA, linkB] }, 300)
+      .start('node1', 'node2')
+      .run(ms(500));
+  const sizeMessages = (pair: Pair): Delivery[] =>
+    pair.recorded.filter(({ bytes }) => textOf(messageIn(bytes), 't') === 'NS_pbsize');
+  const logged = (pair: Pair): string[] =>
+    pair.members.node1.effects.flatMap((effect) => (effect.type === 'log' ? [effect.message.code] : []));
+  const commit = (pair: Pair, bytes: number): void => pair.send('node1', messageOf('pbcib', { data: reportOf(bytes) }));
+
+  function shrunk(): Pair {
+    const pair = running();
+    pair.network = ({ bytes }) => (bytes.length > 972 ? [] : [100]);
+    return pair.run(ms(1000));
+  }
+
+  it('an idle pair sends no probes', () => {
+    expect(sizeMessages(shrunk().run(ms(5000)))).toEqual([]);
+  });
+
+  it.each([800, 30_000])('a commit of %i bytes arrives in small parts', (bytes) => {
+    const pair = shrunk();
+    commit(pair, bytes);
+    pair.run(ms(500));
+    expect(pair.delivered('node2', 'pbcib', 'data')).toEqual([reportOf(bytes)]);
+    expect(silences(pair)).toEqual([]);
+  });
+
+  it('the sender reports it, and returns to the usual size when the path recovers', () => {
+    const pair = shrunk();
+    commit(pair, 3000);
+    pair.run(ms(33_000));
+    expect(logged(pair)).toContain('link-drops-large-packets');
+    pair.network = () => [100];
+    pair.run(ms(32_000));
+    expect(pair.recorded.slice(-20).filter(isPart)).toEqual([]);
+  });
+
+  it('a link that still carries the usual size keeps it', () => {
+    const pair = running();
+    const untilUs = pair.nowUs + ms(500);
+    pair.network = (delivery) => (isPart(delivery) && delivery.nowUs < untilUs ? [] : [100]);
+    commit(pair, 3000);
+    pair.run(ms(700));
+    expect(pair.delivered('node2', 'pbcib', 'data')).toEqual([reportOf(3000)]);
+    expect(sizeMessages(pair)).not.toEqual([]);
+    for (const link of [linkA, linkB]) expect(pair.members.node1.state.paths.get(link)?.narrow).toBeUndefined();
+  });
+
+  it('the repeated loss of a small message causes no probe', () => {
+    const pair = running();
+    pair.network = ({ bytes }) => (textOf(messageIn(bytes), 't') === 'pbcib' ? [] : [100]);
+    commit(pair, 10);
+    expect(sizeMessages(pair.run(ms(1000)))).toEqual([]);
+  });
+});
+
 describe('a peer that does not read parts', () => {
   function mixed(): Pair {
     const pair = pairOn(Number.POSITIVE_INFINITY);
