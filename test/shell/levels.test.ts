@@ -32,6 +32,23 @@ describe('a resource', () => {
     expect(await shown('web')).not.toContain('target-role');
   });
 
+  it.each([
+    ['resource unmanage web', 'crm resource unmanage g'],
+    ['resource maintenance vip on', 'crm resource maintenance g on'],
+    ['maintenance on web', 'crm maintenance on g'],
+  ])('that is a part of a group gets a warning from "%s"', async (line, advice) => {
+    const { code, error } = await crm(line);
+    expect(code).toBe(0);
+    expect(error.replace(/\s+/g, ' ')).toMatch(new RegExp(`^WARNING: .*rest of the group g.*"${advice}"`));
+  });
+
+  it.each(['resource unmanage g', 'resource unmanage vip web', 'resource manage web', 'maintenance off web'])(
+    'gets no warning about its group from "%s"',
+    async (line) => {
+      expect(await crm(line)).toMatchObject({ code: 0, error: '' });
+    },
+  );
+
   it('is moved, banned and let go', async () => {
     expect((await crm('resource move g beta')).out).toContain('crm resource clear g');
     expect(await shown('cli-prefer-g')).toBe('location cli-prefer-g g role=Started inf: beta\n');

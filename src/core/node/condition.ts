@@ -61,6 +61,8 @@ function troubleWith(state: NodeState, group: GroupState): Trouble | undefined {
       attempts: group.snapshot.context.attempts,
       attemptsMax: group.snapshot.context.stopRetryMax,
     });
+  if (group.found?.wasUnmanaged === true && group.found.running.length > 0 && state.peer.presence !== 'up')
+    return say('degraded', 'condition-found-waiting', { node: self, peer });
   if (isHeld(letter)) return say('down', `condition-${letter === 's' ? 'starting' : 'stopping'}`, { node: self });
   if (statement !== undefined && isHeld(statement.letter))
     return say('down', `condition-${statement.letter === 's' ? 'starting' : 'stopping'}`, { node: peer });

@@ -2,7 +2,7 @@
 import type { WordTable } from './words.ts';
 
 const bringBack =
-  'Start heartbeat on {peer}, or fence it: "crm node fence {peer}". If you have made sure that it is off: "pairbeat confirm-off {peer} --yes".';
+  'Start heartbeat on {peer}, or fence it: "crm --yes node fence {peer}" (if this node has just started, that works only after initdead). If you have made sure that it is off: "pairbeat confirm-off {peer} --yes".';
 
 export const maintenanceWords = {
   'left-running': {
@@ -21,6 +21,14 @@ export const maintenanceWords = {
   'condition-left-running': {
     what: '{group} was unmanaged when {peer} went away and may still run there, so it is not started here.',
     advice: 'Start heartbeat on {peer}.',
+  },
+  'condition-found-waiting': {
+    what: '{group} still runs on {node} after maintenance, but it is not managed until {peer} is back, fenced or confirmed to be off.',
+    advice: 'Start heartbeat on {peer}.',
+  },
+  'crm-waits-for-absent-peer': {
+    what: 'The change is committed, but the cluster does not fence {peer} or take over its resources, because {peer} was stopped cleanly and left them running.',
+    advice: bringBack,
   },
   'start-refused-unmanaged-at-peer': {
     what: 'Not started: the resource was unmanaged when the peer went away, and it may still run there.',

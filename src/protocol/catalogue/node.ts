@@ -216,7 +216,7 @@ const handover: WordTable = {
   'not-a-member': {
     what: 'This node is not a member of the pair now[ ({stage})].',
     meaning: 'Nothing was changed.',
-    advice: 'Wait until it has joined ("pairbeat status").',
+    advice: 'Wait until it has joined ("pairbeat status"). A node that starts without its peer joins after initdead.',
   },
   'peer-not-there': {
     what: '{peer} is dead or was never heard.',

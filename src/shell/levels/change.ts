@@ -10,6 +10,7 @@ export interface Changed {
   /** What was done, for a person. */
   readonly said: string;
   readonly data?: object;
+  readonly warnings?: readonly string[];
 }
 
 export async function change(call: Call, edit: (cib: Cib) => Result<Changed>): Promise<number> {
@@ -18,7 +19,8 @@ export async function change(call: Call, edit: (cib: Cib) => Result<Changed>): P
   if (!reading.ok) return call.refuse(reading.problem);
   const changed = edit(reading.value.cib);
   if (!changed.ok) return call.refuse(changed.problem);
-  const { cib, said, data = {} } = changed.value;
+  const { cib, said, data = {}, warnings = [] } = changed.value;
+  for (const warning of warnings) sayNotice(desk, warning);
   if (cib.configuration === reading.value.cib.configuration && cib.status === reading.value.cib.status)
     return call.answer({ ...data, changed: false }, said);
   const done = await desk.commit(reading.value, cib, request);

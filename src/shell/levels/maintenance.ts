@@ -2,6 +2,7 @@
 import { success } from '../../core/base/result.ts';
 import { setProperty } from '../../core/cib/edit.ts';
 import type { Call, Level } from '../desk/command.ts';
+import { partlyUnmanaged } from '../outlook/partly-unmanaged.ts';
 import { change } from './change.ts';
 import { withMeta } from './resource-meta.ts';
 
@@ -56,6 +57,7 @@ function set(call: Call, value: string | undefined): Promise<number> {
         : `Hands off ${what}: it is neither restarted nor taken over.\n`;
     if (id === undefined) return success({ cib: setProperty(cib, 'maintenance-mode', value), said });
     const changed = withMeta(cib, id, 'maintenance', value);
-    return changed.ok ? success({ cib: changed.value, said }) : changed;
+    const warnings = value === undefined ? [] : partlyUnmanaged(cib, [id], (group) => `crm maintenance on ${group}`);
+    return changed.ok ? success({ cib: changed.value, said, warnings }) : changed;
   });
 }

@@ -5,6 +5,7 @@ import type { Cib } from '../../core/cib/model.ts';
 import type { Command, Level } from '../desk/command.ts';
 import { noSuchObject } from '../desk/desk.ts';
 import { obstacleTo, type Wanted } from '../outlook/obstacle.ts';
+import { partlyUnmanaged } from '../outlook/partly-unmanaged.ts';
 import { change } from './change.ts';
 import { cleanup, failcount, refresh } from './failures.ts';
 import { ban, clear, move } from './move.ts';
@@ -38,7 +39,9 @@ function metaCommand(
         }
         const but = wanted === undefined ? [] : call.words.map((id) => obstacleTo(changed, id, wanted));
         const text = `${call.words.join(', ')} ${said}.\n${but.join('')}`;
-        return success({ cib: changed, said: text, data: { resources: call.words } });
+        const ids = name === 'is-managed' && value === 'false' ? call.words : [];
+        const warnings = partlyUnmanaged(changed, ids, (group) => `crm resource unmanage ${group}`);
+        return success({ cib: changed, said: text, data: { resources: call.words }, warnings });
       });
     },
   };
@@ -59,9 +62,10 @@ const maintenance: Command = {
     if (id === undefined || !/^(on|off)$/.test(word)) return call.misuse('It takes a resource, and on or off');
     return change(call, (cib) => {
       const changed = withMeta(cib, id, 'maintenance', word === 'on' ? 'true' : undefined);
-      return changed.ok
-        ? success({ cib: changed.value, said: word === 'on' ? `Hands off ${id}.\n` : `${id} is managed again.\n` })
-        : changed;
+      if (!changed.ok) return changed;
+      if (word === 'off') return success({ cib: changed.value, said: `${id} is managed again.\n` });
+      const warnings = partlyUnmanaged(cib, [id], (group) => `crm resource maintenance ${group} on`);
+      return success({ cib: changed.value, said: `Hands off ${id}.\n`, warnings });
     });
   },
 };

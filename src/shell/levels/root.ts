@@ -7,6 +7,7 @@ import type { Call, Level } from '../desk/command.ts';
 import { diagnose } from '../doctor/doctor.ts';
 import { withPair } from '../doctor/pair.ts';
 import { examine, type Finding } from '../doctor/patient.ts';
+import { absentPeer } from '../outlook/absent-peer.ts';
 import { outlookOn } from '../outlook/outlook.ts';
 import { whyOf, whyText } from '../outlook/why.ts';
 import { confirm, takeBack, takeBackUnlessConfirmed } from './confirm.ts';
@@ -97,7 +98,10 @@ async function explainResource(call: Call): Promise<number> {
     return call.refuse({ code: 'crm-no-such-object', fields: { id: node, kind: 'node' } });
   const why = whyOf(outlook.value, name, node);
   if (why === undefined) return call.refuse({ code: 'crm-no-such-object', fields: { id: name, kind: 'resource' } });
-  return call.answer({ ...why }, whyText(why));
+  const absent = await absentPeer(call.desk);
+  if (absent === undefined) return call.answer({ ...why }, whyText(why));
+  const text = `${absent.alarm}\nUntil then, these resources do not move. The scheduler's plan for afterwards:\n`;
+  return call.answer({ ...why, heldBack: absent.alarm }, text + whyText(why));
 }
 
 const notRunning: Finding = {

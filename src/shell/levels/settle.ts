@@ -3,6 +3,7 @@ import { exitCodes } from '../../protocol/exit-codes.ts';
 import { pause } from '../../tools/pause.ts';
 import type { Call } from '../desk/command.ts';
 import type { Committed } from '../desk/desk.ts';
+import { absentPeer } from '../outlook/absent-peer.ts';
 import { actionText, outlookOn } from '../outlook/outlook.ts';
 
 const pollMs = 250;
@@ -50,6 +51,9 @@ export async function settle(call: Call, limitMs = standardMs): Promise<number> 
       ...answer.actions.filter(({ blocked }) => blocked !== true).map(actionText),
     ];
     if (open.length === 0) return exitCodes.ok;
+    const peer = answer.actions.find(({ action }) => action === 'fence')?.node;
+    if (peer !== undefined && (await absentPeer(desk))?.hasLeft === true)
+      return call.refuse({ code: 'crm-waits-for-absent-peer', fields: { peer } }, exitCodes.error);
     const text = `waiting: ${open.join(', ')}\n`;
     if (text !== shown && !desk.options.json) terminal.error(text);
     shown = text;

@@ -44,11 +44,13 @@ export function startGroup(
   group.lettingGoOf = undefined;
   if (evidence.kind === 'operator') group.stuckAtPeer = false;
   const fields = { group: group.configuration.key, evidence: evidence.kind };
-  state.effects.push({
-    type: 'log',
-    level: evidence.kind === 'unprotected' ? 'warning' : 'notice',
-    message: { code: 'group-starting', fields },
-  });
+  // An adopted resource is not started, and the caller has logged that it is kept.
+  if (event !== 'adopt')
+    state.effects.push({
+      type: 'log',
+      level: evidence.kind === 'unprotected' ? 'warning' : 'notice',
+      message: { code: 'group-starting', fields },
+    });
   sendToGroup(state, group, { type: event });
 }
 

@@ -1,6 +1,7 @@
 /** A daemon that starts in maintenance leaves its resources alone, also if the configuration is not the one that started them. */
 import { describe, expect, it } from 'vitest';
 import type { HostHello, InventoryEntry } from '../../../../src/core/node/agents.ts';
+import { troublesOf } from '../../../../src/core/node/condition.ts';
 import { isQuiet } from '../../../../src/core/node/crm/question.ts';
 import { sameResource } from '../../../../src/core/node/groups/change.ts';
 import { factsFor } from '../../../../src/core/node/holdings/facts.ts';
@@ -61,12 +62,28 @@ describe.each(Object.keys(ends))('after %s', (end) => {
     expect(node.letters).toBe('r');
   });
 
+  it('the log says that a resource is kept, and not that it is started', () => {
+    const options = optionsOf(web('/old', inMaintenance));
+    const node = restarted(options, options, end).heard().says().says();
+    const codes = node.ofType('log').map(({ message }) => message.code);
+    expect(node.letters).toBe('r');
+    expect(codes).not.toContain('group-starting');
+  });
+
   it('a resource that was deleted in maintenance does not keep the scheduler from running', () => {
     const node = restarted(optionsOf(web('/old', inMaintenance)), optionsOf(cibOf('', inMaintenance)), end);
     node.heard().says({}, { groups: [] }).says({}, { groups: [] });
     expect(node.changes).toEqual([]);
     expect(isQuiet(node.state)).toBe(true);
   });
+});
+
+it('status says that a resource still runs if maintenance has ended before the peer is heard', () => {
+  const node = restarted(optionsOf(web('/old', inMaintenance)), optionsOf(web('/old')), 'a stop');
+  expect(troublesOf(node.state)).toMatchObject([
+    { state: 'degraded', problem: { code: 'condition-found-waiting', fields: { group: 'web' } } },
+    { problem: { code: 'condition-peer-never' } },
+  ]);
 });
 
 it('new parameters reach the agent only when maintenance ends', () => {
