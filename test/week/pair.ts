@@ -55,10 +55,10 @@ export class Pair {
     this.observer = new Observer(site);
   }
 
-  async start(): Promise<void> {
+  async start(haCfLines: readonly string[] = haCf): Promise<void> {
     const { site } = this;
     await site.install();
-    site.configure([...haCf, 'debugfile /var/log/observed/log']);
+    site.configure([...haCfLines, 'debugfile /var/log/observed/log']);
     await site.both(async (host) => {
       mkdirSync(join(site.shared, host.name));
       symlinkSync(`/mnt/shared/${host.name}`, host.path('/var/log/observed'));
