@@ -66,13 +66,17 @@ function bothOff(world: World): void {
   // The planner may be 3 s late, the node listens for three keepalives, and the proof waits half a second for the disk.
   const askedByUs = world.nowUs + (3000 + 3 * first.files.keepaliveMs + 1000) * usPerMs;
   const untilUs = world.nowUs + recoveryBoundUs(world);
+  let hasHeardPeer = false;
   while (world.violation === undefined) {
     world.runUntil(world.nowUs + stepUs);
     // Struck, or given power, by what a device was told long ago.
     if (first.other.powered || first.boots !== boots || first.daemon === undefined) return;
     const missing = notRunning(world, first);
     if (missing.length === 0) return world.count('both off, the first with power serves');
-    if (world.nowUs > askedByUs && first.isConfigured && first.daemon.engine.node.fencing.proof === undefined)
+    const { alarms, fencing } = first.daemon.engine.node;
+    // A keepalive that was still on the wire shows a live peer, and the node must then wait in spite of the device's OFF.
+    hasHeardPeer ||= alarms.has('peer-does-not-hear-us');
+    if (world.nowUs > askedByUs && first.isConfigured && !hasHeardPeer && fencing.proof === undefined)
       world.violate('L6', `${first.name}: the other one is off, and it still waits for it`);
     if (world.nowUs > untilUs)
       world.violate('L6', `${first.name}: the other one is off, and it does not run ${missing.join(' ')}`);
