@@ -7,7 +7,7 @@ export const Stateful = agent({
   name: 'Stateful',
   summary: 'A note with two roles',
   description:
-    'Does nothing and remembers whether it was started and promoted: to try out what has a promoted side, as databases do.',
+    'Only records whether it was started and promoted, for trying out promotable clones. It sets no promotion score, so set one yourself: `crm_master -r RESOURCE -N NODE -l forever -v 10`.',
   parameters: {
     state: { about: 'The file of the stock agent.', noEffect: 'the note lies with those of the other agents' },
   },
