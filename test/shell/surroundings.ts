@@ -41,6 +41,7 @@ export class Room {
   readonly started: string[] = [];
   programCode = 0;
   hasSystemd = false;
+  runDir = join(this.folder, 'home', 'run');
   /** Of programs whose output is read; they get what `input` says. */
   programOutput: Surroundings['programOutput'] = async () => ({ code: 1, output: '' });
 
@@ -59,7 +60,7 @@ export class Room {
       output: new Writable({ write: (_chunk, _encoding, done) => done() }),
       version: '0',
       interrupt: () => {},
-      directories: { haDir: join(home, 'ha.d'), stateDir: home, runDir: join(home, 'run'), logDir: home },
+      directories: { haDir: join(home, 'ha.d'), stateDir: home, runDir: this.runDir, logDir: home },
       ownNode: 'alpha',
       hasSystemd: this.hasSystemd,
       interfaces: () => ['eth0'],

@@ -55,8 +55,10 @@ async function controlService(call: Call, verb: Verb): Promise<number> {
   }
 
   const runOn = (node: string): Promise<number> => runOnNode(call, node, verb, commandLine);
-  // A restart keeps one node in service. Both nodes stop at once, so that resources do not move to a node that stops next.
-  const codes = verb === 'restart' ? await inSequence(nodes, runOn) : await Promise.all(nodes.map(runOn));
+  const codes =
+    verb === 'stop' || verb === 'restart'
+      ? await inSequence(await leastBusyFirst(call, nodes), runOn)
+      : await Promise.all(nodes.map(runOn));
   const failed = codes.find((code) => code !== exitCodes.ok);
   if (failed !== undefined) return failed;
   const startsHere = nodes.includes(ownNode) && (verb === 'start' || verb === 'restart');
@@ -85,6 +87,15 @@ async function runOnNode(call: Call, node: string, verb: Verb, commandLine: Comm
   if (node === ownNodeOf(call)) return around.runProgram(program, words);
   const { code } = await runOverSsh(call, node, commandLine.map(quote).join(' '));
   return code === exitCodes.ok ? code : call.refuse({ code: 'crm-service-failed', fields: { node, verb, code } });
+}
+
+/** Sorts by the number of running resources. If the standby node stops first, nothing moves to a node that is about to stop. */
+async function leastBusyFirst(call: Call, nodes: readonly string[]): Promise<readonly string[]> {
+  if (nodes.length < 2) return nodes;
+  const status = await ask(call.desk.around.directories.runDir, 'status', {});
+  const groups = status.ok ? status.value.groups : [];
+  const runningOn = (node: string): number => groups.filter(({ holdings }) => holdings[node] === 'running').length;
+  return nodes.toSorted((left, right) => runningOn(left) - runningOn(right));
 }
 
 /** Returns the exit codes up to the first failure; later nodes are not touched. */

@@ -2,6 +2,9 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { success } from '../../../src/core/base/result.ts';
+import { startFakeDaemon } from '../../tools/fake-daemon.ts';
+import { healthy } from '../../tools/fixtures.ts';
 import { Room } from '../surroundings.ts';
 
 let room: Room;
@@ -89,4 +92,22 @@ it('uses the heartbeat command where there is no systemd', async () => {
 it('names the nodes in a dry run, and changes nothing', async () => {
   expect((await cluster('stop --all --dry-run')).out).toBe('Would stop the cluster service on alpha and beta.\n');
   expect([...room.started, ...overSsh]).toEqual([]);
+});
+
+it.each([
+  ['alpha', 'stopped here later'],
+  ['beta', 'stopped here before'],
+])('stop --all stops the standby node first when %s runs the resources', async (active, expected) => {
+  const nodes = healthy.nodes.map((node) => ({ ...node, name: node.self ? 'alpha' : 'beta' }));
+  const groups = [{ key: 'web', owner: active, resources: ['web'], holdings: { [active]: 'running' } }];
+  const daemon = await startFakeDaemon({ status: success({ ...healthy, nodes, groups }) });
+  room.runDir = daemon.runDir;
+  let order = '';
+  sshCode = (command) => {
+    if (command !== 'true') order = room.started.length === 0 ? 'stopped here later' : 'stopped here before';
+    return 0;
+  };
+  await cluster('stop --all');
+  await daemon.end();
+  expect(order).toBe(expected);
 });
