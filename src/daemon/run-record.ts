@@ -49,7 +49,7 @@ const fileBytesMax = 4096;
 export function createRunRecord({ runDir, bootId, processStartedUs, clock, log }: RunRecordParts): RunRecord {
   const file = join(runDir, 'daemon.json');
   let crashes: Crashes | undefined;
-  /** What the next daemon is to conclude if this one writes nothing more. */
+  /** The conclusion that the next daemon draws if this one writes nothing more. */
   let end: DaemonEnd = { kind: 'crash' };
   const alarms = (): DaemonAlarm[] =>
     crashes === undefined

@@ -59,7 +59,7 @@ export interface StatusReport {
 }
 
 export interface PeerWaitReport {
-  /** What this node does if the peer is not heard: start resources, fence the peer, or go on waiting. */
+  /** The action of this node if the peer is not heard: start resources, fence the peer, or go on waiting. */
   readonly next: 'takeover' | 'fence' | 'wait';
   readonly waitedMs: number;
   /** Absent if the wait has no time limit. */

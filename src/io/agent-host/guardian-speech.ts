@@ -191,7 +191,7 @@ export function createGuardianSpeech(system: SpeechSystem): GuardianSpeech {
 
 type PeerOfVoice = Pick<HostVoice, 'listener' | 'addresses' | 'datagramBytes'>;
 
-/** What an incarnation has learned about the peer; undefined if the peer does not read the guardian's reports. */
+/** The facts that an incarnation has learned about the peer; undefined if the peer does not read the guardian's reports. */
 function peerOf({ listener, addresses, datagramBytes }: HostVoice): PeerOfVoice | undefined {
   if (listener === undefined) return undefined;
   return { listener, addresses, ...(datagramBytes === undefined ? {} : { datagramBytes }) };

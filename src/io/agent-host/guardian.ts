@@ -44,7 +44,7 @@ export interface GuardianSystem {
   couldNotLetGo(): void;
   /** The deadline has passed, whatever is held. */
   silent(): void;
-  /** Nobody is connected, the deadline has passed, and nothing is held but unmanaged resources. */
+  /** No daemon is connected, the deadline has passed, and only unmanaged resources are held. */
   nothingLeft(): void;
   /** Everything else has stopped, and unmanaged resources keep running: the machine must not be reset. */
   onlyUnmanagedLeft?(): void;

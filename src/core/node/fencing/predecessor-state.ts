@@ -1,4 +1,4 @@
-/** What one daemon leaves to the next daemon of the same boot about the peer (predecessor.ts). Plain data. */
+/** The record about the peer that a daemon leaves for the next daemon of the same boot (predecessor.ts). */
 import type { Microseconds } from '../../base/types.ts';
 
 interface PeerIncarnation {

@@ -1,4 +1,4 @@
-/** What this node may do about a peer that its present incarnation has not heard (S7). */
+/** Decides whether this node waits for or fences a peer that it has not heard since its daemon started (S7). */
 
 import { arm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';

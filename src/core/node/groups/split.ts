@@ -24,12 +24,12 @@ import { claimByOtherName, isOverheardAs } from './former-names.ts';
 import type { GroupState } from './group-state.ts';
 import { sendToGroup, stopGroup } from './groups.ts';
 
-/** A group whose stop failed may run there: who took it meanwhile on silence must let go of it (S9). */
+/** A group whose stop failed may still run there, so a node that took it over without fencing must stop it (S9). */
 const claims: ReadonlySet<GroupLetter> = new Set(['s', 'r', 'f']);
 
 /**
  * Called when a silent peer is heard again. Until the peer knows that it is heard, it may yield because the link seems one-way. So this
- * node states its claims anew, and yields only to a report that acknowledges them: otherwise both nodes could yield.
+ * node states its claims again, and yields only to a report that acknowledges them: otherwise both nodes could yield.
  */
 export function renewClaims(state: NodeState): void {
   for (const group of state.groups)

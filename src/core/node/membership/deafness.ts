@@ -25,7 +25,7 @@ export function readHearing(state: NodeState, sees: string | undefined): void {
 
 /**
  * Whether the link works in one direction only. A peer whose keepalives all come with gaps (heavy loss, a longer keepalive
- * interval) is believed once it has been deaf for longer than a stall can last.
+ * interval) is accepted once it has received nothing for longer than a stall can last.
  */
 export function isLinkOneWay(state: NodeState): boolean {
   const { deafSinceUs, deafReportedUs, deafSteadilyUs } = state.peer;
