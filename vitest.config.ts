@@ -8,7 +8,8 @@ import { defineConfig } from 'vitest/config';
  * leaves nothing behind, and what they change of the process itself they put back. What drives the daemon, the agent host
  * or the simulator has a process for each file, and so must whatever replaces modules (`vi.mock`).
  */
-const shared = ['core', 'protocol', 'policy', 'scenarios', 'tools'].map((room) => `test/${room}/**/*.test.ts`);
+const shared = ['core', 'protocol', 'scheduler', 'scenarios', 'cli'].map((folder) => `test/${folder}/**/*.test.ts`);
+const crmShell = 'test/cli/crm/**/*.test.ts';
 
 export default defineConfig({
   test: {
@@ -18,7 +19,8 @@ export default defineConfig({
     maxWorkers: 2,
     setupFiles: ['test/property-seed.ts'],
     projects: [
-      { extends: true, test: { name: 'shared', include: shared, isolate: false } },
+      { extends: true, test: { name: 'shared', include: shared, exclude: [crmShell], isolate: false } },
+      { extends: true, test: { name: 'crm', include: [crmShell] } },
       {
         extends: true,
         test: {

@@ -2,8 +2,8 @@
  * The man pages of the programs and of the files in /etc/ha.d. What they describe stands in docs/reference, which tests hold against
  * the programs; here is only what a man page has besides: names, synopsis, examples, and where the rest is found.
  */
-import { crmCommands } from '../../src/tools/all-crm-commands.ts';
-import { commonOptions } from '../../src/tools/crm-commands/command.ts';
+import { crmCommands } from '../../src/cli/pacemaker/all-crm-commands.ts';
+import { commonOptions } from '../../src/cli/pacemaker/commands/command.ts';
 
 export interface ManualPage {
   readonly names: readonly string[];

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
+import { runAsProcess } from '../cli/common/terminal.ts';
 /** `ResourceManager`. */
-import { runResourceManager } from '../tools/resource-manager.ts';
-import { runAsProcess } from '../tools/terminal.ts';
+import { runResourceManager } from '../cli/heartbeat/resource-manager.ts';
 import { quietPipes } from './quiet-pipes.ts';
 import { resourceServices } from './resource-services.ts';
 

@@ -1,7 +1,8 @@
 /** The resource agents of this machine, for commands that list, describe or call them. */
+
+import type { AgentsHere } from '../cli/common/terminal.ts';
 import { agentMetadata, installedAgents } from '../io/agent-host/agent-catalogue.ts';
 import { agentNamed, usualSearch } from '../io/agent-kit/agents.ts';
-import type { AgentsHere } from '../tools/terminal.ts';
 
 export const agentsHere = (ocfRoot = usualSearch.ocfRoot): AgentsHere => ({
   ocfRoot,

@@ -1,7 +1,8 @@
 /** Tells one alert to one person or program, and ends: the agent host runs it like a hook (src/daemon/alerts). */
+
+import { sendMail } from '../cli/pairbeat/alerts/mail.ts';
+import { callWebhook } from '../cli/pairbeat/alerts/webhook.ts';
 import type { Message } from '../protocol/alerts.ts';
-import { sendMail } from '../tools/alerts/mail.ts';
-import { callWebhook } from '../tools/alerts/webhook.ts';
 
 const message = JSON.parse(process.env['PAIRBEAT_ALERT'] ?? '') as Message;
 const { to } = message;

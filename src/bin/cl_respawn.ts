@@ -1,7 +1,7 @@
 #!/usr/bin/env node
+import { processTerminal } from '../cli/common/terminal.ts';
 /** `cl_respawn`. */
-import { runClRespawn } from '../tools/cl-respawn.ts';
-import { processTerminal } from '../tools/terminal.ts';
+import { runClRespawn } from '../cli/heartbeat/cl-respawn.ts';
 import { quietPipes } from './quiet-pipes.ts';
 
 quietPipes('go on');

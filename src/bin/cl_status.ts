@@ -1,7 +1,7 @@
 #!/usr/bin/env node
+import { runAsProcess } from '../cli/common/terminal.ts';
 /** `cl_status`. */
-import { runClStatus } from '../tools/cl-status.ts';
-import { runAsProcess } from '../tools/terminal.ts';
+import { runClStatus } from '../cli/heartbeat/cl-status.ts';
 import { quietPipes } from './quiet-pipes.ts';
 
 quietPipes('go on');

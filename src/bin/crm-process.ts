@@ -2,15 +2,15 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
+import { openCib } from '../admin/open-cib.ts';
+import { replaceFile } from '../admin/replace-file.ts';
+import { processTerminal } from '../cli/common/terminal.ts';
+import { runCrm } from '../cli/crm/crm.ts';
+import type { Surroundings } from '../cli/crm/desk/surroundings.ts';
 import { productVersion } from '../daemon/version.ts';
 import { agentMetadata, installedAgents } from '../io/agent-host/agent-catalogue.ts';
 import { installedAgent } from '../io/agent-host/agent-metadata.ts';
 import { directoriesFrom } from '../protocol/directories.ts';
-import { runCrm } from '../shell/crm.ts';
-import type { Surroundings } from '../shell/desk/surroundings.ts';
-import { openCib } from '../tools/open-cib.ts';
-import { replaceFile } from '../tools/replace-file.ts';
-import { processTerminal } from '../tools/terminal.ts';
 import { ownPrograms } from './own-programs.ts';
 import { quietPipes } from './quiet-pipes.ts';
 

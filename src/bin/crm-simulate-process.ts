@@ -1,7 +1,8 @@
 /** `crm_simulate` itself: what scripts/bundle.mjs makes one file of. */
+
+import { runAsProcess } from '../cli/common/terminal.ts';
+import { runCrmSimulate } from '../cli/pacemaker/crm-simulate/crm-simulate.ts';
 import { productVersion } from '../daemon/version.ts';
-import { runCrmSimulate } from '../tools/crm-simulate/crm-simulate.ts';
-import { runAsProcess } from '../tools/terminal.ts';
 import { quietPipes } from './quiet-pipes.ts';
 
 quietPipes('end');

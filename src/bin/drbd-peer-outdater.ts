@@ -1,7 +1,7 @@
 #!/usr/bin/env node
+import { runAsProcess } from '../cli/common/terminal.ts';
 /** `drbd-peer-outdater`. */
-import { runDrbdPeerOutdater } from '../tools/drbd-peer-outdater.ts';
-import { runAsProcess } from '../tools/terminal.ts';
+import { runDrbdPeerOutdater } from '../cli/heartbeat/drbd-peer-outdater.ts';
 import { quietPipes } from './quiet-pipes.ts';
 
 quietPipes('go on');

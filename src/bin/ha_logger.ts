@@ -1,8 +1,8 @@
 #!/usr/bin/env node
+import { runAsProcess } from '../cli/common/terminal.ts';
+import { runHaLogger } from '../cli/heartbeat/ha-logger.ts';
 /** `ha_logger`. */
 import { writeScriptLog } from '../daemon/script-log.ts';
-import { runHaLogger } from '../tools/ha-logger.ts';
-import { runAsProcess } from '../tools/terminal.ts';
 import { quietPipes } from './quiet-pipes.ts';
 
 quietPipes('go on');

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
+import { runAsProcess } from '../cli/common/terminal.ts';
 /** `hb_delnode`. */
-import { runNodeCommand } from '../tools/node-tools.ts';
-import { runAsProcess } from '../tools/terminal.ts';
+import { runNodeCommand } from '../cli/heartbeat/node-tools.ts';
 import { quietPipes } from './quiet-pipes.ts';
 
 quietPipes('go on');

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
+import { runAsProcess } from '../cli/common/terminal.ts';
 /** `hb_standby`. */
-import { runHandover } from '../tools/handover.ts';
-import { runAsProcess } from '../tools/terminal.ts';
+import { runHandover } from '../cli/heartbeat/handover.ts';
 import { quietPipes } from './quiet-pipes.ts';
 
 quietPipes('go on');

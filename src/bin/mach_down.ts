@@ -1,7 +1,7 @@
 #!/usr/bin/env node
+import { runAsProcess } from '../cli/common/terminal.ts';
 /** `mach_down`. */
-import { runMachDown } from '../tools/resource-manager.ts';
-import { runAsProcess } from '../tools/terminal.ts';
+import { runMachDown } from '../cli/heartbeat/resource-manager.ts';
 import { quietPipes } from './quiet-pipes.ts';
 
 quietPipes('go on');

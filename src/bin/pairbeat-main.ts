@@ -4,10 +4,10 @@
  */
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { runAsProcess } from '../cli/common/terminal.ts';
+import { runPairbeat } from '../cli/pairbeat/pairbeat.ts';
 import { productVersion } from '../daemon/version.ts';
 import { nodeHashes } from '../io/system/hashes.ts';
-import { runPairbeat } from '../tools/pairbeat/pairbeat.ts';
-import { runAsProcess } from '../tools/terminal.ts';
 import { quietPipes } from './quiet-pipes.ts';
 
 quietPipes('end');

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
+import { runAsProcess } from '../cli/common/terminal.ts';
 /** `req_resource`. */
-import { runReqResource } from '../tools/resource-manager.ts';
-import { runAsProcess } from '../tools/terminal.ts';
+import { runReqResource } from '../cli/heartbeat/resource-manager.ts';
 import { quietPipes } from './quiet-pipes.ts';
 import { resourceServices } from './resource-services.ts';
 

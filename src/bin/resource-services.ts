@@ -1,6 +1,7 @@
 /** What `ResourceManager` and `req_resource` need from the daemon's side; loaded when it is asked for. */
+
+import type { ResourceServices } from '../cli/heartbeat/resource-manager.ts';
 import { failure } from '../core/base/result.ts';
-import type { ResourceServices } from '../tools/resource-manager.ts';
 
 export async function resourceServices(): Promise<ResourceServices> {
   const [{ loadConfiguration }, { createResourceProbe, resourceNamed }] = await Promise.all([

@@ -1,8 +1,8 @@
 /** `pairbeat simulate` alone: what scripts/bundle.mjs makes one file of. */
 
-import { runProgram } from '../tools/pairbeat/program.ts';
-import { addSimulate } from '../tools/pairbeat/simulate.ts';
-import { runAsProcess } from '../tools/terminal.ts';
+import { runAsProcess } from '../cli/common/terminal.ts';
+import { runProgram } from '../cli/pairbeat/program.ts';
+import { addSimulate } from '../cli/pairbeat/simulate.ts';
 import { quietPipes } from './quiet-pipes.ts';
 
 quietPipes('end');

@@ -1,7 +1,7 @@
 /** One question about the configuration of the cluster, over any stream to a planner, and its answer. */
 import type { Readable, Writable } from 'node:stream';
 import { failure, type Problem, type Result } from '../core/base/result.ts';
-import { describe } from '../protocol/catalogue.ts';
+import { describe } from '../messages/catalogue.ts';
 import {
   type CibCommit,
   type CibQuestion,

@@ -13,7 +13,7 @@ import type { Finding } from '../core/config/findings.ts';
 import { hasErrors } from '../core/config/findings.ts';
 import { configuredProtection } from '../core/config/protection.ts';
 import { renderFinding } from '../core/config/render-finding.ts';
-import { describe } from '../protocol/catalogue.ts';
+import { describe } from '../messages/catalogue.ts';
 import { directoriesFrom } from '../protocol/directories.ts';
 import { lsb } from '../protocol/exit-codes.ts';
 import { effectiveTuning, summarize } from './check-summary.ts';

@@ -6,7 +6,7 @@ import { hostname } from 'node:os';
 import type { Problem, Result } from '../core/base/result.ts';
 import type { Configuration } from '../core/config/configuration.ts';
 import { effectiveValuesText } from '../core/config/values-text.ts';
-import { describe, describeLine } from '../protocol/catalogue.ts';
+import { describe, describeLine } from '../messages/catalogue.ts';
 import type { Directories } from '../protocol/directories.ts';
 import { lsb, lsbStatus } from '../protocol/exit-codes.ts';
 import { reloadText } from '../protocol/reload-text.ts';

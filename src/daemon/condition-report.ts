@@ -6,7 +6,7 @@ import type { Engine } from '../core/engine.ts';
 import { type Trouble, troublesOf } from '../core/node/condition.ts';
 import type { NodeState } from '../core/node/state.ts';
 import { obstaclesSince } from '../core/transport/view.ts';
-import { describe } from '../protocol/catalogue.ts';
+import { describe } from '../messages/catalogue.ts';
 import type { ConditionReport, NodeReport } from '../protocol/status.ts';
 
 export function conditionReport(

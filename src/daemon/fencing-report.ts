@@ -4,7 +4,7 @@ import { usPerMs } from '../core/base/types.ts';
 import { fencePhaseOf, healthOf } from '../core/node/fencing/fencing-state.ts';
 import { hasPowerAgain } from '../core/node/fencing/power.ts';
 import type { NodeState } from '../core/node/state.ts';
-import { describeLine } from '../protocol/catalogue.ts';
+import { describeLine } from '../messages/catalogue.ts';
 import type { FencingReport } from '../protocol/status.ts';
 
 export function fencingReport(node: NodeState, nowUs: number): { readonly fencing?: FencingReport } {

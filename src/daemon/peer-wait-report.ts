@@ -5,7 +5,7 @@ import { fencePhaseOf } from '../core/node/fencing/fencing-state.ts';
 import { isFencingSuspended } from '../core/node/fencing/maintenance.ts';
 import { fencesUnheardPeer } from '../core/node/fencing/unheard-peer.ts';
 import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../core/node/state.ts';
-import { describeLine } from '../protocol/catalogue.ts';
+import { describeLine } from '../messages/catalogue.ts';
 import type { PeerWaitReport, StatusReport } from '../protocol/status.ts';
 
 export function peerWaitReport(node: NodeState, nowUs: Microseconds): Pick<StatusReport, 'peerWait'> {

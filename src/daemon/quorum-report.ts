@@ -1,7 +1,7 @@
 /** The part of the status about quorum. */
 import { quorumOf, votes } from '../core/node/quorum.ts';
 import type { NodeState } from '../core/node/state.ts';
-import { describeLine } from '../protocol/catalogue.ts';
+import { describeLine } from '../messages/catalogue.ts';
 import type { QuorumReport } from '../protocol/status.ts';
 
 export function quorumReport(node: NodeState): QuorumReport {

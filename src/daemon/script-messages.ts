@@ -13,8 +13,8 @@ import {
 } from '../core/transport/classic-stream.ts';
 import { textOf } from '../core/transport/message.ts';
 import { openFifo } from '../io/files/fifo.ts';
+import { describeLine } from '../messages/catalogue.ts';
 import type { Log } from '../ports/log.ts';
-import { describeLine } from '../protocol/catalogue.ts';
 import type { Administration } from './cluster-administration.ts';
 import type { Driver } from './driver.ts';
 

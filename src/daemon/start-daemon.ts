@@ -29,7 +29,7 @@ import { createClock } from '../io/system/clock.ts';
 import { nodeHashes } from '../io/system/hashes.ts';
 import { clearStaleSocket, prepareRunDirectory } from '../io/system/listen.ts';
 import { readLoadAverage } from '../io/system/load.ts';
-import { describeLine } from '../protocol/catalogue.ts';
+import { describeLine } from '../messages/catalogue.ts';
 import type { Directories } from '../protocol/directories.ts';
 import { controlSockets } from '../protocol/sockets.ts';
 import { agentEnvironment } from './agent-environment.ts';

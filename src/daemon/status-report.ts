@@ -16,7 +16,7 @@ import { protectionOf } from '../core/node/protection.ts';
 import { resourceClass } from '../core/node/publish.ts';
 import type { NodeState } from '../core/node/state.ts';
 import { transportView } from '../core/transport/view.ts';
-import { describe } from '../protocol/catalogue.ts';
+import { describe } from '../messages/catalogue.ts';
 import type { Directories } from '../protocol/directories.ts';
 import type { ConfigurationReport } from '../protocol/schemas.ts';
 import type { FailoverReport, GroupReport, NodeReport, PingNodeReport, StatusReport } from '../protocol/status.ts';

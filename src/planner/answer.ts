@@ -1,12 +1,12 @@
 /** One question of the daemon, answered by the policy: what is to be done now, in which order, and why the rest is not. */
 import type { Cib, Primitive } from '../core/cib/model.ts';
 import type { CrmPlan, CrmQuestion, CrmTask } from '../core/node/crm-plan.ts';
-import { explain } from '../core/policy/explain/explain.ts';
-import { readFacts } from '../core/policy/facts/facts.ts';
-import { StatusDraft } from '../core/policy/inject/status-draft.ts';
-import type { Decision, Environment, Facts, Resource, Step } from '../core/policy/model.ts';
-import { decide } from '../core/policy/simulate.ts';
-import { fenceActionOf } from '../core/policy/steps/fencing.ts';
+import { explain } from '../core/scheduler/explain/explain.ts';
+import { readFacts } from '../core/scheduler/facts/facts.ts';
+import { StatusDraft } from '../core/scheduler/inject/status-draft.ts';
+import type { Decision, Environment, Facts, Resource, Step } from '../core/scheduler/model.ts';
+import { decide } from '../core/scheduler/simulate.ts';
+import { fenceActionOf } from '../core/scheduler/steps/fencing.ts';
 import { primitiveOf, withHandsOff, withoutRemoved } from './by-hand.ts';
 import { withHarmlessBans } from './carrier.ts';
 import { withNodes } from './named-nodes.ts';

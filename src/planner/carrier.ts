@@ -3,8 +3,8 @@
  * an address with all that depends on it. So each ban is tried on the scheduler, and is dropped if it would stop or demote a resource.
  */
 import type { CrmNode, CrmQuestion } from '../core/node/crm-plan.ts';
-import { fateOf } from '../core/policy/explain/explain.ts';
-import type { Decision } from '../core/policy/model.ts';
+import { fateOf } from '../core/scheduler/explain/explain.ts';
+import type { Decision } from '../core/scheduler/model.ts';
 import { roleKey } from './things.ts';
 
 interface Ban {

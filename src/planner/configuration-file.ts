@@ -6,7 +6,7 @@ import { hasCibErrors, validateCib } from '../core/cib/validate.ts';
 import { parseCib, printCib } from '../core/cib/xml.ts';
 import { readText } from '../core/config/decode-text.ts';
 import { groupsMax } from '../core/node/holdings/report.ts';
-import { describe } from '../protocol/catalogue.ts';
+import { describe } from '../messages/catalogue.ts';
 import { prepare } from './calls.ts';
 
 export function readDocument(document: Uint8Array | string): Result<Cib> {

@@ -13,7 +13,7 @@ import {
   servesPeer,
 } from '../core/config/fencing/fence-device.ts';
 import { noProofReason } from '../core/config/fencing/no-proof.ts';
-import type { Reading } from '../core/policy/facts/reading.ts';
+import type { Reading } from '../core/scheduler/facts/reading.ts';
 import type { ConfiguredFencing } from '../ports/planner.ts';
 import { agentOf, templateOf } from './agent-of.ts';
 

@@ -1,7 +1,7 @@
 /** What the agents of a clone with notify=true are told: which of its instances are where, and what is about to happen to them. */
 import type { CrmNotice, CrmNotify } from '../core/node/crm-plan.ts';
-import { type Clone, type Decision, type Primitive, promoted, type Step } from '../core/policy/model.ts';
-import { primitivesOf } from '../core/policy/resource-queries.ts';
+import { type Clone, type Decision, type Primitive, promoted, type Step } from '../core/scheduler/model.ts';
+import { primitivesOf } from '../core/scheduler/resource-queries.ts';
 import { keyOf } from './things.ts';
 
 /** By the key of each instance, for all that a clone consists of. */

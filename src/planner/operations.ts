@@ -2,9 +2,9 @@
 import type { Operation, Primitive, Template } from '../core/cib/model.ts';
 import { parseDurationMs } from '../core/cib/values.ts';
 import type { CrmMonitor, CrmResource } from '../core/config/crm-configuration.ts';
-import { mergedOperations, readOperations } from '../core/policy/facts/operations.ts';
-import type { Reading } from '../core/policy/facts/reading.ts';
-import { promoted, type Rung, started } from '../core/policy/model.ts';
+import { mergedOperations, readOperations } from '../core/scheduler/facts/operations.ts';
+import type { Reading } from '../core/scheduler/facts/reading.ts';
+import { promoted, type Rung, started } from '../core/scheduler/model.ts';
 import type { AgentCall } from '../ports/planner.ts';
 
 type Times = Pick<CrmResource, 'startTimeoutMs' | 'stopTimeoutMs' | 'monitors'>;

@@ -9,9 +9,9 @@ import {
   type CrmQuestion,
   isComplaint,
 } from '../core/node/crm-plan.ts';
-import { noCarrierAttribute } from '../core/policy/facts/carrier.ts';
-import { formerNodeAttribute } from '../core/policy/facts/nodes.ts';
-import { StatusDraft } from '../core/policy/inject/status-draft.ts';
+import { noCarrierAttribute } from '../core/scheduler/facts/carrier.ts';
+import { formerNodeAttribute } from '../core/scheduler/facts/nodes.ts';
+import { StatusDraft } from '../core/scheduler/inject/status-draft.ts';
 import { byPresentNames } from './present-names.ts';
 import { isRole, roleKey } from './things.ts';
 

@@ -3,8 +3,8 @@
  * alone. Only what mandatory orders and groups say; the things are named as the daemon knows them.
  */
 import { infinity } from '../core/cib/values.ts';
-import type { Facts, Group, Primitive, Resource } from '../core/policy/model.ts';
-import { primitivesOf } from '../core/policy/resource-queries.ts';
+import type { Facts, Group, Primitive, Resource } from '../core/scheduler/model.ts';
+import { primitivesOf } from '../core/scheduler/resource-queries.ts';
 import { keyOf, roleKey } from './things.ts';
 
 /** By thing: those that stop before it. */

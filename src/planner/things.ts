@@ -4,8 +4,8 @@
  * instance that has it: it may exist once where the instances run everywhere.
  */
 import { promotedMark } from '../core/config/crm-configuration.ts';
-import type { Clone, Facts, Primitive } from '../core/policy/model.ts';
-import { cloneAround } from '../core/policy/tables.ts';
+import type { Clone, Facts, Primitive } from '../core/scheduler/model.ts';
+import { cloneAround } from '../core/scheduler/tables.ts';
 
 export const roleKey = (key: string): string => `${key}${promotedMark}`;
 

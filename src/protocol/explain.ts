@@ -3,7 +3,7 @@
  * whoever reads a code in JSON has seen no words at all.
  */
 import { type FindingCode, findingCodes, findingText } from '../core/config/finding-texts.ts';
-import { catalogue, type Description, describe, wordsOf } from './catalogue.ts';
+import { catalogue, type Description, describe, wordsOf } from '../messages/catalogue.ts';
 
 export interface Explanation extends Description {
   readonly code: string;

@@ -1,5 +1,5 @@
 /** One failure told in words: what broke, what each node said and did about it, and who served. */
-import { describeLine } from '../protocol/catalogue.ts';
+import { describeLine } from '../messages/catalogue.ts';
 import type { Checker } from '../simulator/checkers/checker.ts';
 import type { World } from '../simulator/world/world.ts';
 import { serves } from './measure.ts';

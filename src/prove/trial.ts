@@ -1,6 +1,6 @@
 /** One life of the user's pair: it comes up, one failure strikes, everything is mended, and what came of it is told. */
 import type { Problem } from '../core/base/result.ts';
-import { describe } from '../protocol/catalogue.ts';
+import { describe } from '../messages/catalogue.ts';
 import { missing } from '../simulator/checkers/l1-recovers.ts';
 import { Faults } from '../simulator/faults/begin.ts';
 import { Draw } from '../simulator/world/draw.ts';

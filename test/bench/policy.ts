@@ -13,7 +13,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command } from 'commander';
 import { parseCib } from '../../src/core/cib/xml.ts';
-import { decide } from '../../src/core/policy/simulate.ts';
+import { decide } from '../../src/core/scheduler/simulate.ts';
 import { policyCib } from './policy-cib.ts';
 import { formatTable, round } from './statistics.ts';
 

@@ -4,9 +4,9 @@ import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { answerInside } from '../../src/cli/pacemaker/answer-inside.ts';
 import { failure, success } from '../../src/core/base/result.ts';
 import { hearQuestions, type ReadCib } from '../../src/planner/script-questions.ts';
-import { answerInside } from '../../src/tools/answer-inside.ts';
 
 const script = join(import.meta.dirname, '../../src/commands/quick.sh');
 const cib = (id: string): string => `<cib crm_feature_set="3.16.1" epoch="1" admin_epoch="0" num_updates="0">

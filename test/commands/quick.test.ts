@@ -5,13 +5,13 @@ import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { pacemakerVersion } from '../../src/cli/pacemaker/commands/command.ts';
 import { readScriptMessage } from '../../src/core/node/script-messages.ts';
 import { createClassicStream, readClassicStream } from '../../src/core/transport/classic-stream.ts';
 import { textOf } from '../../src/core/transport/message.ts';
 import { type AttributeFiles, createAttributeFiles } from '../../src/io/files/attribute-files.ts';
 import { type Fifo, openFifo } from '../../src/io/files/fifo.ts';
 import { OwedAttributes } from '../../src/io/files/owed-attributes.ts';
-import { pacemakerVersion } from '../../src/tools/crm-commands/command.ts';
 
 const script = join(import.meta.dirname, '../../src/commands/quick.sh');
 let folder = '';

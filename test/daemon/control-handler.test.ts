@@ -4,7 +4,7 @@ import type { Caller, VerbCall } from '../../src/daemon/control/control-server.t
 import { createControlHandler } from '../../src/daemon/control-handler.ts';
 import type { Driver } from '../../src/daemon/driver.ts';
 import type { CommandProgress } from '../../src/daemon/requests.ts';
-import { healthy } from '../tools/fixtures.ts';
+import { healthy } from '../cli/fixtures.ts';
 
 const refusal = failure('nothing-to-give', { scope: 'all' }).problem;
 

@@ -9,11 +9,11 @@ import type { Configuration } from '../../src/core/config/configuration.ts';
 import { type HeartbeatServices, runHeartbeatCommand } from '../../src/daemon/command-line.ts';
 import { readHeartbeatOptions } from '../../src/daemon/heartbeat-options.ts';
 import type { ReloadReport } from '../../src/protocol/schemas.ts';
+import { temporaryDirectory } from '../cli/fake-daemon.ts';
+import { healthy, parameters } from '../cli/fixtures.ts';
+import { transcribe } from '../cli/run-command.ts';
 import { parseAdded } from '../core/config/parsing.ts';
 import { expectGolden } from '../golden.ts';
-import { temporaryDirectory } from '../tools/fake-daemon.ts';
-import { healthy, parameters } from '../tools/fixtures.ts';
-import { transcribe } from '../tools/run-command.ts';
 
 const configuration = {
   directory: '/etc/ha.d',

@@ -12,7 +12,7 @@ import { ask } from '../../src/client/connection.ts';
 import type { HeartbeatOptions } from '../../src/daemon/heartbeat-options.ts';
 import { heartbeatServices } from '../../src/daemon/heartbeat-services.ts';
 import { findDaemon } from '../../src/daemon/running-daemon.ts';
-import { temporaryDirectory } from '../tools/fake-daemon.ts';
+import { temporaryDirectory } from '../cli/fake-daemon.ts';
 
 const bin = join(import.meta.dirname, '../../dist/bin');
 

@@ -5,13 +5,13 @@ import { once } from 'node:events';
 import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { openCib } from '../../src/admin/open-cib.ts';
 import type { CibSource } from '../../src/client/cib-source.ts';
 import { storedCib } from '../../src/client/cluster-cib.ts';
 import { ask } from '../../src/client/connection.ts';
 import type { Result } from '../../src/core/base/result.ts';
 import { findDaemon } from '../../src/daemon/running-daemon.ts';
-import { openCib } from '../../src/tools/open-cib.ts';
-import { temporaryDirectory } from '../tools/fake-daemon.ts';
+import { temporaryDirectory } from '../cli/fake-daemon.ts';
 
 const bin = join(import.meta.dirname, '../../dist/bin');
 let directory: string;

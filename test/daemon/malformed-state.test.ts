@@ -20,7 +20,7 @@ import { createDurableFiles } from '../../src/io/files/durable-file.ts';
 import { openFifo } from '../../src/io/files/fifo.ts';
 import { nextGeneration } from '../../src/io/files/node-identity.ts';
 import { createJournal } from '../../src/io/journal/journal.ts';
-import { describe as describeProblem } from '../../src/protocol/catalogue.ts';
+import { describe as describeProblem } from '../../src/messages/catalogue.ts';
 
 type Damage = (path: string) => void;
 

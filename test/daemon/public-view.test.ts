@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { configurationFor, statusFor } from '../../src/daemon/public-view.ts';
 import type { StatusReport } from '../../src/protocol/status.ts';
-import { healthy } from '../tools/fixtures.ts';
+import { healthy } from '../cli/fixtures.ts';
 
 const secret = 'Sekret4711';
 const status: StatusReport = {

@@ -4,7 +4,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { collectReport } from '../../src/daemon/report-archive.ts';
-import { temporaryDirectory } from '../tools/fake-daemon.ts';
+import { temporaryDirectory } from '../cli/fake-daemon.ts';
 
 const secrets = ['0123456789abcdef-key', 'Sekret4711', 'env-Sekret'];
 const webhook = 'https://chat.example.com/hooks/t0ken';

@@ -14,10 +14,10 @@ import { createDriver, type Driver, type DriverPorts, type DurableRecords } from
 import { createEngine } from '../../src/daemon/engine-factory.ts';
 import { createFlightRecorder, type FlightRecorder } from '../../src/daemon/flight-recorder.ts';
 import type { CheckpointContent } from '../../src/io/journal/journal.ts';
+import { describeLine } from '../../src/messages/catalogue.ts';
 import type { HostHello } from '../../src/ports/agents.ts';
 import type { Clock } from '../../src/ports/clock.ts';
 import type { Log } from '../../src/ports/log.ts';
-import { describeLine } from '../../src/protocol/catalogue.ts';
 import { type AgentHostTwin, createAgentHostTwin, type VirtualTime } from '../twins/agent-host-twin.ts';
 import { type Cable, createCable, type Station } from '../twins/network-twin.ts';
 import { createPingTwin } from '../twins/ping-twin.ts';

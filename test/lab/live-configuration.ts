@@ -1,7 +1,8 @@
 /** The configuration of a real node in crm mode, read and changed as tools do it. */
+
+import { openCib } from '../../src/admin/open-cib.ts';
 import type { CibReading, CibSource } from '../../src/client/cib-source.ts';
 import type { Result } from '../../src/core/base/result.ts';
-import { openCib } from '../../src/tools/open-cib.ts';
 import type { Host } from './host.ts';
 
 export type Change = (text: string) => string;

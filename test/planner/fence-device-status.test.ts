@@ -1,6 +1,6 @@
 /** Fence devices are the daemon's, and for people they run like any other resource. */
 import { expect, it } from 'vitest';
-import { simulate } from '../../src/core/policy/simulate.ts';
+import { simulate } from '../../src/core/scheduler/simulate.ts';
 import { Adviser } from '../../src/planner/answer.ts';
 import { ask, cibOf, dummy, environment, node, nowS } from './cluster.ts';
 

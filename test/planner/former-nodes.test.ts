@@ -1,6 +1,6 @@
 /** A node that the CIB still has and ha.cf no longer names. */
 import { expect, it } from 'vitest';
-import { decide } from '../../src/core/policy/simulate.ts';
+import { decide } from '../../src/core/scheduler/simulate.ts';
 import { Adviser } from '../../src/planner/answer.ts';
 import { withNodes } from '../../src/planner/named-nodes.ts';
 import { ask, cibOf, dummy, environment, node, nowS } from './cluster.ts';

@@ -1,9 +1,9 @@
 /** What is being started or stopped is shown as that, and the policy goes on by what it was. */
 import { expect, it } from 'vitest';
+import { type PrimitiveView, primitivesIn, statusView } from '../../src/cli/pacemaker/crm-simulate/status-view.ts';
 import type { CrmNode, CrmPresence } from '../../src/core/node/crm-plan.ts';
-import { readFacts } from '../../src/core/policy/facts/facts.ts';
+import { readFacts } from '../../src/core/scheduler/facts/facts.ts';
 import { Adviser } from '../../src/planner/answer.ts';
-import { type PrimitiveView, primitivesIn, statusView } from '../../src/tools/crm-simulate/status-view.ts';
 import { ask, cibOf, dummy, environment, node, nowS } from './cluster.ts';
 
 const stateful = `<clone id="c"><meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes>

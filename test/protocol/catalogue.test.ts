@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, describe as group, it } from 'vitest';
-import { catalogue, describe, describeLine, wordsOf } from '../../src/protocol/catalogue.ts';
-import { exitCodeTable, problemsReference } from '../../src/protocol/reference.ts';
+import { catalogue, describe, describeLine, wordsOf } from '../../src/messages/catalogue.ts';
+import { exitCodeTable, problemsReference } from '../../src/messages/reference.ts';
 import { expectGolden } from '../golden.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -18,7 +18,7 @@ function sourcesBelow(folder: string): Source[] {
       .filter((name) => name.endsWith('.ts'))
       .map((name) => join(folder, name))
       // Findings of the configuration have words of their own, beside the parsers.
-      .filter((path) => !path.startsWith('src/core/config/') && !path.startsWith('src/protocol/catalogue'))
+      .filter((path) => !path.startsWith('src/core/config/') && !path.startsWith('src/messages'))
       .map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }))
   );
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { catalogue, describeLine, describe as describeProblem } from '../../src/protocol/catalogue.ts';
+import { catalogue, describeLine, describe as describeProblem } from '../../src/messages/catalogue.ts';
 import { explain } from '../../src/protocol/explain.ts';
 
 const problem = { code: 'group-stop-failed', fields: { group: 'IPaddr::10.0.0.1', reason: 'exit code 1' } };

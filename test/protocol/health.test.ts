@@ -1,7 +1,7 @@
 /** One judgement of a pair for monitoring, load balancers and scripts. */
 import { expect, test } from 'vitest';
 import { healthOf } from '../../src/protocol/health.ts';
-import { healthy } from '../tools/fixtures.ts';
+import { healthy } from '../cli/fixtures.ts';
 
 const [group] = healthy.groups;
 const [self, peer] = healthy.nodes;

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { success } from '../../src/core/base/result.ts';
 import { tellGanglia } from '../../src/serve/ganglia.ts';
-import { startFakeDaemon } from '../tools/fake-daemon.ts';
-import { healthy } from '../tools/fixtures.ts';
+import { startFakeDaemon } from '../cli/fake-daemon.ts';
+import { healthy } from '../cli/fixtures.ts';
 
 let directory: string;
 let program: string;

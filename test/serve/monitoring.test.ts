@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { metricFamilies } from '../../src/serve/metrics.ts';
-import { healthy, troubled, watched } from '../tools/fixtures.ts';
+import { healthy, troubled, watched } from '../cli/fixtures.ts';
 
 const folder = join(import.meta.dirname, '../../ha.d/monitoring');
 const families = [healthy, troubled, watched].flatMap((status) => metricFamilies(status, 0.01));

@@ -3,8 +3,8 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { success } from '../../src/core/base/result.ts';
 import type { StatusReport } from '../../src/protocol/status.ts';
 import { type RunningServer, serve } from '../../src/serve/server.ts';
-import { type FakeDaemon, startFakeDaemon } from '../tools/fake-daemon.ts';
-import { healthy } from '../tools/fixtures.ts';
+import { type FakeDaemon, startFakeDaemon } from '../cli/fake-daemon.ts';
+import { healthy } from '../cli/fixtures.ts';
 
 let daemon: FakeDaemon;
 let server: RunningServer;

@@ -22,7 +22,9 @@ describe('layering', () => {
       'src/daemon',
       'src/simulator',
       'src/client',
-      'src/tools',
+      'src/messages',
+      'src/admin',
+      'src/cli',
       'src/bin',
       'resource-agents',
     ]) {
@@ -41,10 +43,10 @@ describe('layering', () => {
     ['src/core/planted.ts', "import type { Log } from '../ports/log.ts';"],
     ['src/core/planted.ts', "import { readFileSync } from 'node:fs';"],
     ['src/core/transport/planted.ts', "export { x } from '../../io/clock.ts';"],
-    ['src/tools/planted.ts', "import { createClock } from '../io/clock.ts';"],
+    ['src/cli/planted.ts', "import { createClock } from '../io/clock.ts';"],
     ['src/client/planted.ts', "const later = import('../daemon/driver.ts');"],
     ['src/daemon/planted.ts', "import { World } from '../simulator/world/world.ts';"],
-    ['src/io/planted.ts', "import { describe } from '../protocol/catalogue.ts';"],
+    ['src/io/planted.ts', "import { describe } from '../messages/catalogue.ts';"],
   ])('notices a planted import in %s: %s', (file, text) => {
     expect(layeringViolations(importsOf(file, text))).toHaveLength(1);
   });

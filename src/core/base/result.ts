@@ -1,6 +1,6 @@
 /**
  * Expected failures are values. A `Problem` carries a stable code and the facts; its words live in one catalogue
- * (`src/protocol/catalogue.ts`), so that the same failure reads the same in the log, on the terminal and in JSON.
+ * (`src/messages/catalogue.ts`), so that the same failure reads the same in the log, on the terminal and in JSON.
  */
 export interface Problem {
   /** Stable, kebab-case, documented in docs/reference/problems.md. */

@@ -4,9 +4,9 @@
  */
 import type { Problem } from '../../core/base/result.ts';
 import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
+import { describe } from '../../messages/catalogue.ts';
 import type { Operation, OperationResult } from '../../ports/agents.ts';
 import type { Alert, ResourceAlert } from '../../protocol/alerts.ts';
-import { describe } from '../../protocol/catalogue.ts';
 import type { DriverJournal, DriverPorts } from '../driver.ts';
 
 /** Answers that are still to come; a node never waits for more. */

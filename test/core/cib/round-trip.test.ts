@@ -9,7 +9,7 @@ import { schema } from '../../../src/core/cib/validation/schema.ts';
 import { readXml } from '../../../src/core/cib/xml/read.ts';
 import { writeXml } from '../../../src/core/cib/xml/write.ts';
 import { parseCib, printCib } from '../../../src/core/cib/xml.ts';
-import { casesFolder, loadCases } from '../../policy/cases.ts';
+import { casesFolder, loadCases } from '../../scheduler/cases.ts';
 import { everything } from './cibs.ts';
 
 /** An element without its place, attributes in alphabetical order: what must be the same before and after. */

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { type CibFinding, hasCibErrors, validateCib } from '../../../src/core/cib/validate.ts';
 import { maxCibFindings } from '../../../src/core/cib/validation/findings.ts';
 import { parseCib, printCib } from '../../../src/core/cib/xml.ts';
-import { cibWords } from '../../../src/protocol/catalogue/cib.ts';
-import { describe as words } from '../../../src/protocol/catalogue.ts';
+import { describe as words } from '../../../src/messages/catalogue.ts';
+import { cibWords } from '../../../src/messages/cib.ts';
 import { expectGolden } from '../../golden.ts';
 import { cibWith, everything, parsed } from './cibs.ts';
 

@@ -12,8 +12,8 @@ import { parseHaCf } from '../../../src/core/config/parse-ha-cf.ts';
 import { parseHaresources } from '../../../src/core/config/parse-haresources.ts';
 import { type HaresourcesCluster, type Imported, importHaresources } from '../../../src/core/migration/import-cib.ts';
 import type { ScriptPlaces } from '../../../src/core/migration/resource.ts';
-import { inject } from '../../../src/core/policy/inject/inject.ts';
-import { simulate } from '../../../src/core/policy/simulate.ts';
+import { inject } from '../../../src/core/scheduler/inject/inject.ts';
+import { simulate } from '../../../src/core/scheduler/simulate.ts';
 
 const nodes = ['node1', 'node2'].map(nodeName);
 const facts = { nodeName: 'node1', directory: '/etc/ha.d', sha256: () => '' };

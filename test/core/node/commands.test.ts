@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeCommand } from '../../../src/core/node/events.ts';
 import { messageOf } from '../../../src/core/transport/message.ts';
-import { wordsOf } from '../../../src/protocol/catalogue.ts';
+import { wordsOf } from '../../../src/messages/catalogue.ts';
 import { answering, emptyHello, inventoryOf, LoneNode, vip } from './lone-node.ts';
 
 const standby: NodeCommand = { verb: 'standby', scope: 'all' };

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { groupKey } from '../../../src/core/base/types.ts';
 import { troublesOf } from '../../../src/core/node/condition.ts';
 import { resourceId } from '../../../src/core/node/groups/resource-lists.ts';
-import { describe as describeProblem } from '../../../src/protocol/catalogue.ts';
+import { describe as describeProblem } from '../../../src/messages/catalogue.ts';
 import { answering, LoneNode, nodeOptions, vip, web } from './lone-node.ts';
 
 const say = (node: LoneNode): string[] =>

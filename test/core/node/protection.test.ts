@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { protectionOf } from '../../../src/core/node/protection.ts';
-import { wordsOf } from '../../../src/protocol/catalogue.ts';
+import { wordsOf } from '../../../src/messages/catalogue.ts';
 import { answering, LoneNode } from './lone-node.ts';
 
 const shutdone = { fields: [{ name: 't', value: 'shutdone' }] };

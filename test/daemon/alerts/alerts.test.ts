@@ -5,13 +5,13 @@ import { type AddressInfo, createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { sendMail, serverOf } from '../../../src/cli/pairbeat/alerts/mail.ts';
+import { callWebhook } from '../../../src/cli/pairbeat/alerts/webhook.ts';
 import type { Problem } from '../../../src/core/base/result.ts';
 import { afterTheStep, createAlerts } from '../../../src/daemon/alerts/alerts.ts';
 import { createHookRunner, type HookRunner, hooksWaitingMax } from '../../../src/io/agent-host/hook-runner.ts';
 import type { HookCall } from '../../../src/ports/agents.ts';
 import type { Alert, Message } from '../../../src/protocol/alerts.ts';
-import { sendMail, serverOf } from '../../../src/tools/alerts/mail.ts';
-import { callWebhook } from '../../../src/tools/alerts/webhook.ts';
 import { parse } from '../../core/config/parsing.ts';
 import { soon } from '../../soon.ts';
 

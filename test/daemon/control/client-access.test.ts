@@ -8,9 +8,9 @@ import { ask } from '../../../src/client/connection.ts';
 import type { ClientAccess } from '../../../src/core/config/client-access.ts';
 import { clientAccess } from '../../../src/daemon/client-access.ts';
 import { peerCredentials } from '../../../src/io/system/peer-credentials.ts';
-import { describe as words } from '../../../src/protocol/catalogue.ts';
+import { describe as words } from '../../../src/messages/catalogue.ts';
 import { exitCodeOf } from '../../../src/protocol/exit-codes.ts';
-import { type FakeDaemon, startFakeDaemon } from '../../tools/fake-daemon.ts';
+import { type FakeDaemon, startFakeDaemon } from '../../cli/fake-daemon.ts';
 
 const daemons: FakeDaemon[] = [];
 afterEach(async () => {

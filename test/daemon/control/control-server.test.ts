@@ -7,7 +7,7 @@ import { ask, connect } from '../../../src/client/connection.ts';
 import { failure, success } from '../../../src/core/base/result.ts';
 import { createControlServer } from '../../../src/daemon/control/control-server.ts';
 import { peerCredentials } from '../../../src/io/system/peer-credentials.ts';
-import { type FakeDaemon, startFakeDaemon, temporaryDirectory } from '../../tools/fake-daemon.ts';
+import { type FakeDaemon, startFakeDaemon, temporaryDirectory } from '../../cli/fake-daemon.ts';
 
 const daemons: FakeDaemon[] = [];
 const sockets: Socket[] = [];

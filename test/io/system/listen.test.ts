@@ -3,7 +3,7 @@ import { chownSync, existsSync, mkdirSync, rmSync, statSync, writeFileSync } fro
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { prepareRunDirectory } from '../../../src/io/system/listen.ts';
-import { temporaryDirectory } from '../../tools/fake-daemon.ts';
+import { temporaryDirectory } from '../../cli/fake-daemon.ts';
 
 it.runIf(process.geteuid?.() === 0)('removes what another user left there, and keeps what is ours', () => {
   const directory = temporaryDirectory();

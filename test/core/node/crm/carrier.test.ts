@@ -1,8 +1,8 @@
 /** A lost carrier in crm mode, with two node machines and the real planner. */
 import { describe, expect, it } from 'vitest';
 import { situationNow } from '../../../../src/core/node/crm/question.ts';
-import { explain } from '../../../../src/core/policy/explain/explain.ts';
-import { decide } from '../../../../src/core/policy/simulate.ts';
+import { explain } from '../../../../src/core/scheduler/explain/explain.ts';
+import { decide } from '../../../../src/core/scheduler/simulate.ts';
 import { Adviser } from '../../../../src/planner/answer.ts';
 import { cibOf, dummy, environment, nowS } from '../../../planner/cluster.ts';
 import { type Name, Pair } from './pair.ts';

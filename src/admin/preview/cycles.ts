@@ -1,0 +1,29 @@
+/** Orders that contradict one another, in words: the steps of each circle, and which constraint to take out. */
+import type { Decision, Step } from '../../core/scheduler/model.ts';
+
+export interface Circle {
+  readonly actions: readonly string[];
+  /** The last of the configured orders that close the circle. */
+  readonly dropConstraint?: string;
+}
+
+export function circlesIn({ cycles, needs }: Decision): Circle[] {
+  return cycles.map((steps) => {
+    const members = new Set(steps);
+    const closing = needs.filter(
+      ({ step, others, why }) =>
+        why.rule === 'order' && why.by !== undefined && members.has(step) && others.some((other) => members.has(other)),
+    );
+    const last = closing.at(-1)?.why.by;
+    return { actions: steps.map(nameOf), ...(last === undefined ? {} : { dropConstraint: last }) };
+  });
+}
+
+/** `web_start_0` */
+export function keyOf({ key, task, resource, intervalMs }: Step): string {
+  return task === 'mark' || resource === undefined ? key : `${resource.id}_${task}_${intervalMs}`;
+}
+
+function nameOf(step: Step): string {
+  return step.task === 'mark' || step.node === undefined ? keyOf(step) : `${keyOf(step)} on ${step.node.name}`;
+}

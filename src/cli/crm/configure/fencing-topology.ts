@@ -1,0 +1,83 @@
+/** `fencing_topology`: which devices switch a node off, one level after the other. */
+import type { Attributes, RawElement } from '../../../core/cib/model.ts';
+import type { Cursor, Remark } from './cursor.ts';
+import type { Draft } from './draft.ts';
+import { element } from './elements.ts';
+import { next, type Style } from './sets.ts';
+
+export function changeFencingTopology(draft: Draft, cursor: Cursor, remarks: Remark[]): void {
+  const nodes = draft.in('nodes').map(({ attributes }) => attributes['uname'] ?? '');
+  const levels = readFencingTopology(cursor, nodes);
+  draft.change('fencing-topology', levels);
+  for (const device of new Set(levels.flatMap(({ attributes }) => (attributes['devices'] ?? '').split(',')))) {
+    const found = draft.find(device);
+    if (found === undefined) remarks.push({ level: 'WARNING', text: `fencing_topology: ${device} does not exist` });
+    else if (found.attributes['class'] !== 'stonith')
+      remarks.push({ level: 'WARNING', text: `fencing_topology: ${device} not a stonith resource` });
+  }
+}
+
+/** Devices without a target are for every node. */
+function readFencingTopology(cursor: Cursor, nodes: readonly string[]): RawElement[] {
+  cursor.needs(1);
+  const levels: RawElement[] = [];
+  let target: Record<string, string> | undefined;
+  /** Devices so far by target; those of one attribute count on, whatever its value. */
+  const counts = new Map<string, number>();
+  const shared: string[] = [];
+  for (;;) {
+    cursor.expect('<fence device>', '<node>:', 'attr:', 'pattern:');
+    if (cursor.isAtEnd) break;
+    const word = cursor.take('fence device');
+    const named = targetOf(word);
+    if (named !== undefined) {
+      target = named;
+    } else if (target === undefined) shared.push(word);
+    else {
+      const [[key, value]] = Object.entries(target) as [[string, string]];
+      const index = (counts.get(`${key} ${value}`) ?? 0) + 1;
+      counts.set(`${key} ${value}`, index);
+      levels.push(element('fencing-level', { ...target, index: String(index), devices: word }));
+    }
+  }
+  const everywhere = nodes.flatMap((node) =>
+    shared.map((devices, at) => element('fencing-level', { target: node, index: String(at + 1), devices })),
+  );
+  return [...everywhere, ...levels];
+}
+
+function targetOf(word: string): Record<string, string> | undefined {
+  const attribute = /^attr:([^=]+)=(.+)$/.exec(word);
+  if (attribute !== null) return { 'target-attribute': attribute[1]!, 'target-value': attribute[2]! };
+  if (word.startsWith('pattern:')) return { 'target-pattern': word.slice('pattern:'.length) };
+  return word.endsWith(':') ? { target: word.slice(0, -1) } : undefined;
+}
+
+export function fencingTopologyText(
+  draft: Draft,
+  { nodes }: Style,
+  { selected }: { readonly selected?: readonly RawElement[] | undefined },
+): readonly string[] {
+  const levels = draft.in('fencing-topology').filter(({ name }) => name === 'fencing-level');
+  if (levels.length === 0 || (selected !== undefined && !levels.some((level) => selected.includes(level)))) return [];
+  const byTarget = new Map<string, string[]>();
+  for (const { attributes } of levels) {
+    const target = targetText(attributes);
+    byTarget.set(target, [...(byTarget.get(target) ?? []), attributes['devices'] ?? '']);
+  }
+  const lines = [...byTarget.values()].map((devices) => devices.join(' '));
+  const isForAll =
+    nodes.length > 0 &&
+    byTarget.size === nodes.length &&
+    nodes.every((node) => byTarget.has(`${node}:`)) &&
+    new Set(lines).size === 1;
+  if (isForAll) return [`fencing_topology ${lines[0]}`];
+  return [`fencing_topology${[...byTarget.keys()].map((target, at) => `${next}${target} ${lines[at]}`).join('')}`];
+}
+
+function targetText(attributes: Attributes): string {
+  if (attributes['target-attribute'] !== undefined)
+    return `attr:${attributes['target-attribute']}=${attributes['target-value']}`;
+  const pattern = attributes['target-pattern'];
+  return pattern === undefined ? `${attributes['target']}:` : `pattern:${pattern}`;
+}

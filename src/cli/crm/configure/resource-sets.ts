@@ -1,0 +1,156 @@
+/** The resources in a constraint: two of them, or sets in all their brackets. */
+import type { Attributes, RawElement } from '../../../core/cib/model.ts';
+import type { Cursor } from './cursor.ts';
+import { element, idOf, isId } from './elements.ts';
+
+/** How a resource can be meant in a constraint: the word behind its colon. */
+type Detail = 'role' | 'action';
+
+const words: Readonly<Record<Detail, readonly string[]>> = {
+  role: ['Started', 'Stopped', 'Master', 'Slave', 'Promoted', 'Unpromoted'],
+  action: ['start', 'stop', 'promote', 'demote'],
+};
+
+interface Item {
+  readonly id: string;
+  readonly detail: string | undefined;
+}
+
+interface OpenSet {
+  readonly attributes: Record<string, string>;
+  readonly items: Item[];
+  readonly bracket: string;
+}
+
+/** Plain resources, `( )` in any order, `[ ]` one of them is enough. Another role or action begins another set. */
+export function readSets(cursor: Cursor, detail: Detail): RawElement[] {
+  const sets: RawElement[] = [];
+  let open: OpenSet | undefined;
+  const close = (): void => {
+    if (open === undefined) return;
+    if (open.items.length === 0) cursor.fail('Empty resource set');
+    sets.push(...setsFrom(open, detail));
+    open = undefined;
+  };
+  for (;;) {
+    cursor.expect('<resource>', ...(open === undefined || open.bracket === '' ? ['(', '['] : []));
+    if (cursor.isAtEnd || cursor.ahead === '}') break;
+    const word = cursor.ahead;
+    if (word === '(' || word === '[') {
+      if (open !== undefined && open.bracket !== '') cursor.fail('Cannot nest resource sets');
+      close();
+      cursor.take('set');
+      const attributes = word === '(' ? { sequential: 'false' } : { sequential: 'false', 'require-all': 'false' };
+      open = { attributes, items: [], bracket: word };
+    } else if (word === ')' || word === ']') {
+      const isFirst = sets.length === 0 && open === undefined;
+      if (open === undefined || open.bracket === '')
+        cursor.fail(isFirst ? 'Empty resource set' : 'Unmatched closing bracket');
+      if ((open!.bracket === '(') !== (word === ')')) cursor.fail('Mismatched closing bracket');
+      if (open!.items.length === 0) cursor.fail('Empty resource set');
+      cursor.take('set');
+      close();
+    } else {
+      const option = /^(sequential|require-all)=(true|false|yes|no)$/.exec(word);
+      if (option !== null) {
+        if (open === undefined) cursor.fail('Expected resource');
+        // What is so anyway is not written.
+        if (option[2] === 'true' || option[2] === 'yes') delete open!.attributes[option[1]!];
+        else open!.attributes[option[1]!] = 'false';
+        cursor.take('option');
+      } else if (word.includes('=') || (hasSome(sets, open) && !isItem(word))) break;
+      else {
+        open ??= { attributes: {}, items: [], bracket: '' };
+        open.items.push(readItem(cursor, detail));
+      }
+    }
+  }
+  if (open !== undefined && open.bracket !== '')
+    cursor.refuse('Unmatched opening bracket', open.bracket === '(' ? ')' : ']');
+  close();
+  if (sets.length === 0) cursor.fail(`Expected <rsc>[:<${detail}>] <rsc>[:<${detail}>] | resource_sets`);
+  return sets;
+}
+
+const isItem = (word: string): boolean => isId(/^[^:]*/.exec(word)?.[0] ?? '');
+const hasSome = (sets: readonly RawElement[], open: OpenSet | undefined): boolean =>
+  sets.length > 0 || (open !== undefined && open.items.length > 0);
+
+/** What may stand behind the resources has been taken. */
+export function endSets(cursor: Cursor): void {
+  if (cursor.ahead.includes('=')) cursor.fail('Unknown attribute');
+  cursor.end();
+}
+
+function setsFrom({ attributes, items }: OpenSet, detail: Detail): RawElement[] {
+  const runs: Item[][] = [];
+  for (const item of items) {
+    const run = runs.at(-1);
+    if (run === undefined || run[0]!.detail !== item.detail) runs.push([item]);
+    else run.push(item);
+  }
+  return runs.map((run) =>
+    element(
+      'resource_set',
+      { ...attributes, [detail]: run[0]!.detail },
+      run.map(({ id }) => element('resource_ref', { id })),
+    ),
+  );
+}
+
+function readItem(cursor: Cursor, detail: Detail): Item {
+  const [, id, word] = /^([^:]+)(?::(.+))?$/.exec(cursor.take('resource', '<resource>')) ?? [];
+  if (id === undefined || !isId(id)) cursor.refuse('Expected resource', '<resource>');
+  if (word === undefined) return { id: id!, detail: undefined };
+  const known = words[detail].find((each) => each.toLowerCase() === word.toLowerCase());
+  if (known === undefined)
+    cursor.refuse(`Invalid ${detail} '${word}' for '${id}'`, ...words[detail].map((each) => `${id}:${each}`));
+  return { id: id!, detail: known };
+}
+
+/** Two plain resources are a pair, anything else sets. */
+export function pairIn(sets: readonly RawElement[]): readonly [Item, Item] | undefined {
+  const detailOf = ({ attributes }: RawElement) => attributes['role'] ?? attributes['action'];
+  const isPlain = sets.every(({ attributes }) => Object.keys(attributes).every((name) => /^(role|action)$/.test(name)));
+  const items = sets.flatMap((set) =>
+    set.children.map(({ attributes }) => ({ id: attributes['id']!, detail: detailOf(set) })),
+  );
+  return isPlain && items.length === 2 ? [items[0]!, items[1]!] : undefined;
+}
+
+export const withDetail = (id = '', detail?: string): string => (detail === undefined ? id : `${id}:${detail}`);
+
+export const pairText = (attributes: Attributes, names: readonly string[], detail: Detail): string =>
+  names.map((name) => withDetail(attributes[name], attributes[`${name}-${detail}`])).join(' ');
+
+export function resourceSetsText(children: readonly RawElement[], detail: Detail): string {
+  return children
+    .filter(({ name }) => name === 'resource_set')
+    .map(({ attributes, children: references }) => {
+      const items = references.map((reference) => withDetail(idOf(reference), attributes[detail])).join(' ');
+      const isUnordered = attributes['sequential'] === 'false';
+      if (attributes['require-all'] === 'false') return `[ ${items}${isUnordered ? '' : ' sequential=true'} ]`;
+      return isUnordered ? `( ${items} )` : items;
+    })
+    .join(' ');
+}
+
+/** Says that two resources are sets all the same. */
+const setMark = '_rsc_set_';
+export const takesSetMark = (cursor: Cursor): boolean => cursor.match(/^_rsc_set_$/i) !== undefined;
+
+/** Undefined for what would be read back as something else: one resource alone, and plain sets that would become one. */
+export function severalText(children: readonly RawElement[], detail: Detail): string | undefined {
+  const sets = children.filter(({ name }) => name === 'resource_set');
+  const isPlain = ({ attributes }: RawElement): boolean => !('sequential' in attributes || 'require-all' in attributes);
+  const merge = sets.some((set, at) => {
+    const before = sets[at - 1];
+    return (
+      before !== undefined && isPlain(set) && isPlain(before) && set.attributes[detail] === before.attributes[detail]
+    );
+  });
+  const count = sets.flatMap((set) => set.children).length;
+  if (merge || count < 2) return undefined;
+  const looksLikePair = count === 2 && (sets.length === 2 || isPlain(sets[0]!));
+  return `${looksLikePair ? `${setMark} ` : ''}${resourceSetsText(sets, detail)}`;
+}

@@ -1,0 +1,156 @@
+/** `show`: the configuration as the statements that make it, in the order in which people read it. */
+import type { RawElement } from '../../../core/cib/model.ts';
+import { writeXml } from '../../../core/cib/xml/write.ts';
+import { type Cursor, Misread } from './cursor.ts';
+import type { Draft } from './draft.ts';
+import { essenceText, idOf } from './elements.ts';
+import { settingsOf } from './properties.ts';
+import { isSaidBy } from './sayable.ts';
+import type { Style } from './sets.ts';
+import { type Statement, statementNamed, statements } from './statements.ts';
+import { xmlText } from './xml-statement.ts';
+
+interface Subject {
+  readonly draft: Draft;
+  readonly committed: RawElement;
+  readonly isSorted: boolean;
+}
+
+export function showText({ draft, committed, isSorted }: Subject, cursor: Cursor): string {
+  const isXml = cursor.takes('xml') !== undefined;
+  const reveal = cursor.takes('--reveal') !== undefined;
+  if (isXml && cursor.isAtEnd) return writeXml(draft.root);
+  if (cursor.isAtEnd && !cursor.isOpen) return configurationText(draft, { reveal, isSorted });
+  const { selected, hides } = selection(draft, committed, cursor);
+  if (isXml) return (selected ?? []).map((object) => writeXml(object)).join('');
+  return configurationText(draft, { selected, reveal, hides, isSorted });
+}
+
+/** `*` and `?` as in file names. */
+const globOf = (text: string): RegExp =>
+  new RegExp(
+    `^${text
+      .replace(/[^\w*?]/g, '\\$&')
+      .replaceAll('*', '.*')
+      .replaceAll('?', '.')}$`,
+  );
+
+/** Its levels have no name that anybody uses. */
+const topology = 'fencing_topology';
+
+const filters: Readonly<Record<string, (draft: Draft, wanted: string) => readonly RawElement[]>> = {
+  type: (draft, wanted) => {
+    const statement = statementNamed(wanted);
+    const names = statement !== undefined && 'elements' in statement ? statement.elements : [wanted];
+    const place = wanted === topology ? 'fencing-topology' : settingsOf(wanted);
+    return place === undefined ? draft.objects().filter(({ name }) => names.includes(name)) : draft.in(place);
+  },
+  tag: (draft, wanted) => {
+    const tagged = draft.in('tags').find((tag) => idOf(tag) === wanted)?.children ?? [];
+    return tagged.flatMap((reference) => draft.find(idOf(reference)) ?? []);
+  },
+  related: (draft, wanted) => draft.objects().filter((object) => idOf(object) === wanted || refersTo(object, wanted)),
+};
+
+/** Filters one behind the other add up; with `and` between them they narrow down. */
+function selection(draft: Draft, committed: RawElement, cursor: Cursor): Pick<ShowOptions, 'selected' | 'hides'> {
+  let found: readonly RawElement[] | undefined;
+  const hides: RegExp[] = [];
+  const words = ['changed', '<object>', ...Object.keys(filters).map((filter) => `${filter}:`), 'obscure:'];
+  for (cursor.expect(...words); !cursor.isAtEnd; cursor.expect(...words)) {
+    // It chooses nothing: parameters of these names get stars.
+    const obscured = cursor.match(/^obscure:(.+)$/)?.[1];
+    if (obscured !== undefined) {
+      hides.push(globOf(obscured));
+      continue;
+    }
+    const isNarrowed = cursor.takes('and') !== undefined;
+    const chosen = chosenBy(draft, committed, cursor.take('id', ...words));
+    found =
+      isNarrowed && found !== undefined
+        ? found.filter((object) => chosen.includes(object))
+        : [...new Set([...(found ?? []), ...chosen])];
+  }
+  return { selected: found, hides };
+}
+
+function chosenBy(draft: Draft, committed: RawElement, word: string): readonly RawElement[] {
+  if (word === 'changed') return changedObjects(draft, committed);
+  const [kind = '', ...rest] = word.split(':');
+  const filter = rest.length === 0 ? undefined : filters[kind];
+  if (filter !== undefined) return filter(draft, rest.join(':'));
+  if (word === topology) return draft.in('fencing-topology');
+  if (/[*?]/.test(word)) {
+    const pattern = globOf(word);
+    const found = [...draft.objects(), ...draft.settings()].filter((each) =>
+      [idOf(each), each.attributes['uname'] ?? ''].some((name) => pattern.test(name)),
+    );
+    if (found.length > 0) return found;
+  }
+  const object = draft.find(word) ?? draft.settings().find((set) => idOf(set) === word);
+  if (object === undefined) throw new Misread(`object ${word} does not exist`);
+  return [object];
+}
+
+function changedObjects(draft: Draft, committed: RawElement): readonly RawElement[] {
+  const before = essenceText(committed);
+  return draft.objects().filter((object) => !before.includes(essenceText(object)));
+}
+
+const refersTo = ({ attributes, children }: RawElement, id: string): boolean =>
+  Object.values(attributes).includes(id) || children.some((child) => refersTo(child, id));
+
+export interface ShowOptions {
+  /** All of them without it. */
+  readonly selected?: readonly RawElement[] | undefined;
+  /** Passwords too. */
+  readonly reveal?: boolean;
+  /** Values of parameters that nobody is to see besides. */
+  readonly hides?: readonly RegExp[] | undefined;
+  /** It is to be read back where nothing of it is known: ids are said where something refers to them. */
+  readonly isWhole?: boolean;
+  /** By name, or as they stand in the document. */
+  readonly isSorted?: boolean;
+}
+
+export function configurationText(
+  draft: Draft,
+  { selected, reveal = false, hides = [], isWhole = false, isSorted = true }: ShowOptions = {},
+): string {
+  const style: Style = {
+    reveal,
+    hides,
+    references: referencesIn(draft.root, isWhole),
+    nodes: draft.in('nodes').map(({ attributes }) => attributes['uname'] ?? ''),
+  };
+  const objects = selected ?? draft.objects();
+  const texts = statements.flatMap((statement) => {
+    if ('change' in statement) return statement.texts(draft, style, { keyword: statement.keyword, selected });
+    const own = objects.filter(({ name }) => statement.elements.includes(name));
+    return (isSorted ? own.sort((one, other) => compare(sortKey(one), sortKey(other))) : own).map((object) =>
+      objectText(statement, object, style),
+    );
+  });
+  return texts.map((text) => `${text}\n`).join('');
+}
+
+/** Comments are above what they belong to. */
+function objectText(statement: Statement, object: RawElement, style: Style): string {
+  const comments = object.children.filter(({ name }) => name === '#comment').map(({ text = '' }) => `${text}\n`);
+  const children = object.children.filter(({ name }) => name !== '#comment');
+  const bare = { ...object, children };
+  const whole = statement.text(bare, { ...style, reveal: true, hides: [] });
+  const isSaid = whole !== undefined && isSaidBy(statement, bare, whole);
+  const said = isSaid ? `${statement.keyword} ${statement.text(bare, style)}` : xmlText(bare);
+  return `${comments.join('')}${said}`;
+}
+
+const sortKey = ({ name, attributes }: RawElement): string =>
+  (name === 'node' ? attributes['uname'] : attributes['id']) ?? '';
+const compare = (one: string, other: string): number => (one < other ? -1 : Number(one > other));
+
+/** Ids of parts that others stand for; those of rules alone unless all are wanted. */
+function referencesIn({ name, attributes, children }: RawElement, all: boolean): ReadonlySet<string> {
+  const own = attributes['id-ref'] === undefined || !(all || name === 'rule') ? [] : [attributes['id-ref']];
+  return new Set([...own, ...children.flatMap((child) => [...referencesIn(child, all)])]);
+}

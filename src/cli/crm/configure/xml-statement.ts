@@ -1,0 +1,70 @@
+/** `xml <...>`: an object that no statement can say. */
+import type { RawElement } from '../../../core/cib/model.ts';
+import { validateCib } from '../../../core/cib/validate.ts';
+import { parseCib } from '../../../core/cib/xml.ts';
+import { describe } from '../../../messages/catalogue.ts';
+import { Misread } from './cursor.ts';
+import { isSection, sectionOf } from './draft.ts';
+import { essenceText } from './elements.ts';
+
+/** @param former - what was in force already is taken as it is. */
+export function readXmlStatement(line: string, former?: RawElement): RawElement {
+  const text = line.replace(/^\s*xml\s+/i, '').trim();
+  const name = /^<([\w-]+)/.exec(text)?.[1] ?? '';
+  const isWhole = isSection(name);
+  const wanted = isWhole ? name : sectionOf(name);
+  const sections = [...new Set(['crm_config', 'nodes', 'resources', 'constraints', wanted])];
+  const inside = sections.map((section) =>
+    section === wanted && isWhole ? text : `<${section}>${section === wanted ? text : ''}</${section}>`,
+  );
+  const parsed = parseCib(`<cib><configuration>${inside.join('')}</configuration></cib>`);
+  const word = { text, at: line.indexOf(text), length: text.length };
+  if (!parsed.ok)
+    throw new Misread(`syntax in xml: ${String(parsed.problem.fields['fault'] ?? 'this is no element')}`, word);
+  const configuration = parsed.value.positions.root.children[0];
+  const section = configuration?.children.find((each) => each.name === wanted);
+  const object = isWhole ? section : section?.children[0];
+  if (object === undefined) throw new Misread('syntax in xml: Expected an element', word);
+  if (former !== undefined && essenceText(former).includes(essenceText(object))) return object;
+  const fault = validateCib(parsed.value.cib).find(
+    ({ code, severity }) => severity === 'error' && !isAboutOthers.test(code),
+  );
+  if (fault !== undefined) throw new Misread(`syntax in xml: ${describe(fault).what}`, word);
+  return object;
+}
+
+/** What an object refers to is somewhere else. */
+const isAboutOthers = /reference|no-such/;
+
+/** Written over several lines, as `show` prints it. */
+export function xmlText(element: RawElement): string {
+  const lines: string[] = [];
+  const add = ({ name, attributes, children, text = '' }: RawElement, depth: number): void => {
+    const given = Object.entries(attributes).map(([key, value]) => ` ${key}="${escaped(value)}"`);
+    const pad = '  '.repeat(depth);
+    if (name === '#comment') {
+      lines.push(`${pad}<!--${text}-->`);
+      return;
+    }
+    if (children.length === 0) {
+      lines.push(`${pad}<${name}${given.join('')}/>`);
+      return;
+    }
+    lines.push(`${pad}<${name}${given.join('')}>`);
+    for (const child of children) add(child, depth + 1);
+    lines.push(`${pad}</${name}>`);
+  };
+  add(element, 0);
+  return `xml ${lines.join(' \\\n')}`;
+}
+
+const entities: Readonly<Record<string, string>> = {
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+  '"': '&quot;',
+  '\n': '&#10;',
+  '\t': '&#9;',
+  '\r': '&#13;',
+};
+const escaped = (text: string): string => text.replace(/[&<>"\n\t\r]/g, (character) => entities[character]!);

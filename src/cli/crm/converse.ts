@@ -1,0 +1,134 @@
+/** Somebody sits at a terminal: a prompt for each level, history, completion, and a Ctrl-C that loses nothing. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { createInterface, type Interface } from 'node:readline';
+import { exitCodes } from '../../protocol/exit-codes.ts';
+import { completionsFor } from './complete.ts';
+import type { Surroundings } from './desk/surroundings.ts';
+import type { Shell } from './shell.ts';
+
+const historyMost = 1000;
+
+export async function converse(shell: Shell): Promise<number> {
+  const { desk } = shell;
+  const { around } = desk;
+  const historyFile = historyIn(around);
+  const lines = createInterface({
+    input: around.input,
+    output: around.output,
+    history: historyFrom(historyFile),
+    historySize: historyMost,
+    removeHistoryDuplicates: true,
+    completer: (line: string, done: (error: Error | null, result: [string[], string]) => void) => {
+      const begun = /(\S*)$/.exec(line)?.[1] ?? '';
+      // A single word is finished with a blank, unless its value is to come.
+      completionsFor(desk, shell.level, line).then(
+        (words) => done(null, [words.length === 1 && !/[=:]$/.test(words[0]!) ? [`${words[0]} `] : [...words], begun]),
+        () => done(null, [[], begun]),
+      );
+    },
+  });
+  /** While a question is open: gives no answer, which changes nothing. */
+  let leaveOpen: (() => void) | undefined;
+  desk.question = (text) =>
+    new Promise((resolve) => {
+      const unanswered = new AbortController();
+      const finish = (answer: string): void => {
+        leaveOpen = undefined;
+        resolve(answer);
+      };
+      leaveOpen = () => {
+        unanswered.abort();
+        around.output.write('^C\n');
+        finish('');
+      };
+      lines.question(text, { signal: unanswered.signal }, finish);
+    });
+  let isBusy = false;
+  /** Lines that end with a backslash, until one does not. */
+  let continued = '';
+  const open = (): void => {
+    lines.setPrompt(shell.prompt);
+    lines.prompt();
+  };
+  lines.on('SIGINT', () => {
+    if (leaveOpen !== undefined) leaveOpen();
+    else if (isBusy) around.interrupt();
+    else {
+      // What was typed goes, the draft stays.
+      around.output.write('^C\n');
+      continued = '';
+      clearLine(lines);
+      open();
+    }
+  });
+  lines.on('history', (history) => saveHistory(historyFile, history));
+  open();
+  for await (const line of lines) {
+    if (/(^|[^\\])\\\s*$/.test(line)) {
+      continued += line.replace(/\\\s*$/, ' ');
+      lines.setPrompt('> ');
+      lines.prompt();
+      continue;
+    }
+    isBusy = true;
+    await shell.run(continued + line);
+    isBusy = false;
+    continued = '';
+    if (shell.isOver && (await mayLeave(shell))) break;
+    open();
+  }
+  if (!shell.isOver) around.output.write('\n');
+  lines.close();
+  if (desk.work?.bench.session.isChanged)
+    around.terminal.error('Nothing was committed since the last "commit": these changes are gone.\n');
+  return exitCodes.ok;
+}
+
+/** Leaves with the draft committed or given up, as the person says; anything else stays here. */
+async function mayLeave(shell: Shell): Promise<boolean> {
+  const { desk } = shell;
+  if (desk.work?.bench.session.isChanged !== true) return true;
+  const answer =
+    (await desk.question?.('There are changes that are not committed. Commit them? [y]es, [n]o, [c]ancel: ')) ?? 'n';
+  if (/^n/i.test(answer)) {
+    desk.work = undefined;
+    return true;
+  }
+  if (/^y/i.test(answer) && (await shell.run('configure commit')) === exitCodes.ok) return true;
+  shell.isOver = false;
+  return false;
+}
+
+function clearLine(lines: Interface): void {
+  lines.write(null, { ctrl: true, name: 'e' });
+  lines.write(null, { ctrl: true, name: 'u' });
+}
+
+function historyIn({ terminal: { environment } }: Surroundings): string {
+  const state = environment['XDG_STATE_HOME'] || join(environment['HOME'] || '/root', '.local', 'state');
+  return join(state, 'pairbeat', 'crm-history');
+}
+
+/** Newest first, as readline has it. */
+function historyFrom(file: string): string[] {
+  try {
+    return readFileSync(file, 'utf8')
+      .split('\n')
+      .filter((line) => line !== '');
+  } catch {
+    return [];
+  }
+}
+
+const secret = /passw|secret/i;
+
+/** Without lines that name a password. A home that cannot be written has no history. */
+function saveHistory(file: string, history: readonly string[]): void {
+  try {
+    mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
+    writeFileSync(file, history.filter((line) => !secret.test(line)).join('\n'), { mode: 0o600 });
+  } catch {
+    // It is a convenience.
+  }
+}

@@ -1,0 +1,185 @@
+/**
+ * What the shell works on: the configuration of the running cluster, a file, or a shadow of either. Commands read it here and
+ * commit here, so that each change is shown before, can be tried without effect, and can be undone.
+ */
+import type { CibReading, CibSource } from '../../../client/cib-source.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
+import type { Cib, RawElement } from '../../../core/cib/model.ts';
+import { writeXml } from '../../../core/cib/xml/write.ts';
+import { cibToTree, parseCib } from '../../../core/cib/xml.ts';
+import { nearestWord } from '../../../core/config/nearest.ts';
+import { pause } from '../../common/pause.ts';
+import type { Remark } from '../configure/cursor.ts';
+import { inOrderOf } from '../configure/in-order-of.ts';
+import { Workbench } from '../configure/workbench.ts';
+import { leaveNames, namesOf } from './names-file.ts';
+import type { Preferences } from './preferences.ts';
+import type { Surroundings } from './surroundings.ts';
+import { UndoShelf } from './undo-shelf.ts';
+
+export interface Reading {
+  readonly cib: Cib;
+  /** The same as it was written: attributes in their order. */
+  readonly root: RawElement;
+  readonly text: string;
+  readonly base: string;
+  /** It is there for now, and goes again unless somebody confirms it. */
+  readonly pending?: CibReading['pending'];
+}
+
+export interface Committed {
+  readonly version: string;
+  readonly notice?: string;
+  readonly isHeldUp?: true;
+  /** What has changed, in lines for a person. */
+  readonly difference: readonly string[];
+}
+
+export interface CommitOptions {
+  /** Of who may take it back by itself. */
+  readonly token?: string | undefined;
+  /** The cluster takes it back after so long unless somebody confirms it. */
+  readonly confirmWithinMs?: number | undefined;
+  /** It is taken back by the same command: no step for "undo". */
+  readonly isPassing?: boolean;
+  /** The document as it was written; otherwise it follows the one before. */
+  readonly root?: RawElement;
+}
+
+export interface DeskOptions {
+  /** `-c`, `CIB_file` or nothing: the cluster. */
+  readonly file: string | undefined;
+  readonly json: boolean;
+  readonly dryRun: boolean;
+  /** Commits what is objected to, and asks nothing. */
+  readonly force: boolean;
+  /** Waits until the cluster has done what follows from a change. */
+  readonly wait: boolean;
+  readonly preferences: Preferences;
+}
+
+const startingMs = 10_000;
+const pollMs = 250;
+
+export class Desk {
+  readonly around: Surroundings;
+  readonly options: DeskOptions;
+  /** The name of the shadow in use. */
+  shadow: string | undefined;
+  /** The draft of "configure", from its first line to the next commit or refresh. */
+  work: { readonly reading: Reading; readonly bench: Workbench } | undefined;
+  /** Undefined where nobody is there who could answer. */
+  question: ((text: string) => Promise<string>) | undefined;
+  /** Present while one statement is a whole session: the commit behind it gives the one answer that a program reads. */
+  unsaid: Remark[] | undefined;
+  /** What "cibstatus" has made up. */
+  situation: Cib | undefined;
+  readonly #undo: UndoShelf;
+  #source: CibSource | undefined;
+  #sourceOf: string | undefined;
+  #lastRead: Cib | undefined;
+
+  constructor(around: Surroundings, options: DeskOptions) {
+    this.around = around;
+    this.options = options;
+    this.#undo = new UndoShelf(around);
+  }
+
+  get undo(): UndoShelf {
+    return this.#undo;
+  }
+
+  /** What a misspelt name was perhaps to be. @param kind - node, resource or object. */
+  nearestName(kind: string, written: string): string | undefined {
+    const names = this.#lastRead === undefined ? [] : namesOf(this.#lastRead.configuration);
+    const wanted = kind === 'object' ? 'id' : kind;
+    return nearestWord(
+      written,
+      names.flatMap(([each, name]) => (each === wanted ? name : [])),
+    );
+  }
+
+  async source(): Promise<Result<CibSource>> {
+    const file = this.shadow === undefined ? this.options.file : shadowPath(this.around, this.shadow);
+    if (this.#source !== undefined && this.#sourceOf === file) return success(this.#source);
+    const opened = await this.around.openCib(file);
+    if (opened.ok) {
+      this.#source = opened.value;
+      this.#sourceOf = file;
+    }
+    return opened;
+  }
+
+  async read(): Promise<Result<Reading>> {
+    const reading = await this.#readText();
+    const read = reading.ok ? this.parse(reading.value.text, reading.value.base) : reading;
+    if (!reading.ok || !read.ok) return read;
+    leaveNames(this.around, read.value.cib);
+    this.#lastRead = read.value.cib;
+    const { pending } = reading.value;
+    return pending === undefined ? read : success({ ...read.value, pending });
+  }
+
+  /** A cluster that is just starting has its configuration already, and tells nobody of it yet. */
+  async #readText(): Promise<Result<CibReading>> {
+    const endMs = Date.now() + startingMs;
+    for (;;) {
+      const source = await this.source();
+      const reading = source.ok ? await source.value.read() : source;
+      const { interrupted } = this.around.terminal;
+      const isStarting = !reading.ok && reading.problem.code === 'configuration-locked';
+      if (!isStarting || interrupted.aborted || Date.now() >= endMs) return reading;
+      this.#source = undefined;
+      await pause(pollMs, interrupted);
+    }
+  }
+
+  parse(text: string, base = ''): Result<Reading> {
+    const parsed = parseCib(text);
+    return parsed.ok ? success({ cib: parsed.value.cib, root: parsed.value.positions.root, text, base }) : parsed;
+  }
+
+  async workbench(): Promise<Result<Workbench>> {
+    // Somebody at the prompt may have opened it long ago: until he changes something it is as things are now.
+    const isIdle = this.question !== undefined && this.work?.bench.session.isChanged === false;
+    if (this.work !== undefined && !isIdle) return success(this.work.bench);
+    const reading = await this.read();
+    if (!reading.ok) return reading;
+    this.work = { reading: reading.value, bench: new Workbench(reading.value.root) };
+    return success(this.work.bench);
+  }
+
+  /** All of it or nothing. With `--dry-run` nothing, and the same answer. */
+  async commit(
+    before: Reading,
+    after: Cib,
+    tool: string,
+    { token, root, isPassing = false, confirmWithinMs }: CommitOptions = {},
+  ): Promise<Result<Committed>> {
+    const source = await this.source();
+    if (!source.ok) return source;
+    const difference = differenceLines(configurationDifferences(before.cib, after), 40);
+    const { epoch = '0' } = before.cib.attributes;
+    if (this.options.dryRun) return success({ version: `${epoch} (nothing committed)`, difference });
+    const tree = root ?? inOrderOf(before.root, cibToTree(after));
+    const text = writeXml({ ...tree, attributes: { ...tree.attributes, epoch: String(Number(epoch) + 1) } });
+    const wish = confirmWithinMs === undefined ? undefined : { confirmWithinMs };
+    const done = await source.value.commit(text, before.base, tool, wish);
+    if (!done.ok) return done;
+    if (!isPassing)
+      this.#undo.keep(source.value.name, {
+        before: before.text,
+        after: text,
+        tool,
+        ...(token === undefined ? {} : { token }),
+      });
+    return success({ ...done.value, difference });
+  }
+}
+
+export const shadowPath = ({ directories, terminal }: Surroundings, name: string): string =>
+  `${terminal.environment['CIB_shadow_dir'] || `${directories.stateDir}/crm/shadow`}/${name}.xml`;
+
+/** Problem code `crm-no-such-object`. */
+export const noSuchObject = (id: string, kind = 'object'): Result<never> => failure('crm-no-such-object', { id, kind });

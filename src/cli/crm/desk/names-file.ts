@@ -1,0 +1,54 @@
+/** Names of resources and nodes for completion, a line each: `resource web`. The shells read it without any program. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import type { Cib, ResourceDefinition } from '../../../core/cib/model.ts';
+import type { Surroundings } from './surroundings.ts';
+
+export const kindsOfNames = ['resource', 'primitive', 'group', 'node', 'id'] as const;
+
+/** As bash and zsh write it; fish has words of its own for it in completion-script.ts. */
+export const namesFile = `\${XDG_STATE_HOME:-$HOME/.local/state}/pairbeat/crm-names`;
+
+/** A shell expands what it completes: nothing but plain names gets there. */
+const plainName = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,199}$/;
+
+export function leaveNames({ terminal: { environment } }: Surroundings, { configuration }: Cib): void {
+  const state = environment['XDG_STATE_HOME'] || join(environment['HOME'] || '/root', '.local', 'state');
+  const path = join(state, 'pairbeat', 'crm-names');
+  const text = namesOf(configuration)
+    .filter(([, name]) => plainName.test(name))
+    .map(([kind, name]) => `${kind} ${name}\n`);
+  try {
+    if (readOr(path) === text.join('')) return;
+    mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+    writeFileSync(path, text.join(''), { mode: 0o600 });
+  } catch {
+    // Without it only the tab key knows less.
+  }
+}
+
+/** Each with its kinds, one pair for each. */
+export const namesOf = ({
+  nodes,
+  resources,
+  constraints,
+}: Cib['configuration']): readonly (readonly [string, string])[] => [
+  ...nodes.map(({ uname }) => ['node', uname] as const),
+  ...resources.flatMap(namesIn),
+  ...constraints.map(({ id }) => ['id', id] as const),
+];
+
+function readOr(path: string): string | undefined {
+  try {
+    return readFileSync(path, 'utf8');
+  } catch {
+    return undefined;
+  }
+}
+
+function namesIn(resource: ResourceDefinition): (readonly [string, string])[] {
+  const own = [['resource', resource.id] as const, ['id', resource.id] as const];
+  if (resource.kind === 'primitive') return [...own, ['primitive', resource.id]];
+  if (resource.kind === 'group') return [...own, ['group', resource.id], ...resource.members.flatMap(namesIn)];
+  return resource.kind === 'clone' ? [...own, ...namesIn(resource.child)] : own;
+}

@@ -1,0 +1,72 @@
+/** Help, made of what commands and statements say of themselves. */
+
+import { wrap } from '../common/text.ts';
+import { sessionWords } from './configure/session.ts';
+import type { Described } from './configure/statements.ts';
+import type { Level } from './desk/command.ts';
+import { configure, levelNamed, levels, root } from './levels.ts';
+
+const everywhere = 'Everywhere: help [WORD], ls, cd LEVEL, up, quit. Completion: source <(crm completion bash).';
+
+const wordsIn = (level: Level): readonly Described[] =>
+  level === configure ? [...sessionWords, ...level.commands] : level.commands;
+
+/** `ls`: names only. */
+export function levelText(level: Level): string {
+  const names = [
+    ...wordsIn(level).map(({ keyword }) => keyword),
+    ...(level === root ? levels.map(({ name }) => `${name}/`) : []),
+  ];
+  const width = Math.max(...names.map((name) => name.length)) + 2;
+  const columns = Math.max(1, Math.floor(78 / width));
+  const rows = Array.from({ length: Math.ceil(names.length / columns) }, (_, row) =>
+    names
+      .slice(row * columns, (row + 1) * columns)
+      .map((name) => name.padEnd(width))
+      .join('')
+      .trimEnd(),
+  );
+  return `${rows.join('\n')}\n`;
+}
+
+/** @returns undefined where there is no such word. */
+export function helpText(level: Level, words: readonly string[], columns = 80): string | undefined {
+  const [first = '', second] = words;
+  if (first === '') return level === root ? rootHelp() : levelHelp(level);
+  const named = levelNamed(first);
+  if (named !== undefined && second === undefined) return levelHelp(named);
+  const places = second === undefined ? [level, ...levels, root] : [named ?? level];
+  const wanted = (second ?? first).toLowerCase();
+  for (const place of places) {
+    const found = wordsIn(place).find(({ keyword, aliases }) => keyword === wanted || aliases?.includes(wanted));
+    if (found !== undefined) return wordHelp(place, found, columns);
+  }
+  return undefined;
+}
+
+function rootHelp(): string {
+  const lines = levels.map(({ name, summary }) => `  ${name.padEnd(12)} ${summary}`);
+  return `The crm shell. "crm resource stop web" does one thing; "crm" alone asks for lines.
+
+Commands:
+${listed(root.commands)}
+Levels:
+${lines.join('\n')}
+
+${everywhere}
+`;
+}
+
+const levelHelp = (level: Level): string =>
+  `${level.name}: ${level.summary}\n\n${listed(wordsIn(level))}\n${everywhere}\n`;
+
+const listed = (words: readonly Described[]): string =>
+  words.map(({ keyword, summary }) => `  ${keyword.padEnd(18)} ${summary}\n`).join('');
+
+function wordHelp(level: Level, { keyword, aliases, usage, summary, examples }: Described, columns: number): string {
+  const other = aliases === undefined ? '' : `Also: ${aliases.join(', ')}\n`;
+  const prefix = level === root ? 'crm' : `crm ${level.name}`;
+  const lines = examples.map((each) => `  ${prefix} ${each}\n`).join('');
+  const how = wrap(`Usage: ${prefix} ${keyword} ${usage}`, columns, '         ', '');
+  return `${keyword}: ${summary}\n\n${how}${other}${lines === '' ? '' : `Examples:\n${lines}`}`;
+}

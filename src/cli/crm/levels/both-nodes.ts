@@ -1,0 +1,115 @@
+/**
+ * `cluster run`, `copy` and `diff`: the same on both nodes, over the ssh of whoever types it. A command is a program with its words: no
+ * shell here reads it, and the one over there gets each word in quotation marks.
+ */
+import { readFileSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { quote } from '../../pairbeat/push/push.ts';
+import { wordsOf } from '../configure/words.ts';
+import type { Call, Command } from '../desk/command.ts';
+import { nodesOfPair, ownNodeOf, runOverSsh } from './pair-nodes.ts';
+
+const copiedBytesMax = 64 << 20;
+
+export const bothNodes: readonly Command[] = [
+  {
+    keyword: 'run',
+    usage: '"COMMAND" [NODE]',
+    summary: 'a command on both nodes, or on one of them',
+    examples: ['run "uptime"', 'run "systemctl status nginx" beta'],
+    run: runOnNodes,
+  },
+  {
+    keyword: 'copy',
+    usage: 'FILE [NODE]',
+    summary: 'a file of this node to the same place on the other one',
+    examples: ['copy /etc/nginx/nginx.conf'],
+    run: copyFile,
+  },
+  {
+    keyword: 'diff',
+    usage: '[FILE]',
+    summary: 'in what a file differs on the other node; without one, those of heartbeat',
+    examples: ['diff', 'diff /etc/nginx/nginx.conf'],
+    run: diffFile,
+  },
+];
+
+async function runOnNodes(call: Call): Promise<number> {
+  const [command = '', ...others] = call.words;
+  const named = others.map((name) => name.toLowerCase());
+  const words = wordsOf(command)?.map(({ text }) => text) ?? [];
+  const [program, ...argv] = words;
+  if (program === undefined) return call.misuse('A command is missing');
+  const pair = await nodesOfPair(call);
+  const stranger = named.find((name) => !pair.includes(name));
+  if (stranger !== undefined)
+    return call.misuse(`${stranger} is no node of this pair; a command of several words stands in quotation marks`);
+  const ownNode = ownNodeOf(call);
+  const nodes = named.length > 0 ? named : pair;
+  if (call.desk.options.dryRun) return call.answer({ nodes }, `Would run on ${nodes.join(' and ')}: ${command}\n`);
+  const answers = await Promise.all(
+    nodes.map(async (node) => {
+      const { code, output } =
+        node === ownNode
+          ? await call.desk.around.programOutput(program, argv, '')
+          : await runOverSsh(call, node, words.map(quote).join(' '));
+      return { node, code, output };
+    }),
+  );
+  const text = answers.map(({ node, code, output }) => {
+    const ended = code === exitCodes.ok ? '' : ` ended with ${code}`;
+    return `${node}:${ended}\n${output === '' || output.endsWith('\n') ? output : `${output}\n`}`;
+  });
+  const isDone = answers.every(({ code }) => code === exitCodes.ok);
+  return call.answer({ nodes: answers }, text.join(''), isDone ? exitCodes.ok : exitCodes.error);
+}
+
+async function otherNode(call: Call, named: string | undefined): Promise<string | undefined> {
+  const ownNode = ownNodeOf(call);
+  const others = (await nodesOfPair(call)).filter((name) => name !== ownNode);
+  return named === undefined ? others[0] : others.find((name) => name === named.toLowerCase());
+}
+
+async function copyFile(call: Call): Promise<number> {
+  const [file, named] = call.words;
+  if (file === undefined) return call.misuse('A file is missing');
+  const node = await otherNode(call, named);
+  if (node === undefined)
+    return call.refuse({ code: 'crm-no-such-object', fields: { id: named ?? 'the other node', kind: 'node' } });
+  const path = resolve(file);
+  let bytes: Uint8Array;
+  let mode: string;
+  try {
+    const { size, mode: bits } = statSync(path);
+    if (size > copiedBytesMax)
+      return call.misuse(`${path} is larger than ${copiedBytesMax >> 20} MiB; rsync is made for that`);
+    bytes = readFileSync(path);
+    mode = (bits & 0o777).toString(8);
+  } catch (error) {
+    return call.refuse({ code: 'file-not-readable', fields: { path, error: (error as Error).message } });
+  }
+  if (call.desk.options.dryRun) return call.answer({ node, path }, `Would copy ${path} to ${node}.\n`);
+  // Whole or not at all over there too, and under a name that nobody else has.
+  const command = `new=$(mktemp ${quote(`${path}.XXXXXX`)}) && { cat > "$new" && chmod ${mode} "$new" && mv -T "$new" ${quote(path)} || { rm -f "$new"; false; }; }`;
+  const { code } = await runOverSsh(call, node, command, bytes);
+  if (code !== exitCodes.ok) return call.refuse({ code: 'crm-not-copied', fields: { path, node } });
+  return call.answer({ node, path, bytes: bytes.length }, `${path} is on ${node} now.\n`);
+}
+
+async function diffFile(call: Call): Promise<number> {
+  const { around } = call.desk;
+  const [file, named] = call.words.filter((word) => word !== '--checksum');
+  if (file === undefined) return around.runProgram('pairbeat', ['check', '--peer']);
+  const node = await otherNode(call, named);
+  if (node === undefined)
+    return call.refuse({ code: 'crm-no-such-object', fields: { id: named ?? 'the other node', kind: 'node' } });
+  const path = resolve(file);
+  const theirs = await runOverSsh(call, node, `cat ${quote(path)}`);
+  if (theirs.code !== exitCodes.ok) return call.refuse({ code: 'crm-not-fetched', fields: { path, node } });
+  const labels = ['--label', `${node}:${path}`, '--label', `${around.ownNode}:${path}`];
+  const { code, output } = await around.programOutput('diff', ['-u', ...labels, '--', '-', path], theirs.output);
+  if (code > 1) return code;
+  return call.answer({ node, path, isSame: code === 0, difference: output }, output, code);
+}

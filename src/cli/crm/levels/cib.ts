@@ -1,0 +1,207 @@
+/** `cib`: shadows, copies of the configuration to work on without touching it. */
+import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
+import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
+import { parseCib } from '../../../core/cib/xml.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import type { Call, Level } from '../desk/command.ts';
+import { type Desk, shadowPath } from '../desk/desk.ts';
+
+export const cib: Level = {
+  name: 'cib',
+  summary: 'shadows: copies of the configuration to try things on',
+  commands: [
+    {
+      keyword: 'new',
+      usage: 'NAME [empty] [--force]',
+      summary: 'a copy of what is in force, or an empty one, and works on it from now on',
+      examples: ['new test'],
+      run: create,
+    },
+    {
+      keyword: 'use',
+      usage: '[NAME]',
+      summary: 'works on a shadow; without a name on the cluster again',
+      examples: ['use test', 'use'],
+      run: (call) => {
+        const [name] = call.words;
+        const isLive = name === undefined || name === 'live';
+        if (!isLive && !isThere(call, name)) return missing(call, name);
+        switchTo(call.desk, isLive ? undefined : name);
+        return call.answer({ shadow: isLive ? null : name }, '');
+      },
+    },
+    {
+      keyword: 'list',
+      usage: '',
+      summary: 'the shadows that there are',
+      examples: ['list'],
+      run: (call) => {
+        const folder = dirname(shadowPath(call.desk.around, 'x'));
+        const names = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.xml')) : [];
+        const shadows = names.map((name) => name.slice(0, -'.xml'.length)).sort();
+        return call.answer({ shadows }, shadows.map((name) => `${name}\n`).join(''));
+      },
+    },
+    {
+      keyword: 'diff',
+      usage: '[NAME]',
+      summary: 'what is different in a shadow',
+      examples: ['diff'],
+      run: diff,
+    },
+    {
+      keyword: 'commit',
+      usage: '[NAME]',
+      summary: 'makes a shadow the configuration of the cluster',
+      examples: ['commit test'],
+      run: commit,
+    },
+    {
+      keyword: 'import',
+      usage: 'FILE [NAME]',
+      summary: 'makes a shadow of a configuration in a file, and works on it from now on',
+      examples: ['import /var/lib/pacemaker/cib/cib.xml old'],
+      run: importFile,
+    },
+    {
+      keyword: 'reset',
+      usage: '[NAME]',
+      summary: 'makes a shadow a copy of what is in force again',
+      examples: ['reset test'],
+      run: (call) => {
+        const name = call.words[0] ?? call.desk.shadow;
+        if (name === undefined) return call.misuse('Which shadow?');
+        return isThere(call, name) ? copyLive(call, name) : missing(call, name);
+      },
+    },
+    {
+      keyword: 'delete',
+      usage: 'NAME',
+      summary: 'forgets a shadow',
+      examples: ['delete test'],
+      run: (call) => {
+        const [name] = call.words;
+        if (name === undefined) return call.misuse('Which shadow?');
+        if (!isThere(call, name)) return missing(call, name);
+        rmSync(shadowPath(call.desk.around, name));
+        if (call.desk.shadow === name) switchTo(call.desk, undefined);
+        return call.answer({ deleted: name }, '');
+      },
+    },
+  ],
+};
+
+const isName = (text: string): boolean => /^[\w.-]+$/.test(text);
+
+/** "../other" is a file of somebody else, and no shadow. */
+const isThere = ({ desk }: Call, name: string): boolean => isName(name) && existsSync(shadowPath(desk.around, name));
+
+const missing = (call: Call, id: string): number =>
+  call.refuse({ code: 'crm-no-such-object', fields: { id, kind: 'shadow' } });
+
+function switchTo(desk: Desk, name: string | undefined): void {
+  desk.shadow = name;
+  desk.work = undefined;
+}
+
+async function create(call: Call): Promise<number> {
+  const [name, ...rest] = call.words;
+  if (name === undefined || !isName(name)) return call.misuse('A name is missing: letters, digits, "-" and "."');
+  const isForced = call.desk.options.force || rest.includes('--force') || rest.includes('force');
+  if (existsSync(shadowPath(call.desk.around, name)) && !isForced)
+    return call.refuse({ code: 'crm-shadow-there', fields: { name } });
+  const code = rest.includes('empty') ? writeShadow(call, name, emptyCib) : await copyLive(call, name);
+  if (code === exitCodes.ok) switchTo(call.desk, name);
+  return code;
+}
+
+const emptyCib = `<cib admin_epoch="0" epoch="0" num_updates="0" validate-with="pacemaker-3.9">
+  <configuration><crm_config/><nodes/><resources/><constraints/></configuration>
+  <status/>
+</cib>
+`;
+
+function writeShadow(call: Call, name: string, text: string): number {
+  const path = shadowPath(call.desk.around, name);
+  try {
+    mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+  } catch (error) {
+    return call.refuse({ code: 'crm-shadow-unwritable', fields: { path, error: (error as Error).message } });
+  }
+  const written = call.desk.around.replaceFile(path, text);
+  return written.ok ? call.answer({ shadow: name }, '') : call.refuse(written.problem);
+}
+
+/** What an old cluster leaves behind is often compressed. */
+async function importFile(call: Call): Promise<number> {
+  const [file, named] = call.words;
+  if (file === undefined) return call.misuse('A file is missing');
+  const name = named ?? basename(file).replace(/\.(xml|bz2|gz)\b/g, '');
+  if (!isName(name)) return call.misuse('Say how the shadow is to be called, behind the file');
+  if (!existsSync(file))
+    return call.refuse({ code: 'file-not-readable', fields: { path: file, error: 'there is no such file' } });
+  const isPacked = file.endsWith('.bz2');
+  const source = isPacked ? undefined : await call.desk.around.openCib(file);
+  const reading = source?.ok === true ? await source.value.read() : source;
+  if (reading?.ok === false) return call.refuse(reading.problem);
+  const text = reading?.value.text ?? (await call.desk.around.programOutput('bzip2', ['-dc', '--', file])).output;
+  const parsed = parseCib(text);
+  if (!parsed.ok) return call.refuse(parsed.problem);
+  const code = writeShadow(call, name, text);
+  if (code === exitCodes.ok) switchTo(call.desk, name);
+  return code;
+}
+
+async function copyLive(call: Call, name: string): Promise<number> {
+  const text = await liveText(call);
+  return typeof text === 'number' ? text : writeShadow(call, name, text);
+}
+
+async function liveText({ desk, refuse }: Call): Promise<string | number> {
+  const source = await desk.around.openCib(desk.options.file);
+  const reading = source.ok ? await source.value.read() : source;
+  return reading.ok ? reading.value.text : refuse(reading.problem);
+}
+
+async function shadowText(call: Call, name: string): Promise<string | number> {
+  if (!isThere(call, name)) return missing(call, name);
+  const source = await call.desk.around.openCib(shadowPath(call.desk.around, name));
+  const reading = source.ok ? await source.value.read() : source;
+  return reading.ok ? reading.value.text : call.refuse(reading.problem);
+}
+
+async function diff(call: Call): Promise<number> {
+  const name = call.words[0] ?? call.desk.shadow;
+  if (name === undefined) return call.misuse('Which shadow?');
+  const [live, shadow] = [await liveText(call), await shadowText(call, name)];
+  if (typeof live === 'number' || typeof shadow === 'number') return exitCodes.error;
+  const [before, after] = [parseCib(live), parseCib(shadow)];
+  if (!before.ok) return call.refuse(before.problem);
+  if (!after.ok) return call.refuse(after.problem);
+  const difference = differenceLines(configurationDifferences(before.value.cib, after.value.cib));
+  return call.answer({ difference }, difference.map((line) => `${line}\n`).join(''));
+}
+
+async function commit(call: Call): Promise<number> {
+  const { desk } = call;
+  const name = call.words.find((word) => !/force/.test(word)) ?? desk.shadow;
+  if (name === undefined) return call.misuse('Which shadow?');
+  const shadow = await shadowText(call, name);
+  if (typeof shadow === 'number') return shadow;
+  const parsed = parseCib(shadow);
+  if (!parsed.ok) return call.refuse(parsed.problem);
+  const former = desk.shadow;
+  desk.shadow = undefined;
+  const reading = await desk.read();
+  const done = reading.ok
+    ? await desk.commit(
+        reading.value,
+        { ...reading.value.cib, configuration: parsed.value.cib.configuration },
+        'crm cib commit',
+      )
+    : reading;
+  desk.shadow = former;
+  if (!done.ok) return call.refuse(done.problem);
+  return call.answer({ ...done.value }, `The shadow ${name} is the configuration now.\n`);
+}

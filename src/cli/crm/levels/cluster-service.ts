@@ -1,0 +1,121 @@
+/**
+ * `crm cluster start`, `stop`, `restart`, `enable` and `disable` control the cluster service. Without arguments they act on
+ * this node. They reach the peer over ssh when it is named, or with `--all`.
+ */
+import { ask } from '../../../client/connection.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { pause } from '../../common/pause.ts';
+import { quote } from '../../pairbeat/push/push.ts';
+import type { Call, Command } from '../desk/command.ts';
+import { nodesOfPair, ownNodeOf, runOverSsh } from './pair-nodes.ts';
+
+type Verb = 'start' | 'stop' | 'restart' | 'enable' | 'disable';
+type CommandLine = readonly [program: string, ...words: string[]];
+
+const withoutSystemd: Readonly<Partial<Record<Verb, CommandLine>>> = {
+  start: ['heartbeat'],
+  stop: ['heartbeat', '-k'],
+  restart: ['heartbeat', '-R'],
+};
+
+const startTimeoutMs = 60_000;
+
+export const clusterServiceCommands: readonly Command[] = [
+  command('start', 'start the cluster service on this node, or on the named nodes'),
+  command('stop', 'stop the cluster service; managed resources move to the peer first'),
+  command('restart', 'restart the cluster service, one node after the other'),
+  command('enable', 'start the cluster service at every boot'),
+  command('disable', 'do not start the cluster service at boot'),
+];
+
+function command(verb: Verb, summary: string): Command {
+  return {
+    keyword: verb,
+    usage: '[--all | NODE ...]',
+    summary,
+    examples: [verb, `${verb} beta`, `${verb} --all`],
+    run: (call) => controlService(call, verb),
+  };
+}
+
+async function controlService(call: Call, verb: Verb): Promise<number> {
+  const { around, options } = call.desk;
+  const selection = await selectNodes(call);
+  if ('mistake' in selection) return call.misuse(selection.mistake);
+  const { nodes } = selection;
+  if (options.dryRun) return call.answer({ nodes }, `Would ${verb} the cluster service on ${nodes.join(' and ')}.\n`);
+  const commandLine = around.hasSystemd ? (['systemctl', verb, 'heartbeat'] as const) : withoutSystemd[verb];
+  if (commandLine === undefined) return call.refuse({ code: 'crm-no-systemd', fields: { verb } });
+
+  // The connection is tested first, so that `--all` does not change one node and then find the peer unreachable.
+  const ownNode = ownNodeOf(call);
+  for (const node of nodes.filter((name) => name !== ownNode)) {
+    const { code } = await runOverSsh(call, node, 'true');
+    if (code !== exitCodes.ok) return call.refuse({ code: 'crm-node-unreachable', fields: { node, verb } });
+  }
+
+  const runOn = (node: string): Promise<number> => runOnNode(call, node, verb, commandLine);
+  const codes =
+    verb === 'stop' || verb === 'restart'
+      ? await inSequence(await leastBusyFirst(call, nodes), runOn)
+      : await Promise.all(nodes.map(runOn));
+  const failed = codes.find((code) => code !== exitCodes.ok);
+  if (failed !== undefined) return failed;
+  const startsHere = nodes.includes(ownNode) && (verb === 'start' || verb === 'restart');
+  return options.wait && startsHere ? waitForStart(call, startTimeoutMs) : exitCodes.ok;
+}
+
+async function selectNodes(call: Call): Promise<{ readonly nodes: readonly string[] } | { readonly mistake: string }> {
+  const { words } = call;
+  if (words.length === 0) return { nodes: [ownNodeOf(call)] };
+  const unknownOption = words.find((word) => word.startsWith('-') && word !== '--all');
+  if (unknownOption !== undefined) return { mistake: `The option ${unknownOption} is unknown` };
+  const pair = await nodesOfPair(call);
+  const names = words.filter((word) => word !== '--all').map((word) => word.toLowerCase());
+  if (words.includes('--all')) {
+    if (names.length > 0) return { mistake: 'Give either --all or node names, not both' };
+    return pair.length < 2 ? { mistake: '--all needs the names of both nodes in ha.cf' } : { nodes: pair };
+  }
+  const unknownNode = names.find((name) => !pair.includes(name));
+  if (unknownNode === undefined) return { nodes: [...new Set(names)] };
+  return { mistake: `${unknownNode} is not a node of this cluster (${pair.join(', ')})` };
+}
+
+async function runOnNode(call: Call, node: string, verb: Verb, commandLine: CommandLine): Promise<number> {
+  const { around } = call.desk;
+  const [program, ...words] = commandLine;
+  if (node === ownNodeOf(call)) return around.runProgram(program, words);
+  const { code } = await runOverSsh(call, node, commandLine.map(quote).join(' '));
+  return code === exitCodes.ok ? code : call.refuse({ code: 'crm-service-failed', fields: { node, verb, code } });
+}
+
+/** Sorts by the number of running resources. If the standby node stops first, nothing moves to a node that is about to stop. */
+async function leastBusyFirst(call: Call, nodes: readonly string[]): Promise<readonly string[]> {
+  if (nodes.length < 2) return nodes;
+  const status = await ask(call.desk.around.directories.runDir, 'status', {});
+  const groups = status.ok ? status.value.groups : [];
+  const runningOn = (node: string): number => groups.filter(({ holdings }) => holdings[node] === 'running').length;
+  return nodes.toSorted((left, right) => runningOn(left) - runningOn(right));
+}
+
+/** Returns the exit codes up to the first failure; later nodes are not touched. */
+async function inSequence(nodes: readonly string[], runOn: (node: string) => Promise<number>): Promise<number[]> {
+  const codes: number[] = [];
+  for (const node of nodes) {
+    codes.push(await runOn(node));
+    if (codes.at(-1) !== exitCodes.ok) break;
+  }
+  return codes;
+}
+
+/** Waits until the daemon on this node answers. */
+export async function waitForStart(call: Call, timeoutMs: number): Promise<number> {
+  const { directories, terminal } = call.desk.around;
+  const endMs = Date.now() + timeoutMs;
+  while (Date.now() < endMs && !terminal.interrupted.aborted) {
+    const answer = await ask(directories.runDir, 'status', {});
+    if (answer.ok) return call.answer({ node: answer.value.node }, `Heartbeat runs on ${answer.value.node}.\n`);
+    await pause(200, terminal.interrupted);
+  }
+  return call.refuse({ code: 'crm-not-started', fields: { seconds: timeoutMs / 1000 } }, exitCodes.timeout);
+}

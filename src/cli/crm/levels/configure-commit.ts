@@ -1,0 +1,121 @@
+/**
+ * `commit`: a person sees first what it brings about and for how long services are away, and may think again. A script is not asked.
+ * With `--confirm` the cluster takes it back unless somebody says "crm confirm" in time, on either node: for who may cut himself off.
+ */
+
+import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import { parseDurationMs } from '../../../core/cib/values.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import type { Call } from '../desk/command.ts';
+import type { Reading } from '../desk/desk.ts';
+import { sayError, sayNotice, tell } from '../desk/tell.ts';
+import { outagesOf, outageText } from '../outlook/outage.ts';
+import { actionText, brought, type Outlook, outlookOn } from '../outlook/outlook.ts';
+import { placesOf } from '../outlook/places.ts';
+import { whyOf } from '../outlook/why.ts';
+import { arm, deadlineText } from './confirm.ts';
+import { answerSettled } from './settle.ts';
+
+const dayMs = 86_400_000;
+
+export async function commit(call: Call): Promise<number> {
+  const { desk, words } = call;
+  const { options, around, work } = desk;
+  const at = words.indexOf('--confirm');
+  const confirmMs = at < 0 ? undefined : (parseDurationMs(words[at + 1] ?? '60s') ?? 0);
+  if (confirmMs !== undefined && !(confirmMs >= 1000 && confirmMs <= dayMs))
+    return call.misuse('--confirm takes a time such as 60s, up to a day');
+  if (work === undefined || !work.bench.session.isChanged) return exitCodes.ok;
+  const { reading, bench } = work;
+  const isForced = options.force || words.includes('force') || words.includes('--force');
+  const { errors, remarks } = bench.verdict(around);
+  const after = bench.document();
+  const warnings = [...(desk.unsaid ?? []), ...remarks].map(({ text }) => text);
+  if (!options.json) tell(desk, remarks, errors);
+  if (after !== undefined && errors.length > 0 && !isForced && !options.json)
+    sayError(desk, 'INFO: Nothing was committed. If it is right all the same: "crm -F", or "commit force".\n');
+  if (after === undefined || (errors.length > 0 && !isForced))
+    return options.json ? call.answer({ errors, warnings }, '', exitCodes.error) : exitCodes.error;
+  const preview = previewOf(reading, after.cib);
+  if (options.dryRun) return call.answer({ ...preview, warnings }, previewText(preview));
+  if (desk.question !== undefined && !options.json) {
+    around.terminal.out(previewText(preview));
+    const isHarmful = preview.outages.length > 0 || preview.stops.length > 0;
+    if (isHarmful && !isForced && options.preferences.confirm === 'yes') {
+      const answer = await desk.question('Commit this? [y]es, [n]o, keep editing: ');
+      if (!/^y/i.test(answer)) {
+        around.terminal.out('Nothing was committed. The draft is as it was: "show changed", "refresh" forgets it.\n');
+        return exitCodes.error;
+      }
+    }
+  }
+  const source = await desk.source();
+  // Both nodes know the deadline; beside a file somebody has to wait for it.
+  const isForCluster = source.ok && source.value.confirm !== undefined;
+  const guard = confirmMs === undefined || isForCluster ? undefined : arm(desk, confirmMs);
+  const done = await desk.commit(reading, after.cib, 'crm configure', {
+    token: guard?.token,
+    root: after.root,
+    confirmWithinMs: isForCluster ? confirmMs : undefined,
+  });
+  if (!done.ok) {
+    guard?.disarm();
+    const code = call.refuse(done.problem, exitCodes.error);
+    if (desk.question !== undefined && /^(configuration-stale|cib-file-changed)$/.test(done.problem.code))
+      around.terminal.error(keepDraftText);
+    return code;
+  }
+  desk.work = undefined;
+  sayNotice(desk, done.value.notice);
+  if (confirmMs !== undefined && !options.json) around.terminal.out(deadlineText(confirmMs, isForCluster));
+  return answerSettled(call, done.value, { ...done.value, ...preview, warnings }, '');
+}
+
+/** What it says of itself is for a single command; here somebody may have worked for an hour. */
+const keepDraftText = `Your draft is as it was. To bring it together with what is there now:
+  save mine.crm
+  refresh
+  load update mine.crm
+`;
+
+interface Preview {
+  readonly difference: readonly string[];
+  readonly actions: readonly string[];
+  readonly stops: readonly string[];
+  readonly outages: readonly string[];
+  /** What is new and does not run, with the reason. */
+  readonly idle: readonly string[];
+}
+
+export function previewOf({ cib }: Pick<Reading, 'cib'>, after: Cib): Preview {
+  const difference = differenceLines(configurationDifferences(cib, after), 40);
+  const [old, next] = [outlookOn(cib), outlookOn(after)];
+  if (!old.ok || !next.ok) return { difference, actions: [], stops: [], outages: [], idle: [] };
+  const actions = brought(old.value, next.value);
+  return {
+    difference,
+    actions: actions.map(actionText),
+    stops: actions.filter(({ action }) => action === 'stop').map(actionText),
+    outages: outagesOf(cib, actions).map(outageText),
+    idle: idleIn(cib, after, next.value),
+  };
+}
+
+/** Somebody who configures his first service is told here that nothing starts without a fence device. */
+function idleIn({ configuration }: Cib, after: Cib, next: Outlook): readonly string[] {
+  const known = new Set(configuration.resources.map(({ id }) => id));
+  const fresh = after.configuration.resources.filter(({ id }) => !known.has(id));
+  const whys = fresh
+    .filter(({ id }) => placesOf(next.simulation.after, id).length === 0)
+    .flatMap(({ id }) => whyOf(next, id) ?? []);
+  const advice = new Set(whys.flatMap((why) => (why.advice === undefined ? [] : [`-> ${why.advice}`])));
+  return [...whys.map(({ sentence }) => sentence), ...advice];
+}
+
+export function previewText({ difference, actions, outages, idle }: Preview): string {
+  const listed = (title: string, lines: readonly string[]): string =>
+    lines.length === 0 ? '' : `${title}\n${lines.map((line) => `  ${line}\n`).join('')}`;
+  const none = actions.length === 0 ? 'Nothing is started, stopped or moved by it.\n' : '';
+  return `${listed('Changes:', difference)}${none}${listed('What follows:', actions)}${listed('What does not run:', idle)}${listed('Expected outage:', outages)}`;
+}

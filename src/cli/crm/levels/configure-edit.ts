@@ -1,0 +1,73 @@
+/** `edit`: the draft in an editor. What cannot be read is not lost: the editor opens again upon it. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { readText } from '../../../core/config/decode-text.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { load } from '../configure/load.ts';
+import { configurationText } from '../configure/show.ts';
+import { wordsOf } from '../configure/words.ts';
+import type { Workbench } from '../configure/workbench.ts';
+import type { Call } from '../desk/command.ts';
+import type { Desk } from '../desk/desk.ts';
+import { fail, tell } from '../desk/tell.ts';
+
+/** The program and its words. */
+export const editorOf = ({ options, around }: Desk): readonly string[] =>
+  (options.preferences.editor || around.terminal.environment['EDITOR'] || 'vi').trim().split(/\s+/);
+
+/** All of it where nothing is named. A number: refused, with this exit code. */
+export function selection(call: Call, { draft }: Workbench['session'], ids: readonly string[]) {
+  const missing = ids.find((id) => draft.find(id) === undefined);
+  if (missing !== undefined)
+    return call.refuse({ code: 'crm-no-such-object', fields: { id: missing, kind: 'object' } });
+  return { selected: ids.length === 0 ? undefined : ids.flatMap((id) => draft.find(id) ?? []) };
+}
+
+export async function editDraft(call: Call, { session }: Workbench): Promise<number> {
+  const { desk, words } = call;
+  const { around } = desk;
+  const { draft } = session;
+  const chosen = selection(call, session, words);
+  if (typeof chosen === 'number') return chosen;
+  const { selected } = chosen;
+  const folder = mkdtempSync(join(tmpdir(), 'crm-edit-'));
+  const file = join(folder, 'configuration.crm');
+  const before = configurationText(draft, { selected, reveal: true });
+  writeFileSync(file, before, { mode: 0o600 });
+  const [program = 'vi', ...argv] = editorOf(desk);
+  try {
+    for (;;) {
+      const code = await around.runProgram(program, [...argv, file]);
+      if (code !== 0) return call.refuse({ code: 'crm-editor-failed', fields: { editor: program, code } });
+      const text = readText(readFileSync(file));
+      if (text === before) return call.answer({ changed: false }, 'Nothing was changed.\n');
+      const { faults, remarks } = load(session, selected === undefined ? 'replace' : 'update', text);
+      tell(desk, remarks, []);
+      if (faults.length === 0) return exitCodes.ok;
+      for (const { fault, line } of faults) fail(desk, fault, { file: 'configuration.crm', line });
+      const again = await desk.question?.('Edit it again? [y]es, [n]o, the draft stays as it was: ');
+      if (again === undefined || !/^y/i.test(again)) return exitCodes.error;
+    }
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** `filter "sed s/10s/30s/"`: the program gets its words as they are; no shell reads them. */
+export async function filterDraft(call: Call, { session }: Workbench): Promise<number> {
+  const { desk } = call;
+  const [command = '', ...ids] = call.words;
+  const [program, ...argv] = wordsOf(command)?.map(({ text }) => text) ?? [];
+  if (program === undefined) return call.misuse('A program is missing');
+  const chosen = selection(call, session, ids);
+  if (typeof chosen === 'number') return chosen;
+  const { selected } = chosen;
+  const before = configurationText(session.draft, { selected, reveal: true });
+  const { code, output } = await desk.around.programOutput(program, argv, before);
+  if (code !== 0) return call.refuse({ code: 'crm-filter-failed', fields: { program, code } });
+  const { faults, remarks } = load(session, selected === undefined ? 'replace' : 'update', output);
+  tell(desk, remarks, []);
+  for (const { fault, line } of faults) fail(desk, fault, { file: program, line });
+  return faults.length === 0 ? exitCodes.ok : exitCodes.error;
+}

@@ -1,0 +1,157 @@
+/**
+ * `cluster crash_test`: a rehearsal while somebody looks on. Everything leaves a node and may come back, or heartbeat is killed here.
+ * It begins only when both nodes are well, and ends with what has become of each resource.
+ */
+import { ask } from '../../../client/connection.ts';
+import { setAttribute } from '../../../core/cib/edit.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { pause } from '../../common/pause.ts';
+import type { Call, Command } from '../desk/command.ts';
+import { sayNotice } from '../desk/tell.ts';
+import { actionText, outlookOn } from '../outlook/outlook.ts';
+import { placesOf } from '../outlook/places.ts';
+import { nodeMeant } from './node-meant.ts';
+import { settle } from './settle.ts';
+
+export const crashTest: Command = {
+  keyword: 'crash_test',
+  aliases: ['crash-test', 'drill'],
+  usage: '[--switchover|--kill-heartbeat]',
+  summary:
+    'a rehearsal: empties the node that serves and lets it back, or kills heartbeat here, and tells what became of the services',
+  examples: ['crash_test', 'crash_test --kill-heartbeat'],
+  run: rehearse,
+};
+
+const kinds: Readonly<Record<string, 'switchover' | 'kill'>> = {
+  '--switchover': 'switchover',
+  '--kill-heartbeat': 'kill',
+  // As crmsh calls them.
+  '--kill-corosync': 'kill',
+  '--kill-pacemakerd': 'kill',
+  '--kill-sbd': 'kill',
+};
+const killedMostMs = 60_000;
+
+async function rehearse(call: Call): Promise<number> {
+  const { desk, words } = call;
+  const kind = kinds[words[0] ?? '--switchover'];
+  if (kind === undefined || words.length > 1)
+    return call.misuse('It takes --switchover or --kill-heartbeat; "crm node fence NODE" tries a fence device');
+  const source = await desk.source();
+  if (!source.ok) return call.refuse(source.problem);
+  if (!source.value.isLive)
+    return call.refuse({ code: 'crm-nothing-runs-here', fields: { source: source.value.name } });
+  const { ownNode, hasSystemd } = desk.around;
+  if (kind === 'kill' && !hasSystemd) return call.refuse({ code: 'crm-no-systemd', fields: { verb: 'restart' } });
+  const before = await desk.read();
+  if (!before.ok) return call.refuse(before.problem);
+  const reason = whyNotNow(before.value.cib);
+  if (reason !== undefined) return call.refuse({ code: 'crm-not-ready', fields: { reason } });
+  const emptied = busyNode(before.value.cib, ownNode);
+  const what = kind === 'kill' ? `heartbeat on ${ownNode} is killed` : `everything leaves ${emptied}`;
+  if (desk.options.dryRun) return call.answer({ kind }, `Would begin now: ${what}.\n`);
+  if (!desk.options.force) {
+    if (desk.question === undefined) return call.refuse({ code: 'crm-needs-force', fields: { what } });
+    if (!/^y/i.test(await desk.question(`Now ${what}; services are away for a moment. Do it? [y/n] `)))
+      return exitCodes.error;
+  }
+  const begunMs = Date.now();
+  const code = kind === 'kill' ? await killAndWait(call) : await emptyAndReturn(call, emptied);
+  const tookMs = Date.now() - begunMs;
+  const after = await desk.read();
+  if (!after.ok) return call.refuse(after.problem);
+  return tell(call, { kind, tookMs, code, before: placesIn(before.value.cib), after: placesIn(after.value.cib) });
+}
+
+/** A rehearsal on a pair that is ill already shows nothing, and costs a service. */
+function whyNotNow(cib: Cib): string | undefined {
+  const outlook = outlookOn(cib);
+  if (!outlook.ok) return 'the configuration cannot be judged';
+  const { nodesBefore, actions } = outlook.value.simulation.answer;
+  const away = Object.entries(nodesBefore).find(([, state]) => state !== 'online');
+  if (away !== undefined) return `${away[0]} is ${away[1].replaceAll('+', ', ')}`;
+  const [open] = actions;
+  return open === undefined ? undefined : `the cluster is not at rest: ${actionText(open)}`;
+}
+
+function placesIn(cib: Cib): ReadonlyMap<string, string> {
+  const outlook = outlookOn(cib);
+  if (!outlook.ok) return new Map();
+  const { facts } = outlook.value.simulation.decision;
+  const nodes = (id: string): string =>
+    placesOf(facts, id)
+      .map(({ node }) => node)
+      .sort()
+      .join(' and ');
+  return new Map(facts.resources.map(({ id }) => [id, nodes(id)]));
+}
+
+/** Emptying a node on which nothing runs would show nothing. */
+function busyNode(cib: Cib, ownNode: string): string {
+  const places = [...placesIn(cib).values()].filter((nodes) => nodes !== '');
+  return places.some((nodes) => nodes.includes(ownNode)) ? ownNode : (places[0] ?? ownNode);
+}
+
+/** Standby and back. Whatever happens in between, also Ctrl-C: the node does not stay in standby. */
+async function emptyAndReturn(call: Call, node: string): Promise<number> {
+  const left = await setStandby(call, node, 'on');
+  const emptied = left === exitCodes.ok ? await settle(call) : left;
+  const back = await setStandby(call, node, undefined);
+  const settled = back === exitCodes.ok ? await settle(call) : back;
+  return emptied === exitCodes.ok ? settled : emptied;
+}
+
+/** An error also where the other node does not know of it: nothing will move. */
+async function setStandby({ desk, request, refuse }: Call, name: string, value: string | undefined): Promise<number> {
+  const reading = await desk.read();
+  if (!reading.ok) return refuse(reading.problem);
+  const { cib } = reading.value;
+  const node = nodeMeant(cib, name, name);
+  if (!node.ok) return refuse(node.problem);
+  const changed = setAttribute(cib, node.value.id, 'attributes', 'standby', value);
+  const done = await desk.commit(reading.value, changed, request, { isPassing: true });
+  if (!done.ok) return refuse(done.problem);
+  sayNotice(desk, done.value.notice);
+  return done.value.notice === undefined ? exitCodes.ok : exitCodes.error;
+}
+
+/** Until another process answers in its place, and nothing is left to do. */
+async function killAndWait(call: Call): Promise<number> {
+  const { directories, terminal, runProgram } = call.desk.around;
+  const status = await ask(directories.runDir, 'status', {});
+  if (!status.ok) return call.refuse(status.problem);
+  const killed = await runProgram('kill', ['-KILL', String(status.value.pid)]);
+  if (killed !== 0) return killed;
+  const endMs = Date.now() + killedMostMs;
+  while (Date.now() < endMs && !terminal.interrupted.aborted) {
+    const now = await ask(directories.runDir, 'status', {});
+    if (now.ok && now.value.pid !== status.value.pid) return settle(call);
+    await pause(200, terminal.interrupted);
+  }
+  return call.refuse({ code: 'crm-not-started', fields: { seconds: killedMostMs / 1000 } });
+}
+
+interface Rehearsal {
+  readonly kind: string;
+  readonly tookMs: number;
+  readonly code: number;
+  readonly before: ReadonlyMap<string, string>;
+  readonly after: ReadonlyMap<string, string>;
+}
+
+function tell(call: Call, { kind, tookMs, code, before, after }: Rehearsal): number {
+  const resources = [...before].map(([resource, from]) => ({ resource, from, to: after.get(resource) ?? '' }));
+  const lost = resources.filter(({ from, to }) => from !== '' && to === '');
+  const lines = resources
+    .filter(({ from }) => from !== '')
+    .map(({ resource, from, to }) => {
+      if (to === '') return `  ${resource} does NOT run any more: "crm explain ${resource}" says why`;
+      return from === to ? `  ${resource} runs on ${to}, as before` : `  ${resource} has gone from ${from} to ${to}`;
+    });
+  const isPassed = code === exitCodes.ok && lost.length === 0;
+  const verdict = isPassed ? 'Passed' : 'NOT passed';
+  const text = `${verdict}, after ${(tookMs / 1000).toFixed(1)} s:\n${lines.map((line) => `${line}\n`).join('')}"crm history latest" has every moment of it.\n`;
+  return call.answer({ kind, isPassed, tookMs, resources }, text, isPassed ? exitCodes.ok : exitCodes.error);
+}

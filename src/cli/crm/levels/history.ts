@@ -1,0 +1,128 @@
+/** `history`: what has happened, from the journal of the pair, and how the configuration has changed. */
+import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
+import { parseCib } from '../../../core/cib/xml.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import type { Call, Command, Level } from '../desk/command.ts';
+import { borrowed } from './pair-programs.ts';
+
+export const history: Level = {
+  name: 'history',
+  summary: 'who did what, when and why; and what became of the configuration',
+  commands: [
+    borrowed({
+      keyword: 'events',
+      aliases: ['log'],
+      usage: '[--since TIME] [--peer JOURNAL]',
+      summary: 'all incidents of the last day, or since then',
+      example: 'events --since 14:30',
+      argv: ['timeline', '--since', '1d'],
+    }),
+    borrowed({ keyword: 'latest', summary: 'the last incident, moment by moment', argv: ['timeline', '--last'] }),
+    borrowed({
+      keyword: 'transitions',
+      aliases: ['info'],
+      usage: '[--count NUMBER]',
+      summary: 'the last failovers, and where their time went',
+      argv: ['timeline'],
+    }),
+    about('resource', 'RESOURCE', 'what has happened to a resource in the last day'),
+    about('node', 'NODE', 'what has happened on a node in the last day'),
+    {
+      keyword: 'changes',
+      aliases: ['show', 'diff'],
+      usage: '[COUNT]',
+      summary: 'the last changes of the configuration that were made here, as "undo" takes them back',
+      examples: ['changes', 'changes 3'],
+      run: changes,
+    },
+  ],
+};
+
+interface Moment {
+  readonly node?: string;
+  readonly at?: string;
+  readonly text?: string;
+  readonly fields?: { readonly resource?: unknown; readonly group?: unknown };
+}
+
+/** An address is told by itself, and known here by the name of its resource. */
+function textOf({ text = '', fields: { resource, group } = {} }: Moment): string {
+  return typeof resource === 'string' && typeof group === 'string' ? text.replaceAll(resource, group) : text;
+}
+
+/** From the same journal as "events"; a name is looked for as a word. */
+function about(keyword: string, owner: string, summary: string): Command {
+  return {
+    keyword,
+    usage: owner,
+    summary,
+    examples: [`${keyword} ${owner === 'NODE' ? 'alpha' : 'web'}`],
+    run: async (call) => {
+      const [name] = call.words;
+      if (name === undefined) return call.misuse(`A ${keyword} is missing`);
+      const { code, output } = await call.desk.around.programOutput('pairbeat', [
+        'timeline',
+        '--since',
+        '1d',
+        '--json',
+      ]);
+      const incidents = incidentsIn(output);
+      if (incidents === undefined) return code === 0 ? exitCodes.error : code;
+      const told = incidents.flatMap(({ fromWallSeconds, moments }) =>
+        moments
+          .filter((moment) =>
+            keyword === 'node'
+              ? moment.node === name
+              : textOf(moment)
+                  .split(/[\s.,:;]+/)
+                  .includes(name),
+          )
+          .map((moment) => ({
+            at: timeText(fromWallSeconds + moment.atMs / 1000),
+            node: moment.node,
+            text: textOf(moment),
+          })),
+      );
+      const lines = told.map(({ at, node, text }) => `${at}  ${node}  ${text}\n`);
+      return call.answer({ events: told }, lines.join('') || `Nothing is known of ${name} in the last day.\n`);
+    },
+  };
+}
+
+interface Told {
+  readonly fromWallSeconds: number;
+  readonly moments: readonly (Moment & { readonly atMs: number })[];
+}
+
+function incidentsIn(output: string): readonly Told[] | undefined {
+  try {
+    return (
+      (JSON.parse(output) as { readonly timeline?: { readonly incidents: readonly Told[] } }).timeline?.incidents ?? []
+    );
+  } catch {
+    return undefined;
+  }
+}
+
+const timeText = (seconds: number): string => new Date(seconds * 1000).toISOString().slice(0, 19).replace('T', ' ');
+
+async function changes(call: Call): Promise<number> {
+  // A connection to the cluster that nobody asks anything would keep the process waiting.
+  const reading = await call.desk.read();
+  const source = reading.ok ? await call.desk.source() : reading;
+  if (!source.ok) return call.refuse(source.problem);
+  const kept = call.desk.undo.list(source.value.name).slice(-Number(call.words[0] ?? '10'));
+  const told = kept.flatMap(({ before, after, tool, at }, index) => {
+    const [old, next] = [parseCib(before), parseCib(after)];
+    if (!old.ok || !next.ok) return [];
+    const difference = differenceLines(configurationDifferences(old.value.cib, next.value.cib), 20);
+    return [{ undo: kept.length - index, at, tool, difference }];
+  });
+  const text = told
+    .map(
+      ({ undo, at, tool, difference }) =>
+        `${undo}. ${at}, ${tool}\n${difference.map((line) => `   ${line}\n`).join('')}`,
+    )
+    .join('');
+  return call.answer({ changes: told }, text === '' ? 'No change was made here.\n' : text);
+}

@@ -1,0 +1,189 @@
+/** `node`: the two nodes, and what they are allowed to do. */
+import { ask } from '../../../client/connection.ts';
+import { type Result, success } from '../../../core/base/result.ts';
+import { setAttribute } from '../../../core/cib/edit.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import type { Call, Level } from '../desk/command.ts';
+import { outlookOn } from '../outlook/outlook.ts';
+import { type Changed, change } from './change.ts';
+import { deleteNode } from './delete-node.ts';
+import { attributeCommand } from './node-attributes.ts';
+import { nodeMeant } from './node-meant.ts';
+import { online, standby } from './standby.ts';
+
+export const node: Level = {
+  name: 'node',
+  summary: 'the two nodes: standby, maintenance, attributes, fencing',
+  commands: [
+    {
+      keyword: 'show',
+      aliases: ['list', 'status'],
+      usage: '[NODE]',
+      summary: 'the nodes, what they are doing, and their attributes',
+      examples: ['show'],
+      run: show,
+    },
+    {
+      keyword: 'server',
+      usage: '[NODE]',
+      summary: 'the names of the machines, a line each, for scripts',
+      examples: ['server'],
+      run: async (call) => {
+        const reading = await call.desk.read();
+        if (!reading.ok) return call.refuse(reading.problem);
+        const [wanted] = call.words;
+        const found = wanted === undefined ? undefined : nodeMeant(reading.value.cib, wanted, '');
+        if (found?.ok === false) return call.refuse(found.problem);
+        const all = reading.value.cib.configuration.nodes.map(({ uname }) => uname);
+        const names = found === undefined ? all : [found.value.uname];
+        return call.answer({ nodes: names }, names.map((name) => `${name}\n`).join(''));
+      },
+    },
+    {
+      keyword: 'standby',
+      usage: '[NODE] [reboot|forever]',
+      summary: 'the node runs nothing; what runs there moves to the other one',
+      examples: ['standby alpha'],
+      run: standby,
+    },
+    {
+      keyword: 'online',
+      usage: '[NODE]',
+      summary: 'the node runs resources again',
+      examples: ['online alpha'],
+      run: online,
+    },
+    {
+      keyword: 'maintenance',
+      usage: '[NODE]',
+      summary: 'hands off what runs on the node: nothing there is started, stopped or watched',
+      examples: ['maintenance alpha'],
+      run: (call) => set(call, 'maintenance', 'true', (name) => `Hands off ${name} until "crm node ready ${name}".\n`),
+    },
+    {
+      keyword: 'ready',
+      usage: '[NODE]',
+      summary: 'ends the maintenance of the node',
+      examples: ['ready alpha'],
+      run: (call) => set(call, 'maintenance', undefined, (name) => `${name} is managed again.\n`),
+    },
+    {
+      keyword: 'fence',
+      usage: 'NODE',
+      summary: 'switches the node off or resets it, through its fence device',
+      examples: ['fence beta'],
+      run: fence,
+    },
+    {
+      keyword: 'clearstate',
+      usage: 'NODE',
+      summary: 'your word that the node is off: you have seen it. If it is not, data are lost',
+      examples: ['clearstate beta'],
+      run: clearState,
+    },
+    attributeCommand('attribute', 'attributes', 'permanent attributes of a node'),
+    {
+      keyword: 'status-attr',
+      usage: 'NODE set|delete|show NAME [VALUE]',
+      summary: 'attributes that a node loses when it restarts',
+      examples: ['status-attr alpha show pingd'],
+      run: ({ desk, words: [name = '', verb, attribute = '', value = ''], misuse }) => {
+        const ways: Readonly<Record<string, readonly string[]>> = { set: ['-v', value], delete: ['-D'], show: ['-G'] };
+        const way = ways[verb ?? ''];
+        if (way === undefined || attribute === '')
+          return misuse('It takes a node, then set, delete or show, and a name');
+        return desk.around.runProgram('crm_attribute', ['-N', name, '-l', 'reboot', '-n', attribute, ...way]);
+      },
+    },
+    attributeCommand('utilization', 'utilization', 'what a node can carry'),
+    {
+      keyword: 'delete',
+      usage: 'NODE',
+      summary: 'remove a node that ha.cf no longer names from the configuration',
+      examples: ['delete gamma'],
+      run: deleteNode,
+    },
+  ],
+};
+
+async function show(call: Call): Promise<number> {
+  const reading = await call.desk.read();
+  if (!reading.ok) return call.refuse(reading.problem);
+  const outlook = outlookOn(reading.value.cib);
+  if (!outlook.ok) return call.refuse(outlook.problem);
+  const [wanted] = call.words;
+  const { nodesBefore } = outlook.value.simulation.answer;
+  const nodes = reading.value.cib.configuration.nodes
+    .filter(({ uname, id }) => wanted === undefined || uname === wanted || id === wanted)
+    .map(({ uname, id, type, attributes }) => ({
+      name: uname,
+      id,
+      type: type ?? 'member',
+      state: outlook.value.isOnPaper ? 'unknown' : (nodesBefore[uname] ?? 'offline'),
+      attributes: Object.fromEntries(
+        attributes.flatMap(({ pairs }) => pairs.map(({ name = '', value = '' }) => [name, value])),
+      ),
+    }));
+  if (wanted !== undefined && nodes.length === 0)
+    return call.refuse({ code: 'crm-no-such-object', fields: { id: wanted, kind: 'node' } });
+  const lines = nodes.flatMap(({ name, id, type, state, attributes }) => [
+    `${name}(${id}): ${type}${state === 'online' || state === 'unknown' ? '' : `(${state.replaceAll('+', ', ')})`}`,
+    ...Object.entries(attributes).map(([key, value]) => `\t${key}=${value}`),
+  ]);
+  return call.answer({ nodes }, lines.map((line) => `${line}\n`).join(''));
+}
+
+function set(
+  call: Call,
+  attribute: string,
+  value: string | undefined,
+  said: (name: string) => string,
+): Promise<number> {
+  const name = call.words.find((word) => !/^(reboot|forever)$/.test(word));
+  return change(call, (cib): Result<Changed> => {
+    const found = nodeMeant(cib, name, call.desk.around.ownNode);
+    if (!found.ok) return found;
+    const { id, uname } = found.value;
+    return success({
+      cib: setAttribute(cib, id, 'attributes', attribute, value),
+      said: said(uname),
+      data: { node: uname },
+    });
+  });
+}
+
+async function fence(call: Call): Promise<number> {
+  const { desk, words } = call;
+  const [name] = words;
+  if (name === undefined) return call.misuse('A node is missing');
+  if (!desk.options.force) {
+    if (desk.question === undefined)
+      return call.refuse({ code: 'crm-needs-force', fields: { what: `${name} would be switched off` } });
+    if (!/^y/i.test(await desk.question(`${name} is switched off, whatever runs there. Do it? [y/n] `)))
+      return exitCodes.error;
+  }
+  const source = await desk.source();
+  if (!source.ok) return call.refuse(source.problem);
+  if (!source.value.isLive || desk.options.dryRun)
+    return change(call, (cib) => {
+      const found = nodeMeant(cib, name, '');
+      if (!found.ok) return found;
+      return success({
+        cib: setAttribute(cib, found.value.id, 'attributes', 'terminate', 'true'),
+        said: `${name} is to be fenced.\n`,
+      });
+    });
+  const { runDir } = desk.around.directories;
+  const done = await ask(runDir, 'fence', { node: name, action: 'reset' }, { timeoutMs: fencingMostMs });
+  return done.ok ? call.answer({ node: name }, `${name} was fenced: its device says so.\n`) : call.refuse(done.problem);
+}
+
+/** Until a device has confirmed it, the slow ones too. */
+const fencingMostMs = 120_000;
+
+async function clearState(call: Call): Promise<number> {
+  const [name] = call.words;
+  if (name === undefined) return call.misuse('A node is missing');
+  const answer = await ask(call.desk.around.directories.runDir, 'confirmOff', { node: name });
+  return answer.ok ? call.answer({ node: name }, `${name} counts as off now.\n`) : call.refuse(answer.problem);
+}

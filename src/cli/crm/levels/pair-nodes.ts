@@ -1,0 +1,35 @@
+/** Finds the names of the two nodes, and runs a command on the peer over the user's ssh. */
+
+import { nodesOfHaCf } from '../../../admin/former-node.ts';
+import { ask } from '../../../client/connection.ts';
+import type { Call } from '../desk/command.ts';
+
+interface CommandResult {
+  readonly code: number;
+  readonly output: string;
+}
+
+/**
+ * @param command - is read by the remote shell, so the caller must quote each word.
+ * @param input - is empty by default, because ssh would otherwise read the rest of the script that contains this command.
+ */
+export function runOverSsh(
+  { desk }: Call,
+  host: string,
+  command: string,
+  input: string | Uint8Array = '',
+): Promise<CommandResult> {
+  return desk.around.programOutput('ssh', ['-o', 'ConnectTimeout=10', '--', host, command], input);
+}
+
+/** Node names are compared in lower case. */
+export const ownNodeOf = ({ desk }: Call): string => desk.around.ownNode.toLowerCase();
+
+/** Asks the daemon for the node names, or reads them from ha.cf when the daemon is not running. */
+export async function nodesOfPair(call: Call): Promise<readonly string[]> {
+  const { runDir, haDir } = call.desk.around.directories;
+  const status = await ask(runDir, 'status', {});
+  if (status.ok) return status.value.nodes.map(({ name }) => name);
+  const named = nodesOfHaCf(haDir);
+  return named.length === 0 ? [ownNodeOf(call)] : named;
+}

@@ -1,0 +1,113 @@
+/** `ra`: the resource agents that are installed here, and what they say of themselves. */
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { agentOf } from '../configure/resources.ts';
+import type { Call, Level } from '../desk/command.ts';
+import { manualOf } from './agent-manual.ts';
+
+const classes = ['lsb', 'ocf', 'service', 'stonith', 'systemd'] as const;
+
+export const ra: Level = {
+  name: 'ra',
+  summary: 'resource agents: which there are, and what they take',
+  commands: [
+    {
+      keyword: 'classes',
+      usage: '',
+      summary: 'the kinds of agents, and who provides them',
+      examples: ['classes'],
+      run: (call) => {
+        const providers = call.desk.around.agents.list('ocf');
+        const lines = classes.map((name) =>
+          name === 'ocf' && providers.length > 0 ? `ocf / ${providers.join(' ')}` : name,
+        );
+        return call.answer({ classes, providers }, lines.map((line) => `${line}\n`).join(''));
+      },
+    },
+    {
+      keyword: 'list',
+      usage: 'CLASS [PROVIDER]',
+      summary: 'the agents of a class',
+      examples: ['list ocf heartbeat', 'list systemd'],
+      run: (call) => {
+        const [standard = '', provider] = call.words;
+        if (!classes.some((known) => known === standard)) return call.misuse(`It takes ${classes.join(', ')}`);
+        const { agents } = call.desk.around;
+        const providers = standard !== 'ocf' ? [undefined] : provider === undefined ? agents.list('ocf') : [provider];
+        const names = [...new Set(providers.flatMap((each) => agents.list(standard, each ?? '')))].sort();
+        return call.answer({ agents: names }, columns(names));
+      },
+    },
+    {
+      keyword: 'providers',
+      usage: 'TYPE',
+      summary: 'who provides an agent of that name',
+      examples: ['providers Dummy'],
+      run: (call) => {
+        const { agents } = call.desk.around;
+        const providers = agents
+          .list('ocf')
+          .filter((provider) => agents.list('ocf', provider).includes(call.words[0] ?? ''));
+        return call.answer({ providers }, `${providers.join(' ')}\n`);
+      },
+    },
+    {
+      keyword: 'info',
+      aliases: ['meta'],
+      usage: '[CLASS:[PROVIDER:]]TYPE',
+      summary: 'what an agent does, its parameters, and the times it advises',
+      examples: ['info IPaddr2', 'info ocf:pacemaker:ping'],
+      run: (call) => {
+        const text = metadataOf(call);
+        if (typeof text === 'number') return text;
+        const manual = manualOf(text, call.words[0]!);
+        return call.answer(manual.data, manual.text);
+      },
+    },
+    {
+      keyword: 'validate',
+      usage: '[CLASS:[PROVIDER:]]TYPE NAME=VALUE ...',
+      summary: 'whether an agent knows these parameters and misses none',
+      examples: ['validate IPaddr2 ip=192.0.2.10'],
+      run: (call) => {
+        const [agent = '', ...pairs] = call.words;
+        const { class: standard = '', provider = '', type = '' } = agentOf(agent);
+        const facts = call.desk.around.askAgent(standard, provider, type);
+        if (facts === undefined)
+          return call.refuse({ code: 'crm-no-such-object', fields: { id: agent, kind: 'agent' } });
+        const given = new Set(pairs.map((pair) => pair.split('=')[0]!));
+        const known = facts.parameters ?? [];
+        const missing = known.filter(({ name, required }) => required && !given.has(name)).map(({ name }) => name);
+        const unknown =
+          known.length === 0 ? [] : [...given].filter((name) => !known.some((each) => each.name === name));
+        const lines = [
+          ...missing.map((name) => `required parameter "${name}" not defined\n`),
+          ...unknown.map((name) => `parameter "${name}" is not known\n`),
+        ];
+        return call.answer({ missing, unknown }, lines.join(''), lines.length === 0 ? exitCodes.ok : exitCodes.error);
+      },
+    },
+  ],
+};
+
+function metadataOf(call: Call): string | number {
+  const [agent] = call.words;
+  if (agent === undefined) return call.misuse('An agent is missing');
+  const { class: standard = '', provider = '', type = '' } = agentOf(agent);
+  const text = call.desk.around.agents.metadata(standard, provider, type);
+  return text ?? call.refuse({ code: 'crm-no-such-object', fields: { id: agent, kind: 'agent' } });
+}
+
+function columns(names: readonly string[]): string {
+  const width = Math.max(0, ...names.map((name) => name.length)) + 2;
+  const each = Math.max(1, Math.floor(80 / width));
+  const lines: string[] = [];
+  for (let at = 0; at < names.length; at += each)
+    lines.push(
+      names
+        .slice(at, at + each)
+        .map((name) => name.padEnd(width))
+        .join('')
+        .trimEnd(),
+    );
+  return lines.map((line) => `${line}\n`).join('');
+}

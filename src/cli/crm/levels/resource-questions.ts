@@ -1,0 +1,142 @@
+/** Questions about resources. The words of "locate" are those that scripts look for. */
+import { findById } from '../../../core/cib/edit.ts';
+import type { Constraint } from '../../../core/cib/model.ts';
+import { printScore } from '../../../core/cib/values.ts';
+import type { Facts, Resource } from '../../../core/scheduler/model.ts';
+import { Outline } from '../../pacemaker/crm-simulate/outline.ts';
+import { writeResources } from '../../pacemaker/crm-simulate/status-text.ts';
+import { statusView } from '../../pacemaker/crm-simulate/status-view.ts';
+import type { Call } from '../desk/command.ts';
+import { type Outlook, outlookOn } from '../outlook/outlook.ts';
+import { placesOf } from '../outlook/places.ts';
+
+async function outlookFor(call: Call, ids: readonly string[]): Promise<Outlook | number> {
+  const reading = await call.desk.read();
+  if (!reading.ok) return call.refuse(reading.problem);
+  const missing = ids.find((id) => findById(reading.value.cib, id) === undefined);
+  if (missing !== undefined)
+    return call.refuse({ code: 'crm-no-such-object', fields: { id: missing, kind: 'resource' } });
+  const outlook = outlookOn(reading.value.cib);
+  return outlook.ok ? outlook.value : call.refuse(outlook.problem);
+}
+
+export async function list(call: Call): Promise<number> {
+  if (call.words.length > 0) return locate(call);
+  const outlook = await outlookFor(call, []);
+  if (typeof outlook === 'number') return outlook;
+  const { facts } = outlook.simulation.decision;
+  const view = statusView(facts);
+  const outline = new Outline();
+  outline.list('Full List of Resources', () => writeResources(outline, view));
+  return call.answer({ resources: view.resources }, outline.text());
+}
+
+export async function locate(call: Call): Promise<number> {
+  const outlook = await outlookFor(call, call.words);
+  if (typeof outlook === 'number') return outlook;
+  const { facts } = outlook.simulation.decision;
+  const ids = call.words.length > 0 ? call.words : facts.resources.map(({ id }) => id);
+  const found = ids.map((resource) => ({ resource, nodes: placesOf(facts, resource) }));
+  const lines = found.flatMap(({ resource, nodes }) =>
+    nodes.length === 0
+      ? [`resource ${resource} is NOT running`]
+      : nodes.map(
+          ({ node, isPromoted }) => `resource ${resource} is running on: ${node}${isPromoted ? ' Promoted' : ''}`,
+        ),
+  );
+  return call.answer({ resources: found }, lines.map((line) => `${line}\n`).join(''));
+}
+
+export async function scores(call: Call): Promise<number> {
+  const outlook = await outlookFor(call, call.words);
+  if (typeof outlook === 'number') return outlook;
+  const { facts, placement } = outlook.simulation.decision;
+  const wanted =
+    call.words.length === 0 ? facts.resources : call.words.flatMap((id) => facts.resourceById.get(id) ?? []);
+  const rows = wanted.flatMap((resource: Resource) =>
+    facts.nodes.map((node) => {
+      const score = placement.scores.get(resource)?.get(node);
+      return { resource: resource.id, node: node.name, score: score === undefined ? undefined : printScore(score) };
+    }),
+  );
+  const lines = rows.map(({ resource, node, score }) => `${resource} on ${node}: ${score ?? 'not considered'}\n`);
+  return call.answer({ scores: rows }, lines.join(''));
+}
+
+export async function operations(call: Call): Promise<number> {
+  const [id, node] = call.words;
+  const outlook = await outlookFor(call, id === undefined ? [] : [id]);
+  if (typeof outlook === 'number') return outlook;
+  const { cib }: Facts = outlook.simulation.decision.facts;
+  const rows = cib.status.nodes.flatMap((state) =>
+    state.history
+      .filter((each) => id === undefined || each.id.replace(/:\d+$/, '') === id)
+      .flatMap((each) =>
+        each.operations.map(({ attributes }) => ({
+          resource: each.id,
+          node: state.uname ?? state.id,
+          operation: attributes['operation'] ?? '',
+          intervalMs: Number(attributes['interval'] ?? 0),
+          exitCode: Number(attributes['rc-code'] ?? 0),
+          call: Number(attributes['call-id'] ?? 0),
+        })),
+      ),
+  );
+  const shown = rows.filter((row) => node === undefined || row.node === node);
+  const lines = shown.map((row) => {
+    const every = row.intervalMs === 0 ? '' : ` every ${row.intervalMs / 1000} s`;
+    return `${row.resource}: ${row.operation}${every} on ${row.node}: exit code ${row.exitCode} (call ${row.call})\n`;
+  });
+  return call.answer({ operations: shown }, lines.join(''));
+}
+
+/** Locations first, then what it goes with, before and behind it. */
+export async function constraints(call: Call): Promise<number> {
+  const [id] = call.words;
+  if (id === undefined) return call.misuse('A resource is missing');
+  const outlook = await outlookFor(call, [id]);
+  if (typeof outlook === 'number') return outlook;
+  const about = outlook.simulation.decision.facts.cib.configuration.constraints.filter((each) =>
+    names(each).includes(id),
+  );
+  const lines = about.map((each) => `  ${constraintText(each)}\n`);
+  const text = lines.length === 0 ? `No constraint names ${id}.\n` : `${id}:\n${lines.join('')}`;
+  return call.answer({ resource: id, constraints: about }, text);
+}
+
+function names(constraint: Constraint): readonly string[] {
+  const { sets } = constraint;
+  const inSets = sets.flatMap(({ members }) => members);
+  switch (constraint.kind) {
+    case 'colocation':
+      return [constraint.dependent ?? '', constraint.primary ?? '', ...inSets];
+    case 'order':
+      return [constraint.first ?? '', constraint.then ?? '', ...inSets];
+    default:
+      return [constraint.resource ?? '', ...inSets];
+  }
+}
+
+function constraintText(constraint: Constraint): string {
+  const { id } = constraint;
+  const members = constraint.sets.map((set) => set.members.join(', ')).join('; ');
+  switch (constraint.kind) {
+    case 'location': {
+      const by = constraint.rules.length > 0 ? 'by a rule' : `${constraint.node}: ${constraint.score ?? 'INFINITY'}`;
+      return `location ${by} (${id})`;
+    }
+    case 'colocation': {
+      const apart = (constraint.score ?? '').startsWith('-') ? 'never with' : 'together with';
+      const score = constraint.score === undefined || /INF/i.test(constraint.score) ? '' : `, ${constraint.score}`;
+      return members === ''
+        ? `${constraint.dependent} ${apart} ${constraint.primary}${score} (${id})`
+        : `${members} ${apart === 'never with' ? 'never together' : 'together'}${score} (${id})`;
+    }
+    case 'order':
+      return members === ''
+        ? `${constraint.first} ${constraint.firstAction ?? 'start'} before ${constraint.then} ${constraint.thenAction ?? constraint.firstAction ?? 'start'} (${id})`
+        : `in this order: ${members} (${id})`;
+    case 'ticket':
+      return `only with the ticket ${constraint.ticket} (${id})`;
+  }
+}

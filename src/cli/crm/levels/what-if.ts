@@ -1,0 +1,145 @@
+/** `what-if`: something happens, on paper, and the cluster answers. */
+import { readFileSync } from 'node:fs';
+import { failure, type Result } from '../../../core/base/result.ts';
+import type { Cib, RawElement } from '../../../core/cib/model.ts';
+import { readText } from '../../../core/config/decode-text.ts';
+import type { Injection } from '../../../core/scheduler/inject/inject.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { load } from '../configure/load.ts';
+import { Workbench } from '../configure/workbench.ts';
+import type { Call, Command } from '../desk/command.ts';
+import type { Reading } from '../desk/desk.ts';
+import { faultText } from '../desk/fault-text.ts';
+import { outagesOf, outageText } from '../outlook/outage.ts';
+import { actionText, brought, type Outlook, outlookOn } from '../outlook/outlook.ts';
+import { placesOf } from '../outlook/places.ts';
+
+export const whatIf: Command = {
+  keyword: 'what-if',
+  aliases: ['whatif'],
+  usage: 'node-down NODE | link-down LINK | ping-lost ADDRESS | fail RESOURCE[:OPERATION] | apply FILE',
+  summary: 'what the cluster would do if that happened; nothing is touched',
+  examples: ['what-if node-down alpha', 'what-if fail web', 'what-if apply new.crm'],
+  run: async (call) => {
+    const [event = '', subject] = call.words;
+    if (subject === undefined) return call.misuse('It takes what happens, and to whom');
+    const reading = await call.desk.read();
+    if (!reading.ok) return call.refuse(reading.problem);
+    const now = outlookOn(reading.value.cib);
+    if (!now.ok) return call.refuse(now.problem);
+    if (event === 'link-down') return linkDown(call, subject);
+    // On a configuration without a status it happens to a cluster in which everything has been started.
+    const cib = now.value.isOnPaper ? now.value.simulation.played.cib : reading.value.cib;
+    const before = outlookOn(cib);
+    if (!before.ok) return call.refuse(before.problem);
+    const then = await thenFor(call, event, subject, { cib, root: reading.value.root });
+    if (typeof then === 'number') return then;
+    if (!then.ok) return call.refuse(then.problem);
+    const actions = brought(before.value, then.value);
+    const { facts } = then.value.simulation.decision;
+    const outages = outagesOf(cib, actions).map(outageText);
+    const down = then.value.simulation.after.resources
+      .map(({ id }) => id)
+      .filter(
+        (id) =>
+          placesOf(before.value.simulation.after, id).length > 0 &&
+          placesOf(then.value.simulation.after, id).length === 0,
+      );
+    const lines = [
+      actions.length === 0 ? 'Nothing would be started, stopped or moved.' : 'This would follow:',
+      ...actions.map((action) => `  ${actionText(action)}`),
+      ...(outages.length === 0 ? [] : ['Expected outage:', ...outages.map((line) => `  ${line}`)]),
+      ...(down.length === 0 ? [] : [`Nobody would serve: ${down.join(', ')}.`]),
+      ...(facts.options.fencing || event !== 'node-down' ? [] : [unprotected]),
+    ];
+    return call.answer({ event, subject, actions, outages, down }, lines.map((line) => `${line}\n`).join(''));
+  },
+};
+
+const unprotected =
+  'Fencing is off: if the node is only cut off and not down, its resources run on both nodes until the link is back.';
+
+async function thenFor(
+  call: Call,
+  event: string,
+  subject: string,
+  { cib, root }: Pick<Reading, 'cib' | 'root'>,
+): Promise<Result<Outlook> | number> {
+  switch (event) {
+    case 'node-down':
+      return outlookOn(cib, { injections: [{ kind: 'node', node: subject, state: 'failed' }] });
+    case 'ping-lost':
+      return outlookOn(withoutPing(cib, subject));
+    case 'fail':
+      return failing(cib, subject);
+    case 'apply':
+      return applied(call, subject, cib, root);
+    default:
+      return call.misuse(`"${event}" is none of the events that it knows`);
+  }
+}
+
+/** Heartbeat speaks over all links at once: as long as one is left, nothing is decided by it. */
+function linkDown(call: Call, link: string): number {
+  const text = `Nothing would be started, stopped or moved as long as another heartbeat link works: "crm link" shows them.
+If ${link} is the last one, both nodes take each other for dead: see "crm what-if node-down NODE".\n`;
+  return call.answer({ event: 'link-down', subject: link, actions: [] }, text);
+}
+
+/** `web`, `web:monitor`: where it runs, its agent says that it does not any more. */
+function failing(cib: Cib, subject: string): Result<Outlook> {
+  const [resource = '', task = 'monitor'] = subject.split(':');
+  const now = outlookOn(cib);
+  if (!now.ok) return now;
+  const { decision } = now.value.simulation;
+  const [place] = placesOf(decision.facts, resource);
+  if (place === undefined) {
+    const isKnown = decision.facts.resourceById.has(resource);
+    return isKnown
+      ? failure('crm-runs-nowhere', { resource })
+      : failure('crm-no-such-object', { id: resource, kind: 'resource' });
+  }
+  const intervalMs = task === 'monitor' ? 10_000 : 0;
+  const operation = { resource, task, intervalMs, node: place.node, rc: task === 'monitor' ? 7 : 1 };
+  const injections: Injection[] = [{ kind: 'operation', operation }];
+  return outlookOn(cib, { injections });
+}
+
+/** The attributes in which ping helpers count what a node reaches, one target less on the nodes that have them. */
+function withoutPing(cib: Cib, target: string): Cib {
+  const multipliers = new Map<string, number>();
+  for (const resource of cib.configuration.resources) {
+    const leaf = resource.kind === 'clone' ? resource.child : resource;
+    if (leaf.kind !== 'primitive' || !/^(ping|pingd)$/.test(leaf.type ?? '')) continue;
+    const values = Object.fromEntries(
+      leaf.params.flatMap(({ pairs }) => pairs.map(({ name = '', value = '' }) => [name, value])),
+    );
+    const targets = (values['host_list'] ?? '').split(/\s+/);
+    if (targets.includes(target)) multipliers.set(values['name'] ?? 'pingd', Number(values['multiplier'] ?? 1));
+  }
+  const nodes = cib.status.nodes.map((state) => ({
+    ...state,
+    transientAttributes: state.transientAttributes.map((set) => ({
+      ...set,
+      pairs: set.pairs.map((pair) => {
+        const less = multipliers.get(pair.name ?? '');
+        return less === undefined ? pair : { ...pair, value: String(Math.max(0, Number(pair.value ?? 0) - less)) };
+      }),
+    })),
+  }));
+  return { ...cib, status: { ...cib.status, nodes } };
+}
+
+function applied(call: Call, file: string, { status }: Cib, root: RawElement): Result<Outlook> | number {
+  let text: string;
+  try {
+    text = readText(readFileSync(file));
+  } catch (error) {
+    return call.refuse({ code: 'file-not-readable', fields: { path: file, error: (error as Error).message } });
+  }
+  const bench = new Workbench(root);
+  const { faults } = load(bench.session, 'update', text);
+  for (const { fault, line } of faults) call.desk.around.terminal.error(faultText(fault, { file, line }));
+  const document = faults.length === 0 ? bench.document() : undefined;
+  return document === undefined ? exitCodes.error : outlookOn({ ...document.cib, status });
+}

@@ -1,0 +1,24 @@
+/** Asks the daemon whether it holds resources back for an absent peer. The scheduler cannot tell that from the CIB. */
+import { ask } from '../../../client/connection.ts';
+import type { Desk } from '../desk/desk.ts';
+
+export interface AbsentPeer {
+  /** The text of the alarm: which resources may still run on the peer, and what to do. */
+  readonly alarm: string;
+  /** The peer was stopped cleanly, so it is not fenced automatically. */
+  readonly hasLeft: boolean;
+}
+
+export async function absentPeer(desk: Desk): Promise<AbsentPeer | undefined> {
+  const source = await desk.source();
+  if (!source.ok || !source.value.isLive) return undefined;
+  const status = await ask(desk.around.directories.runDir, 'status', {});
+  if (!status.ok) return undefined;
+  const { alarms, condition } = status.value;
+  const alarm = alarms.find(({ code }) => code === 'may-run-on-absent-peer');
+  if (alarm === undefined) return undefined;
+  return {
+    alarm: alarm.text,
+    hasLeft: condition?.troubles.some(({ code }) => code === 'condition-peer-left') === true,
+  };
+}

@@ -1,0 +1,69 @@
+/** How long a planned action keeps a service away: as its last stop and start took, and at most as long as they may take. */
+import type { Cib, Operation, Primitive } from '../../../core/cib/model.ts';
+import { parseDurationMs } from '../../../core/cib/values.ts';
+import type { ActionEntry } from '../../../core/scheduler/answer.ts';
+
+export interface Outage {
+  readonly resource: string;
+  /** Absent where no stop and start of it are on record. */
+  readonly usualMs?: number;
+  readonly longestMs: number;
+}
+
+const interrupting = new Set(['stop', 'move', 'restart', 'recover']);
+/** What an operation may take where nothing is said. */
+const standardMs = 20_000;
+
+export function outagesOf(cib: Cib, actions: readonly ActionEntry[]): readonly Outage[] {
+  return actions
+    .filter(({ action, from }) => interrupting.has(action) && from !== null)
+    .flatMap(({ action, resource = '', from }) => {
+      if (action === 'stop') return [];
+      const tasks = ['stop', 'start'] as const;
+      const longestMs = tasks.reduce((sum, task) => sum + limitOf(cib, resource, task), 0);
+      const took = tasks.map((task) => lastTook(cib, resource, task, from ?? undefined));
+      const known = took.every((ms) => ms !== undefined);
+      return [
+        { resource, longestMs, ...(known ? { usualMs: took.reduce<number>((sum, ms) => sum + (ms ?? 0), 0) } : {}) },
+      ];
+    });
+}
+
+export function outageText({ resource, usualMs, longestMs }: Outage): string {
+  const seconds = (ms: number): string => `${ms < 10_000 ? (ms / 1000).toFixed(1) : Math.round(ms / 1000)} s`;
+  const usual = usualMs === undefined ? '' : `about ${seconds(usualMs)}, `;
+  return `${resource} is away for ${usual}${seconds(longestMs)} at most`;
+}
+
+function primitiveNamed({ configuration }: Cib, id: string): Primitive | undefined {
+  const inside = configuration.resources.flatMap((resource) => {
+    const child = resource.kind === 'clone' ? resource.child : resource;
+    return child.kind === 'group' ? child.members : child.kind === 'primitive' ? [child] : [];
+  });
+  return inside.find((each) => each.id === id);
+}
+
+function limitOf(cib: Cib, id: string, task: string): number {
+  const operation = primitiveNamed(cib, id)?.operations.find(({ name }) => name === task);
+  return timeoutOf(operation) ?? defaultTimeout(cib) ?? standardMs;
+}
+
+const timeoutOf = (operation: Operation | undefined): number | undefined =>
+  operation?.attributes['timeout'] === undefined ? undefined : parseDurationMs(operation.attributes['timeout']);
+
+function defaultTimeout({ configuration }: Cib): number | undefined {
+  const pairs = configuration.operationDefaults.filter(({ rule }) => rule === undefined).flatMap((set) => set.pairs);
+  const value = pairs.find(({ name }) => name === 'timeout')?.value;
+  return value === undefined ? undefined : parseDurationMs(value);
+}
+
+/** Any node will do where the one in question has none on record. */
+function lastTook({ status }: Cib, id: string, task: string, node: string | undefined): number | undefined {
+  const nodes = [...status.nodes].sort((one, other) => Number(other.uname === node) - Number(one.uname === node));
+  for (const { history } of nodes) {
+    const operations = history.filter((each) => each.id === id).flatMap((each) => each.operations);
+    const took = operations.find(({ attributes }) => attributes['operation'] === task)?.attributes['exec-time'];
+    if (took !== undefined && Number(took) > 0) return Number(took);
+  }
+  return undefined;
+}

@@ -1,0 +1,74 @@
+/** What the cluster would do about a configuration: the policy asked on paper, in the words of a person who would carry it out. */
+
+import { md5 } from '../../../admin/preview/prepare.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import type { ActionEntry } from '../../../core/scheduler/answer.ts';
+import { type Injection, inject } from '../../../core/scheduler/inject/inject.ts';
+import type { OperationSpec } from '../../../core/scheduler/inject/operation-spec.ts';
+import { type Simulation, simulate } from '../../../core/scheduler/simulate.ts';
+
+export interface Outlook {
+  readonly simulation: Simulation;
+  /** The configuration came without a status: both nodes were taken as up, with nothing running. */
+  readonly isOnPaper: boolean;
+}
+
+export interface Question {
+  readonly injections?: readonly Injection[];
+  readonly failures?: readonly OperationSpec[];
+}
+
+const nowS = (): number => Math.floor(Date.now() / 1000);
+
+/** Problem codes: those of the injections, `simulate-too-entangled`. */
+export function outlookOn(cib: Cib, { injections = [], failures = [] }: Question = {}): Result<Outlook> {
+  const isOnPaper = cib.status.nodes.length === 0;
+  const ups = isOnPaper
+    ? cib.configuration.nodes.map(({ uname }) => ({ kind: 'node', node: uname, state: 'up' }) as const)
+    : [];
+  const quorum = isOnPaper ? [{ kind: 'quorum', have: true } as const] : [];
+  const recordedS = Number(cib.attributes['execution-date'] ?? '');
+  const atS = recordedS > 0 ? recordedS : nowS();
+  const happened = inject(cib, [...ups, ...quorum, ...injections], atS);
+  if (!happened.ok) return happened;
+  try {
+    return success({ simulation: simulate(happened.value, { nowS: atS, md5 }, failures), isOnPaper });
+  } catch (error) {
+    if (error instanceof RangeError) return failure('simulate-too-entangled', {});
+    throw error;
+  }
+}
+
+const nameOf = ({ instance, resource, node }: ActionEntry): string => instance ?? resource ?? node ?? '';
+
+/** `web moves from alpha to beta`, `beta is fenced (off)`. */
+export function actionText(entry: ActionEntry): string {
+  const { action, op, node, from, to, reason, blocked, fromRole, toRole } = entry;
+  const name = nameOf(entry);
+  // "Node availability" is said of whatever has no place any more.
+  const why = reason === undefined || reason === 'node availability' ? '' : ` (${reason})`;
+  const plain: Readonly<Record<string, string>> = {
+    start: `${name} starts on ${to}`,
+    stop: `${name} stops on ${from}`,
+    move: `${name} moves from ${from} to ${to}`,
+    migrate: `${name} migrates from ${from} to ${to} without a stop`,
+    restart: `${name} restarts on ${from ?? to}`,
+    recover: `${name} is stopped and started again on ${to ?? from}`,
+    reload: `${name} takes over its new parameters on ${from ?? to} without a stop`,
+    promote: `${name} is promoted on ${to ?? from}`,
+    demote: `${name} is demoted on ${from ?? to}`,
+    're-promote': `${name} is demoted and promoted again on ${from ?? to}`,
+    fence: `${node} is fenced (${op ?? 'off'})`,
+  };
+  const roles = action === 'move' && toRole !== undefined && fromRole !== toRole ? `, then ${toRole}` : '';
+  return `${plain[action] ?? `${name}: ${action}`}${roles}${blocked ? ': BLOCKED' : ''}${why}`;
+}
+
+const keyOf = (entry: ActionEntry): string => JSON.stringify({ ...entry, reason: '' });
+
+/** What a change brings about: what would have been done anyway is left out. */
+export function brought(before: Outlook, after: Outlook): readonly ActionEntry[] {
+  const known = new Set(before.simulation.answer.actions.map(keyOf));
+  return after.simulation.answer.actions.filter((entry) => !known.has(keyOf(entry)));
+}

@@ -1,0 +1,98 @@
+/** `explain`: why a resource is where it is, or nowhere, as one would tell a colleague. */
+import type { Cib } from '../../../core/cib/model.ts';
+import { infinity, printScore } from '../../../core/cib/values.ts';
+import { type Explanation, explain } from '../../../core/scheduler/explain/explain.ts';
+import { causeOf } from '../../../core/scheduler/explain/phrases.ts';
+import type { Decision, Reason, Wish } from '../../../core/scheduler/model.ts';
+import type { Outlook } from './outlook.ts';
+
+export interface Why {
+  readonly resource: string;
+  readonly sentence: string;
+  readonly advice?: string;
+  /** How each node stands, a sentence each. */
+  readonly nodes: readonly { readonly node: string; readonly text: string }[];
+}
+
+export function whyOf({ simulation, isOnPaper }: Outlook, name: string, only?: string): Why | undefined {
+  const { decision } = simulation;
+  const own = explain(decision, name, only);
+  if (own === undefined) return undefined;
+  const group = groupOf(decision.facts.cib, name);
+  const whole = group === undefined ? undefined : explain(decision, group, only);
+  // A group is placed as a whole, unless it is one of its members that makes trouble.
+  const isWhole = whole?.sentence.startsWith(`${group} `) === true;
+  const found = isWhole ? whole : own;
+  const said = isWhole ? `${name} goes with its group: ${whole.sentence}` : own.sentence;
+  const sentence = isOnPaper ? `With both nodes up: ${said}` : said;
+  return {
+    resource: name,
+    sentence,
+    ...(found.advice === undefined ? {} : { advice: found.advice }),
+    // Where nothing speaks for or against a node, only who has asked for it is told.
+    nodes: found.nodes.flatMap(({ node }) => {
+      const text = standingOn(decision, found, node) ?? (only === undefined ? undefined : `${node}: ${neutral}.`);
+      return text === undefined ? [] : [{ node, text }];
+    }),
+  };
+}
+
+export const whyText = ({ sentence, advice, nodes }: Why): string =>
+  [sentence, ...(advice === undefined ? [] : [`-> ${advice}`]), ...nodes.map(({ text }) => `  ${text}`)]
+    .map((line) => `${line}\n`)
+    .join('');
+
+const neutral = 'nothing speaks for or against it';
+
+function standingOn({ facts }: Decision, { resource, nodes, wishes }: Explanation, name: string): string | undefined {
+  const { closed, score } = nodes.find(({ node }) => node === name) ?? {};
+  const node = facts.nodes.find((each) => each.name === name);
+  if (closed !== undefined) return closed.startsWith(name) ? `${closed}.` : `${name}: ${closed}.`;
+  // What its own members wish of each other is no reason of its own.
+  const isOwn = ({ why }: Wish): boolean => /^(colocation|group)$/.test(why.rule) && why.by === resource;
+  const here = joinedWishes(wishes.filter((wish) => wish.where === node && wish.points !== 0 && !isOwn(wish)));
+  const forbidding = here.filter(({ points }) => points <= -infinity);
+  if (forbidding.length > 0)
+    return `Not on ${name}: ${forbidding.map(({ why }) => banText(facts.cib, why)).join(', and ')}.`;
+  if (here.length === 0) return undefined;
+  const reasons = here.map(({ points, why }) => `${points > 0 ? '+' : ''}${printScore(points)} ${sourceOf(why)}`);
+  const sum = score === undefined || here.length === 1 ? '' : `, together ${printScore(score)}`;
+  return `${name}: ${reasons.join(', ')}${sum}.`;
+}
+
+/** Whoever reads it wants to know with whom. */
+function banText({ configuration }: Cib, why: Reason): string {
+  const other = why.fields?.['with'];
+  if (why.rule !== 'colocation' || other === undefined) return causeOf(why);
+  const constraint = configuration.constraints.find(({ id }) => id === why.by);
+  const isApart = constraint?.kind === 'colocation' && constraint.score?.startsWith('-') === true;
+  return `it ${isApart ? 'must not' : 'has to'} be with ${other} (${why.by})`;
+}
+
+function groupOf({ configuration }: Cib, id: string): string | undefined {
+  const groups = configuration.resources.map((resource) => (resource.kind === 'clone' ? resource.child : resource));
+  return groups.find((group) => group.kind === 'group' && group.members.some((member) => member.id === id))?.id;
+}
+
+/** The same reason may come from each member of a group. */
+function joinedWishes(wishes: readonly Wish[]): readonly Wish[] {
+  const seen = new Map<string, Wish>();
+  for (const wish of wishes) {
+    const key = `${wish.why.rule} ${wish.why.by ?? ''}`;
+    if (!seen.has(key) || wish.points <= -infinity) seen.set(key, wish);
+  }
+  return [...seen.values()];
+}
+
+const sources: Readonly<Record<string, string>> = {
+  stickiness: 'because it runs there (resource-stickiness)',
+  location: 'by the location constraint {by}',
+  colocation: 'by the colocation {by}',
+  group: 'for the sake of its group',
+  health: 'for the health of the node',
+  'promotion-score': 'by the promotion score of its agent',
+  order: 'by the order {by}',
+};
+
+const sourceOf = ({ rule, by }: Reason): string =>
+  (sources[rule] ?? `(${rule.replaceAll('-', ' ')}${by === undefined ? '' : ` ${by}`})`).replace('{by}', by ?? '');

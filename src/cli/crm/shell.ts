@@ -1,0 +1,170 @@
+/**
+ * The crm shell: levels with commands in them, a line at a time. It finds the command that a line means, from whichever level, and says
+ * what is near when there is none.
+ */
+import type { Problem } from '../../core/base/result.ts';
+import { nearestWord } from '../../core/config/nearest.ts';
+import { describe } from '../../messages/catalogue.ts';
+import { exitCodeOf, exitCodes } from '../../protocol/exit-codes.ts';
+import { type Invocation, succeed } from '../common/report.ts';
+import { completionScript, shells } from './completion-script.ts';
+import { isSessionWord } from './configure/session.ts';
+import { wordsOf } from './configure/words.ts';
+import type { Call, Command, Level } from './desk/command.ts';
+import type { Desk } from './desk/desk.ts';
+import { sayError, sayLong } from './desk/tell.ts';
+import { runBesideHaresources } from './haresources.ts';
+import { helpText, levelText } from './help.ts';
+import { runConfigureLine } from './levels/configure.ts';
+import { commandIn, configure, levelNamed, levels, root } from './levels.ts';
+import { whyNotHere } from './not-here.ts';
+
+export class Shell {
+  readonly desk: Desk;
+  level: Level = root;
+  /** Somebody said "quit". */
+  isOver = false;
+
+  constructor(desk: Desk) {
+    this.desk = desk;
+  }
+
+  get prompt(): string {
+    const { options, shadow } = this.desk;
+    const where = shadow ?? options.file?.replace(/^.*\//, '') ?? 'live';
+    return `crm(${where})${this.level.name}# `;
+  }
+
+  /** @returns the exit code of the line. */
+  async run(written: string): Promise<number> {
+    // Pasted from a handbook, with its prompt.
+    const line = written.replace(/^\s*crm\([^()]*\)[\w/]*#\s*/, '');
+    const words = wordsOf(line);
+    if (words === undefined && this.level !== configure)
+      return this.#refuse('', { code: 'crm-quotation-open', fields: {} });
+    const texts = words?.map(({ text }) => text) ?? [line.trim()];
+    if (texts.length === 0 || texts[0]!.startsWith('#')) return exitCodes.ok;
+    try {
+      return await this.#runIn(this.level, texts, line);
+    } catch (error) {
+      // Whoever has worked on a draft for an hour keeps it, and the lines behind this one are read.
+      this.#refuse('crm', { code: 'crm-line-broke', fields: { line: line.trim(), error: (error as Error).message } });
+      this.desk.around.terminal.error(`${(error as Error).stack}\n`);
+      return exitCodes.software;
+    }
+  }
+
+  async #runIn(level: Level, words: readonly string[], line: string): Promise<number> {
+    const [first = '', ...rest] = words;
+    // As it is typed outside.
+    if (first === 'crm' && rest.length > 0) return this.#runIn(root, rest, restOf(line));
+    const navigated = await this.#navigate(level, first, rest);
+    if (navigated !== undefined) return navigated;
+    const command = commandIn(level, first);
+    if (command !== undefined) return this.#call(level, command, rest, line);
+    const missing = whyNotHere(level.name, first);
+    if (missing !== undefined) return this.#refuse(level.name, missing);
+    const other = levelNamed(first.replace(/^\.\.\//, ''));
+    // "node" is a statement of "configure" before it is a level.
+    if (level === configure && (other === undefined || isSessionWord(first))) return runConfigureLine(this.desk, line);
+    if (other === undefined) return this.#refuse(level.name, unknown(level, first));
+    if (rest.length === 0) {
+      this.level = other;
+      return exitCodes.ok;
+    }
+    return this.#runIn(other, rest, restOf(line));
+  }
+
+  /** Moving about and asking for help work everywhere. */
+  async #navigate(level: Level, word: string, rest: readonly string[]): Promise<number | undefined> {
+    const { terminal } = this.desk.around;
+    switch (word.toLowerCase()) {
+      case 'quit':
+      case 'exit':
+      case 'bye':
+        this.isOver = true;
+        return exitCodes.ok;
+      case 'up':
+      case 'end':
+      case 'back':
+      case '..':
+        this.level = root;
+        return exitCodes.ok;
+      case 'cd': {
+        const target = levelNamed((rest[0] ?? '').replace(/^(\.\.\/|\/)/, ''));
+        if (target === undefined && !/^(|\/|\.\.)$/.test(rest[0] ?? ''))
+          return this.#refuse('cd', unknown(root, rest[0] ?? ''));
+        this.level = target ?? root;
+        return exitCodes.ok;
+      }
+      case 'ls':
+        terminal.out(levelText(level));
+        return exitCodes.ok;
+      case 'completion': {
+        const name = shells.find((each) => each === (rest[0] ?? 'bash'));
+        if (name === undefined) return this.#refuse('completion', unknown(level, rest[0] ?? ''));
+        terminal.out(completionScript(name));
+        return exitCodes.ok;
+      }
+      case 'help':
+      case '?': {
+        const text = helpText(level, rest, terminal.columns);
+        if (text === undefined) return this.#refuse('help', unknown(level, rest.at(-1) ?? ''));
+        await sayLong(this.desk, text);
+        return exitCodes.ok;
+      }
+      default:
+        return undefined;
+    }
+  }
+
+  async #call(level: Level, command: Command, words: readonly string[], line: string): Promise<number> {
+    const request = ['crm', level.name, command.keyword].filter((word) => word !== '').join(' ');
+    const invocation: Invocation = { request, json: this.desk.options.json, terminal: this.desk.around.terminal };
+    const call: Call = {
+      desk: this.desk,
+      words,
+      line,
+      request,
+      answer: (data, text, code = exitCodes.ok) => succeed(invocation, data, () => text, code),
+      refuse: (problem, code) => this.#refuse(request, problem, code),
+      misuse: (reason) =>
+        this.#refuse(request, { code: 'crm-misuse', fields: { reason, usage: `${command.keyword} ${command.usage}` } }),
+    };
+    return (await runBesideHaresources(level, command.keyword, call)) ?? command.run(call);
+  }
+
+  #withNearest(problem: Problem): Problem {
+    const { id, kind } = problem.fields;
+    if (problem.code !== 'crm-no-such-object') return problem;
+    const nearest = this.desk.nearestName(String(kind), String(id));
+    return nearest === undefined ? problem : { ...problem, fields: { ...problem.fields, nearest } };
+  }
+
+  #refuse(request: string, reported: Problem, code = exitCodeOf(reported)): number {
+    const problem = this.#withNearest(reported);
+    const { options, around } = this.desk;
+    const { what, meaning, advice } = describe(problem);
+    if (options.json) {
+      const data = { apiVersion: '1', request, problem: { ...problem, what, meaning, advice } };
+      around.terminal.out(`${JSON.stringify({ ...data, status: { code, message: what } }, null, 2)}\n`);
+      return code;
+    }
+    sayError(this.desk, `ERROR: ${what}\n`);
+    for (const more of [meaning, advice]) if (more !== '') around.terminal.error(`  ${more}\n`);
+    return code;
+  }
+}
+
+function unknown(level: Level, word: string): Problem {
+  const known = [...level.commands.map(({ keyword }) => keyword), ...levels.map(({ name }) => name)];
+  const nearest = nearestWord(word, known);
+  const where = level.name === '' ? '' : `${level.name}.`;
+  return {
+    code: 'crm-no-such-command',
+    fields: { word: `${where}${word}`, ...(nearest === undefined ? {} : { nearest }) },
+  };
+}
+
+/** Without its first word. */
+const restOf = (line: string): string => line.replace(/^\s*\S+\s+/, '');

@@ -1,0 +1,111 @@
+/**
+ * `hb_standby` and `hb_takeover`: give groups to the other node, or fetch them. As the originals do, they return once
+ * the daemon has begun; `--wait` stays until it is done and says how long it took.
+ */
+import { ask } from '../../client/connection.ts';
+import type { StandbyScope } from '../../core/node/groups/vocabulary.ts';
+import { exitCodeOf } from '../../protocol/exit-codes.ts';
+import type { StatusReport } from '../../protocol/status.ts';
+import { readClassicOptions } from '../common/classic-options.ts';
+import { pause } from '../common/pause.ts';
+import { printProblem } from '../common/report.ts';
+import type { Terminal } from '../common/terminal.ts';
+import { span } from '../common/text.ts';
+
+export type HandoverCommand = 'hb_standby' | 'hb_takeover';
+
+export async function runHandover(
+  command: HandoverCommand,
+  argv: readonly string[],
+  terminal: Terminal,
+): Promise<number> {
+  const options = readClassicOptions(argv, { letters: 'h', longs: ['wait', 'help'] }, terminal.environment);
+  if (!options.ok) return usage(command, terminal, String(options.problem.fields['reason']));
+  const { words, longs, letters, directories } = options.value;
+  if (longs.has('help') || letters.has('h')) return usage(command, terminal);
+  if (words.length > 1) return usage(command, terminal, 'too many arguments');
+  const word = words[0] ?? 'all';
+  const scope = scopeOf(command, word);
+  if (scope === undefined) return usage(command, terminal, `"${word}" is none of all, foreign, local, failback`);
+
+  const wait = longs.has('wait');
+  const began = performance.now();
+  const verb = command === 'hb_standby' ? 'standby' : 'takeover';
+  // Stopping a service may take as long as it takes: with --wait the daemon's own timeouts are the only ones.
+  const answer = await ask(directories.runDir, verb, { scope, wait }, wait ? { timeoutMs: 0 } : {});
+  if (!answer.ok) {
+    printProblem(terminal, command, answer.problem);
+    return Math.min(exitCodeOf(answer.problem), 1);
+  }
+  const status = await ask(directories.runDir, 'status', {});
+  if (status.ok && status.value.resourceManager === 'crm')
+    return endInCrmMode(command, status.value, terminal, wait ? directories.runDir : undefined);
+  if (!wait) terminal.out(command === 'hb_standby' ? `Going standby [${word}].\n` : `Taking over [${word}].\n`);
+  else terminal.out(`Done [${word}] in ${span(answer.value.durationMs ?? performance.now() - began)}.\n`);
+  return 0;
+}
+
+/**
+ * In crm mode the words change what the node may do, and the policy draws the consequences: the daemon has done its part before
+ * anything has moved. @param runDir - with `--wait`: where to ask whether it has.
+ */
+async function endInCrmMode(
+  command: HandoverCommand,
+  { node }: StatusReport,
+  terminal: Terminal,
+  runDir: string | undefined,
+): Promise<number> {
+  if (command === 'hb_takeover') {
+    terminal.out(`${node} may run resources again. What runs here the configuration decides;\n`);
+    terminal.out(`"crm resource move RESOURCE ${node}" fetches one.\n`);
+    return 0;
+  }
+  terminal.out(`Going standby [all]. ${node} runs nothing until "hb_takeover" or a restart.\n`);
+  const began = performance.now();
+  let told = '';
+  while (runDir !== undefined) {
+    const status = await ask(runDir, 'status', {});
+    if (!status.ok) {
+      printProblem(terminal, command, status.problem);
+      return 1;
+    }
+    const here = status.value.groups.filter(({ holdings }) => !/^(stopped|start-failed)$/.test(holdings[node] ?? ''));
+    if (here.length === 0) {
+      terminal.out(`Done [all] in ${span(performance.now() - began)}.\n`);
+      return 0;
+    }
+    const names = here.map(({ key }) => key).join(', ');
+    if (performance.now() - began > silentMs && names !== told) {
+      terminal.error(`Still here: ${names}. "crm explain ${here[0]!.key}" says why.\n`);
+      told = names;
+    }
+    await pause(pollMs, terminal.interrupted);
+    if (terminal.interrupted.aborted) return 1;
+  }
+  return 0;
+}
+
+const pollMs = 100;
+/** Most handovers are over by then. */
+const silentMs = 5000;
+
+/** `failback` gives each group back to the node its line names: the giver's foreign ones, the taker's local ones. */
+function scopeOf(command: HandoverCommand, word: string): StandbyScope | undefined {
+  if (word === 'failback') return command === 'hb_standby' ? 'foreign' : 'local';
+  return word === 'all' || word === 'local' || word === 'foreign' ? word : undefined;
+}
+
+/** Exit code 1, also for --help, as the originals. */
+function usage(command: HandoverCommand, terminal: Terminal, complaint?: string): number {
+  const gives = command === 'hb_standby';
+  if (complaint !== undefined) terminal.error(`${command}: ${complaint}\n`);
+  terminal.error(`usage: ${command} [all|foreign|local|failback] [--wait] [--run-dir DIR]
+  ${gives ? 'Gives resource groups of this node to the other one.' : 'Fetches resource groups of the other node to this one.'}
+  all       ${gives ? 'every group that runs here' : 'every group that runs there'} (default)
+  local     groups whose haresources line names this node
+  foreign   groups whose haresources line names the other node
+  failback  groups that are not on the node their line names: back to it
+  --wait    return when it is done, and say how long it took
+`);
+  return 1;
+}

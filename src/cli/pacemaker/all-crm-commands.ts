@@ -1,0 +1,29 @@
+/** The commands of crm mode by name. */
+
+import { attrdUpdater } from './commands/attrd-updater.ts';
+import { cibadmin } from './commands/cibadmin.ts';
+import type { CrmCommand } from './commands/command.ts';
+import { crmAttribute } from './commands/crm-attribute.ts';
+import { crmResource } from './commands/crm-resource.ts';
+import { crmVerify } from './commands/crm-verify.ts';
+import { crmFailcount, crmMaster, crmStandby } from './commands/shortcuts.ts';
+import { crmadmin, crmError, crmNode, pacemakerd } from './commands/small-commands.ts';
+import { stonithAdmin } from './commands/stonith-admin.ts';
+import { crmMon } from './crm-mon/crm-mon.ts';
+
+export const crmCommands: Readonly<Record<string, CrmCommand>> = {
+  attrd_updater: attrdUpdater,
+  cibadmin,
+  crm_attribute: crmAttribute,
+  crm_error: crmError,
+  crm_failcount: crmFailcount,
+  crm_master: crmMaster,
+  crm_mon: crmMon,
+  crm_node: crmNode,
+  crm_resource: crmResource,
+  crm_standby: crmStandby,
+  crm_verify: crmVerify,
+  crmadmin,
+  pacemakerd,
+  stonith_admin: stonithAdmin,
+};

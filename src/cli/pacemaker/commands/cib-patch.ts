@@ -1,0 +1,73 @@
+/** `cibadmin -P`: the difference that `crm_diff` prints, applied; and `-5`, `-6`: the digests by which Pacemaker knows a configuration. */
+import { createHash } from 'node:crypto';
+import type { RawElement } from '../../../core/cib/model.ts';
+import { writeXml } from '../../../core/cib/xml/write.ts';
+import type { Refusal } from './cib-changes.ts';
+import type { Branch } from './cib-tree.ts';
+import { findByXpath, type Match } from './xpath.ts';
+
+const versionNames = ['admin_epoch', 'epoch'] as const;
+
+/** All of it, or `root` is of no use any more. `old`: it was made from another version. */
+export function applyPatch(root: Branch, patch: Branch): Refusal | undefined {
+  const source = patch.children.find(({ name }) => name === 'version')?.children.find(({ name }) => name === 'source');
+  // num_updates counts changes of the status, which no patch is about.
+  const isOfThis = versionNames.every((name) => source?.attributes[name] === (root.attributes[name] ?? '0'));
+  if (patch.name !== 'diff' || source === undefined || !isOfThis) return 'old';
+  for (const change of patch.children.filter(({ name }) => name === 'change'))
+    if (!applyChange(root, change)) return 'missing';
+  return undefined;
+}
+
+function applyChange(root: Branch, { attributes, children }: Branch): boolean {
+  const { operation, path = '', position = '' } = attributes;
+  const match = only(root, path);
+  if (match === undefined) return false;
+  const { at, around } = match;
+  const siblings = around.at(-1)?.children ?? [];
+  switch (operation) {
+    case 'create':
+      at.children.splice(placeIn(at.children, position), 0, ...children);
+      return true;
+    case 'delete':
+      siblings.splice(siblings.indexOf(at), 1);
+      return true;
+    case 'move':
+      siblings.splice(siblings.indexOf(at), 1);
+      siblings.splice(placeIn(siblings, position), 0, at);
+      return true;
+    case 'modify': {
+      const result = children.find(({ name }) => name === 'change-result')?.children[0];
+      if (result === undefined) return false;
+      at.attributes = { ...result.attributes };
+      return true;
+    }
+    default:
+      return false;
+  }
+}
+
+function only(root: Branch, path: string): Match | undefined {
+  const found = findByXpath(root, path);
+  return found.ok ? found.value[0] : undefined;
+}
+
+const placeIn = (siblings: readonly Branch[], position: string): number =>
+  /^\d+$/.test(position) ? Math.min(Number(position), siblings.length) : siblings.length;
+
+const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
+
+/** In one line: indentation is no part of the document. */
+const inOneLine = (root: RawElement): string => writeXml(root).replace(/\n */g, '');
+
+export const diskDigest = (root: RawElement): string => md5(` ${inOneLine(root)}\n`);
+
+/** Who wrote it last is left out since the rules of 3.0.1. */
+const origin: ReadonlySet<string> = new Set(['cib-last-written', 'update-origin', 'update-client', 'update-user']);
+
+export function wireDigest(root: RawElement): string {
+  const { crm_feature_set: rules = '' } = root.attributes;
+  if (rules === '' || rules.localeCompare('3.0.0', 'en', { numeric: true }) <= 0) return diskDigest(root);
+  const attributes = Object.fromEntries(Object.entries(root.attributes).filter(([name]) => !origin.has(name)));
+  return md5(inOneLine({ ...root, attributes }));
+}

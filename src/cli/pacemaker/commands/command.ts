@@ -1,0 +1,173 @@
+/** What the commands of crm mode have in common: how they are called, answer and fail, as Pacemaker's do. */
+import { existsSync } from 'node:fs';
+import { openCib } from '../../../admin/open-cib.ts';
+import type { CibSource } from '../../../client/cib-source.ts';
+import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
+import type { RawElement } from '../../../core/cib/model.ts';
+import { writeXml } from '../../../core/cib/xml/write.ts';
+import { describe } from '../../../messages/catalogue.ts';
+import { directoriesFrom } from '../../../protocol/directories.ts';
+import { exitCodeOf, exitCodes } from '../../../protocol/exit-codes.ts';
+import type { Terminal } from '../../common/terminal.ts';
+import { element } from '../crm-simulate/element.ts';
+import { wordsOfExit } from './exit-words.ts';
+import { type Given, type Grammar, helpText, readCommandLine } from './options.ts';
+
+/** Scripts compare it with the version from which on something is there. */
+export const pacemakerVersion = '2.1.5';
+export const featureSet = '3.16.1';
+export const apiVersion = '2.25';
+
+export interface CrmCommand {
+  readonly summary: string;
+  readonly synopsis: string;
+  /** For the manual: what for, and the lines. */
+  readonly examples: readonly (readonly [string, string])[];
+  readonly grammar: Grammar;
+  /** The command that it is a shorter form of, and under whose name it complains. */
+  readonly speaksAs?: string;
+  /** It prints XML by itself, frame and all. */
+  readonly framesItself?: true;
+  run(call: Call): Promise<number>;
+}
+
+export const commonOptions: Grammar = [
+  { long: 'output-as', value: 'FORMAT', help: 'text or xml' },
+  { long: 'output-to', value: 'FILE', help: 'there instead of standard output' },
+  { long: 'verbose', short: 'V', help: 'accepted; may be repeated' },
+  { long: 'version', short: '$', help: 'the version' },
+  { long: 'help', short: 'h?', also: ['help-all'], help: 'this text' },
+];
+
+const notRunning = 'daemon-not-running';
+
+/** In the words by which scripts know that there is no cluster. */
+const isNotRunning = ({ code }: Problem): boolean => code === notRunning;
+
+/** One call of one command. Lines are gathered, since XML output has a frame around them. */
+export class Call {
+  readonly name: string;
+  readonly argv: readonly string[];
+  readonly given: Given;
+  /** As it was typed. */
+  readonly request: string;
+  readonly terminal: Terminal;
+  readonly #elements: RawElement[] = [];
+  readonly #errors: string[] = [];
+
+  constructor(name: string, argv: readonly string[], given: Given, terminal: Terminal, request: string) {
+    this.request = request;
+    this.name = name;
+    this.argv = argv;
+    this.given = given;
+    this.terminal = terminal;
+  }
+
+  get isXml(): boolean {
+    return this.given.get('output-as') === 'xml';
+  }
+
+  get runDir(): string {
+    return directoriesFrom({}, this.terminal.environment).runDir;
+  }
+
+  /** The line in text output, the elements in XML output. */
+  say(text: string, ...elements: readonly RawElement[]): void {
+    if (this.isXml) this.#elements.push(...elements);
+    else this.terminal.out(`${text}\n`);
+  }
+
+  complain(text: string): void {
+    if (this.isXml) this.#errors.push(text);
+    else this.terminal.error(`${text}\n`);
+  }
+
+  /** `Error performing operation: ...`, the line by which scripts know a refusal. */
+  fail(code: number, words = wordsOfExit(code)): number {
+    this.complain(`${this.name}: Error performing operation: ${words}`);
+    return code;
+  }
+
+  refuse(problem: Problem): number {
+    if (isNotRunning(problem)) {
+      this.complain(`${this.name}: Could not connect to the CIB: Transport endpoint is not connected`);
+      this.complain('Error performing operation: Not connected');
+      return exitCodes.disconnected;
+    }
+    if (problem.code === 'cib-file-missing')
+      this.complain(`${this.name}: Could not connect to the CIB: No such device or address`);
+    const { what, advice } = describe(problem);
+    this.complain(`${this.name}: ${what}`);
+    if (advice !== '' && !this.isXml) this.terminal.error(`  -> ${advice}\n`);
+    return exitCodeOf(problem);
+  }
+
+  /** The configuration that the command is about: `CIB_file`, or the cluster's. A misspelt file is no cluster without resources. */
+  async open(file?: string): Promise<Result<CibSource>> {
+    const path = file || this.terminal.environment['CIB_file'];
+    if (path && !existsSync(path)) return failure('cib-file-missing', { path });
+    if (!path && this.terminal.cluster !== undefined) return success(this.terminal.cluster);
+    return openCib({ environment: this.terminal.environment, file });
+  }
+
+  /** Where the question is how things are, and not what is configured, what a stopped cluster has stored is no answer. */
+  async openRunning(): Promise<Result<CibSource>> {
+    const source = await this.open();
+    const isNamed = Boolean(this.terminal.environment['CIB_file']);
+    return !source.ok || source.value.isLive || isNamed ? source : failure(notRunning, { directory: this.runDir });
+  }
+
+  finish(code: number): number {
+    if (!this.isXml) return code;
+    const errors = this.#errors.map((text) => ({ name: 'error', attributes: {}, children: [], text }));
+    const list = errors.length === 0 ? [] : [element('errors', {}, errors)];
+    const status = element('status', { code, message: wordsOfExit(code) }, list);
+    const head = { 'api-version': apiVersion, request: this.request };
+    this.terminal.out(writeXml(element('pacemaker-result', head, [...this.#elements, status])));
+    return code;
+  }
+}
+
+export async function runCrmCommand(
+  name: string,
+  command: CrmCommand,
+  argv: readonly string[],
+  terminal: Terminal,
+): Promise<number> {
+  const grammar = [...command.grammar, ...commonOptions.filter(({ long }) => !command.grammar.some(isNamed(long)))];
+  const given = readCommandLine(argv, grammar);
+  if (!given.ok) {
+    terminal.error(`${name}: ${given.problem.fields['reason']}\n`);
+    return exitCodes.usage;
+  }
+  if (given.value.has('help')) {
+    terminal.out(helpText(name, command.synopsis, command.summary, grammar));
+    return exitCodes.ok;
+  }
+  if (given.value.has('version')) {
+    // Agents look for the number behind "Pacemaker".
+    terminal.out(`Pacemaker ${pacemakerVersion}\nThe commands of Pairbeat, with the words of that version\n`);
+    return exitCodes.ok;
+  }
+  const call = new Call(command.speaksAs ?? name, argv, given.value, terminal, [name, ...argv].join(' '));
+  const code = await command.run(call);
+  return command.framesItself ? code : call.finish(code);
+}
+
+const isNamed =
+  (long: string) =>
+  (option: { readonly long: string }): boolean =>
+    option.long === long;
+
+/** A whole number of seconds, or with a unit; undefined: no time. */
+export function millisecondsIn(text: string): number | undefined {
+  const match = /^(\d+(?:\.\d+)?)\s*(ms|msec|s|sec|m|min|h|hr)?$/.exec(text.trim());
+  if (match === null) return undefined;
+  const unit = { ms: 1, msec: 1, s: 1000, sec: 1000, m: 60_000, min: 60_000, h: 3_600_000, hr: 3_600_000 }[
+    match[2] ?? 's'
+  ];
+  return Math.round(Number(match[1]) * (unit ?? 1000));
+}
+
+export const usageProblem = (reason: string): Result<never> => failure('usage', { reason });
+export { success };

@@ -1,0 +1,218 @@
+/** `crm_attribute`: attributes of nodes and options of the cluster, for agents and scripts. */
+import { ask } from '../../../client/connection.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import {
+  type FoundPair,
+  nodeIdOf,
+  type Place,
+  pairsIn,
+  removePair,
+  type Scope,
+  setPair,
+} from '../../../core/cib/pairs.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { element } from '../crm-simulate/element.ts';
+import { commitTree, type OpenTree, readTree } from './cib-tree.ts';
+import type { Call, CrmCommand } from './command.ts';
+import { localNode } from './local-node.ts';
+import type { Grammar } from './options.ts';
+
+const grammar: Grammar = [
+  { long: 'name', short: 'n', also: ['attr-name'], value: 'NAME', help: 'the attribute or option' },
+  { long: 'pattern', short: 'P', value: 'PATTERN', help: 'all attributes that match this regular expression' },
+  {
+    long: 'promotion',
+    short: 'p',
+    value: 'RESOURCE',
+    valueIsOptional: true,
+    help: 'the promotion score of RESOURCE, or of the one whose agent calls; -l is reboot then',
+  },
+  { long: 'id', short: 'i', value: 'ID', help: 'only the pair with this XML id' },
+  { long: 'set-name', short: 's', value: 'ID', help: 'only in the set with this XML id' },
+  { long: 'query', short: 'G', also: ['get-value'], help: 'print the value (unless told otherwise)' },
+  { long: 'update', short: 'v', also: ['attr-value'], value: 'VALUE', help: 'set it; NAME++ and NAME+=5 count on' },
+  { long: 'delete', short: 'D', also: ['delete-attr'], help: 'take it away' },
+  { long: 'default', short: 'd', value: 'VALUE', help: 'what to print where there is none' },
+  { long: 'lifetime', short: 'l', value: 'LIFETIME', help: 'reboot: until the node leaves the cluster; or forever' },
+  { long: 'node', short: 'NU', also: ['uname', 'node-uname'], value: 'NODE', help: 'an attribute of this node' },
+  {
+    long: 'type',
+    short: 't',
+    value: 'SECTION',
+    help: 'crm_config, rsc_defaults, op_defaults, tickets, nodes or status',
+  },
+  { long: 'utilization', short: 'z', help: 'what the node can carry' },
+  { long: 'quiet', short: 'qQ', help: 'print the value alone' },
+];
+
+export const crmAttribute: CrmCommand = {
+  summary: 'Asks for and changes attributes of nodes and options of the cluster.',
+  synopsis: '[-N NODE] [-l reboot|forever] -n NAME [-G | -v VALUE | -D] [-q]',
+  examples: [
+    ['May resources start without fencing?', 'crm_attribute -n stonith-enabled -G -q'],
+    ['A word for the place of a node, for rules of location constraints:', 'crm_attribute -N node1 -n site -v cellar'],
+  ],
+  grammar,
+  run: (call) => {
+    const { given } = call;
+    const promoted = given.get('promotion');
+    const resource = promoted || call.terminal.environment['OCF_RESOURCE_INSTANCE'];
+    if (promoted !== undefined && !resource) {
+      call.complain(
+        `${call.name}: -p/--promotion must be called from an OCF resource agent or with a resource ID specified`,
+      );
+      return Promise.resolve(exitCodes.usage);
+    }
+    const lifetime = given.get('lifetime') ?? (promoted === undefined ? undefined : 'reboot');
+    if (lifetime !== undefined && lifetime !== 'reboot' && lifetime !== 'forever') {
+      call.complain(`${call.name}: a lifetime is reboot or forever, not ${lifetime}`);
+      return Promise.resolve(exitCodes.usage);
+    }
+    const type = given.get('type');
+    const name = promoted === undefined ? given.get('name') : promotionAttribute(resource!);
+    return changeOrTell(call, {
+      scope: scopeOf(type, lifetime, given.has('node')),
+      node: given.get('node'),
+      name,
+      pattern: given.get('pattern'),
+      pairId: given.get('id'),
+      set: given.get('set-name'),
+      isUtilization: given.has('utilization'),
+      value: given.get('update'),
+      isDeleted: given.has('delete'),
+      fallback: given.get('default'),
+      isQuiet: given.has('quiet'),
+    });
+  },
+};
+
+export const promotionAttribute = (resource: string): string => `master-${resource}`;
+
+export interface AttributeRequest {
+  readonly scope: Scope;
+  readonly node: string | undefined;
+  readonly name: string | undefined;
+  readonly pattern?: string | undefined;
+  readonly pairId?: string | undefined;
+  readonly set?: string | undefined;
+  readonly isUtilization?: boolean;
+  readonly value?: string | undefined;
+  readonly isDeleted?: boolean;
+  readonly fallback?: string | undefined;
+  readonly isQuiet?: boolean;
+}
+
+const scopes: Readonly<Record<string, Scope>> = {
+  crm_config: 'crm_config',
+  rsc_defaults: 'rsc_defaults',
+  op_defaults: 'op_defaults',
+  tickets: 'tickets',
+  nodes: 'nodes',
+  status: 'status',
+};
+
+function scopeOf(type: string | undefined, lifetime: string | undefined, isOfNode: boolean): Scope {
+  if (lifetime === 'reboot') return 'status';
+  if (lifetime === 'forever') return 'nodes';
+  return scopes[type ?? ''] ?? (isOfNode ? 'nodes' : 'crm_config');
+}
+
+const isOfNode = (scope: Scope): scope is 'nodes' | 'status' => scope === 'nodes' || scope === 'status';
+
+export async function changeOrTell(call: Call, request: AttributeRequest): Promise<number> {
+  const source = await (request.scope === 'status' ? call.openRunning() : call.open());
+  if (!source.ok) return call.refuse(source.problem);
+  const tree = await readTree(source.value);
+  if (!tree.ok) return call.refuse(tree.problem);
+  const place = await placeOf(call, request, tree.value.cib);
+  if (typeof place === 'number') return place;
+  const found = pairsIn(tree.value.root, place).filter(({ pair }) => isAsked(pair.attributes, request));
+  if (request.isDeleted) return remove(call, request, { tree: tree.value, place, found });
+  if (request.value !== undefined) return change(call, request, { tree: tree.value, place, found });
+  return tell(call, request, found);
+}
+
+export async function placeOf(call: Call, request: AttributeRequest, cib: Cib): Promise<Place | number> {
+  const { scope, set, isUtilization = false } = request;
+  if (!isOfNode(scope)) return { scope, set };
+  const name = request.node ?? (await localNode(call));
+  const nodeId = nodeIdOf(cib, name);
+  if (nodeId !== undefined) return { scope, nodeId, set, isUtilization };
+  call.complain(`${call.name}: Could not map name=${name} to a UUID`);
+  return exitCodes['no-such-object'];
+}
+
+function isAsked(attributes: Readonly<Record<string, string>>, { name, pattern, pairId }: AttributeRequest): boolean {
+  if (pairId !== undefined && attributes['id'] !== pairId) return false;
+  if (pattern !== undefined) return new RegExp(pattern).test(attributes['name'] ?? '');
+  return name === undefined || attributes['name'] === name;
+}
+
+interface Found {
+  readonly tree: OpenTree;
+  readonly place: Place;
+  readonly found: readonly FoundPair[];
+}
+
+function tell(call: Call, { scope, name, fallback, isQuiet }: AttributeRequest, found: readonly FoundPair[]): number {
+  const pairs = found.map(({ pair }) => pair.attributes);
+  if (pairs.length === 0 && fallback !== undefined) pairs.push({ name: name ?? '', value: fallback });
+  if (pairs.length === 0) return call.fail(exitCodes['no-such-object'], 'No such device or address');
+  for (const { name: known = '', value = '' } of pairs)
+    call.say(
+      isQuiet ? value : `scope=${scope}  name=${known} value=${value}`,
+      element('attribute', { name: known, value, scope }),
+    );
+  return exitCodes.ok;
+}
+
+async function remove(call: Call, request: AttributeRequest, { tree, place, found }: Found): Promise<number> {
+  if (found.length === 0) return exitCodes.ok;
+  if (isLiveStatus(tree, place)) return tellDaemon(call, tree, place, found.map(nameOfPair), undefined);
+  for (const each of found) removePair(each);
+  const committed = await commitTree(tree, call, place.scope === 'status' ? 'status' : 'configuration');
+  if (!committed.ok) return call.refuse(committed.problem);
+  const kind = isOfNode(request.scope) ? 'attribute' : 'option';
+  if (!request.isQuiet)
+    for (const { pair } of found)
+      call.say(`Deleted ${request.scope} ${kind}: id=${pair.attributes['id']} name=${pair.attributes['name']}`);
+  return exitCodes.ok;
+}
+
+async function change(call: Call, request: AttributeRequest, { tree, place, found }: Found): Promise<number> {
+  const { value = '', name, pattern } = request;
+  const names = pattern === undefined ? [name ?? ''] : found.map(nameOfPair);
+  if (names.includes('')) {
+    call.complain(`${call.name}: must specify attribute name or pattern to delete`);
+    return exitCodes.usage;
+  }
+  if (isLiveStatus(tree, place)) return tellDaemon(call, tree, place, names, value);
+  // Agents say the same again and again: that is no new configuration.
+  const isSo = names.every((each) =>
+    found.some((known) => nameOfPair(known) === each && known.pair.attributes['value'] === value),
+  );
+  if (isSo && tree.source.isLive) return exitCodes.ok;
+  for (const each of names) setPair(tree.root, place, each, value);
+  const committed = await commitTree(tree, call, place.scope === 'status' ? 'status' : 'configuration');
+  return committed.ok ? exitCodes.ok : call.refuse(committed.problem);
+}
+
+const nameOfPair = ({ pair }: FoundPair): string => pair.attributes['name'] ?? '';
+
+/** Of a running cluster: each node writes its own. */
+const isLiveStatus = ({ source }: OpenTree, { scope }: Place): boolean => source.isLive && scope === 'status';
+
+async function tellDaemon(
+  call: Call,
+  { cib }: OpenTree,
+  { nodeId }: Place,
+  names: readonly string[],
+  value: string | undefined,
+): Promise<number> {
+  const node = cib.configuration.nodes.find(({ id }) => id === nodeId)?.uname ?? nodeId ?? '';
+  for (const name of names) {
+    const done = await ask(call.runDir, 'attribute', { node, name, ...(value === undefined ? {} : { value }) });
+    if (!done.ok) return call.refuse(done.problem);
+  }
+  return exitCodes.ok;
+}

@@ -1,0 +1,75 @@
+/** `crm_verify`: whether a configuration makes sense, by its exit code; `-V` says what does not. */
+import { readFileSync } from 'node:fs';
+import { md5 } from '../../../admin/preview/prepare.ts';
+import { ask } from '../../../client/connection.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import { hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
+import { parseCib } from '../../../core/cib/xml.ts';
+import { readText } from '../../../core/config/decode-text.ts';
+import { readFacts } from '../../../core/scheduler/facts/facts.ts';
+import { describeLine } from '../../../messages/catalogue.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import type { StatusReport } from '../../../protocol/status.ts';
+import type { Call, CrmCommand } from './command.ts';
+
+export const crmVerify: CrmCommand = {
+  summary: 'Checks a configuration: silent and 0 when it is right, 78 when not.',
+  synopsis: '-x FILE | -X XML | -p | -L [-V]',
+  examples: [['What is wrong with it?', 'crm_verify -x cib.xml -V']],
+  grammar: [
+    { long: 'live-check', short: 'L', help: 'the configuration of the cluster' },
+    { long: 'xml-file', short: 'x', value: 'FILE', help: 'that of a file' },
+    { long: 'xml-text', short: 'X', value: 'XML', help: 'this text' },
+    { long: 'xml-pipe', short: 'p', help: 'standard input' },
+    { long: 'save-xml', short: 'S', value: 'FILE', help: 'accepted' },
+    { long: 'verbose', short: 'V', help: 'say what is wrong' },
+  ],
+  async run(call) {
+    const text = await textAsked(call);
+    if (typeof text === 'number') return text;
+    const parsed = parseCib(text);
+    const problems: string[] = [];
+    if (!parsed.ok) problems.push(describeLine(parsed.problem));
+    else {
+      const findings = validateCib(parsed.value.cib, parsed.value.positions);
+      const isUnprotected = await lacksDevice(call, parsed.value.cib);
+      if (!hasCibErrors(findings) && !isUnprotected) return exitCodes.ok;
+      problems.push(...findings.map((finding) => describeLine(finding)));
+      if (isUnprotected) problems.push(describeLine({ code: 'no-fence-device', fields: {} }));
+    }
+    if (call.given.has('verbose')) for (const problem of problems) call.complain(`  error: ${problem}`);
+    call.complain(`${call.name}: Errors found during check: config not valid`);
+    if (!call.given.has('verbose')) call.complain('-V may provide more details');
+    return exitCodes.configuration;
+  },
+};
+
+/** Nothing would start, here as with Pacemaker; scripts go by the exit code. The devices of a running pair may be those of its ha.cf. */
+async function lacksDevice(call: Call, cib: Cib): Promise<boolean> {
+  const { options, primitives } = readFacts(cib, { nowS: Math.floor(Date.now() / 1000), md5 });
+  if (!options.fencing || primitives.some(({ fenceDevice }) => fenceDevice)) return false;
+  const status = call.given.has('live-check') ? await ask(call.runDir, 'status', {}) : undefined;
+  return status?.ok !== true || ((status.value as StatusReport).fencing?.devices.length ?? 0) === 0;
+}
+
+async function textAsked(call: Call): Promise<string | number> {
+  const { given } = call;
+  const inline = given.get('xml-text');
+  if (inline !== undefined) return inline;
+  const file = given.get('xml-file') ?? (given.has('xml-pipe') ? '/dev/stdin' : undefined);
+  if (file !== undefined) {
+    try {
+      return readText(readFileSync(file));
+    } catch {
+      call.complain(`${call.name}: Couldn't parse input file: ${file}`);
+      return exitCodes.error;
+    }
+  }
+  if (!given.has('live-check')) {
+    call.complain(`${call.name}: No configuration source specified.  Use --help for usage information.`);
+    return exitCodes.error;
+  }
+  const source = await call.open();
+  const reading = source.ok ? await source.value.read() : source;
+  return reading.ok ? reading.value.text : call.refuse(reading.problem);
+}

@@ -1,0 +1,63 @@
+/** `crm_resource -a` and `-A`: what places a resource, and what is placed with it. */
+import type { ColocationConstraint, Constraint, LocationConstraint } from '../../../core/cib/model.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { element } from '../crm-simulate/element.ts';
+import { Outline } from '../crm-simulate/outline.ts';
+import { type ClusterView, findResource } from './cluster-view.ts';
+import type { Call } from './command.ts';
+
+export function tellConstraints(call: Call, { tree, view }: ClusterView, id: string): number {
+  const { constraints } = tree.cib.configuration;
+  // Where a member is, its group decides.
+  const top = findResource(view.resources, id)!.top.id;
+  const outline = new Outline();
+  writeLocations(outline, constraints, top);
+  const others = colocations(constraints);
+  const withIt = others.filter(({ dependent }) => dependent === top).map((each) => ({ ...each, other: each.primary }));
+  const alongIt = others.filter(({ primary }) => primary === top).map((each) => ({ ...each, other: each.dependent }));
+  writeOthers(outline, `Resources ${top} is colocated with`, withIt, constraints);
+  writeOthers(outline, `Resources colocated with ${top}`, alongIt, constraints);
+  const text = outline.text().trimEnd();
+  const elements = [
+    ...locationsOf(constraints, top).map(({ node = '', resource = '', id: name, score = '' }) =>
+      element('rsc_location', { node, rsc: resource, id: name, score }),
+    ),
+    ...colocations(constraints)
+      .filter(({ dependent, primary }) => dependent === top || primary === top)
+      .map(({ id: name, dependent, primary, score }) =>
+        element('rsc_colocation', { id: name, rsc: dependent, 'with-rsc': primary, score: score ?? 'INFINITY' }),
+      ),
+  ];
+  if (text !== '' || call.isXml) call.say(text, element('constraints', {}, elements));
+  return exitCodes.ok;
+}
+
+const colocations = (constraints: readonly Constraint[]): ColocationConstraint[] =>
+  constraints.filter((each): each is ColocationConstraint => each.kind === 'colocation');
+
+const locationsOf = (constraints: readonly Constraint[], id: string): LocationConstraint[] =>
+  constraints.filter((each): each is LocationConstraint => each.kind === 'location' && each.resource === id);
+
+function writeLocations(outline: Outline, constraints: readonly Constraint[], id: string): void {
+  const locations = locationsOf(constraints, id).filter(({ node }) => node !== undefined);
+  if (locations.length === 0) return;
+  outline.list('Locations', () => {
+    for (const { node, score, id: name } of locations)
+      outline.item(`Node ${node} (score=${score ?? 'INFINITY'}, id=${name}, rsc=${id})`);
+  });
+}
+
+function writeOthers(
+  outline: Outline,
+  title: string,
+  others: readonly (ColocationConstraint & { readonly other: string | undefined })[],
+  constraints: readonly Constraint[],
+): void {
+  if (others.length === 0) return;
+  outline.list(title, () => {
+    for (const { other = '', id, score } of others) {
+      outline.item(`${other} (score=${score ?? 'INFINITY'}, id=${id})`);
+      outline.deeper(() => writeLocations(outline, constraints, other));
+    }
+  });
+}

@@ -1,0 +1,49 @@
+/** `crm_resource --digests`: the hashes of parameters by which Pacemaker sees that a resource has to be restarted. */
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { element } from '../crm-simulate/element.ts';
+import { diskDigest } from './cib-patch.ts';
+import type { ClusterView } from './cluster-view.ts';
+import type { Call } from './command.ts';
+import { resourceElement } from './resource-options.ts';
+
+export function tellDigests(call: Call, cluster: ClusterView, id: string): number {
+  const node = call.given.get('node');
+  if (node === undefined) {
+    call.complain(`${call.name}: Must supply a node name with -N`);
+    return exitCodes.usage;
+  }
+  const where = cluster.facts.nodes.find(({ name }) => name === node);
+  if (where === undefined) {
+    call.complain(`${call.name}: Node '${node}' not found`);
+    call.complain('Error performing operation: No such object');
+    return exitCodes['no-such-object'];
+  }
+  const parameters = element('parameters', parametersOf(call, cluster, id));
+  const primitive = cluster.facts.primitives.find((each) => each.id === id);
+  // The order of parameters enters the hash: where nothing is different the policy knows it.
+  const isAsConfigured = call.given.words.length === 0 && primitive !== undefined;
+  const hash = isAsConfigured ? primitive.digestOf(where, 0, 'start') : diskDigest(parameters);
+  const digests = ['all', 'nonprivate'].map((type) => element('digest', { type, hash }, [parameters]));
+  call.say(
+    `${hash} (all parameters)\n${hash} (non-private parameters)`,
+    element('digests', { resource: id, node, task: 'start', interval: '0ms' }, digests),
+  );
+  return exitCodes.ok;
+}
+
+/** Those of the command line first, `NAME=VALUE`: as they would be. */
+function parametersOf({ given }: Call, cluster: ClusterView, id: string): Record<string, string> {
+  const asked = given.words.flatMap((word) => {
+    const match = /^([^=]+)=(.*)$/s.exec(word);
+    return match === null ? [] : [[match[1]!, match[2]!] as const];
+  });
+  const configured = (resourceElement(cluster, id)?.children ?? [])
+    .filter(({ name }) => name === 'instance_attributes')
+    .flatMap(({ children }) => children)
+    .map(({ attributes }) => [attributes['name'] ?? '', attributes['value'] ?? ''] as const)
+    .filter(([name]) => !asked.some(([other]) => other === name));
+  return Object.fromEntries([...inOrder(asked), ...inOrder(configured)]);
+}
+
+const inOrder = (pairs: readonly (readonly [string, string])[]) =>
+  pairs.toSorted(([one], [other]) => (one < other ? -1 : 1));

@@ -1,0 +1,176 @@
+/** What `crm_resource` tells of resources: where they run, what was done with them, how they are configured, why they do not run. */
+import type { RecordedOperation, ResourceHistory } from '../../../core/cib/model.ts';
+import { writeXml } from '../../../core/cib/xml/write.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { ctime } from '../crm-simulate/details.ts';
+import { element } from '../crm-simulate/element.ts';
+import { Outline } from '../crm-simulate/outline.ts';
+import { primitiveText, writeResource } from '../crm-simulate/status-text.ts';
+import { type PrimitiveView, primitivesIn, type ResourceView } from '../crm-simulate/status-view.ts';
+import { resourceElement as resourceXml } from '../crm-simulate/status-xml.ts';
+import { type ClusterView, findResource } from './cluster-view.ts';
+import type { Call } from './command.ts';
+import { resourceElement } from './resource-options.ts';
+
+export function listResources(call: Call, { view }: ClusterView): number {
+  const outline = new Outline();
+  outline.list('Full List of Resources', () => {
+    if (view.resources.length === 0) outline.item('No resources');
+    for (const resource of view.resources) writeResource(outline, resource, view.nodes, { withoutNodes: true });
+  });
+  call.say(outline.text().trimEnd(), element('resources', {}, view.resources.map(resourceXml)));
+  return exitCodes.ok;
+}
+
+/** One id a line, instances with their numbers. */
+export function listIds(call: Call, { facts }: ClusterView): number {
+  const ids = facts.primitives.filter(({ removed }) => !removed).map(({ id }) => id);
+  const items = ids.map((text) => ({ name: 'item', attributes: { name: 'resource' }, children: [], text }));
+  if (ids.length > 0 || call.isXml)
+    call.say(ids.join('\n'), element('list', { name: 'resource names', count: ids.length }, items));
+  return exitCodes.ok;
+}
+
+export function locate(call: Call, { view }: ClusterView, id: string): number {
+  const { found } = findResource(view.resources, id)!;
+  const places = new Map<string, boolean>();
+  // As Pacemaker has it: the last instance first.
+  for (const { nodes, isPromoted } of [...primitivesIn(found)].reverse())
+    for (const { name } of nodes) places.set(name, isPromoted || places.get(name) === true);
+  const nodes = [...places].map(([text, isPromoted]) => ({
+    name: 'node',
+    attributes: isPromoted ? { state: 'promoted' } : {},
+    children: [],
+    text,
+  }));
+  const lines = [...places].map(([name, isPromoted]) =>
+    call.given.has('quiet') ? name : `resource ${id} is running on: ${name}${isPromoted ? ' Promoted' : ''}`,
+  );
+  if (lines.length > 0 || call.isXml) call.say(lines.join('\n'), element('nodes', { resource: id }, nodes));
+  else call.terminal.error(`resource ${id} is NOT running\n`);
+  return exitCodes.ok;
+}
+
+export function tellConfiguration(call: Call, cluster: ClusterView, id: string): number {
+  const { found } = findResource(cluster.view.resources, id)!;
+  const configured = resourceElement(cluster, id);
+  const xml = configured === undefined ? '' : writeXml(configured);
+  const outline = new Outline();
+  if (found.kind === 'clone') {
+    writeResource(outline, found, cluster.view.nodes);
+    const names = outline.text().split('\n').slice(1, -1);
+    call.say(names.map((line) => line.replace(/^\s*\* /, '')).join('\n'));
+  } else for (const primitive of primitivesIn(found)) call.say(primitiveText(primitive));
+  const text = { name: 'xml', attributes: {}, children: [], text: xml };
+  call.say(`Resource XML:\n${xml.trimEnd()}`, element('resource_config', {}, [resourceXml(found), text]));
+  return exitCodes.ok;
+}
+
+export function listOperations(call: Call, { tree, view }: ClusterView, id: string | undefined): number {
+  const node = call.given.get('node');
+  const primitives = view.resources.flatMap((resource) => [...primitivesIn(resource)]);
+  const lines: string[] = [];
+  const elements = tree.cib.status.nodes.flatMap((state) =>
+    node !== undefined && state.uname !== node
+      ? []
+      : state.history.flatMap((history) =>
+          id !== undefined && history.id !== id
+            ? []
+            : inOrder(history).map((operation) => {
+                const told = operationOf(operation, history, state.uname ?? state.id);
+                const of = primitives.find(({ name }) => name === history.id);
+                lines.push(operationText(told, of));
+                return told;
+              }),
+        ),
+  );
+  if (lines.length > 0 || call.isXml)
+    call.say(
+      lines.join('\n'),
+      element(
+        'operations',
+        {},
+        elements.map((each) => element('operation', { ...each })),
+      ),
+    );
+  return exitCodes.ok;
+}
+
+export const inOrder = ({ operations }: ResourceHistory): RecordedOperation[] =>
+  [...operations].sort((one, other) => callOf(one) - callOf(other));
+
+const callOf = ({ attributes }: RecordedOperation): number => Number(attributes['call-id'] ?? '0');
+
+function operationOf({ id, attributes }: RecordedOperation, history: ResourceHistory, node: string) {
+  const changedS = Number(attributes['last-rc-change'] ?? '0');
+  const agent = [history.class, history.provider, history.type].filter((part) => part !== undefined).join(':');
+  return {
+    op: attributes['operation_key'] ?? id,
+    node,
+    call: attributes['call-id'] ?? '',
+    rc: attributes['rc-code'] ?? '',
+    status: statusWords[Number(attributes['op-status'] ?? '0')] ?? 'unknown',
+    rsc: history.id,
+    agent,
+    'last-rc-change': changedS > 0 ? ctime(changedS) : undefined,
+    'exec-time': changedS > 0 ? (attributes['exec-time'] ?? '0') : undefined,
+  };
+}
+
+export const statusWords: Readonly<Record<number, string>> = {
+  [-1]: 'pending',
+  0: 'complete',
+  1: 'Cancelled',
+  2: 'Timed Out',
+  3: 'Not Supported',
+  4: 'Error',
+  6: 'Not installed',
+};
+
+function operationText(told: ReturnType<typeof operationOf>, of: PrimitiveView | undefined): string {
+  const head = of === undefined ? `${told.rsc}\t(${told.agent}):\t Orphan` : primitiveText(of, { withoutNodes: true });
+  const changed = told['last-rc-change'];
+  const when = changed === undefined ? '' : `, last-rc-change='${changed}', exec=${told['exec-time']}ms`;
+  return `${head}: ${told.op} (node=${told.node}, call=${told.call}, rc=${told.rc}${when}): ${told.status}`;
+}
+
+export function tellWhy(call: Call, cluster: ClusterView, id: string | undefined): number {
+  const { view } = cluster;
+  const node = call.given.get('node');
+  if (id === undefined && node !== undefined) {
+    for (const { id: each, nodes } of view.resources.flatMap((resource) => [...primitivesIn(resource)]))
+      if (nodes.some(({ name }) => name === node)) call.say(`Resource ${each} is running on host ${node}`);
+    return exitCodes.ok;
+  }
+  const asked = id === undefined ? view.resources : [findResource(view.resources, id)!.found];
+  const told = asked.map((resource) => whyOf(call, cluster, resource));
+  if (!call.isXml) return exitCodes.ok;
+  const [first] = told;
+  const each = told.map(({ id: name, isRunning, check }) =>
+    element('resource', { id: name, running: isRunning }, [check]),
+  );
+  call.say(
+    '',
+    id === undefined || first === undefined
+      ? element('reason', {}, [element('resources', {}, each)])
+      : element('reason', { running: first.isRunning }, [first.check]),
+  );
+  return exitCodes.ok;
+}
+
+function whyOf(call: Call, cluster: ClusterView, resource: ResourceView) {
+  const isRunning = primitivesIn(resource).some(({ active }) => active);
+  const top = findResource(cluster.view.resources, resource.id)!.top;
+  const isStopped = /^stopped$/i.test(resource.targetRole ?? top.targetRole ?? '');
+  if (!call.isXml) {
+    call.say(`Resource ${resource.id} is ${isRunning ? 'running' : 'not running'}`);
+    if (isStopped) call.say(`Configuration specifies '${resource.id}' should remain stopped`);
+    else if (!resource.managed) call.say(`Configuration specifies '${resource.id}' is unmanaged`);
+  }
+  const check = element('check', {
+    id: top.id,
+    remain_stopped: isStopped ? true : undefined,
+    unmanaged: resource.managed ? undefined : true,
+  });
+  return { id: resource.id, isRunning, check };
+}

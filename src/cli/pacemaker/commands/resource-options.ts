@@ -1,0 +1,100 @@
+/** `crm_resource -g -p -d`: parameters, meta attributes and utilization of a resource. */
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { element } from '../crm-simulate/element.ts';
+import { type Branch, commitTree, findId, walk } from './cib-tree.ts';
+import type { ClusterView } from './cluster-view.ts';
+import type { Call } from './command.ts';
+
+const resourceNames = ['primitive', 'group', 'clone', 'master', 'bundle', 'template'];
+
+export function resourceElement({ tree }: ClusterView, id: string): Branch | undefined {
+  return findId(tree.root, id.replace(/:\d+$/, ''), resourceNames);
+}
+
+const setNameOf = ({ given }: Call): string =>
+  given.has('meta') ? 'meta_attributes' : given.has('utilization') ? 'utilization' : 'instance_attributes';
+
+export function tellOption(call: Call, cluster: ClusterView, id: string, name: string): number {
+  const value = call.given.has('meta')
+    ? cluster.facts.resourceById.get(id)?.options.meta.get(name)
+    : (
+        pairOf(resourceElement(cluster, id), setNameOf(call), name)?.pair ??
+        pairOf(templateOf(cluster, id), setNameOf(call), name)?.pair
+      )?.attributes['value'];
+  // Scripts rely on it: that there is none is no failure.
+  if (value === undefined) call.terminal.error(`Attribute '${name}' not found for '${id}'\n`);
+  else {
+    const item = { name: 'item', attributes: { name }, children: [], text: value };
+    call.say(value, element('list', { name: 'attributes', count: 1 }, [item]));
+  }
+  return exitCodes.ok;
+}
+
+function templateOf(cluster: ClusterView, id: string): Branch | undefined {
+  const template = resourceElement(cluster, id)?.attributes['template'];
+  return template === undefined ? undefined : resourceElement(cluster, template);
+}
+
+function pairOf(resource: Branch | undefined, setName: string, name: string) {
+  for (const set of resource?.children ?? []) {
+    if (set.name !== setName) continue;
+    const pair = set.children.find((each) => each.name === 'nvpair' && each.attributes['name'] === name);
+    if (pair !== undefined) return { set, pair };
+  }
+  return undefined;
+}
+
+export async function setOption(call: Call, cluster: ClusterView, id: string, name: string): Promise<number> {
+  const value = call.given.get('parameter-value');
+  if (value === undefined) {
+    call.complain(`${call.name}: You need to supply a value with the -v option`);
+    return exitCodes.usage;
+  }
+  const holder = holderOf(call, cluster, id);
+  const setName = setNameOf(call);
+  const known = pairOf(holder, setName, name);
+  const setId = `${holder.attributes['id']}-${setName}`;
+  if (known === undefined) {
+    const set =
+      holder.children.find((each) => each.name === setName && each.attributes['id'] === setId) ??
+      addTo(holder, { name: setName, attributes: { id: setId }, children: [] });
+    addTo(set, { name: 'nvpair', attributes: { id: `${setId}-${name}`, name, value }, children: [] });
+  } else known.pair.attributes['value'] = value;
+  const committed = await commitTree(cluster.tree, call);
+  if (!committed.ok) return call.refuse(committed.problem);
+  const where = known === undefined ? `id=${setId}-${name} set=${setId}` : `id=${known.pair.attributes['id']}`;
+  if (!call.given.has('quiet'))
+    call.say(`Set '${holder.attributes['id']}' option: ${where} name=${name} value=${value}`);
+  return exitCodes.ok;
+}
+
+export async function deleteOption(call: Call, cluster: ClusterView, id: string, name: string): Promise<number> {
+  const holder = holderOf(call, cluster, id);
+  const known = pairOf(holder, setNameOf(call), name);
+  if (known === undefined) return exitCodes.ok;
+  known.set.children.splice(known.set.children.indexOf(known.pair), 1);
+  const committed = await commitTree(cluster.tree, call);
+  if (!committed.ok) return call.refuse(committed.problem);
+  if (!call.given.has('quiet'))
+    call.say(`Deleted '${holder.attributes['id']}' option: id=${known.pair.attributes['id']} name=${name}`);
+  return exitCodes.ok;
+}
+
+/** What is wanted of an instance is wanted of its clone, unless the resource itself says something. */
+function holderOf(call: Call, cluster: ClusterView, id: string): Branch {
+  const resource = resourceElement(cluster, id)!;
+  const name = call.given.get('set-parameter') ?? call.given.get('delete-parameter') ?? '';
+  if (!call.given.has('meta') || pairOf(resource, 'meta_attributes', name) !== undefined) return resource;
+  for (const { at, parent } of walk(cluster.tree.root)) {
+    if (at !== resource || (parent?.name !== 'clone' && parent?.name !== 'master')) continue;
+    const [child, clone] = [resource.attributes['id'], parent.attributes['id']];
+    call.say(`Performing update of '${name}' on '${clone}', the parent of '${child}'`);
+    return parent;
+  }
+  return resource;
+}
+
+function addTo(parent: Branch, child: Branch): Branch {
+  parent.children.push(child);
+  return child;
+}

@@ -1,0 +1,250 @@
+/** `stonith_admin`: fence devices, who has been fenced, and fencing somebody on demand. */
+import { execFile } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import { ask } from '../../../client/connection.ts';
+import type { Problem } from '../../../core/base/result.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import type { FencePastReport, StatusReport } from '../../../protocol/status.ts';
+import { element } from '../crm-simulate/element.ts';
+import { type Call, type CrmCommand, millisecondsIn } from './command.ts';
+
+const commands = [
+  'list-installed',
+  'metadata',
+  'confirm',
+  'reboot',
+  'fence',
+  'unfence',
+  'list-registered',
+  'list',
+  'list-targets',
+  'query',
+  'history',
+  'last',
+] as const;
+const usualTimeoutMs = 120_000;
+
+export const stonithAdmin: CrmCommand = {
+  summary: 'Fence devices, the nodes that they have put an end to, and fencing one on demand.',
+  synopsis: '-B NODE | -F NODE | -U NODE | -C NODE | -H NODE | -Q DEVICE | -L | -l NODE | -I',
+  examples: [
+    ['Restart a node that does not answer any more:', 'stonith_admin --reboot node2'],
+    ['Who was fenced, and by which device?', "stonith_admin --history '*' --verbose"],
+    ['You have pulled its plug:', 'stonith_admin --confirm node2'],
+  ],
+  grammar: [
+    {
+      long: 'reboot',
+      short: 'B',
+      value: 'NODE',
+      help: 'switch a node off and on again; what it ran starts on the other one',
+    },
+    { long: 'fence', short: 'F', also: ['off'], value: 'NODE', help: 'switch it off' },
+    { long: 'unfence', short: 'U', also: ['on'], value: 'NODE', help: 'give it power' },
+    { long: 'confirm', short: 'C', value: 'NODE', help: 'the node is off, and you have seen it' },
+    { long: 'history', short: 'H', value: 'NODE', help: "who was fenced; '*' for all; --verbose tells failures too" },
+    { long: 'last', short: 'h', value: 'NODE', help: 'when a node was fenced last' },
+    { long: 'query', short: 'Q', value: 'DEVICE', help: 'ask a device whether it could act' },
+    { long: 'list-registered', short: 'L', help: 'the devices of the cluster' },
+    { long: 'list', short: 'l', value: 'NODE', help: 'the devices that can end a node' },
+    { long: 'list-targets', short: 's', value: 'DEVICE', help: 'the nodes that a device can end' },
+    { long: 'list-installed', short: 'I', help: 'fence agents of this machine' },
+    { long: 'metadata', short: 'M', help: 'what an agent can do; with --agent' },
+    { long: 'agent', short: 'a', value: 'AGENT', help: 'with --metadata' },
+    { long: 'timeout', short: 't', value: 'TIME', help: 'for the answer; 120 s unless told otherwise' },
+    { long: 'tolerance', value: 'TIME', help: 'nothing is done if it was fenced less than so long ago' },
+    { long: 'tag', short: 'T', value: 'TAG', help: 'accepted' },
+    { long: 'delay', short: 'y', value: 'TIME', help: 'wait so long first' },
+    { long: 'cleanup', short: 'c', help: 'accepted' },
+    { long: 'broadcast', short: 'b', help: 'accepted' },
+    { long: 'quiet', short: 'q', help: 'say less' },
+  ],
+  async run(call) {
+    const { given } = call;
+    const wanted = given.order.findLast(({ long }) => (commands as readonly string[]).includes(long));
+    const value = wanted?.value ?? '';
+    switch (wanted?.long as (typeof commands)[number] | undefined) {
+      case undefined:
+        call.complain(
+          'stonith_admin: say what is to be done: -B, -F, -U, -C, -H, -Q, -L, -l or -I (--help has the rest)',
+        );
+        return exitCodes.usage;
+      case 'list-installed':
+        return listInstalled(call);
+      case 'metadata':
+        return tellMetadata(call);
+      case 'confirm': {
+        const done = await ask(call.runDir, 'confirmOff', { node: value }, { timeoutMs: timeoutOf(call) });
+        return done.ok ? exitCodes.ok : refuse(call, done.problem);
+      }
+      case 'reboot':
+        return order(call, value, 'reset');
+      case 'fence':
+        return order(call, value, 'off');
+      case 'unfence':
+        return order(call, value, 'on');
+      case 'query':
+        return query(call, value);
+      default:
+        return tell(call, wanted!.long, value);
+    }
+  },
+};
+
+async function tell(call: Call, what: string, value: string): Promise<number> {
+  const status = await ask(call.runDir, 'status', {});
+  if (!status.ok) return refuse(call, status.problem);
+  if (what === 'history') return tellHistory(call, status.value, value);
+  if (what === 'last') return tellLast(call, status.value, value);
+  const { fencing, nodes, node } = status.value;
+  const peer = peerIn(status.value);
+  const own = (fencing?.devices ?? []).map(({ name }) => name);
+  // Of the devices against this node only the other one knows; it has named one of them.
+  const others = fencing?.peer?.device === undefined ? [] : [fencing.peer.device];
+  if (what === 'list-targets') {
+    const targets = [...(own.includes(value) ? [peer] : []), ...(others.includes(value) ? [node] : [])];
+    return tellItems(call, 'Fence Targets', targets, ['No targets found', 'fence target']);
+  }
+  if (what === 'list-registered')
+    return tellItems(call, 'Registered fence devices', [...new Set([...own, ...others])], noDevices);
+  if (!nodes.some(({ name }) => name === value)) return call.fail(exitCodes['no-such-object']);
+  return tellItems(call, 'fence devices', value === node ? others : own, noDevices);
+}
+
+const noDevices = ['No fence devices found', 'fence device'] as const;
+
+const peerIn = ({ nodes }: StatusReport): string => nodes.find(({ self }) => !self)?.name ?? '';
+
+const timeoutOf = ({ given }: Call): number => millisecondsIn(given.get('timeout') ?? '') ?? usualTimeoutMs;
+
+function refuse(call: Call, problem: Problem): number {
+  if (problem.code !== 'daemon-not-running') return call.refuse(problem);
+  call.complain('Could not connect to fencer: Transport endpoint is not connected');
+  return exitCodes.disconnected;
+}
+
+/** Ends with 0 only when a device has confirmed it. */
+async function order(call: Call, node: string, action: 'reset' | 'off' | 'on'): Promise<number> {
+  const { given, runDir } = call;
+  const toleranceMs = millisecondsIn(given.get('tolerance') ?? '') ?? 0;
+  if (toleranceMs > 0) {
+    const status = await ask(runDir, 'status', {});
+    const last = status.ok ? pastOf(status.value, node).find(isDone) : undefined;
+    if (last !== undefined && last.ageMs <= toleranceMs) return exitCodes.ok;
+  }
+  const delayMs = millisecondsIn(given.get('delay') ?? '') ?? 0;
+  if (delayMs > 0) await new Promise((resolve) => setTimeout(resolve, delayMs));
+  const done = await ask(runDir, 'fence', { node, action }, { timeoutMs: timeoutOf(call) });
+  if (done.ok) return exitCodes.ok;
+  return done.problem.code === 'answer-timeout' ? call.fail(exitCodes.timeout) : refuse(call, done.problem);
+}
+
+async function query(call: Call, device: string): Promise<number> {
+  const answer = await ask(call.runDir, 'probeFence', {}, { timeoutMs: timeoutOf(call) });
+  if (!answer.ok) return refuse(call, answer.problem);
+  const found = answer.value.devices.find(({ name }) => name === device);
+  if (found === undefined) return call.fail(exitCodes['no-such-object']);
+  if (found.ok) return exitCodes.ok;
+  call.complain(`${device}: ${found.detail}`);
+  return exitCodes.error;
+}
+
+function tellMetadata(call: Call): Promise<number> {
+  const agent = call.given.get('agent');
+  if (agent === undefined || !/^fence_[a-z0-9_]+$/.test(agent)) {
+    call.complain('Please specify an agent to query using -a,--agent [value]');
+    return Promise.resolve(exitCodes.usage);
+  }
+  return new Promise((resolve) =>
+    execFile(`/usr/sbin/${agent}`, ['-o', 'metadata'], { timeout: timeoutOf(call) }, (error, text) => {
+      if (error !== null) return resolve(call.fail(exitCodes['not-installed']));
+      call.say(text.trimEnd(), { name: 'metadata', attributes: {}, children: [], text });
+      resolve(exitCodes.ok);
+    }),
+  );
+}
+
+function listInstalled(call: Call): number {
+  const folders = ['/usr/sbin', '/usr/lib/stonith/plugins/external'];
+  const names = folders.flatMap((folder, at) => {
+    try {
+      return readdirSync(folder).filter((name) => (at === 0 ? /^fence_[a-z0-9_]+$/.test(name) : /^[\w-]+$/.test(name)));
+    } catch {
+      return [];
+    }
+  });
+  const items = names.sort().map((text) => ({ name: 'item', attributes: {}, children: [], text }));
+  if (names.length > 0 || call.isXml)
+    call.say(names.join('\n'), element('list', { name: 'Installed fence devices', count: names.length }, items));
+  return exitCodes.ok;
+}
+
+function tellItems(
+  call: Call,
+  title: string,
+  names: readonly string[],
+  [none, one]: readonly [string, string],
+): number {
+  const items = names.map((text) => ({ name: 'item', attributes: {}, children: [], text }));
+  const head = names.length === 0 ? none : `${names.length} ${one}${names.length === 1 ? '' : 's'} found`;
+  call.say([head, ...names].join('\n'), element('list', { name: title, count: names.length }, items));
+  return exitCodes.ok;
+}
+
+const isDone = ({ outcome }: FencePastReport): boolean => outcome === 'confirmed';
+
+/** Newest first. This node fences only the other one. */
+const pastOf = (status: StatusReport, node: string): readonly FencePastReport[] =>
+  node === '*' || node === peerIn(status) ? (status.fencing?.history ?? []) : [];
+
+const epochOf = ({ ageMs }: FencePastReport): number => Math.floor((Date.now() - ageMs) / 1000);
+
+/** The last success of a node, or with --verbose everything. Agents ask for it in XML. */
+function tellHistory(call: Call, status: StatusReport, asked: string): number {
+  const past = pastOf(status, asked);
+  const shown = call.given.has('verbose') || asked === '*' ? past : past.filter(isDone).slice(0, 1);
+  const target = peerIn(status);
+  const { node } = status;
+  const elements = shown.map((each) =>
+    element('fence_event', {
+      action: each.action === 'reset' ? 'reboot' : 'off',
+      target,
+      client: each.who ?? 'heartbeat',
+      origin: node,
+      status: isDone(each) ? 'success' : 'failed',
+      ...(isDone(each) ? { delegate: node } : {}),
+      completed: dateText(each),
+    }),
+  );
+  const lines = shown.map((each) => (call.given.has('quiet') ? String(epochOf(each)) : eventText(each, target, node)));
+  if (lines.length > 0 || call.isXml) call.say(lines.join('\n'), element('fence_history', { target: asked }, elements));
+  return exitCodes.ok;
+}
+
+function eventText(each: FencePastReport, target: string, node: string): string {
+  const action = each.action === 'reset' ? 'reboot' : 'turn off';
+  const client = each.who ?? 'heartbeat';
+  const origin = `on behalf of ${client} from ${node} at ${dateText(each)}`;
+  return isDone(each)
+    ? `${node} was able to ${action} node ${target} ${origin}`
+    : `${node} was unable to ${action} node ${target} ${origin}`;
+}
+
+function tellLast(call: Call, status: StatusReport, node: string): number {
+  const last = pastOf(status, node).find(isDone);
+  const when = last === undefined ? undefined : dateText(last);
+  call.say(
+    when === undefined ? `Node ${node} has never been fenced` : `Node ${node} last fenced at: ${when}`,
+    element('last-fenced', { target: node, ...(when === undefined ? {} : { when }) }),
+  );
+  return exitCodes.ok;
+}
+
+/** As Pacemaker writes it: `2022-12-01 10:00:00 +01:00`. */
+function dateText(each: FencePastReport): string {
+  const at = new Date(epochOf(each) * 1000);
+  const minutes = -at.getTimezoneOffset();
+  const local = new Date(at.getTime() + minutes * 60_000).toISOString();
+  const two = (value: number): string => String(Math.floor(Math.abs(value))).padStart(2, '0');
+  return `${local.slice(0, 10)} ${local.slice(11, 19)} ${minutes < 0 ? '-' : '+'}${two(minutes / 60)}:${two(minutes % 60)}`;
+}

@@ -1,0 +1,166 @@
+/**
+ * The part of XPath in which people ask for pieces of a configuration: `//primitive[@id='web']/meta_attributes`, names and `*`,
+ * conditions on attributes joined by `and` and `or`, numbers, `not()`, `contains()`, `starts-with()`, alternatives with `|`, and
+ * `/@name` at the end, which means the element that has it.
+ */
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { Branch } from './cib-tree.ts';
+
+export interface Match {
+  readonly at: Branch;
+  /** From the root to the one around it. */
+  readonly around: readonly Branch[];
+}
+
+interface Step {
+  readonly isDeep: boolean;
+  readonly name: string;
+  readonly conditions: readonly string[];
+}
+
+/** Problem code `usage`: an expression that is not understood. */
+export function findByXpath(root: Branch, expression: string): Result<readonly Match[]> {
+  const found = new Set<Branch>();
+  const matches: Match[] = [];
+  for (const path of splitOutside(expression, '|')) {
+    const steps = stepsOf(path.trim());
+    if (steps === undefined) return failure('usage', { reason: `This XPath is not understood: ${expression}` });
+    let now: readonly Match[] = [{ at: { name: '', attributes: {}, children: [root] }, around: [] }];
+    for (const step of steps) {
+      const next = follow(now, step);
+      if (next === undefined) return failure('usage', { reason: `This XPath is not understood: ${expression}` });
+      now = next;
+    }
+    for (const match of now) if (!found.has(match.at)) matches.push(match);
+    for (const { at } of now) found.add(at);
+  }
+  return success(matches);
+}
+
+/** As `cibadmin -e` prints it: `/cib/configuration/resources/primitive[@id='web']`. */
+export function pathOf({ at, around }: Match): string {
+  return [...around, at]
+    .filter(({ name }) => name !== '')
+    .map(({ name, attributes: { id } }) => `/${name}${id === undefined ? '' : `[@id='${id}']`}`)
+    .join('');
+}
+
+function stepsOf(path: string): readonly Step[] | undefined {
+  const steps: Step[] = [];
+  let rest = path.startsWith('/') ? path : `//${path}`;
+  while (rest !== '') {
+    const head = /^(\/\/?)(@?)([\w.*-]+)/.exec(rest);
+    if (head === null) return undefined;
+    rest = rest.slice(head[0].length);
+    const conditions: string[] = [];
+    while (rest.startsWith('[')) {
+      const end = endOfBracket(rest);
+      if (end === undefined) return undefined;
+      conditions.push(rest.slice(1, end));
+      rest = rest.slice(end + 1);
+    }
+    const [, slashes = '', isAttribute, name = ''] = head;
+    if (isAttribute === '') steps.push({ isDeep: slashes === '//', name, conditions });
+    else if (steps.length === 0) steps.push({ isDeep: true, name: '*', conditions: [`@${name}`] });
+    else {
+      const last = steps.pop()!;
+      steps.push({ ...last, conditions: [...last.conditions, `@${name}`] });
+    }
+  }
+  return steps;
+}
+
+function endOfBracket(text: string): number | undefined {
+  let quote = '';
+  let depth = 0;
+  for (let at = 0; at < text.length; at++) {
+    const character = text.charAt(at);
+    if (quote !== '') quote = character === quote ? '' : quote;
+    else if (character === '"' || character === "'") quote = character;
+    else if (character === '[') depth += 1;
+    else if (character === ']' && --depth === 0) return at;
+  }
+  return undefined;
+}
+
+function follow(from: readonly Match[], { isDeep, name, conditions }: Step): readonly Match[] | undefined {
+  const next: Match[] = [];
+  for (const { at, around } of from) {
+    let inside = [...candidates(at, [...around, at], isDeep)].filter((match) => name === '*' || match.at.name === name);
+    for (const condition of conditions) {
+      if (/^\s*\d+\s*$/.test(condition)) {
+        inside = inside.slice(Number(condition) - 1, Number(condition));
+        continue;
+      }
+      const verdicts = inside.map((match) => holds(match.at, condition));
+      if (verdicts.includes(undefined)) return undefined;
+      inside = inside.filter((_, index) => verdicts[index]);
+    }
+    next.push(...inside);
+  }
+  return next;
+}
+
+function* candidates(parent: Branch, around: readonly Branch[], isDeep: boolean): Generator<Match> {
+  for (const child of parent.children) {
+    if (child.name.startsWith('#')) continue;
+    yield { at: child, around };
+    if (isDeep) yield* candidates(child, [...around, child], true);
+  }
+}
+
+/** undefined: not understood. */
+function holds(element: Branch, condition: string): boolean | undefined {
+  const text = condition.trim();
+  const alternatives = splitOutside(text, ' or ');
+  if (alternatives.length > 1) return joined(alternatives, element, (verdicts) => verdicts.some(Boolean));
+  const all = splitOutside(text, ' and ');
+  if (all.length > 1) return joined(all, element, (verdicts) => verdicts.every(Boolean));
+  const negated = /^not\s*\(([\s\S]*)\)$/.exec(text);
+  if (negated !== null) {
+    const verdict = holds(element, negated[1]!);
+    return verdict === undefined ? undefined : !verdict;
+  }
+  const called = /^(contains|starts-with)\s*\(\s*@([\w.:-]+)\s*,\s*(["'])(.*)\3\s*\)$/.exec(text);
+  if (called !== null) {
+    const value = element.attributes[called[2]!] ?? '';
+    return called[1] === 'contains' ? value.includes(called[4]!) : value.startsWith(called[4]!);
+  }
+  const compared = /^@([\w.:-]+)(?:\s*(!?=)\s*(["'])([\s\S]*)\3)?$/.exec(text);
+  if (compared !== null) {
+    const value = element.attributes[compared[1]!];
+    if (compared[2] === undefined || value === undefined) return value !== undefined && compared[2] === undefined;
+    return (value === compared[4]) === (compared[2] === '=');
+  }
+  return /^[\w.-]+$/.test(text) ? element.children.some(({ name }) => name === text) : undefined;
+}
+
+function joined(
+  parts: readonly string[],
+  element: Branch,
+  join: (verdicts: readonly (boolean | undefined)[]) => boolean,
+): boolean | undefined {
+  const verdicts = parts.map((part) => holds(element, part));
+  return verdicts.includes(undefined) ? undefined : join(verdicts);
+}
+
+/** At separators that stand in no quotes and no brackets. */
+function splitOutside(text: string, separator: string): string[] {
+  const parts: string[] = [];
+  let quote = '';
+  let depth = 0;
+  let start = 0;
+  for (let at = 0; at < text.length; at++) {
+    const character = text.charAt(at);
+    if (quote !== '') quote = character === quote ? '' : quote;
+    else if (character === '"' || character === "'") quote = character;
+    else if ('[('.includes(character)) depth += 1;
+    else if ('])'.includes(character)) depth -= 1;
+    else if (depth === 0 && text.startsWith(separator, at)) {
+      parts.push(text.slice(start, at));
+      start = at + separator.length;
+      at = start - 1;
+    }
+  }
+  return [...parts, text.slice(start)];
+}

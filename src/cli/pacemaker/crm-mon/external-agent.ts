@@ -1,0 +1,59 @@
+/**
+ * `crm_mon -E PROGRAM`: the program is run for each operation of a resource that has come since the last look, with what it was in
+ * variables `CRM_notify_*`. `<alerts>` of the configuration tell at once and miss nothing; this is for what is set up already.
+ */
+import { spawn } from 'node:child_process';
+import { ocfWords } from '../../../core/scheduler/ocf-words.ts';
+import type { NodeHistory, ToldOperation } from './histories.ts';
+
+export interface Notification {
+  readonly node: string;
+  readonly resource: string;
+  readonly operation: ToldOperation;
+}
+
+/** By node, resource, operation and interval: what it last ended with. */
+export type Seen = ReadonlyMap<string, string>;
+
+export function newSince(
+  seen: Seen,
+  histories: readonly NodeHistory[],
+): { readonly now: Seen; readonly fresh: Notification[] } {
+  const now = new Map(seen);
+  const fresh: Notification[] = [];
+  for (const { node, resources } of histories)
+    for (const { id, operations } of resources)
+      for (const operation of operations) {
+        const { task, intervalMs, call, rc, changed } = operation;
+        const name = `${node} ${id} ${task} ${intervalMs}`;
+        const end = `${call} ${rc} ${changed}`;
+        if (now.get(name) !== end) fresh.push({ node, resource: id, operation });
+        now.set(name, end);
+      }
+  return { now, fresh };
+}
+
+export function environmentOf({ node, resource, operation }: Notification, recipient: string): Record<string, string> {
+  const { task, rc } = operation;
+  const isExpected = rc === 0 || rc === 8 || rc === 190 || rc === 191;
+  return {
+    CRM_notify_recipient: recipient,
+    CRM_notify_node: node,
+    CRM_notify_rsc: resource,
+    CRM_notify_task: task === 'probe' ? 'monitor' : task,
+    CRM_notify_desc: ocfWords(rc),
+    CRM_notify_rc: String(rc),
+    CRM_notify_target_rc: String(isExpected ? rc : 0),
+    CRM_notify_status: isExpected ? '0' : '4',
+  };
+}
+
+/** Nobody waits for it. */
+export function tellAgent(program: string, recipient: string, fresh: readonly Notification[]): void {
+  for (const each of fresh) {
+    const env = { ...process.env, ...environmentOf(each, recipient) };
+    const child = spawn(program, [], { env, stdio: 'ignore', detached: true });
+    child.on('error', () => undefined);
+    child.unref();
+  }
+}

@@ -1,0 +1,189 @@
+/** `crm_simulate` under its own name: Pacemaker's options, words, layouts and exit codes, Pairbeat's decision. */
+import { writeFile } from 'node:fs/promises';
+import { type Circle, circlesIn } from '../../../admin/preview/cycles.ts';
+import { type PreparedSimulation, prepare, type SimulationRequest } from '../../../admin/preview/prepare.ts';
+import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import { parseBoolean } from '../../../core/cib/values.ts';
+import { printCib } from '../../../core/cib/xml.ts';
+import type { ActionEntry, TransitionEntry } from '../../../core/scheduler/answer.ts';
+import { readFacts } from '../../../core/scheduler/facts/facts.ts';
+import type { Facts, Resource } from '../../../core/scheduler/model.ts';
+import { describe } from '../../../messages/catalogue.ts';
+import { exitCodeOf, exitCodes } from '../../../protocol/exit-codes.ts';
+import { printProblem } from '../../common/report.ts';
+import type { Terminal } from '../../common/terminal.ts';
+import { capacityLines, type ScoreLine, scoreLines } from './details.ts';
+import { graphDot, graphXml } from './graph-files.ts';
+import { ticketChanges, withOption } from './modifications.ts';
+import { type CrmSimulateOptions, readOptions } from './options.ts';
+import { type Findings, resultXml, textOf, xmlOf } from './output.ts';
+import { usage } from './usage.ts';
+
+export async function runCrmSimulate(argv: readonly string[], terminal: Terminal, version: string): Promise<number> {
+  const options = readOptions(argv);
+  if (!options.ok) return refuse(terminal, options.problem, undefined, argv);
+  const { ask } = options.value;
+  if (ask !== undefined) {
+    terminal.out(ask === 'help' ? usage : `Pairbeat ${version} (crm_simulate, as in Pacemaker 2.1)\n`);
+    return exitCodes.ok;
+  }
+  const done = await simulated(options.value, terminal.environment);
+  if (!done.ok) return refuse(terminal, done.problem, options.value, argv);
+  return answer(options.value, done.value, argv, terminal);
+}
+
+async function simulated(
+  options: CrmSimulateOptions,
+  environment: Terminal['environment'],
+): Promise<Result<PreparedSimulation>> {
+  const { input } = options;
+  if (input === undefined)
+    return failure('usage', { reason: 'An input is needed: -x FILE, or -p for standard input.' });
+  if (options.inPlace && (input.kind === 'live' || input.file === '-'))
+    return failure('usage', { reason: '-X needs an input file (-x FILE).' });
+  const request = requestOf(options, input.kind === 'live' ? 'the cluster' : input.file);
+  if (!request.ok) return request;
+  return prepare(input.kind === 'live' ? { ...request.value, cluster: environment } : request.value);
+}
+
+function requestOf(options: CrmSimulateOptions, file: string): Result<SimulationRequest> {
+  const { quorum, watchdog, now } = options;
+  const haveQuorum = parseBoolean(quorum);
+  if (quorum !== undefined && haveQuorum === undefined)
+    return failure('usage', { reason: `--quorum takes true or false, not '${quorum}'.` });
+  return success({
+    file,
+    ...(now === undefined ? {} : { now }),
+    nodesUp: options.nodesUp,
+    nodesDown: options.nodesDown,
+    nodesFailed: options.nodesFailed,
+    ...(haveQuorum === undefined ? {} : { quorum: haveQuorum }),
+    operations: options.operations,
+    failures: options.failures,
+    tickets: ticketChanges(options),
+    ...(watchdog === undefined ? {} : { change: (cib: Cib) => withOption(cib, 'have-watchdog', watchdog) }),
+  });
+}
+
+async function answer(
+  options: CrmSimulateOptions,
+  prepared: PreparedSimulation,
+  argv: readonly string[],
+  terminal: Terminal,
+): Promise<number> {
+  const cycles = circlesIn(prepared.simulation.decision);
+  const isInvalid = options.task === 'simulate' && cycles.length > 0;
+  const code = isInvalid ? exitCodes.error : exitCodes.ok;
+  const errors = isInvalid ? ['Transition failed: terminated', 'An invalid transition was produced'] : [];
+  const findings = findingsOf(options, prepared, [...errors, ...(isInvalid ? cycles.map(cycleText) : [])]);
+  const text = options.xml ? xmlOf(options, findings, requestLine(argv), code) : textOf(options, findings);
+  for (const [file, content] of filesOf(options, prepared, text)) {
+    const written = await write(file, content);
+    if (!written.ok) return refuse(terminal, written.problem, options, argv);
+  }
+  if (options.outputTo === undefined) terminal.out(text);
+  if (!options.xml) for (const line of findings.errors) terminal.error(`${line}\n`);
+  return code;
+}
+
+function findingsOf(options: CrmSimulateOptions, prepared: PreparedSimulation, errors: readonly string[]): Findings {
+  const { original, environment, simulation, failures } = prepared;
+  const { answer: found, played, after, decision } = simulation;
+  return {
+    before: readFacts(original, environment),
+    scores: scoresOf(options, prepared),
+    actions: inOrderOfPriority(decision.facts, found.actions),
+    transition: underRecordedNames(decision.facts, found.transition),
+    failed: played.failed.map((step) => ({
+      id: decision.transition.indexOf(step) + 1,
+      rc: failures.find((each) => each.task === step.task && each.node === step.node?.name)?.rc ?? 1,
+    })),
+    after,
+    errors,
+  };
+}
+
+/** An instance of an anonymous clone is called as its history on the node is, by its number only where it has none. */
+function underRecordedNames({ cib }: Facts, transition: readonly TransitionEntry[]): TransitionEntry[] {
+  const recorded = new Set(
+    cib.status.nodes.flatMap(({ id, uname, history }) => history.map((each) => `${each.id} ${uname ?? id}`)),
+  );
+  return transition.map((entry) => {
+    if ('pseudo' in entry || entry.instance === undefined || !recorded.has(`${entry.resource} ${entry.node}`))
+      return entry;
+    const { instance: _, ...rest } = entry;
+    return rest;
+  });
+}
+
+/** Fencing first; resources as they were placed. */
+function inOrderOfPriority({ resourceById }: Facts, actions: readonly ActionEntry[]): ActionEntry[] {
+  const priorityOf = ({ action, instance, resource = '' }: ActionEntry): number => {
+    const known = resourceById.get(instance ?? resource);
+    return action === 'fence' || known === undefined ? Number.POSITIVE_INFINITY : topmost(known).options.priority;
+  };
+  const ranked = actions.map((entry) => ({ entry, priority: priorityOf(entry) }));
+  return ranked
+    .sort((one, other) => (one.priority === other.priority ? 0 : other.priority - one.priority))
+    .map(({ entry }) => entry);
+}
+
+const topmost = (resource: Resource): Resource => (resource.parent === undefined ? resource : topmost(resource.parent));
+
+function scoresOf({ show }: CrmSimulateOptions, { simulation: { decision } }: PreparedSimulation): ScoreLine[] {
+  if (!show.scores && !show.utilization) return [];
+  return [
+    ...(show.utilization ? capacityLines(decision, 'Original') : []),
+    ...scoreLines(decision, show),
+    ...(show.utilization ? capacityLines(decision, 'Remaining') : []),
+  ];
+}
+
+function cycleText({ actions, dropConstraint }: Circle): string {
+  const advice =
+    dropConstraint === undefined
+      ? '; none of them is done'
+      : `; none of them is done until the constraint ${dropConstraint} is taken out or made kind=Optional`;
+  return `These are ordered in a circle: ${actions.join(', ')}${advice}`;
+}
+
+/** Everything that is to be saved, with its text. */
+function filesOf(options: CrmSimulateOptions, prepared: PreparedSimulation, text: string): [string, string][] {
+  const { save, input, inPlace, outputTo } = options;
+  const { cib, simulation } = prepared;
+  const { decision, played } = simulation;
+  const files: [string | undefined, () => string][] = [
+    [save.input, () => printCib(cib)],
+    [save.graph, () => graphXml(decision)],
+    [save.dot, () => graphDot(decision)],
+    [save.output, () => printCib(played.cib)],
+    [inPlace && input?.kind === 'file' ? input.file : undefined, () => printCib(played.cib)],
+    [outputTo, () => text],
+  ];
+  return files.flatMap(([file, content]) => (file === undefined ? [] : [[file, content()] as [string, string]]));
+}
+
+async function write(file: string, content: string): Promise<Result<void>> {
+  try {
+    await writeFile(file, content);
+    return success(undefined);
+  } catch (error) {
+    const reason = error instanceof Error && 'code' in error ? String(error.code) : String(error);
+    return failure('simulate-output-unwritable', { file, reason });
+  }
+}
+
+function refuse(
+  terminal: Terminal,
+  problem: Problem,
+  options: CrmSimulateOptions | undefined,
+  argv: readonly string[],
+): number {
+  const code = exitCodeOf(problem);
+  if (options?.xml) terminal.out(resultXml(requestLine(argv), [], code, [describe(problem).what]));
+  else printProblem(terminal, 'crm_simulate', problem);
+  return code;
+}
+
+const requestLine = (argv: readonly string[]): string => ['crm_simulate', ...argv].join(' ');

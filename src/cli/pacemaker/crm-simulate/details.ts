@@ -1,0 +1,217 @@
+/** What -A, -c, -s and -U add: node attributes, fail counts, scores and capacities, as text and as elements. */
+import type { RawElement } from '../../../core/cib/model.ts';
+import { printScore } from '../../../core/cib/values.ts';
+import type { Decision, Facts, Node, Placement, Primitive, Resource } from '../../../core/scheduler/model.ts';
+import { knownName } from '../../../core/scheduler/tables.ts';
+import { element } from './element.ts';
+import type { CrmSimulateOptions } from './options.ts';
+import type { Outline } from './outline.ts';
+import type { StatusView } from './status-view.ts';
+
+type Show = CrmSimulateOptions['show'];
+
+interface FailcountLine {
+  readonly node: string;
+  readonly resource: string;
+  readonly orphan: boolean;
+  readonly threshold: number;
+  readonly count: number;
+  readonly lastS: number;
+}
+
+/** Those that a node counts, in the order of nodes and configuration. */
+export function failcountsIn({ nodes, primitives }: Facts): FailcountLine[] {
+  return nodes.flatMap((node) => {
+    const seen = new Set<string>();
+    return primitives.flatMap((primitive) => {
+      const name = knownName(primitive);
+      const { shownCount: count = 0, lastFailureS: lastS = 0 } = primitive.failures.get(node) ?? {};
+      if (count === 0 || seen.has(name)) return [];
+      seen.add(name);
+      const { removed: orphan, options } = primitive;
+      return [{ node: node.name, resource: name, orphan, threshold: options.migrationThreshold, count, lastS }];
+    });
+  });
+}
+
+export function writeDetails(
+  outline: Outline,
+  show: Show,
+  view: StatusView,
+  failcounts: readonly FailcountLine[],
+): void {
+  if (show.attributes) {
+    outline.blank();
+    outline.list('Node Attributes', () => {
+      for (const { name, attributes } of view.nodes) {
+        if (attributes.length === 0) continue;
+        outline.list(`Node: ${name}`, () => {
+          for (const [key, value] of attributes) outline.item(`${key.padEnd(32)}\t: ${value.padEnd(10)}`);
+        });
+      }
+    });
+  }
+  if (show.failcounts) {
+    outline.blank();
+    outline.list('Migration Summary', () => {
+      for (const node of new Set(failcounts.map((each) => each.node))) {
+        outline.list(`Node: ${node}`, () => {
+          for (const each of failcounts) if (each.node === node) outline.item(failcountText(each));
+        });
+      }
+    });
+  }
+}
+
+function failcountText({ resource, threshold, count, lastS }: FailcountLine): string {
+  const last = lastS > 0 ? ` last-failure='${ctime(lastS)}'` : '';
+  return `${resource}: migration-threshold=${threshold} fail-count=${count}${last}`;
+}
+
+export function detailElements(show: Show, view: StatusView, failcounts: readonly FailcountLine[]): RawElement[] {
+  const withAttributes = view.nodes.filter(({ attributes }) => attributes.length > 0);
+  const failing = [...new Set(failcounts.map(({ node }) => node))];
+  return [
+    ...(show.attributes
+      ? [
+          element(
+            'node_attributes',
+            {},
+            withAttributes.map(({ name, attributes }) =>
+              element(
+                'node',
+                { name },
+                attributes.map(([key, value]) => element('attribute', { name: key, value })),
+              ),
+            ),
+          ),
+        ]
+      : []),
+    ...(show.failcounts
+      ? [
+          element(
+            'node_history',
+            {},
+            failing.map((name) =>
+              element('node', { name }, failcounts.filter(({ node }) => node === name).map(failcountElement)),
+            ),
+          ),
+        ]
+      : []),
+  ];
+}
+
+function failcountElement({ resource, orphan, threshold, count, lastS }: FailcountLine): RawElement {
+  return element('resource_history', {
+    id: resource,
+    orphan,
+    'migration-threshold': threshold,
+    'fail-count': count,
+    'last-failure': lastS > 0 ? ctime(lastS) : undefined,
+  });
+}
+
+/** As C's `ctime` has it, in UTC: `Wed Nov 25 21:11:55 2026`. */
+export function ctime(epochS: number): string {
+  const [, day = '', date = '', month = '', year = '', time = ''] =
+    /^(\w+), (\d+) (\w+) (\d+) ([\d:]+)/.exec(new Date(epochS * 1000).toUTCString()) ?? [];
+  return `${day} ${month} ${String(Number(date)).padStart(2)} ${time} ${year}`;
+}
+
+export interface ScoreLine {
+  readonly text: string;
+  readonly element: RawElement;
+}
+
+/** What the nodes can carry, and what is left of it when everything has its place. */
+export function capacityLines({ facts, placement }: Decision, comment: 'Original' | 'Remaining'): ScoreLine[] {
+  return facts.nodes.map((node) => {
+    const amounts = new Map(node.capacity);
+    if (comment === 'Remaining') {
+      for (const [{ demand }, seat] of placement.seats)
+        for (const [name, amount] of seat.node === node ? demand : [])
+          if (amounts.has(name)) amounts.set(name, (amounts.get(name) ?? 0) - amount);
+    }
+    return {
+      text: `${comment}: ${node.name} capacity:${amountsText([...amounts])}`,
+      element: element('capacity', { node: node.name, comment, ...Object.fromEntries(amounts) }),
+    };
+  });
+}
+
+const amountsText = (amounts: readonly (readonly [string, number])[]): string =>
+  amounts.map(([name, amount]) => ` ${name}=${amount}`).join('');
+
+/** The scores with which each resource was assigned, and who was preferred for promotion. */
+export function scoreLines({ facts, placement }: Decision, show: Show): ScoreLine[] {
+  return facts.resources.flatMap((resource) => linesOf(resource, { placement, nodes: facts.nodes, show }));
+}
+
+interface Asked {
+  readonly placement: Placement;
+  readonly nodes: readonly Node[];
+  readonly show: Show;
+}
+
+/** Scripts look for these words. */
+const functions = { primitive: 'pcmk__primitive_assign', group: 'pcmk__group_assign', clone: 'pcmk__clone_allocate' };
+
+function linesOf(resource: Resource, asked: Asked): ScoreLine[] {
+  const { placement, show } = asked;
+  const promotable = resource.kind === 'clone' && resource.promotable;
+  return [
+    ...(show.scores ? scoresOf(resource, asked) : []),
+    ...(show.utilization && resource.kind === 'primitive' ? placedOf(resource, placement) : []),
+    ...childrenOf(resource).flatMap((child) => linesOf(child, asked)),
+    ...(show.scores && promotable ? resource.instances.map((child) => promotionOf(child, placement)) : []),
+  ];
+}
+
+function childrenOf(resource: Resource): readonly Resource[] {
+  if (resource.kind === 'primitive') return [];
+  return resource.kind === 'group' ? resource.members : resource.instances;
+}
+
+function scoresOf(resource: Resource, { placement, nodes }: Asked): ScoreLine[] {
+  const name = functions[resource.kind];
+  return nodes.flatMap((node) => {
+    const found = placement.scores.get(resource)?.get(node);
+    if (found === undefined) return [];
+    const score = printScore(found);
+    return [
+      {
+        text: `${name}: ${resource.id} allocation score on ${node.name}: ${score}`,
+        element: element('node_weight', { function: name, node: node.name, score, id: resource.id }),
+      },
+    ];
+  });
+}
+
+function placedOf(resource: Primitive, { seats }: Placement): ScoreLine[] {
+  const node = seats.get(resource)?.node;
+  if (node === undefined) return [];
+  const name = 'pcmk__finalize_assignment';
+  const amounts = [...resource.demand];
+  return [
+    {
+      text: `${name}: ${resource.id} utilization on ${node.name}:${amountsText(amounts)}`,
+      element: element('utilization', {
+        resource: resource.id,
+        node: node.name,
+        function: name,
+        ...Object.fromEntries(amounts),
+      }),
+    },
+  ];
+}
+
+function promotionOf(instance: Resource, { seats, promotionScores }: Placement): ScoreLine {
+  const primitive =
+    instance.kind === 'group' ? instance.members[0] : instance.kind === 'primitive' ? instance : undefined;
+  const node = primitive === undefined ? undefined : seats.get(primitive)?.node?.name;
+  const score = printScore((primitive === undefined ? undefined : promotionScores.get(primitive)) ?? 0);
+  return {
+    text: `${instance.id} promotion score on ${node ?? 'none'}: ${score}`,
+    element: element('promotion_score', { id: instance.id, score, node }),
+  };
+}

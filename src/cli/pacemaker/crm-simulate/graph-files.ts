@@ -1,0 +1,92 @@
+/** The transition graph as files: XML in the form in which Pacemaker's controller reads it, and DOT for a picture. */
+import type { RawElement } from '../../../core/cib/model.ts';
+import { writeXml } from '../../../core/cib/xml/write.ts';
+import type { Decision, Step } from '../../../core/scheduler/model.ts';
+import { knownName } from '../../../core/scheduler/tables.ts';
+import { element } from './element.ts';
+
+interface Numbered {
+  readonly step: Step;
+  readonly id: number;
+  readonly inputs: readonly Numbered[];
+}
+
+/** Steps by their place in the transition; that is their number, too. */
+function numbered({ transition, after }: Decision): Numbered[] {
+  const list: (Numbered & { inputs: Numbered[] })[] = transition.map((step, index) => ({
+    step,
+    id: index + 1,
+    inputs: [],
+  }));
+  const byStep = new Map(list.map((each) => [each.step, each]));
+  for (const each of list) each.inputs.push(...(after.get(each.step) ?? []).flatMap((step) => byStep.get(step) ?? []));
+  return list;
+}
+
+export function graphXml(decision: Decision): string {
+  const synapses = numbered(decision).map((each, index) =>
+    element('synapse', { id: index }, [
+      element('action_set', {}, [actionElement(each, true)]),
+      element(
+        'inputs',
+        {},
+        each.inputs.map((input) => element('trigger', {}, [actionElement(input, false)])),
+      ),
+    ]),
+  );
+  const head = { transition_id: 0, 'failed-stop-offset': 'INFINITY', 'failed-start-offset': 'INFINITY' };
+  return writeXml(element('transition_graph', head, synapses));
+}
+
+/** What nodes do about a resource; the rest is for the managers. */
+const clusterTasks: Partial<Record<Step['task'], string>> = {
+  fence: 'stonith',
+  shutdown: 'do_shutdown',
+  clear_failcount: 'clear_failcount',
+  delete: 'lrm_delete',
+};
+
+const isPseudo = ({ task, implied }: Step): boolean => task === 'mark' || implied;
+
+function keyOf({ key, task, resource, node, intervalMs }: Step): string {
+  if (task === 'mark') return key;
+  if (resource === undefined) return `${clusterTasks[task] ?? task}-${node?.name ?? ''}`;
+  return `${knownName(resource)}_${clusterTasks[task] ?? task}_${intervalMs}`;
+}
+
+function actionElement({ step, id }: Numbered, whole: boolean): RawElement {
+  const { task, node } = step;
+  const place = isPseudo(step) ? {} : { on_node: node?.name, on_node_uuid: node?.id };
+  const head = { id, operation: clusterTasks[task] ?? task, operation_key: keyOf(step), ...place };
+  const name = isPseudo(step) ? 'pseudo_event' : clusterTasks[task] === undefined ? 'rsc_op' : 'crm_event';
+  return element(name, head, whole ? contents(step) : []);
+}
+
+function contents({ task, resource, intervalMs }: Step): RawElement[] {
+  if (resource?.kind !== 'primitive') return [element('attributes')];
+  const setting = resource.operations.find((each) => each.name === task && each.intervalMs === intervalMs);
+  const attributes = {
+    CRM_meta_name: task,
+    ...(intervalMs > 0 ? { CRM_meta_interval: intervalMs } : {}),
+    CRM_meta_timeout: setting?.timeoutMs ?? 20_000,
+  };
+  const { class: standard, provider, type, id } = resource;
+  const name = knownName(resource);
+  const primitive = { id: name, 'long-id': name === id ? undefined : id, class: standard, provider, type };
+  return [element('primitive', primitive), element('attributes', attributes)];
+}
+
+export function graphDot(decision: Decision): string {
+  const steps = numbered(decision);
+  const points = steps.map(({ step }) => {
+    const colour = isPseudo(step) ? 'orange' : 'black';
+    return `${dotName(step)} [ style=bold color="green" fontcolor="${colour}"]\n`;
+  });
+  const arrows = steps.flatMap(({ step, inputs }) =>
+    inputs.map((input) => `${dotName(input.step)} -> ${dotName(step)} [ style = bold]\n`),
+  );
+  return ` digraph "g" {\n${[...points, ...arrows].sort().join('')}}\n`;
+}
+
+const dotName = (step: Step): string =>
+  `"${`${keyOf(step)}${isPseudo(step) || step.node === undefined ? '' : ` ${step.node.name}`}`.replaceAll('"', "'")}"`;

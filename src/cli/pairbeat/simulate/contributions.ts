@@ -1,0 +1,35 @@
+/** The rows behind a placement, in the form that `--why --json` has always had. */
+import { addScores } from '../../../core/cib/values.ts';
+import type { Wish } from '../../../core/scheduler/model.ts';
+
+export interface Contribution {
+  readonly resource: string;
+  readonly node: string;
+  readonly phase: 'placement' | 'promotion';
+  readonly amount: number;
+  /** Of this row and those before it about the same resource, node and phase. */
+  readonly sum: number;
+  readonly reason: {
+    readonly kind: string;
+    readonly constraint?: string;
+    readonly resource?: string;
+    readonly detail?: string;
+  };
+}
+
+const byConstraint = new Set(['location', 'colocation', 'discovery', 'order']);
+
+export function contributionsOf(wishes: readonly Wish[], as?: string): Contribution[] {
+  const sums = new Map<string, number>();
+  return wishes.map(({ who, where, points, promotedOnly, why }) => {
+    const phase = promotedOnly === true ? 'promotion' : 'placement';
+    const resource = as ?? who.id;
+    const key = `${resource} ${where.name} ${phase}`;
+    const sum = addScores(sums.get(key) ?? 0, points);
+    sums.set(key, sum);
+    const detail = Object.entries(why.fields ?? {}).map(([name, value]) => `${name}=${value}`);
+    const by = why.by === undefined ? {} : byConstraint.has(why.rule) ? { constraint: why.by } : { resource: why.by };
+    const reason = { kind: why.rule, ...by, ...(detail.length === 0 ? {} : { detail: detail.join(', ') }) };
+    return { resource, node: where.name, phase, amount: points, sum, reason };
+  });
+}

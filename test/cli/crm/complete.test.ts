@@ -1,0 +1,59 @@
+/** What the tab key offers, level by level. */
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { completionsFor } from '../../../src/cli/crm/complete.ts';
+import { Desk } from '../../../src/cli/crm/desk/desk.ts';
+import { standardPreferences } from '../../../src/cli/crm/desk/preferences.ts';
+import { levelNamed, root } from '../../../src/cli/crm/levels.ts';
+import { Room } from './surroundings.ts';
+
+let room: Room;
+let desk: Desk;
+beforeEach(async () => {
+  room = new Room();
+  const lines = [
+    'node 1: alpha',
+    'node 2: beta',
+    'primitive vip IPaddr2 params ip=192.0.2.1',
+    'primitive web Dummy',
+    'group g vip',
+    'commit',
+  ];
+  expect((await room.crm(['configure'], lines.join('\n'))).code).toBe(0);
+  const options = { file: room.cib, json: false, dryRun: false, force: false, wait: false };
+  desk = new Desk(
+    room.around(
+      () => {},
+      () => {},
+    ),
+    { ...options, preferences: standardPreferences() },
+  );
+});
+afterEach(() => room.leave());
+
+it.each([
+  ['', 'res', ['resource']],
+  ['', 'resource sto', ['stop']],
+  ['', 'resource stop ', ['web', 'g', 'vip']],
+  ['', 'resource move g ', ['alpha', 'beta', '--sticky', '--for']],
+  ['', 'what-if node-down ', ['alpha', 'beta']],
+  ['configure', 'prim', ['primitive']],
+  ['configure', 'primitive x IP', ['IPaddr2']],
+  ['configure', 'primitive x Du', ['Dummy']],
+  ['configure', 'primitive x ip', ['IPaddr2']],
+  ['configure', 'primitive x IPaddr2 params c', ['cidr_netmask=']],
+  ['configure', 'primitive x IPaddr2 op mon', ['monitor']],
+  ['configure', 'property no-quorum-policy=i', ['no-quorum-policy=ignore']],
+  ['configure', 'order o Man', ['Mandatory:']],
+  ['configure', 'location l web 100: ', ['alpha', 'beta']],
+  ['configure', 'colocation c inf: web ', ['web', 'g', 'vip', '(', '[', 'node-attribute=']],
+  ['configure', 'modgroup g re', ['remove']],
+])('in "%s" behind "%s"', async (level, line, words) => {
+  expect(await completionsFor(desk, levelNamed(level) ?? root, line)).toEqual(words);
+});
+
+it('leaves the draft alone', async () => {
+  const bench = await desk.workbench();
+  const before = bench.ok && bench.value.session.draft.root;
+  await completionsFor(desk, levelNamed('configure')!, 'delete web ');
+  expect(bench.ok && bench.value.session.draft.root).toBe(before);
+});

@@ -1,0 +1,64 @@
+/** Somebody sits at the prompt: keys go in one by one, and what appears is read back. */
+import { PassThrough, Writable } from 'node:stream';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { runCrm } from '../../../src/cli/crm/crm.ts';
+import { soon } from '../../soon.ts';
+import { Room } from './surroundings.ts';
+
+let room: Room;
+beforeEach(async () => {
+  room = new Room();
+  await room.crm(['configure'], 'node 1: alpha\nnode 2: beta\nprimitive web Dummy\ncommit\n');
+});
+afterEach(() => room.leave());
+
+const tab = '\t';
+const enter = '\r';
+const controlC = '\u0003';
+
+it('completes, asks, and loses nothing to Ctrl-C', async () => {
+  let screen = '';
+  const show = (text: string): void => {
+    screen += text;
+  };
+  const input = Object.assign(new PassThrough(), { isTTY: true, setRawMode: () => input });
+  const output = Object.assign(
+    new Writable({
+      write: (chunk, _encoding, done) => {
+        show(String(chunk));
+        done();
+      },
+    }),
+    { isTTY: true, columns: 100 },
+  );
+  const done = runCrm(['-c', room.cib], { ...room.around(show, show), input, output });
+  /** What is typed in one go counts as pasted, and is not completed: so key by key, and on when it is there. */
+  const type = async (keys: string, appears: string): Promise<void> => {
+    screen = '';
+    for (const key of keys) input.write(key);
+    await soon(() => expect(screen).toContain(appears));
+  };
+  await soon(() => expect(screen).toContain('crm(cib.xml)# '));
+  await type(`configure${enter}`, 'configure# ');
+  await type('primi', 'i');
+  await type(tab, 'tive ');
+  await type(`db Dummy${enter}`, 'configure# ');
+  await type('half a li', 'i');
+  await type(controlC, 'configure# ');
+  await type(`primitive late Dummy \\${enter}`, '> ');
+  await type(controlC, 'configure# ');
+  await type(`show changed${enter}`, 'primitive db Dummy');
+  await type(`quit${enter}`, 'Commit them?');
+  await type(controlC, 'configure# ');
+  await room.crm(['node', 'standby', 'alpha']);
+  await type(`commit${enter}`, 'load update mine.crm');
+  await type(`refresh${enter}`, 'configure# ');
+  await type(`show type:node${enter}`, 'standby=on');
+  // Nothing was changed in this draft yet: what others do is in it.
+  await room.crm(['node', 'online', 'alpha']);
+  await type(`primitive db Dummy${enter}`, 'configure# ');
+  await type(`quit${enter}`, 'Commit them?');
+  await type(`y${enter}`, '');
+  expect(await done).toBe(0);
+  expect((await room.crm(['configure', 'show', 'db'])).out).toBe('primitive db Dummy\n');
+});

@@ -1,0 +1,181 @@
+/** Questions that people ask on mailing lists again and again, with the cause that those who know have named. */
+import { expect, it } from 'vitest';
+import { Session } from '../../../src/cli/crm/configure/session.ts';
+import { emptyConfiguration } from '../../../src/cli/crm/configure/workbench.ts';
+import { outlookOn } from '../../../src/cli/crm/outlook/outlook.ts';
+import { whyOf, whyText } from '../../../src/cli/crm/outlook/why.ts';
+import type { Cib } from '../../../src/core/cib/model.ts';
+import { writeXml } from '../../../src/core/cib/xml/write.ts';
+import { parseCib } from '../../../src/core/cib/xml.ts';
+import { type Injection, inject } from '../../../src/core/scheduler/inject/inject.ts';
+import { parseOperationSpec } from '../../../src/core/scheduler/inject/operation-spec.ts';
+
+const nowS = 1_700_000_000;
+const begun = [
+  'node 1: alpha',
+  'node 2: beta',
+  'property stonith-enabled=false no-quorum-policy=ignore',
+  'primitive vip Dummy op monitor interval=10s',
+];
+
+const replicated = [
+  'primitive db ocf:pacemaker:Stateful',
+  'clone db-clone db meta promotable=true notify=true target-role=Promoted',
+];
+
+/** @param events - `alpha down`, `vip_start_0@alpha=1`: in this order, in a cluster with both nodes up. */
+function why(lines: readonly string[], events: readonly string[], resource = 'vip', node?: string): string {
+  const session = new Session(emptyConfiguration());
+  for (const line of [...begun, ...lines]) expect(session.run(line).fault?.message, line).toBeUndefined();
+  const attributes = { 'have-quorum': '1', 'execution-date': String(nowS) };
+  const parsed = parseCib(writeXml({ name: 'cib', attributes, children: [session.draft.root] }));
+  if (!parsed.ok) throw new Error(parsed.problem.code);
+  const injections: Injection[] = events.map((event) => {
+    const [subject = '', state] = event.split(' ');
+    if (subject === 'quorum') return { kind: 'quorum', have: state === 'yes' };
+    if (state !== undefined) return { kind: 'node', node: subject, state: state as 'up' };
+    const operation = parseOperationSpec(event);
+    if (!operation.ok) throw new Error(event);
+    return { kind: 'operation', operation: operation.value };
+  });
+  const ups: Injection[] = ['alpha', 'beta'].map((name) => ({ kind: 'node', node: name, state: 'up' }));
+  const cib = inject(parsed.value.cib, [...ups, ...injections], nowS) as { ok: true; value: Cib };
+  const outlook = outlookOn(cib.value);
+  if (!outlook.ok) throw new Error(outlook.problem.code);
+  const found = whyOf(outlook.value, resource, node);
+  expect(found).toBeDefined();
+  return whyText(found!);
+}
+
+it.each<[string, Parameters<typeof why>, RegExp]>([
+  [
+    'It does not come back to its node since I moved it',
+    [['location cli-ban-vip-on-alpha vip role=Started -inf: alpha'], ['vip_start_0@beta=0'], 'vip', 'alpha'],
+    /Not on alpha: the location constraint cli-ban-vip-on-alpha forbids it/,
+  ],
+  [
+    'One of two nodes is down, and the other one runs nothing',
+    [['property no-quorum-policy=stop'], ['beta down', 'quorum no']],
+    /stays stopped.*no quorum[\s\S]*no-quorum-policy/,
+  ],
+  [
+    'Nothing is started in my new cluster',
+    [['property stonith-enabled=true'], []],
+    /fencing is on.*no fence device[\s\S]*Configure a fence device/,
+  ],
+  [
+    'It stays stopped although both nodes are there',
+    [['primitive web Dummy meta target-role=Stopped'], [], 'web'],
+    /its target-role is Stopped[\s\S]*crm resource start web/,
+  ],
+  [
+    'It is not restarted when it dies',
+    [['primitive web Dummy meta is-managed=false'], ['web_monitor_10000@alpha=7'], 'web'],
+    /left alone.*not managed[\s\S]*is-managed=true/,
+  ],
+  [
+    'It failed three times and went away',
+    [
+      ['primitive web Dummy op monitor interval=10s meta migration-threshold=1'],
+      ['web_start_0@alpha=0', 'web_monitor_10000@alpha=7'],
+      'web',
+      'alpha',
+    ],
+    /has failed once on alpha, and 1 is allowed/,
+  ],
+  [
+    'Why is it on the other node',
+    [['location prefer vip 100: alpha', 'node 1: alpha attributes standby=on'], []],
+    /starts on beta; alpha is in standby/,
+  ],
+  [
+    'Everything is unmanaged',
+    [['property maintenance-mode=true'], []],
+    /maintenance-mode=true[\s\S]*maintenance-mode=false/,
+  ],
+  [
+    'It waits for something that does not run',
+    [['primitive db Dummy meta target-role=Stopped', 'colocation c inf: vip db', 'order o Mandatory: db vip'], []],
+    /must be with db \(c\).*target-role is Stopped/,
+  ],
+  [
+    'It does not start anywhere in my opt-in cluster',
+    [['property symmetric-cluster=false'], []],
+    /opt-in.*no location constraint[\s\S]*Add a location constraint/,
+  ],
+  [
+    'It is gone since the router is',
+    [['location net vip rule -inf: not_defined pingd or pingd lte 0'], []],
+    /location constraint net forbids it/,
+  ],
+  [
+    'The program is installed on one node only',
+    [[], ['vip_start_0@alpha=5'], 'vip', 'alpha'],
+    /its agent says that it cannot run on alpha/,
+  ],
+  [
+    'Why does it not go back to its preferred node',
+    [['location prefer vip 100: alpha', 'rsc_defaults resource-stickiness=200'], ['vip_start_0@beta=0']],
+    /runs on beta and stays there; its score there is 200, on alpha 100/,
+  ],
+  [
+    'The database of the node that came back after a crash is not promoted',
+    [
+      [...replicated, 'location fence-by-handler db-clone rule $role=Master -inf: #uname ne beta'],
+      ['beta down'],
+      'db-clone',
+    ],
+    /promoted nowhere.*fence-by-handler/,
+  ],
+  [
+    'Both database servers went down, the standby came back alone, and stays a standby',
+    [replicated, ['beta down', 'db:0_start_0@alpha=0'], 'db-clone'],
+    /promoted nowhere.*promotion score/,
+  ],
+  [
+    'My database runs on both nodes and is promoted on none',
+    [[...replicated, 'node 1: alpha attributes master-db=100', 'set db-clone.target-role Slave'], [], 'db-clone'],
+    /promoted nowhere.*target-role is /,
+  ],
+  [
+    'It is stuck: it neither stops nor starts, and status says blocked',
+    [['primitive web Dummy'], ['web_start_0@alpha=0', 'web_stop_0@alpha=1'], 'web'],
+    /could not be stopped|stop/,
+  ],
+  [
+    'The last service of my group does not start, the others run',
+    [
+      ['primitive fs Dummy', 'primitive app Dummy', 'group g fs app'],
+      ['fs_start_0@alpha=0', 'app_start_0@alpha=5', 'app_start_0@beta=5'],
+      'app',
+    ],
+    /cannot run/,
+  ],
+  [
+    'The web server waits for an address that cannot start',
+    [['primitive web Dummy', 'group g vip web'], ['vip_start_0@alpha=6', 'vip_start_0@beta=6'], 'web'],
+    /must be with vip.*not configured[\s\S]*Not on beta: it has to be with vip \(g\)/,
+  ],
+  [
+    'A node is online and gets nothing, although nobody has put it to standby',
+    [['property node-health-strategy=only-green', 'node 1: alpha attributes #health-smart=red'], [], 'vip', 'alpha'],
+    /health/,
+  ],
+  [
+    'Two services never run together any more',
+    [['primitive web Dummy', 'colocation apart -inf: web vip'], ['beta down'], 'web'],
+    /apart/,
+  ],
+  [
+    'After I stopped the file system nothing above it comes back',
+    [['primitive fs Dummy meta target-role=Stopped', 'primitive app Dummy', 'group g fs app'], [], 'app'],
+    /must be with fs.*target-role is Stopped/,
+  ],
+  [
+    'It may run for a time only, and the time is over',
+    [['location night vip rule -inf: date gt 2001-01-01'], []],
+    /night/,
+  ],
+])('%s', (_, question, answer) => {
+  expect(why(...question)).toMatch(answer);
+});

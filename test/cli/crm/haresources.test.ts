@@ -1,0 +1,52 @@
+/** The shell where the pair runs haresources: old habits lead to what does the same there. */
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { runCrm } from '../../../src/cli/crm/crm.ts';
+import { success } from '../../../src/core/base/result.ts';
+import { type FakeDaemon, startFakeDaemon } from '../fake-daemon.ts';
+import { statusFixture } from './status-fixture.ts';
+import { Room } from './surroundings.ts';
+
+let room: Room;
+let daemon: FakeDaemon;
+beforeEach(async () => {
+  room = new Room();
+  const status = { ...statusFixture({ links: ['eth0', 'eth1'] }), resourceManager: 'haresources' };
+  daemon = await startFakeDaemon({ status: success(status) });
+});
+afterEach(async () => {
+  await daemon.end();
+  room.leave();
+});
+
+async function crm(line: string): Promise<{ code: number; said: string }> {
+  let said = '';
+  const say = (text: string): void => {
+    said += text;
+  };
+  const around = room.around(say, say);
+  const directories = { ...around.directories, runDir: daemon.runDir };
+  return { code: await runCrm(line.split(' '), { ...around, directories }), said };
+}
+
+it.each([
+  ['status', 'pairbeat status'],
+  ['node standby', 'hb_standby all'],
+  ['node standby beta', 'hb_takeover all'],
+  ['resource cleanup web', 'pairbeat cleanup web'],
+  ['resource unmanage web', 'pairbeat unmanage web'],
+  ['link check', 'pairbeat check'],
+])('"%s" does "%s"', async (line, program) => {
+  expect((await crm(line)).code).toBe(0);
+  expect(room.started).toEqual([program]);
+});
+
+it('says of the rest why not', async () => {
+  const { code, said } = await crm('resource move web beta');
+  expect(code).not.toBe(0);
+  expect(said).toContain('This pair runs haresources');
+  expect(room.started).toEqual([]);
+});
+
+it('shows the links', async () => {
+  expect((await crm('link status')).said).toContain('eth0 to beta: up');
+});

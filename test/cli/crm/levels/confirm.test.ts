@@ -1,0 +1,72 @@
+/** A commit for a time: where the cluster keeps the deadline nobody waits here, and either node can confirm. */
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { cibFile } from '../../../../src/admin/cib-file.ts';
+import { runCrm } from '../../../../src/cli/crm/crm.ts';
+import { failure, success } from '../../../../src/core/base/result.ts';
+import { Room, type Said } from '../surroundings.ts';
+
+let room: Room;
+let within: number | undefined;
+beforeEach(() => {
+  room = new Room();
+  within = undefined;
+});
+afterEach(() => room.leave());
+
+/** The configuration of a cluster, as far as this is about it. */
+async function crm(argv: readonly string[], input = ''): Promise<Said> {
+  const said = { out: '', error: '' };
+  const file = cibFile(room.cib);
+  const around = room.around(
+    (text) => {
+      said.out += text;
+    },
+    (text) => {
+      said.error += text;
+    },
+    [input],
+  );
+  const openCib = async () =>
+    success({
+      ...file,
+      commit: (text: string, base: string, tool: string, wish?: { readonly confirmWithinMs?: number }) => {
+        within = wish?.confirmWithinMs ?? within;
+        return file.commit(text, base, tool);
+      },
+      read: async () => {
+        const reading = await file.read();
+        const pending = { leftMs: 1000, version: '0.2.0', before: '0.1.0', who: 'root', tool: 'crm configure' };
+        return reading.ok && within !== undefined ? success({ ...reading.value, pending }) : reading;
+      },
+      confirm: async () => {
+        if (within === undefined) return failure('crm-nothing-to-confirm');
+        within = undefined;
+        return success({ version: '0.2.0' });
+      },
+    });
+  return { code: await runCrm(argv, { ...around, openCib }), ...said };
+}
+
+it('leaves the deadline to the cluster, and confirms there', async () => {
+  const committed = await crm(['configure'], 'primitive a Dummy\ncommit --confirm 60s\n');
+  expect(committed).toMatchObject({ code: 0, out: expect.stringContaining('"crm confirm", on either node') });
+  expect([within, room.started]).toEqual([60_000, []]);
+  expect(await crm(['configure', 'confirm'])).toMatchObject({ code: 0, out: 'Confirmed: the change stays.\n' });
+  expect((await crm(['confirm'])).code).toBe(1);
+});
+
+it('refuses a time that the cluster would not take', async () => {
+  const refused = await crm(['configure'], 'primitive a Dummy\ncommit --confirm 30h\n');
+  expect(refused).toMatchObject({ code: 1, error: expect.stringContaining('up to a day') });
+  expect(within).toBeUndefined();
+});
+
+it('is over when it is undone: what is committed next is no part of it', async () => {
+  await crm(['configure'], 'primitive a Dummy\ncommit\n');
+  await crm(['configure'], 'primitive b Dummy\ncommit --confirm 60s\n');
+  await crm(['configure'], 'primitive c Dummy\ncommit\n');
+  expect((await crm(['undo'])).code).toBe(0);
+  expect(within).toBe(60_000);
+  expect((await crm(['undo'])).code).toBe(0);
+  expect(within).toBeUndefined();
+});

@@ -1,0 +1,100 @@
+/** The shell upon files in a folder of its own: what it says, and what it left behind. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Readable, Writable } from 'node:stream';
+import { cibFile } from '../../../src/admin/cib-file.ts';
+import { replaceFile } from '../../../src/admin/replace-file.ts';
+import type { AskAgent } from '../../../src/cli/crm/configure/agents.ts';
+import { runCrm } from '../../../src/cli/crm/crm.ts';
+import type { Surroundings } from '../../../src/cli/crm/desk/surroundings.ts';
+import { success } from '../../../src/core/base/result.ts';
+
+export interface Said {
+  readonly code: number;
+  readonly out: string;
+  readonly error: string;
+}
+
+/** Agents of the tests: some that are known to everybody, with what matters of them. */
+export const agents: AskAgent = (standard, _, type) => {
+  if (standard !== 'ocf') return {};
+  const actions = ['start', 'stop', 'monitor'].map((name) => ({ name, timeout: '20s' }));
+  const known: Readonly<Record<string, readonly string[]>> = {
+    Dummy: ['fake', 'state'],
+    Stateful: ['state'],
+    IPaddr2: ['ip*', 'cidr_netmask', 'nic'],
+    Filesystem: ['device*', 'directory*', 'fstype', 'options'],
+    ping: ['host_list*', 'multiplier', 'dampen', 'name'],
+    drbd: ['drbd_resource*'],
+    mysql: ['binary', 'datadir'],
+    apache: ['configfile'],
+  };
+  const parameters = known[type]?.map((name) => ({ name: name.replace('*', ''), required: name.endsWith('*') }));
+  return parameters === undefined ? undefined : { parameters, actions };
+};
+
+export class Room {
+  readonly folder = mkdtempSync(join(tmpdir(), 'pairbeat-crm-'));
+  readonly cib = join(this.folder, 'cib.xml');
+  /** Programs that were to be started, and what they answer. */
+  readonly started: string[] = [];
+  programCode = 0;
+  hasSystemd = false;
+  runDir = join(this.folder, 'home', 'run');
+  /** Of programs whose output is read; they get what `input` says. */
+  programOutput: Surroundings['programOutput'] = async () => ({ code: 1, output: '' });
+
+  around(out: (text: string) => void, error: (text: string) => void, input: Iterable<string> = []): Surroundings {
+    const home = join(this.folder, 'home');
+    return {
+      terminal: {
+        out,
+        error,
+        interactive: false,
+        columns: 80,
+        environment: { HOME: home, CIB_shadow_dir: join(home, 'shadow') },
+        interrupted: new AbortController().signal,
+      },
+      input: Readable.from(input),
+      output: new Writable({ write: (_chunk, _encoding, done) => done() }),
+      version: '0',
+      interrupt: () => {},
+      directories: { haDir: join(home, 'ha.d'), stateDir: home, runDir: this.runDir, logDir: home },
+      ownNode: 'alpha',
+      hasSystemd: this.hasSystemd,
+      interfaces: () => ['eth0'],
+      openCib: async (file) => success(cibFile(file ?? this.cib)),
+      askAgent: agents,
+      agents: {
+        list: (_, provider) => {
+          if (provider === 'pacemaker') return ['Dummy', 'ping'];
+          return provider === undefined ? ['heartbeat'] : ['Dummy', 'IPaddr2', 'dummypy'];
+        },
+        metadata: () => undefined,
+      },
+      replaceFile: (path, text) => replaceFile(path, text, 0o600),
+      runProgram: async (program, words) => {
+        this.started.push([program, ...words].join(' '));
+        return this.programCode;
+      },
+      programOutput: (program, words, input) => this.programOutput(program, words, input),
+      leaveBehind: (words) => void this.started.push(['crm', ...words].join(' ')),
+    };
+  }
+
+  /** On the file of this room. */
+  async crm(argv: readonly string[], input: string | (() => Iterable<string>) = ''): Promise<Said> {
+    const said = { out: '', error: '' };
+    const say = (where: keyof typeof said) => (text: string) => {
+      said[where] += text;
+    };
+    const around = this.around(say('out'), say('error'), typeof input === 'function' ? input() : [input]);
+    const code = await runCrm(['-c', this.cib, ...argv], around);
+    return { code, ...said };
+  }
+
+  leave(): void {
+    rmSync(this.folder, { recursive: true });
+  }
+}

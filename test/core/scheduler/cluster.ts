@@ -1,0 +1,149 @@
+/** A two-node cluster as XML in a few words, for tests of facts and wishes. */
+import { createHash } from 'node:crypto';
+import { parseCib } from '../../../src/core/cib/xml.ts';
+import type { Answer } from '../../../src/core/scheduler/answer.ts';
+import { readFacts } from '../../../src/core/scheduler/facts/facts.ts';
+import type { Facts, Placement, Primitive } from '../../../src/core/scheduler/model.ts';
+import { plan } from '../../../src/core/scheduler/needs/plan.ts';
+import { simulate } from '../../../src/core/scheduler/simulate.ts';
+import { actionEntries } from '../../../src/core/scheduler/steps/entries.ts';
+import { place } from '../../../src/core/scheduler/wishes/place.ts';
+
+export const nowS = 1_700_000_000;
+export const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
+/** Of an operation without parameters. */
+export const noParameters = md5(' <parameters/>\n');
+
+export interface Cluster {
+  resources: string;
+  constraints?: string;
+  /** Cluster properties; fencing is off unless it is said otherwise. */
+  options?: Record<string, string>;
+  defaults?: string;
+  /** By node: `{ web: 'start=0 monitor/10000=7' }`, and transient attributes. */
+  one?: State;
+  two?: State;
+  tickets?: string;
+  nodes?: readonly ('one' | 'two')[];
+  quorum?: boolean;
+}
+
+export interface State {
+  did?: Record<string, string>;
+  attributes?: Record<string, string>;
+  /** Attributes of `<node_state>`; a member without a word. */
+  is?: string;
+}
+
+export function factsOf(cluster: Cluster): Facts {
+  const parsed = parseCib(xmlOf(cluster));
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problem));
+  return readFacts(parsed.value.cib, { nowS, md5 });
+}
+
+export function seatsOf(cluster: Cluster): Record<string, string> {
+  const facts = factsOf(cluster);
+  return seatsIn(facts, place(facts));
+}
+
+export function seatsIn(facts: Facts, { seats }: Placement): Record<string, string> {
+  return Object.fromEntries(
+    facts.primitives.map((primitive) => {
+      const seat = seats.get(primitive);
+      return [primitive.id, seat?.node === undefined ? '-' : `${seat.node.name}${seat.rung === 2 ? '+' : ''}`];
+    }),
+  );
+}
+
+/** What is to become of whom, without reasons: `restart a one, start b one blocked`. */
+export function actionsOf(cluster: Cluster): string {
+  const facts = factsOf(cluster);
+  return actionEntries(plan(facts, place(facts)))
+    .map(({ action, resource, instance, node, from, to, blocked }) =>
+      [action, instance ?? resource ?? node, ...new Set([from, to]), blocked && 'blocked'].filter(Boolean).join(' '),
+    )
+    .join(', ');
+}
+
+export const answerOf = (cluster: Cluster): Answer => simulate(factsOf(cluster).cib, { nowS, md5 }).answer;
+
+/** The operations of the transition: `stop a one, start a two`. */
+export const stepsOf = (cluster: Cluster): string =>
+  answerOf(cluster)
+    .transition.flatMap((entry) =>
+      'op' in entry ? [entry.op, entry.resource, entry.node].filter(Boolean).join(' ') : [],
+    )
+    .join(', ');
+
+export function primitiveOf(facts: Facts, id: string): Primitive {
+  const found = facts.resourceById.get(id);
+  if (found?.kind !== 'primitive') throw new Error(`no primitive ${id}`);
+  return found;
+}
+
+const pairs = (owner: string, values: Record<string, string>): string =>
+  Object.entries(values)
+    .map(([name, value]) => `<nvpair id="${owner}-${name}" name="${name}" value="${value}"/>`)
+    .join('');
+
+function xmlOf({
+  resources,
+  constraints = '',
+  options = {},
+  defaults = '',
+  one,
+  two,
+  tickets = '',
+  nodes = ['one', 'two'],
+  quorum = true,
+}: Cluster): string {
+  const states = { one, two };
+  return `<cib validate-with="pacemaker-3.9" have-quorum="${Number(quorum)}"><configuration>
+    <crm_config><cluster_property_set id="cib-bootstrap-options">${pairs('o', { 'stonith-enabled': 'false', ...options })}</cluster_property_set></crm_config>
+    <nodes>${nodes.map((name) => `<node id="id-${name}" uname="${name}"/>`).join('')}</nodes>
+    <resources>${resources}</resources><constraints>${constraints}</constraints>${defaults}
+    </configuration><status>${nodes.map((name) => stateOf(name, states[name] ?? {})).join('')}${tickets}</status></cib>`;
+}
+
+const member = 'in_ccm="true" crmd="online" join="member" expected="member"';
+
+function stateOf(name: string, { did = {}, attributes = {}, is = member }: State): string {
+  const histories = Object.entries(did).map(
+    ([id, operations]) =>
+      `<lrm_resource id="${id}" class="ocf" provider="pacemaker" type="Dummy">${operations.split(' ').map(operationOf(id)).join('')}</lrm_resource>`,
+  );
+  return `<node_state id="id-${name}" uname="${name}" ${is}><transient_attributes id="id-${name}">
+    <instance_attributes id="s-${name}">${pairs(`s-${name}`, attributes)}</instance_attributes></transient_attributes>
+    <lrm id="id-${name}"><lrm_resources>${histories.join('')}</lrm_resources></lrm></node_state>`;
+}
+
+/**
+ * Migrations go from one to two. `start=0`, `monitor/10000=7`, `stop=1@1699999000` (when), `start=-1` (under way), `start=0~`
+ * (the agent can take in other parameters), `start=1!` (not kept as the last failure), `monitor/17000=7?` (as expected).
+ */
+const operationOf =
+  (resource: string) =>
+  (text: string, call: number): string => {
+    const [, name, interval = '0', code = '0', at = String(nowS - 10), reloads, unkept, asked] =
+      /^([a-z_]+)(?:\/(\d+))?=(-?\d+)(?:@(\d+))?(~)?(!)?(\?)?$/.exec(text) ?? [];
+    const pending = code === '-1';
+    const moved = name?.startsWith('migrate_') ? 'migrate_source="one" migrate_target="two"' : '';
+    const restart = reloads ? `op-force-restart=" fixed " op-restart-digest="${noParameters}"` : '';
+    const expected = asked ? Number(code) : name === 'monitor' && interval === '0' ? 7 : 0;
+    const kept = pending || unkept || Number(code) === expected ? '' : '_last_failure_0';
+    return `<lrm_rsc_op id="${resource}-${call}${kept}" operation="${name}" interval="${interval}" call-id="${pending ? -1 : call + 1}"
+    rc-code="${pending ? 193 : code}" op-status="${pending ? -1 : 0}" last-rc-change="${at}" transition-key="1:1:${expected}:x" ${moved} ${restart} op-digest="${noParameters}"/>`;
+  };
+
+export const dummy = (id: string, inside = ''): string =>
+  `<primitive id="${id}" class="ocf" provider="pacemaker" type="Dummy">${inside}</primitive>`;
+export const meta = (owner: string, values: Record<string, string>): string =>
+  `<meta_attributes id="${owner}-meta">${pairs(`${owner}-meta`, values)}</meta_attributes>`;
+export const location = (resource: string, node: string, score: string | number): string =>
+  `<rsc_location id="l-${resource}-${node}" rsc="${resource}" node="${node}" score="${score}"/>`;
+export const order = (first: string, then: string, more = ''): string =>
+  `<rsc_order id="o-${first}-${then}" first="${first}" then="${then}" ${more}/>`;
+export const clone = (id: string, inside: string, options: Record<string, string> = {}): string =>
+  `<clone id="${id}">${meta(id, options)}${inside}</clone>`;
+export const together = (dependent: string, primary: string, score: string | number = 'INFINITY', more = ''): string =>
+  `<rsc_colocation id="c-${dependent}-${primary}" rsc="${dependent}" with-rsc="${primary}" score="${score}" ${more}/>`;

@@ -1,0 +1,244 @@
+/** Situations in a few words, for tests of steps and needs: who runs where, who is wanted where, what is ordered. */
+import type {
+  Activity,
+  Clone,
+  Facts,
+  Group,
+  Node,
+  Order,
+  Placement,
+  Primitive,
+  Resource,
+  ResourceOptions,
+  Rung,
+  Seat,
+} from '../../../src/core/scheduler/model.ts';
+
+export interface Wanted {
+  id: string;
+  /** `one`, `one*` where it failed, `one+` promoted; several separated by spaces. */
+  runs?: string;
+  /** `one` or `one+` for promoted; nothing: to be stopped. */
+  seat?: string;
+  options?: Partial<ResourceOptions>;
+  /** Seconds between monitors. */
+  monitor?: number;
+  /** Nodes that have never been asked. */
+  unknownOn?: string;
+}
+
+export interface Situation {
+  facts: Facts;
+  placement: Placement;
+}
+
+const noOptions: ResourceOptions = {
+  priority: 0,
+  critical: true,
+  stickiness: 0,
+  maintenance: false,
+  requires: 'fencing',
+  migrationThreshold: 1_000_000,
+  failureTimeoutMs: 0,
+  multipleActive: 'stop_start',
+  allowMigrate: false,
+  allowUnhealthy: false,
+  meta: new Map(),
+};
+
+export class Scene {
+  readonly nodes: Node[];
+  readonly resources: Resource[] = [];
+  readonly orders: Order[] = [];
+  readonly seats = new Map<Primitive, Seat>();
+
+  constructor(...nodes: (string | Partial<Node>)[]) {
+    this.nodes = nodes.map((node) => {
+      const given = typeof node === 'string' ? { name: node } : node;
+      const flags = {
+        online: true,
+        unclean: false,
+        pending: false,
+        standby: false,
+        maintenance: false,
+        leaving: false,
+      };
+      return {
+        id: given.name,
+        seen: true,
+        attributes: new Map(),
+        capacity: new Map(),
+        health: 0,
+        ...flags,
+        ...given,
+      } as Node;
+    });
+  }
+
+  primitive(wanted: Wanted): Primitive {
+    const primitive = this.#primitive(wanted);
+    this.resources.push(primitive);
+    return primitive;
+  }
+
+  group(id: string, ...members: Wanted[]): Group {
+    const group = this.#group(id, members);
+    this.resources.push(group);
+    return group;
+  }
+
+  clone(id: string, more: Partial<Clone>, ...instances: (Wanted | Wanted[])[]): Clone {
+    const made = instances.map((instance, index) =>
+      Array.isArray(instance) ? this.#group(`${id}-group:${index}`, instance) : this.#primitive(instance),
+    );
+    const limits = { max: instances.length, nodeMax: 1, min: 0, promotedMax: 1, promotedNodeMax: 1 };
+    const kinds = { unique: false, notify: false, ordered: false, interleave: false, promotable: false };
+    const base = { kind: 'clone' as const, id, name: id, options: noOptions, removed: false };
+    const clone: Clone = { ...base, ...limits, ...kinds, instances: made, ...more };
+    for (const instance of made) Object.assign(instance, { parent: clone });
+    this.resources.push(clone);
+    return clone;
+  }
+
+  /** A symmetrical mandatory order is two rows, as facts has them. */
+  order(
+    id: string,
+    first: Resource | Resource[],
+    then: Resource,
+    more: Partial<Order> & { symmetrical?: boolean } = {},
+  ): void {
+    const { symmetrical = true, ...rest } = more;
+    const firsts = Array.isArray(first) ? first : [first];
+    const row: Order = {
+      id,
+      first: firsts,
+      anyOne: firsts.length > 1,
+      then,
+      firstAction: 'start',
+      thenAction: 'start',
+      kind: 'mandatory',
+      reverse: false,
+      ...rest,
+    };
+    this.orders.push(row);
+    const opposite = { start: 'stop', stop: 'start', promote: 'demote', demote: 'promote' } as const;
+    if (!symmetrical) return;
+    for (const each of firsts)
+      this.orders.push({
+        ...row,
+        anyOne: false,
+        first: [then],
+        then: each,
+        firstAction: opposite[row.thenAction],
+        thenAction: opposite[row.firstAction],
+        reverse: true,
+      });
+  }
+
+  end(more: Partial<Facts> = {}): Situation {
+    const options = {
+      startupProbes: true,
+      fencing: true,
+      fencingAction: 'reboot',
+      cancelRemovedActions: true,
+      noQuorumPolicy: 'stop',
+    };
+    const leaves = (resource: Resource): Primitive[] =>
+      resource.kind === 'primitive'
+        ? [resource]
+        : resource.kind === 'group'
+          ? [...resource.members]
+          : resource.instances.flatMap(leaves);
+    const primitives = this.resources.flatMap(leaves);
+    const facts = {
+      environment: { nowS: 0, md5: (text: string) => text },
+      options,
+      quorum: true,
+      canFence: true,
+      nodes: this.nodes,
+      resources: this.resources,
+      primitives,
+      resourceById: new Map(),
+      locations: [],
+      colocations: [],
+      orders: this.orders,
+      tickets: [],
+      warnings: [],
+      ...more,
+    } as unknown as Facts;
+    return { facts, placement: { seats: this.seats, wishes: [], scores: new Map(), promotionScores: new Map() } };
+  }
+
+  #node(name: string): Node {
+    const found = this.nodes.find((node) => node.name === name);
+    if (found === undefined) throw new Error(`no node ${name}`);
+    return found;
+  }
+
+  #group(id: string, wanted: readonly Wanted[]): Group {
+    const members = wanted.map((member) => this.#primitive(member));
+    const base = {
+      kind: 'group' as const,
+      id,
+      name: id.replace(/:\d+$/, ''),
+      options: noOptions,
+      removed: false,
+    };
+    const group: Group = { ...base, members, ordered: true, collocated: true };
+    for (const member of members) Object.assign(member, { parent: group });
+    return group;
+  }
+
+  #primitive({ id, runs = '', seat = '', options, monitor, unknownOn = '' }: Wanted): Primitive {
+    const active = runs
+      .split(' ')
+      .filter(Boolean)
+      .map((word): Activity => {
+        const node = this.#node(word.replace(/[*+]/g, ''));
+        const failure = { node, operation: 'monitor', intervalMs: 10_000, code: 1, remedy: 'restart' as const };
+        return {
+          node,
+          rung: word.includes('+') ? 2 : 1,
+          ...(word.includes('*') ? { failure } : {}),
+        };
+      });
+    const operation = {
+      name: 'monitor',
+      intervalMs: (monitor ?? 0) * 1000,
+      timeoutMs: 20_000,
+      enabled: true,
+      onFail: 'restart' as const,
+    };
+    const known = this.nodes.filter(({ name }) => !unknownOn.split(' ').includes(name));
+    const recurring =
+      monitor === undefined ? [] : [{ name: 'monitor', intervalMs: operation.intervalMs, stale: false }];
+    const record = { definition: 'current' as const, forget: false, failCount: 0, expired: false };
+    const primitive: Primitive = {
+      kind: 'primitive',
+      id,
+      name: id.replace(/:\d+$/, ''),
+      removed: false,
+      class: 'ocf',
+      provider: 'pacemaker',
+      type: 'Dummy',
+      fenceDevice: false,
+      demand: new Map(),
+      operations: monitor === undefined ? [] : [operation],
+      active,
+      options: { ...noOptions, ...options },
+      failures: new Map(),
+      digestOf: () => '',
+      failureIgnored: false,
+      probeFailures: new Map(),
+      records: new Map(
+        known.map((node) => [
+          node,
+          { ...record, recurring: active.some((each) => each.node === node) ? recurring : [] },
+        ]),
+      ),
+    };
+    const rung: Rung = seat === '' ? 0 : seat.endsWith('+') ? 2 : 1;
+    this.seats.set(primitive, rung === 0 ? { rung } : { node: this.#node(seat.replace('+', '')), rung });
+    return primitive;
+  }
+}

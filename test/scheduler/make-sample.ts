@@ -1,0 +1,67 @@
+/**
+ * `tsx test/scheduler/make-sample.ts [COUNT]`: chooses small random CIBs that together contain every feature several times, and
+ * everyday situations, and writes them, with what `crm_simulate` answers, to test/scheduler/sample: the unit test of the policy
+ * against Pacemaker, for machines without it. Disagreements are kept out: `npm run test:policy-random` counts those.
+ */
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import type { Answer } from './answer.ts';
+import { type Comparison, compare } from './compare.ts';
+import { everyday } from './everyday/generate.ts';
+import { askOracle, oracleTime } from './oracle.ts';
+import { askProduct } from './product.ts';
+import { type Feature, featureNames } from './random-cib/features.ts';
+import { generate, type RandomCib } from './random-cib/generate.ts';
+import { nowS } from './random-cib/world.ts';
+import { writeXml } from './xml-tree.ts';
+
+const wanted = Number(process.argv[2] ?? '40');
+const folder = fileURLToPath(new URL('sample', import.meta.url));
+
+/** What the oracle says, where Pairbeat says the same and there is something to do. */
+async function agreed(xml: string, agrees: (found: Comparison) => boolean): Promise<Answer | undefined> {
+  if (xml.length > 11_000) return undefined;
+  const expected = await askOracle(xml, oracleTime(nowS));
+  const actual = askProduct(xml, nowS);
+  if (expected.kind !== 'answer' || typeof actual === 'string' || expected.answer.actions.length < 2) return undefined;
+  return agrees(compare(expected.answer, actual)) ? expected.answer : undefined;
+}
+
+const candidates: { cib: RandomCib; answer: Answer }[] = [];
+for (let seed = 1; seed <= 500; seed++) {
+  const cib = generate(seed);
+  const answer = await agreed(cib.xml, (found) => found.agrees);
+  if (answer !== undefined) candidates.push({ cib, answer });
+}
+const chosen: typeof candidates = [];
+const times = new Map<Feature, number>(featureNames.map((feature) => [feature, 0]));
+while (chosen.length < wanted && candidates.length > 0) {
+  // What is rare so far counts most.
+  const worth = ({ cib }: (typeof candidates)[number]): number =>
+    [...cib.features].reduce((sum, feature) => sum + 1 / (1 + (times.get(feature) ?? 0)) ** 2, 0);
+  candidates.sort((one, other) => worth(other) - worth(one) || one.cib.seed - other.cib.seed);
+  const [best] = candidates.splice(0, 1);
+  if (best === undefined) break;
+  chosen.push(best);
+  for (const feature of best.cib.features) times.set(feature, (times.get(feature) ?? 0) + 1);
+}
+rmSync(folder, { recursive: true, force: true });
+mkdirSync(folder, { recursive: true });
+const write = (name: string, xml: string, answer: Answer): void => {
+  writeFileSync(join(folder, `${name}.xml`), xml);
+  writeFileSync(join(folder, `${name}.json`), `${JSON.stringify(answer)}\n`);
+};
+for (const { cib, answer } of chosen) write(`seed-${cib.seed}`, cib.xml, answer);
+let situations = 0;
+for (let seed = 1; situations < wanted; seed++) {
+  const xml = writeXml(everyday(seed).cib);
+  const answer = await agreed(xml, (found) => found.agreesStrictly);
+  if (answer === undefined) continue;
+  write(`everyday-${seed}`, xml, answer);
+  situations++;
+}
+const missing = featureNames.filter((feature) => times.get(feature) === 0);
+console.log(
+  `${chosen.length} random CIBs, ${situations} situations; features that none has: ${missing.join(', ') || 'none'}`,
+);

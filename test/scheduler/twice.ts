@@ -1,0 +1,51 @@
+/** The first promise, held against a decision: its steps are taken one by one, and after each it is counted who runs where. */
+import type { Decision, Node, Primitive, Resource, Step } from '../../src/core/scheduler/model.ts';
+import { primitivesOf } from '../../src/core/scheduler/resource-queries.ts';
+import { cloneAround, needsFencing } from '../../src/core/scheduler/tables.ts';
+
+/** A line for each step that makes something run, or be promoted, once too often; in any order that the transition allows. */
+export function excessesOf(decision: Decision): string[] {
+  return decision.transition.flatMap((step) => {
+    const { task, resource, node, implied, key } = step;
+    if (resource?.kind !== 'primitive' || node === undefined || implied) return [];
+    if (task !== 'start' && task !== 'promote') return [];
+    const over = stepsBefore(decision, step);
+    const rung = task === 'start' ? 1 : 2;
+    const places = (primitive: Primitive): Node[] => placesOf(primitive, rung, over, decision);
+    if (places(resource).includes(node)) return [];
+    if (places(resource).length > 0) return [`${key}: also on ${places(resource)[0]?.name}`];
+    const clone = cloneAround(resource);
+    if (clone === undefined) return [];
+    const isUp = (instance: Resource): boolean => primitivesOf(instance).some((each) => places(each).length > 0);
+    const own = clone.instances.find((each) => primitivesOf(each).includes(resource)) as Resource;
+    // An instance that begins anew or moves adds nothing to the number of those that run.
+    if (task === 'start' && primitivesOf(own).some(({ active }) => active.length > 0)) return [];
+    const rises = (instance: Resource): boolean =>
+      decision.transition.some(
+        (each) => each.task === task && !each.implied && primitivesOf(instance).includes(each.resource as Primitive),
+      );
+    const others = clone.instances.filter((each) => each !== own && (isUp(each) || rises(each)));
+    const most = task === 'start' ? clone.max : clone.promotedMax;
+    return isUp(own) || others.length < most ? [] : [`${key}: beside ${others.map(({ id }) => id).join(', ')}`];
+  });
+}
+
+/** All that is sure to be over when the step begins. */
+function stepsBefore({ after }: Decision, step: Step): Step[] {
+  const over = new Set(after.get(step));
+  for (const each of over) for (const earlier of after.get(each) ?? []) over.add(earlier);
+  return [...over];
+}
+
+/** Where it still is on that rung or higher. What requires no fencing is said to be safe beside a node that is fenced. */
+function placesOf(primitive: Primitive, rung: number, over: readonly Step[], { facts }: Decision): Node[] {
+  const ends = rung === 1 ? ['stop'] : ['stop', 'demote'];
+  return primitive.active
+    .filter((activity) => activity.rung >= rung)
+    .map(({ node }) => node)
+    .filter((node) => !(facts.options.fencing && node.unclean && !needsFencing(primitive.options)))
+    .filter(
+      (node) => !over.some((each) => each.node === node && each.resource === primitive && ends.includes(each.task)),
+    )
+    .filter((node) => !over.some((each) => each.node === node && each.task === 'fence' && node.fence !== undefined));
+}
