@@ -3,7 +3,7 @@ import { infinity } from '../../cib/values.ts';
 import type { Facts, Placement, Primitive } from '../model.ts';
 import { primitivesOf } from '../resource-queries.ts';
 import { isUsable, type Points } from './board.ts';
-import type { Parties } from './parties.ts';
+import type { ColocationSets } from './colocation-sets.ts';
 
 type Amounts = ReadonlyMap<string, number>;
 
@@ -47,10 +47,10 @@ export class Capacity {
 }
 
 /** A resource and those that must be where it is and have no seat yet. */
-export function partyOf(leader: Primitive, parties: Parties, seats: Placement['seats']): Primitive[] {
+export function partyOf(leader: Primitive, parties: ColocationSets, seats: Placement['seats']): Primitive[] {
   const party = new Set<Primitive>([leader]);
   for (const member of party)
-    for (const { dependent, points, dependentRung, attribute } of parties.followersOf(member)) {
+    for (const { dependent, points, dependentRung, attribute } of parties.dependentsOf(member)) {
       const isBeside = points >= infinity && dependentRung === undefined && attribute === '#uname';
       // Of a clone one instance comes along.
       const [first] = primitivesOf(dependent);

@@ -8,7 +8,7 @@ import { homeOf, primitivesOf, topOf } from '../resource-queries.ts';
 import { hasFailed } from '../tables.ts';
 import { added, type Board, isUsable, type Points } from './board.ts';
 import { Capacity, partyOf } from './capacity.ts';
-import { isAboutPromotion, Parties } from './parties.ts';
+import { ColocationSets, isAboutPromotion } from './colocation-sets.ts';
 import { promote, promotionRank } from './promotion.ts';
 import { collectWishes, forbidden, ruled, type TicketRulings, ticketRulings } from './wishes.ts';
 
@@ -18,8 +18,8 @@ import { collectWishes, forbidden, ruled, type TicketRulings, ticketRulings } fr
  */
 export function place(facts: Facts, banned: readonly Dependency[] = []): Placement {
   const table = new Table(facts);
-  for (const [dependent, tie] of banned)
-    for (const place of facts.nodes.keys()) table.board.ban(dependent, place, reasonOf(tie));
+  for (const [dependent, colocation] of banned)
+    for (const place of facts.nodes.keys()) table.board.ban(dependent, place, reasonOf(colocation));
   for (const resource of table.inTurn()) table.seat(resource);
   const unmet = table.unmetDependencies().filter(([dependent]) => !banned.some(([other]) => other === dependent));
   if (unmet.length > 0) return place(facts, [...banned, ...unmet]);
@@ -47,7 +47,7 @@ const reasonOf = ({ id, primary }: Colocation): Reason => ({
 export class Table {
   readonly facts: Facts;
   readonly board: Board;
-  readonly parties: Parties;
+  readonly parties: ColocationSets;
   readonly seats = new Map<Primitive, Seat>();
   readonly promotionScores = new Map<Primitive, number>();
   readonly tickets: TicketRulings;
@@ -62,7 +62,7 @@ export class Table {
   constructor(facts: Facts) {
     this.facts = facts;
     this.board = collectWishes(facts);
-    this.parties = new Parties(facts, this.board);
+    this.parties = new ColocationSets(facts, this.board);
     this.tickets = ticketRulings(facts);
     for (const [resource, why] of this.tickets.stopped)
       for (const each of resource.kind === 'clone' ? resource.instances : [resource])
@@ -100,10 +100,12 @@ export class Table {
 
   /** Dependents that were given a node in the hope that their primary would get one, which it has not. */
   unmetDependencies(): readonly Dependency[] {
-    return this.#assumed.filter(([dependent, tie]) => {
+    return this.#assumed.filter(([dependent, colocation]) => {
       const { node, why } = this.seats.get(dependent) ?? {};
       // A seat with a reason belongs to a resource that must not be touched.
-      return node !== undefined && why === undefined && this.placesOf(tie).every((places) => places.length === 0);
+      return (
+        node !== undefined && why === undefined && this.placesOf(colocation).every((places) => places.length === 0)
+      );
     });
   }
 
@@ -119,8 +121,8 @@ export class Table {
       clone,
       // Where the clone is not wanted no instance is.
       shared: own.map((points, place) => (isUsable(wanted[place]!) ? points : -infinity)),
-      ties: this.parties.leadersOf(clone).filter((tie) => isFelt(tie) || tie.points >= infinity),
-      followers: this.parties.followersOf(clone).filter(isFelt),
+      ties: this.parties.leadersOf(clone).filter((colocation) => isFelt(colocation) || colocation.points >= infinity),
+      followers: this.parties.dependentsOf(clone).filter(isFelt),
       isTaken: (place) => taken[place]! >= clone.nodeMax,
     };
     const sit = (instance: Primitive | Group, isTaken = offer.isTaken): boolean => {
@@ -156,19 +158,21 @@ export class Table {
    */
   #seatLeaders(resource: Resource): void {
     const prospect = this.board.open(this.parties.own(resource));
-    for (const tie of this.parties.leadersOf(resource)) {
-      this.seat(topOf(tie.primary));
+    for (const colocation of this.parties.leadersOf(resource)) {
+      this.seat(topOf(colocation.primary));
       // A clone may have an instance beside each of them.
-      if (resource.kind === 'clone' || !this.#isSettled(tie)) continue;
-      this.#follow(tie, prospect);
+      if (resource.kind === 'clone' || !this.#isSettled(colocation)) continue;
+      this.#follow(colocation, prospect);
       this.parties.prospects.set(resource, prospect);
     }
   }
 
   /** Whether it is known what a colocation means for the place of its dependent; what one role dislikes, all do. */
-  #isSettled(tie: Colocation): boolean {
-    const isDislike = tie.points < 0 && tie.points > -infinity;
-    return (isDislike || !isAboutPromotion(tie)) && endsOf(tie.primary).every((each) => this.seats.has(each));
+  #isSettled(colocation: Colocation): boolean {
+    const isDislike = colocation.points < 0 && colocation.points > -infinity;
+    return (
+      (isDislike || !isAboutPromotion(colocation)) && endsOf(colocation.primary).every((each) => this.seats.has(each))
+    );
   }
 
   /** @returns its place; of a group that of the first member. */
@@ -188,9 +192,14 @@ export class Table {
   #seatPrimitive(primitive: Primitive, offer?: Offer): number | undefined {
     for (const [place, { closed }] of this.facts.nodes.entries()) if (closed) this.board.ban(primitive, place, closed);
     this.#seatLeaders(primitive);
-    for (const tie of [...this.parties.leadersOf(primitive), ...(offer?.ties ?? [])])
-      if (tie.points >= infinity && !isAboutPromotion(tie) && !this.#isSettled(tie) && !holdsBackSteps(tie))
-        this.#assumed.push([primitive, tie]);
+    for (const colocation of [...this.parties.leadersOf(primitive), ...(offer?.ties ?? [])])
+      if (
+        colocation.points >= infinity &&
+        !isAboutPromotion(colocation) &&
+        !this.#isSettled(colocation) &&
+        !holdsBackSteps(colocation)
+      )
+        this.#assumed.push([primitive, colocation]);
     const { points, rows, first } = this.#view(primitive, offer);
     for (const { place, amount, why } of rows)
       if (amount <= -infinity) this.board.ban(primitive, place, why);
@@ -211,10 +220,12 @@ export class Table {
     const points = (offer === undefined ? own : added(own, offer.shared)).map((each, place) =>
       offer?.isTaken(place) === true ? -infinity : each,
     );
-    const ties = [...this.parties.leadersOf(primitive), ...(offer?.ties ?? [])].filter((tie) => this.#isSettled(tie));
+    const ties = [...this.parties.leadersOf(primitive), ...(offer?.ties ?? [])].filter((colocation) =>
+      this.#isSettled(colocation),
+    );
     const { parent } = primitive;
     const behind = parent?.kind === 'group' ? parent.members.slice(parent.members.indexOf(primitive) + 1) : [];
-    const rows = ties.flatMap((tie) => this.#follow(tie, points, behind));
+    const rows = ties.flatMap((colocation) => this.#follow(colocation, points, behind));
     const wanted = this.parties.wanted(primitive, points, offer?.followers);
     const { full = [], first } = this.#capacity?.offer(partyOf(primitive, this.parties, this.seats), wanted) ?? {};
     for (const place of full)
@@ -223,21 +234,21 @@ export class Table {
   }
 
   /** Adds what the places of the primary mean for its dependent, instance by instance. */
-  #follow(tie: Colocation, points: Points, behind: readonly Primitive[] = []): View['rows'] {
-    const why = reasonOf(tie);
-    const near = this.placesOf(tie);
+  #follow(colocation: Colocation, points: Points, behind: readonly Primitive[] = []): View['rows'] {
+    const why = reasonOf(colocation);
+    const near = this.placesOf(colocation);
     const all = [...points.keys()];
     const apart = all.filter((place) => !near.some((places) => places.includes(place)));
-    const pulls = tie.points >= infinity ? [apart] : near.map((places) => (places.length === 0 ? all : places));
+    const pulls = colocation.points >= infinity ? [apart] : near.map((places) => (places.length === 0 ? all : places));
     const isRoomForAll = (wanted: Points): boolean =>
       all.some((place) => isUsable(wanted[place]!) && behind.every((each) => isUsable(this.board.of(each)[place]!)));
     return pulls.flatMap((places, index) => {
-      const isAbsent = tie.points >= infinity || near[index]!.length === 0;
-      const amount = isAbsent ? Math.min(0, -tie.points) : tie.points;
+      const isAbsent = colocation.points >= infinity || near[index]!.length === 0;
+      const amount = isAbsent ? Math.min(0, -colocation.points) : colocation.points;
       const changed = points.map((each, place) => (places.includes(place) ? addScores(each, amount) : each));
       // A mere preference never keeps anything from running, nor what is behind it in its group.
       const isLost = !changed.some(isUsable) || (isRoomForAll(points) && !isRoomForAll(changed));
-      if (Math.abs(tie.points) < infinity && isLost) return [];
+      if (Math.abs(colocation.points) < infinity && isLost) return [];
       points.splice(0, points.length, ...changed);
       return places.map((place) => ({ place, amount, why }));
     });

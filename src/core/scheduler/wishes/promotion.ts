@@ -8,7 +8,7 @@ import { promoted, started } from '../model.ts';
 import { handsOff, primitivesOf } from '../resource-queries.ts';
 import { hasFailed } from '../tables.ts';
 import { added, isUsable, type Points } from './board.ts';
-import { isAboutPromotion } from './parties.ts';
+import { isAboutPromotion } from './colocation-sets.ts';
 import type { Offer, Table } from './place.ts';
 import { ruled } from './wishes.ts';
 
@@ -86,12 +86,12 @@ function wordFor({ clone, ties }: Offer, instance: Primitive | Group, node: Node
   if (members.some(handsOff)) return isLeftPromoted(instance) ? infinity : -infinity;
   let score = fitnessOf(instance, node) ?? -1;
   for (const wish of board.notesOf(clone)) if (wish.where === node) score = addScores(score, wish.points);
-  for (const tie of ties.filter(isAboutPromotion)) {
-    if (instance.kind === 'group' && tie.dependentRung !== promoted) continue;
-    const near = table.placesOf(tie).flat();
-    const pull = tie.dependentRung === promoted ? tie.points : -tie.points;
+  for (const colocation of ties.filter(isAboutPromotion)) {
+    if (instance.kind === 'group' && colocation.dependentRung !== promoted) continue;
+    const near = table.placesOf(colocation).flat();
+    const pull = colocation.dependentRung === promoted ? colocation.points : -colocation.points;
     // A clone may be anywhere: being with it is a matter of more or less, unless a role or an instance of it is meant.
-    const isLoose = tie.primary.kind === 'clone' && tie.primaryRung === undefined && !clone.interleave;
+    const isLoose = colocation.primary.kind === 'clone' && colocation.primaryRung === undefined && !clone.interleave;
     if (pull >= infinity && isLoose && near.length > 0) continue;
     const isNear = near.includes(board.places.get(node)!);
     if (isNear ? pull <= -infinity : pull >= infinity) return -infinity;
@@ -110,14 +110,14 @@ function standings(clone: Clone, wanted: Points, words: readonly Candidate[], { 
     const place = board.places.get(node)!;
     points[place] = addScores(points[place]!, Math.max(0, score));
   }
-  for (const tie of parties.leadersOf(clone)) {
-    const changed = added(points, parties.handedUp(tie, parties.prospect(tie.primary)));
-    if (tie.dependentRung === promoted && board.open(changed).some(isUsable)) points = changed;
+  for (const colocation of parties.leadersOf(clone)) {
+    const changed = added(points, parties.handedUp(colocation, parties.prospect(colocation.primary)));
+    if (colocation.dependentRung === promoted && board.open(changed).some(isUsable)) points = changed;
   }
   const nothing = wanted.map(() => 0);
-  for (const tie of parties.followersOf(clone)) {
-    if (tie.primaryRung !== promoted) continue;
-    const changed = added(points, parties.heard(tie, nothing, clone.instances.slice(0, 1)));
+  for (const colocation of parties.dependentsOf(clone)) {
+    if (colocation.primaryRung !== promoted) continue;
+    const changed = added(points, parties.heard(colocation, nothing, clone.instances.slice(0, 1)));
     // Whoever cannot come along makes it the last choice, not an impossible one.
     points = changed.map((each, place) => (each < 0 ? Math.min(points[place]!, 1) : each));
   }

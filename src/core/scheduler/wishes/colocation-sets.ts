@@ -10,37 +10,39 @@ import { primitivesOf } from '../resource-queries.ts';
 import { added, type Board, isUsable, type Points } from './board.ts';
 
 /** Ties are colocations between what is really seated: members instead of their group. */
-export class Parties {
+export class ColocationSets {
   readonly #board: Board;
   readonly #followers = new Map<Resource, Colocation[]>();
   readonly #leaders = new Map<Resource, Colocation[]>();
 
   constructor(facts: Facts, board: Board) {
     this.#board = board;
-    for (const resource of facts.resources) this.#groupTies(resource);
-    for (const tie of inTurn(facts.colocations, 'dependent')) append(this.#followers, tie.primary, tie);
-    for (const tie of inTurn(facts.colocations, 'primary')) append(this.#leaders, tie.dependent, tie);
+    for (const resource of facts.resources) this.#addGroupColocations(resource);
+    for (const colocation of inTurn(facts.colocations, 'dependent'))
+      append(this.#followers, colocation.primary, colocation);
+    for (const colocation of inTurn(facts.colocations, 'primary'))
+      append(this.#leaders, colocation.dependent, colocation);
     // What a group must be with, each member must: the first may be left where it is whatever its scores.
-    for (const tie of facts.colocations)
-      if (tie.dependent.kind === 'group' && tie.points >= infinity)
-        for (const member of tie.dependent.members.slice(1)) append(this.#leaders, member, ends(tie));
+    for (const colocation of facts.colocations)
+      if (colocation.dependent.kind === 'group' && colocation.points >= infinity)
+        for (const member of colocation.dependent.members.slice(1)) append(this.#leaders, member, ends(colocation));
   }
 
   /** A group is a row of resources, each of which must be where the one before it is. These ties come first. */
-  #groupTies(resource: Resource): void {
-    if (resource.kind === 'clone') for (const instance of resource.instances) this.#groupTies(instance);
+  #addGroupColocations(resource: Resource): void {
+    if (resource.kind === 'clone') for (const instance of resource.instances) this.#addGroupColocations(instance);
     if (resource.kind !== 'group' || !resource.collocated) return;
     for (const [index, dependent] of resource.members.slice(1).entries()) {
       const primary = resource.members[index]!;
       const influence = dependent.options.critical;
-      const tie = { id: resource.id, dependent, primary, points: infinity, attribute: '#uname', influence };
-      this.#followers.set(primary, [tie]);
-      this.#leaders.set(dependent, [tie]);
+      const colocation = { id: resource.id, dependent, primary, points: infinity, attribute: '#uname', influence };
+      this.#followers.set(primary, [colocation]);
+      this.#leaders.set(dependent, [colocation]);
     }
   }
 
   /** Those whose place depends on where this one is. */
-  followersOf(resource: Resource): readonly Colocation[] {
+  dependentsOf(resource: Resource): readonly Colocation[] {
     return this.#followers.get(resource) ?? none;
   }
 
@@ -66,33 +68,39 @@ export class Parties {
 
   /** What the resource and all that follow it want, for each node, beginning with what is known of it itself. */
   wanted(resource: Resource, own: Points = this.own(resource), more = none): Points {
-    return [...this.followersOf(resource), ...more].reduce((sum, tie) => this.heard(tie, sum, [resource]), own);
+    return [...this.dependentsOf(resource), ...more].reduce(
+      (sum, colocation) => this.heard(colocation, sum, [resource]),
+      own,
+    );
   }
 
   /** What it wants together with those that follow it and those that it follows; a group begins with its last member. */
   attachment(resource: Resource): Points {
     const end = (resource.kind === 'group' ? resource.members.at(-1) : undefined) ?? resource;
     const ties = this.leadersOf(end);
-    return ties.reduce((sum, tie) => this.#board.open(this.heard(tie, sum, [end], 1, true)), this.wanted(end));
+    return ties.reduce(
+      (sum, colocation) => this.#board.open(this.heard(colocation, sum, [end], 1, true)),
+      this.wanted(end),
+    );
   }
 
   /**
    * Adds what one follower wants, and those that follow it in turn: each in proportion to the score of its own constraint.
    * Of two that avoid each other one wants the opposite of what speaks for the other.
    */
-  heard(tie: Colocation, sum: Points, asked: readonly Resource[], sign = 1, isUp = false): Points {
+  heard(colocation: Colocation, sum: Points, asked: readonly Resource[], sign = 1, isUp = false): Points {
     const [listener] = asked as [Resource];
-    const speaker = isUp ? tie.primary : tie.dependent;
-    if (asked.includes(speaker, 1) || !(isUp || hasSay(tie))) return sum;
-    const points = sign * tie.points;
-    const wishes = this.handedUp({ ...tie, points }, this.prospect(speaker));
+    const speaker = isUp ? colocation.primary : colocation.dependent;
+    if (asked.includes(speaker, 1) || !(isUp || hasSay(colocation))) return sum;
+    const points = sign * colocation.points;
+    const wishes = this.handedUp({ ...colocation, points }, this.prospect(speaker));
     // A clone gives up no node for the sake of others: that is for each instance to decide.
     const counted = listener.kind === 'clone' ? wishes.map((wish) => Math.max(0, wish)) : wishes;
     const changed = added(sum, counted);
     // Whoever leaves the others no place is not heard, nor are those behind it.
     if (!this.#board.open(changed).some(isUsable)) return sum;
     const further = [...asked, speaker];
-    return (isUp ? this.leadersOf(speaker) : this.followersOf(speaker)).reduce(
+    return (isUp ? this.leadersOf(speaker) : this.dependentsOf(speaker)).reduce(
       (so, next) => this.heard(next, so, further, Math.sign(points), isUp),
       changed,
     );
