@@ -4,7 +4,6 @@
  * words (an older tool beside a newer daemon) is still shown, as plainly as can be.
  */
 import type { Problem } from '../core/base/result.ts';
-import { plainText } from '../protocol/plain-text.ts';
 import { administrationWords } from './administration.ts';
 import { agentKitWords } from './agent-kit.ts';
 import { agentWords } from './agents.ts';
@@ -23,6 +22,7 @@ import { migrationWords } from './migration.ts';
 import { monitoringWords } from './monitoring.ts';
 import { nodeWords } from './node.ts';
 import { pingWords } from './ping.ts';
+import { plainText } from './plain-text.ts';
 import { policyWords } from './policy.ts';
 import { protectionWords } from './protection.ts';
 import { proveWords } from './prove.ts';

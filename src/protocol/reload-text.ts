@@ -1,5 +1,5 @@
 /** What a reload has done, or would do, for a person: the lines that differ, then each group. */
-import { plainText } from './plain-text.ts';
+import { plainText } from '../messages/plain-text.ts';
 import type { GroupPlanReport, ReloadReport } from './schemas.ts';
 
 export function reloadText(report: ReloadReport): string {

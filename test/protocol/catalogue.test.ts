@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, describe as group, it } from 'vitest';
 import { catalogue, describe, describeLine, wordsOf } from '../../src/messages/catalogue.ts';
-import { exitCodeTable, problemsReference } from '../../src/messages/reference.ts';
+import { exitCodeTable, problemsReference } from '../../src/protocol/problem-reference.ts';
 import { expectGolden } from '../golden.ts';
 
 const root = join(import.meta.dirname, '../..');

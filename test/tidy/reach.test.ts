@@ -15,7 +15,7 @@ const excused: Readonly<Record<string, string>> = {
   'src/core/config/reference.ts': 'writes pages of docs/reference',
   'src/core/config/differences.ts': 'writes docs/reference/differences.md',
   'src/core/config/schema.ts': 'describes what `check --json` answers',
-  'src/messages/reference.ts': 'writes docs/reference/problems.md',
+  'src/protocol/problem-reference.ts': 'writes docs/reference/problems.md',
   'src/cli/pacemaker/crm-commands-reference.ts': 'writes docs/reference/crm-commands.md',
   'src/protocol/option-reference.ts': 'writes docs/reference/cluster-options.md',
   'src/core/cib/': 'the store of the configuration is on its way into the daemon',

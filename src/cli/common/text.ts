@@ -1,6 +1,6 @@
 /** Laying out text for 80 columns: tables, wrapped paragraphs, durations, and colour where a person watches. */
 import { styleText } from 'node:util';
-import { plainText } from '../../protocol/plain-text.ts';
+import { plainText } from '../../messages/plain-text.ts';
 import type { Terminal } from './terminal.ts';
 
 export type Tone = 'good' | 'bad' | 'doubtful' | 'quiet' | 'strong';

@@ -1,5 +1,5 @@
 /** Pieces of cl_status that are layout: the usage text, and how nodes and links are listed. */
-import { plainText } from '../../protocol/plain-text.ts';
+import { plainText } from '../../messages/plain-text.ts';
 import type { NodeReport, StatusReport } from '../../protocol/status.ts';
 
 export const clStatusUsage = `Usage: cl_status SUB-COMMAND [OPTIONS] [PARAMETERS]

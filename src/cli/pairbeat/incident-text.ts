@@ -2,7 +2,7 @@
 import type { ClockDifference } from '../../core/journal/timeline/clocks.ts';
 import type { Incident, MergedTimeline, OwnedByBoth, TimedMoment } from '../../core/journal/timeline/merged.ts';
 import { describe } from '../../messages/catalogue.ts';
-import { plainText } from '../../protocol/plain-text.ts';
+import { plainText } from '../../messages/plain-text.ts';
 import { evidenceWords } from '../common/recording-words.ts';
 import type { Terminal } from '../common/terminal.ts';
 import { paint, span, type Tone, wrap } from '../common/text.ts';

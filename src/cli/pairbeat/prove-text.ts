@@ -1,5 +1,5 @@
 /** What `pairbeat prove` has found, for a tired administrator: the worst first, with what to write into which file. */
-import { plainText } from '../../protocol/plain-text.ts';
+import { plainText } from '../../messages/plain-text.ts';
 import type { LongestOutage, Prevention, ProveReport, ProveStory, RanTwice } from '../../protocol/prove-report.ts';
 import type { Terminal } from '../common/terminal.ts';
 import { paint, wrap } from '../common/text.ts';

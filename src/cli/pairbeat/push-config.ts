@@ -2,7 +2,7 @@
 import type { Command } from 'commander';
 import { ask } from '../../client/connection.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
-import { plainText } from '../../protocol/plain-text.ts';
+import { plainText } from '../../messages/plain-text.ts';
 import { fail, succeed } from '../common/report.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from './command.ts';
 import { comparePush, type FileDifference, push } from './push/push.ts';

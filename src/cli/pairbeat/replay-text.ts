@@ -8,7 +8,7 @@ import {
   type ReplayReport,
 } from '../../core/journal/recording/replay.ts';
 import type { NodeEffect } from '../../core/node/effects.ts';
-import { plainText } from '../../protocol/plain-text.ts';
+import { plainText } from '../../messages/plain-text.ts';
 import { effectWords, eventWords } from '../common/recording-words.ts';
 import type { Terminal } from '../common/terminal.ts';
 import { age, paint, wrap } from '../common/text.ts';

@@ -1,5 +1,5 @@
 /** Where the time of a failover went, drawn to scale, and what the node wrote down meanwhile. */
-import { plainText } from '../../protocol/plain-text.ts';
+import { plainText } from '../../messages/plain-text.ts';
 import type { TimelineReport } from '../../protocol/schemas.ts';
 import type { FailoverReport } from '../../protocol/status.ts';
 import type { Terminal } from '../common/terminal.ts';

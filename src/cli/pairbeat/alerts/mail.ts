@@ -1,7 +1,7 @@
 /** An alert as a mail. The library encodes headers and text: what a name or a script says can add neither a header nor a recipient. */
 import { createTransport } from 'nodemailer';
+import { plainText } from '../../../messages/plain-text.ts';
 import type { Message } from '../../../protocol/alerts.ts';
-import { plainText } from '../../../protocol/plain-text.ts';
 
 const subjectMax = 150;
 

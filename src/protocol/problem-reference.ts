@@ -1,7 +1,7 @@
 /** docs/reference/problems.md and the tables of exit-codes.md, written from the same data that the commands use. */
 
-import { type ExitName, exitCodeOf, exitCodes } from '../protocol/exit-codes.ts';
-import { catalogue } from './catalogue.ts';
+import { catalogue } from '../messages/catalogue.ts';
+import { type ExitName, exitCodeOf, exitCodes } from './exit-codes.ts';
 
 export function problemsReference(): string {
   const parts = [
