@@ -123,7 +123,7 @@ group('the catalogue', () => {
   it('has words for everything else in core, io and daemon that looks like a code', () => {
     // Configuration and policy speak Pacemaker's words (no-quorum-policy, on-fail): there a code is what stands after `code:`.
     const watched = sources.filter(({ path }) =>
-      /^(src\/(core(?!\/(cib|policy|migration)\/)|io|daemon|client)|resource-agents)\//.test(path),
+      /^(src\/(core(?!\/(cib|scheduler|migration)\/)|io|daemon|client)|resource-agents)\//.test(path),
     );
     const without = watched.flatMap((source) =>
       hyphenatedIn(source)
