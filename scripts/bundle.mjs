@@ -9,6 +9,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { precompiledSchemasPlugin } from './precompile-schemas.mjs';
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 const sources = here('../src/bin/');
@@ -55,6 +56,8 @@ const late = {
   },
 };
 
+const precompiledSchemas = await precompiledSchemasPlugin();
+
 await bundlePrograms();
 await bundleLibraries();
 for (const [name, runs] of Object.entries(single)) await bundleSingle(name, runs);
@@ -71,7 +74,7 @@ async function bundlePrograms() {
     sourcemap: true,
     metafile: true,
     external: ['koffi'],
-    plugins: [besides],
+    plugins: [besides, precompiledSchemas],
     banner: {
       js: "import {createRequire as requireFrom} from 'node:module';const require=requireFrom(import.meta.url);",
     },
@@ -158,7 +161,7 @@ async function bundleSingle(name, runs) {
     minifySyntax: true,
     define: { 'import.meta.url': 'bundleUrl' },
     banner: { js: "const bundleUrl = require('node:url').pathToFileURL(__filename).href;" },
-    plugins: [late],
+    plugins: [late, besides, precompiledSchemas],
   });
   const { status } = spawnSync(process.execPath, [here('warm-bundle.mjs'), name, JSON.stringify(runs)], {
     stdio: ['ignore', 'ignore', 'inherit'],

@@ -50,7 +50,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Packages the pure core may use besides its own files. */
-const corePackages: ReadonlySet<string> = new Set(['xstate']);
+const corePackages: ReadonlySet<string> = new Set(['xstate', 'ajv', 'json-schema-to-ts']);
 
 const forbiddenInCore: readonly RegExp[] = [
   /\bDate\b(?!\w)/,
