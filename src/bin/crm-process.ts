@@ -5,8 +5,8 @@ import { hostname, networkInterfaces } from 'node:os';
 import { openCib } from '../admin/open-cib.ts';
 import { replaceFile } from '../admin/replace-file.ts';
 import { processTerminal } from '../cli/common/terminal.ts';
+import type { SystemAccess } from '../cli/crm/context/system-access.ts';
 import { runCrm } from '../cli/crm/crm.ts';
-import type { Surroundings } from '../cli/crm/desk/surroundings.ts';
 import { productVersion } from '../daemon/version.ts';
 import { agentMetadata, installedAgents } from '../io/agent-host/agent-catalogue.ts';
 import { installedAgent } from '../io/agent-host/agent-metadata.ts';
@@ -77,7 +77,7 @@ function run(program: string, argv: readonly string[], output: 'inherit' | 'pipe
 /** An agent is a program: each is asked once. */
 const asked = new Map<string, ReturnType<typeof installedAgent>>();
 
-const around: Surroundings = {
+const around: SystemAccess = {
   terminal: {
     ...terminal,
     get interrupted() {
@@ -92,7 +92,7 @@ const around: Surroundings = {
     interruption = new AbortController();
   },
   directories,
-  ownNode: hostname(),
+  localNode: hostname(),
   hasSystemd: existsSync('/run/systemd/system'),
   interfaces: () =>
     Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) => {
@@ -110,7 +110,7 @@ const around: Surroundings = {
   replaceFile: (path, text) => replaceFile(path, text, 0o600),
   runProgram: async (program, argv, input) => (await run(program, argv, 'inherit', input)).code,
   programOutput: (program, argv, input) => run(program, argv, 'pipe', input),
-  leaveBehind: (argv) => spawn(...commandFor('crm', argv), { detached: true, stdio: 'ignore' }).unref(),
+  spawnDetached: (argv) => spawn(...commandFor('crm', argv), { detached: true, stdio: 'ignore' }).unref(),
 };
 
 quietPipes('end');

@@ -20,13 +20,13 @@ export interface Channel {
 export function createChannel(socket: Socket, path: string): Channel {
   const reader = createFrameReader();
   const listeners = new Map<number, Listener>();
-  let greeted: ((hello: Result<Hello>) => void) | undefined;
+  let onHello: ((hello: Result<Hello>) => void) | undefined;
   let ended: Result<never> | undefined;
 
   const end = (problem: Result<never>) => {
     ended ??= problem;
-    greeted?.(ended);
-    greeted = undefined;
+    onHello?.(ended);
+    onHello = undefined;
     for (const listener of [...listeners.values()]) listener(ended);
     listeners.clear();
     socket.destroy();
@@ -34,8 +34,8 @@ export function createChannel(socket: Socket, path: string): Channel {
   const receive = (frame: unknown) => {
     const hello = readHello(frame);
     if (hello !== undefined) {
-      greeted?.(success(hello));
-      greeted = undefined;
+      onHello?.(success(hello));
+      onHello = undefined;
       return;
     }
     const answer = readAnswer(frame);
@@ -56,14 +56,14 @@ export function createChannel(socket: Socket, path: string): Channel {
     hello: (timeoutMs) =>
       new Promise((resolve) => {
         const timer = setTimeout(() => {
-          greeted = undefined;
+          onHello = undefined;
           resolve(failure('answer-timeout', { socket: path, timeoutMs }));
         }, timeoutMs);
-        greeted = (hello) => {
+        onHello = (hello) => {
           clearTimeout(timer);
           resolve(hello);
         };
-        if (ended !== undefined) greeted(ended);
+        if (ended !== undefined) onHello(ended);
       }),
     send(message) {
       if (ended !== undefined) return ended;

@@ -31,12 +31,12 @@ export interface CibSource {
   readonly isStored?: true;
   read(): Promise<Result<CibReading>>;
   /** All of the document or nothing. Problem code `configuration-stale`: somebody has changed it since `base` was read. */
-  commit(text: string, base: string, tool: string, wish?: CommitWish): Promise<Result<CibCommitted>>;
+  commit(text: string, base: string, tool: string, options?: CommitRequestOptions): Promise<Result<CibCommitted>>;
   /** What is there for now stays. Problem code `crm-nothing-to-confirm`. Absent: this source takes nothing back by itself. */
   confirm?(tool: string): Promise<Result<CibCommitted>>;
 }
 
-export interface CommitWish {
+export interface CommitRequestOptions {
   /** The cluster takes it back after so long unless somebody confirms it; only where there is `confirm`. */
   readonly confirmWithinMs?: number;
 }

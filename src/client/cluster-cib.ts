@@ -9,7 +9,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { failure, type Result, success } from '../core/base/result.ts';
 import { cibSocket } from '../protocol/cib-messages.ts';
-import { type CibLine, cibOver } from './cib-question.ts';
+import { type PlannerConnection, plannerCibSource } from './cib-request.ts';
 import type { CibSource } from './cib-source.ts';
 import { checkRunDirectory, connectProblem } from './connection.ts';
 
@@ -19,12 +19,12 @@ const pollMs = 100;
 
 /** `undefined`: no planner runs here. */
 export async function liveCib(runDir: string): Promise<Result<CibSource | undefined>> {
-  const line = await connectWithin(runDir, restartMs);
-  if (!line.ok) return line.problem.code === 'daemon-not-running' ? success(undefined) : line;
+  const connection = await connectWithin(runDir, restartMs);
+  if (!connection.ok) return connection.problem.code === 'daemon-not-running' ? success(undefined) : connection;
   // The first line is as good as any other.
-  let first: CibLine | undefined = line.value;
+  let first: PlannerConnection | undefined = connection.value;
   return success(
-    cibOver('the cluster', true, async () => {
+    plannerCibSource('the cluster', true, async () => {
       const open = first;
       first = undefined;
       return open === undefined ? connectWithin(runDir, restartMs) : success(open);
@@ -33,15 +33,17 @@ export async function liveCib(runDir: string): Promise<Result<CibSource | undefi
 }
 
 /** Its socket without anybody behind it: it has just ended, or the daemon has. */
-async function connectWithin(runDir: string, patienceMs: number): Promise<Result<CibLine>> {
+async function connectWithin(runDir: string, timeoutMs: number): Promise<Result<PlannerConnection>> {
   for (let waitedMs = 0; ; waitedMs += pollMs) {
-    const { line, isRefused } = await connectOnce(runDir);
-    if (line.ok || !isRefused || waitedMs >= patienceMs) return line;
+    const { line: connection, isRefused } = await connectOnce(runDir);
+    if (connection.ok || !isRefused || waitedMs >= timeoutMs) return connection;
     await delay(pollMs);
   }
 }
 
-async function connectOnce(runDir: string): Promise<{ readonly line: Result<CibLine>; readonly isRefused: boolean }> {
+async function connectOnce(
+  runDir: string,
+): Promise<{ readonly line: Result<PlannerConnection>; readonly isRefused: boolean }> {
   const path = join(runDir, cibSocket.name);
   const trusted = checkRunDirectory(runDir, path, 'operate');
   if (!trusted.ok) return { line: trusted, isRefused: false };
@@ -64,7 +66,7 @@ const plannerProgram = fileURLToPath(new URL('./planner.js', import.meta.url));
 
 export function storedCib(stateDir: string, program = plannerProgram): CibSource {
   const directory = join(stateDir, 'crm');
-  const source = cibOver(`the configuration stored in ${directory}`, false, async () => {
+  const source = plannerCibSource(`the configuration stored in ${directory}`, false, async () => {
     const child = spawn(process.execPath, ['--no-warnings', program, '--stored', directory], {
       stdio: ['pipe', 'pipe', 'ignore'],
     });

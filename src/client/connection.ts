@@ -87,8 +87,9 @@ export function checkRunDirectory(runDir: string, path: string, rights: RightsCl
     const directory = lstatSync(runDir);
     if (!directory.isDirectory())
       return failure('run-directory-unsafe', { directory: runDir, reason: 'not a directory' });
-    const ours = directory.uid === 0 || directory.uid === process.geteuid?.();
-    if (!ours) return failure('run-directory-unsafe', { directory: runDir, reason: `owned by uid ${directory.uid}` });
+    const hasTrustedOwner = directory.uid === 0 || directory.uid === process.geteuid?.();
+    if (!hasTrustedOwner)
+      return failure('run-directory-unsafe', { directory: runDir, reason: `owned by uid ${directory.uid}` });
     if ((directory.mode & 0o022) !== 0) {
       return failure('run-directory-unsafe', { directory: runDir, reason: 'writable by others than its owner' });
     }

@@ -1,13 +1,13 @@
 /** Orders that contradict one another, in words: the steps of each circle, and which constraint to take out. */
 import type { Decision, Step } from '../../core/scheduler/model.ts';
 
-export interface Circle {
+export interface OrderCycle {
   readonly actions: readonly string[];
   /** The last of the configured orders that close the circle. */
   readonly dropConstraint?: string;
 }
 
-export function circlesIn({ cycles, needs }: Decision): Circle[] {
+export function orderCyclesIn({ cycles, needs }: Decision): OrderCycle[] {
   return cycles.map((steps) => {
     const members = new Set(steps);
     const closing = needs.filter(
@@ -20,10 +20,12 @@ export function circlesIn({ cycles, needs }: Decision): Circle[] {
 }
 
 /** `web_start_0` */
-export function keyOf({ key, task, resource, intervalMs }: Step): string {
+export function operationKeyOf({ key, task, resource, intervalMs }: Step): string {
   return task === 'mark' || resource === undefined ? key : `${resource.id}_${task}_${intervalMs}`;
 }
 
 function nameOf(step: Step): string {
-  return step.task === 'mark' || step.node === undefined ? keyOf(step) : `${keyOf(step)} on ${step.node.name}`;
+  return step.task === 'mark' || step.node === undefined
+    ? operationKeyOf(step)
+    : `${operationKeyOf(step)} on ${step.node.name}`;
 }

@@ -5,37 +5,42 @@ import { agentOf } from './configure/resources.ts';
 import { sessionWords } from './configure/session.ts';
 import { wordsOf } from './configure/words.ts';
 import type { Workbench } from './configure/workbench.ts';
-import type { Level } from './desk/command.ts';
-import type { Desk } from './desk/desk.ts';
+import type { Level } from './context/command.ts';
+import type { ShellContext } from './context/shell-context.ts';
 import { commandIn, configure, levelNamed, levels, root } from './levels.ts';
 
 const moving = ['help', 'ls', 'cd', 'up', 'quit'];
 
 /** @returns words that may stand in place of the last one, which has begun or is empty. */
-export async function completionsFor(desk: Desk, level: Level, line: string): Promise<readonly string[]> {
+export async function completionsFor(context: ShellContext, level: Level, line: string): Promise<readonly string[]> {
   const begun = /(\S*)$/.exec(line)?.[1] ?? '';
   const behind = line.slice(0, line.length - begun.length);
-  const found = await wordsBehind(desk, level, behind, begun);
+  const found = await wordsBehind(context, level, behind, begun);
   const words = [...new Set(found)];
   const exact = words.filter((word) => word.startsWith(begun));
   // "Du" is Dummy alone, though there is a dummypy.
   return exact.length > 0 ? exact : words.filter((word) => word.toLowerCase().startsWith(begun.toLowerCase()));
 }
 
-async function wordsBehind(desk: Desk, level: Level, behind: string, begun: string): Promise<readonly string[]> {
+async function wordsBehind(
+  context: ShellContext,
+  level: Level,
+  behind: string,
+  begun: string,
+): Promise<readonly string[]> {
   const words = wordsOf(behind)?.map(({ text }) => text) ?? [];
   const [first = '', ...rest] = words;
   if (first === '') return firstWords(level);
   const command = commandIn(level, first);
   const other = command === undefined ? levelNamed(first) : undefined;
-  if (other !== undefined) return wordsBehind(desk, other, behind.replace(/^\s*\S+\s*/, ''), begun);
+  if (other !== undefined) return wordsBehind(context, other, behind.replace(/^\s*\S+\s*/, ''), begun);
   if (first === 'help') return [...firstWords(level), ...levels.map(({ name }) => name)];
   if (first === 'cd') return levels.map(({ name }) => name);
-  const bench = await desk.workbench();
+  const bench = await context.workbench();
   if (!bench.ok) return [];
   const expected =
     command === undefined ? bench.value.session.expectedBehind(behind) : expectedByUsage(command.usage, rest.length);
-  return expected.flatMap((each) => namesFor(desk, bench.value, each, words, begun));
+  return expected.flatMap((each) => namesFor(context, bench.value, each, words, begun));
 }
 
 function firstWords(level: Level): readonly string[] {
@@ -71,14 +76,14 @@ const kinds: Readonly<Record<string, RegExp>> = {
 const optionNames = (scope: OptionScope): string[] => vocabulary[scope].flatMap(namesOf).map((name) => `${name}=`);
 
 function namesFor(
-  desk: Desk,
+  context: ShellContext,
   { session }: Workbench,
   expected: string,
   words: readonly string[],
   begun: string,
 ): readonly string[] {
   const { draft } = session;
-  const { agents, askAgent } = desk.around;
+  const { agents, askAgent } = context.system;
   const idsOf = (objects: readonly RawElement[]): string[] =>
     objects.flatMap(({ attributes }) => attributes['uname'] ?? attributes['id'] ?? []);
   const kind = kinds[expected];
@@ -125,7 +130,7 @@ function valuesFor(scope: OptionScope, begun: string): readonly string[] {
 }
 
 /** `ocf:heartbeat` needs not be said; `systemd:` is completed with the units there are. */
-function agentNames(agents: Desk['around']['agents'], begun: string): readonly string[] {
+function agentNames(agents: ShellContext['system']['agents'], begun: string): readonly string[] {
   const [standard = '', provider] = begun.split(':');
   if (!begun.includes(':'))
     return [...agents.list('ocf', 'heartbeat'), 'ocf:', 'systemd:', 'lsb:', 'stonith:', 'service:'];

@@ -4,8 +4,8 @@
  */
 import { expectedByUsage } from './complete.ts';
 import { sessionWords } from './configure/session.ts';
-import type { Command, Level } from './desk/command.ts';
-import { kindsOfNames, namesFile } from './desk/names-file.ts';
+import type { Command, Level } from './context/command.ts';
+import { kindsOfNames, namesFile } from './context/completion-names.ts';
 import { configure, levels, root } from './levels.ts';
 
 export const shells = ['bash', 'zsh', 'fish'] as const;

@@ -4,25 +4,25 @@ import { dirname, join } from 'node:path';
 import { createInterface, type Interface } from 'node:readline';
 import { exitCodes } from '../../protocol/exit-codes.ts';
 import { completionsFor } from './complete.ts';
-import type { Surroundings } from './desk/surroundings.ts';
+import type { SystemAccess } from './context/system-access.ts';
 import type { Shell } from './shell.ts';
 
 const historyMost = 1000;
 
 export async function converse(shell: Shell): Promise<number> {
-  const { desk } = shell;
-  const { around } = desk;
-  const historyFile = historyIn(around);
+  const { desk: context } = shell;
+  const { system } = context;
+  const historyFile = historyIn(system);
   const lines = createInterface({
-    input: around.input,
-    output: around.output,
+    input: system.input,
+    output: system.output,
     history: historyFrom(historyFile),
     historySize: historyMost,
     removeHistoryDuplicates: true,
     completer: (line: string, done: (error: Error | null, result: [string[], string]) => void) => {
       const begun = /(\S*)$/.exec(line)?.[1] ?? '';
       // A single word is finished with a blank, unless its value is to come.
-      completionsFor(desk, shell.level, line).then(
+      completionsFor(context, shell.level, line).then(
         (words) => done(null, [words.length === 1 && !/[=:]$/.test(words[0]!) ? [`${words[0]} `] : [...words], begun]),
         () => done(null, [[], begun]),
       );
@@ -30,7 +30,7 @@ export async function converse(shell: Shell): Promise<number> {
   });
   /** While a question is open: gives no answer, which changes nothing. */
   let leaveOpen: (() => void) | undefined;
-  desk.question = (text) =>
+  context.prompt = (text) =>
     new Promise((resolve) => {
       const unanswered = new AbortController();
       const finish = (answer: string): void => {
@@ -39,7 +39,7 @@ export async function converse(shell: Shell): Promise<number> {
       };
       leaveOpen = () => {
         unanswered.abort();
-        around.output.write('^C\n');
+        system.output.write('^C\n');
         finish('');
       };
       lines.question(text, { signal: unanswered.signal }, finish);
@@ -53,10 +53,10 @@ export async function converse(shell: Shell): Promise<number> {
   };
   lines.on('SIGINT', () => {
     if (leaveOpen !== undefined) leaveOpen();
-    else if (isBusy) around.interrupt();
+    else if (isBusy) system.interrupt();
     else {
       // What was typed goes, the draft stays.
-      around.output.write('^C\n');
+      system.output.write('^C\n');
       continued = '';
       clearLine(lines);
       open();
@@ -78,21 +78,21 @@ export async function converse(shell: Shell): Promise<number> {
     if (shell.isOver && (await mayLeave(shell))) break;
     open();
   }
-  if (!shell.isOver) around.output.write('\n');
+  if (!shell.isOver) system.output.write('\n');
   lines.close();
-  if (desk.work?.bench.session.isChanged)
-    around.terminal.error('Nothing was committed since the last "commit": these changes are gone.\n');
+  if (context.editing?.bench.session.isChanged)
+    system.terminal.error('Nothing was committed since the last "commit": these changes are gone.\n');
   return exitCodes.ok;
 }
 
 /** Leaves with the draft committed or given up, as the person says; anything else stays here. */
 async function mayLeave(shell: Shell): Promise<boolean> {
-  const { desk } = shell;
-  if (desk.work?.bench.session.isChanged !== true) return true;
+  const { desk: context } = shell;
+  if (context.editing?.bench.session.isChanged !== true) return true;
   const answer =
-    (await desk.question?.('There are changes that are not committed. Commit them? [y]es, [n]o, [c]ancel: ')) ?? 'n';
+    (await context.prompt?.('There are changes that are not committed. Commit them? [y]es, [n]o, [c]ancel: ')) ?? 'n';
   if (/^n/i.test(answer)) {
-    desk.work = undefined;
+    context.editing = undefined;
     return true;
   }
   if (/^y/i.test(answer) && (await shell.run('configure commit')) === exitCodes.ok) return true;
@@ -105,7 +105,7 @@ function clearLine(lines: Interface): void {
   lines.write(null, { ctrl: true, name: 'u' });
 }
 
-function historyIn({ terminal: { environment } }: Surroundings): string {
+function historyIn({ terminal: { environment } }: SystemAccess): string {
   const state = environment['XDG_STATE_HOME'] || join(environment['HOME'] || '/root', '.local', 'state');
   return join(state, 'pairbeat', 'crm-history');
 }

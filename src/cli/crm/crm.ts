@@ -6,27 +6,27 @@ import { readFileSync } from 'node:fs';
 import { readText } from '../../core/config/decode-text.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
 import { joinedLines } from './configure/words.ts';
+import { loadPreferences } from './context/preferences.ts';
+import { ShellContext } from './context/shell-context.ts';
+import type { SystemAccess } from './context/system-access.ts';
 import { converse } from './converse.ts';
-import { Desk } from './desk/desk.ts';
-import { loadPreferences } from './desk/preferences.ts';
-import type { Surroundings } from './desk/surroundings.ts';
 import { configure } from './levels.ts';
 import { readOptions, usage } from './options.ts';
 import { Shell } from './shell.ts';
 
-export async function runCrm(argv: readonly string[], around: Surroundings): Promise<number> {
-  const { terminal, input } = around;
+export async function runCrm(argv: readonly string[], system: SystemAccess): Promise<number> {
+  const { terminal, input } = system;
   const read = readOptions(argv, terminal.environment);
   if ('complaint' in read) {
     terminal.error(`crm: ${read.complaint}\n${usage}`);
     return exitCodes.usage;
   }
   if (read.ask !== undefined) {
-    terminal.out(read.ask === 'help' ? usage : `crm ${around.version}\n`);
+    terminal.out(read.ask === 'help' ? usage : `crm ${system.version}\n`);
     return exitCodes.ok;
   }
-  const preferences = loadPreferences(around);
-  const desk = new Desk(around, {
+  const preferences = loadPreferences(system);
+  const context = new ShellContext(system, {
     ...read,
     preferences,
     // "options set wait yes" holds from then on.
@@ -34,22 +34,22 @@ export async function runCrm(argv: readonly string[], around: Surroundings): Pro
       return read.wait || preferences.wait === 'yes';
     },
   });
-  const shell = new Shell(desk);
+  const shell = new Shell(context);
   if (read.script !== undefined && read.script !== '-') {
     if (read.words.length > 0) await shell.run(lineOf(read.words));
     return runScript(shell, read.script);
   }
   if (read.words.length > 0) {
-    if (read.json) desk.unsaid = [];
+    if (read.json) context.deferredRemarks = [];
     const code = await shell.run(lineOf(read.words));
     const isLevel = code === exitCodes.ok && shell.level.name !== '';
     // One command is a whole session: it is committed if it changed something.
     if (!isLevel)
-      return code === exitCodes.ok && desk.work?.bench.session.isChanged ? shell.run('configure commit') : code;
+      return code === exitCodes.ok && context.editing?.bench.session.isChanged ? shell.run('configure commit') : code;
   }
   if (input.isTTY === true && read.script !== '-') return converse(shell);
   // What comes is about the configuration as it is now, however long it takes.
-  if (shell.level === configure) await desk.workbench();
+  if (shell.level === configure) await context.workbench();
   const text = await textFrom(input);
   // "crm history" without anything behind it, and nobody who would type: what could have been meant.
   if (text.trim() === '' && read.words.length > 0) return shell.run('help');
@@ -74,7 +74,7 @@ async function runScript(shell: Shell, script: string): Promise<number> {
   try {
     text = readText(readFileSync(script));
   } catch (error) {
-    shell.desk.around.terminal.error(`ERROR: could not open ${script}: ${(error as Error).message}\n`);
+    shell.desk.system.terminal.error(`ERROR: could not open ${script}: ${(error as Error).message}\n`);
     return exitCodes.error;
   }
   return runText(shell, text);
@@ -82,20 +82,20 @@ async function runScript(shell: Shell, script: string): Promise<number> {
 
 /** Lines that fail do not stop the others. The end is a commit, as in crmsh: nobody is there who could still say it. */
 async function runText(shell: Shell, text: string): Promise<number> {
-  const { desk } = shell;
+  const { desk: context } = shell;
   let code: number = exitCodes.ok;
   let refused: unknown;
   const run = async (line: string): Promise<void> => {
     const isTaken = (await shell.run(line)) === exitCodes.ok;
     if (isTaken) return;
     code = exitCodes.error;
-    if (/\bcommit\b/.test(line)) refused = desk.work?.bench.session.draft.root;
+    if (/\bcommit\b/.test(line)) refused = context.editing?.bench.session.draft.root;
   };
   for (const { text: line } of joinedLines(text)) {
     if (shell.isOver) break;
     await run(line);
   }
-  const session = desk.work?.bench.session;
+  const session = context.editing?.bench.session;
   // What a commit has just refused would be refused once more.
   if (session?.isChanged === true && session.draft.root !== refused) await run('configure commit');
   return code;

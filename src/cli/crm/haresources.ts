@@ -5,12 +5,12 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ask } from '../../client/connection.ts';
 import { cibSocket } from '../../protocol/cib-messages.ts';
-import type { Call, Level } from './desk/command.ts';
-import type { Desk } from './desk/desk.ts';
+import type { Call, Level } from './context/command.ts';
+import type { ShellContext } from './context/shell-context.ts';
 
 /** A planner is there in crm mode only; a daemon without one is asked. */
-async function runsHaresources({ options, shadow, around }: Desk): Promise<boolean> {
-  const { runDir } = around.directories;
+async function runsHaresources({ options, shadow, system }: ShellContext): Promise<boolean> {
+  const { runDir } = system.directories;
   if (options.file !== undefined || shadow !== undefined || existsSync(join(runDir, cibSocket.name))) return false;
   if (!existsSync(join(runDir, 'status.sock'))) return false;
   const status = await ask(runDir, 'status', {});
@@ -37,8 +37,8 @@ const ways: Readonly<Record<string, Way>> = {
   'node show': status,
   'resource status': status,
   'resource locate': status,
-  'node standby': ({ words, desk }) =>
-    words[0] === undefined || words[0] === desk.around.ownNode ? ['hb_standby', 'all'] : ['hb_takeover', 'all'],
+  'node standby': ({ words, context }) =>
+    words[0] === undefined || words[0] === context.system.localNode ? ['hb_standby', 'all'] : ['hb_takeover', 'all'],
   'node online': () => ['hb_takeover', 'local'],
   'resource cleanup': ({ words }) => ['pairbeat', 'cleanup', ...words.slice(0, 1)],
   'resource refresh': ({ words }) => ['pairbeat', 'cleanup', ...words.slice(0, 1)],
@@ -48,10 +48,10 @@ const ways: Readonly<Record<string, Way>> = {
 
 /** @returns undefined where the command works in that mode as in the other one. */
 export async function runBesideHaresources(level: Level, command: string, call: Call): Promise<number | undefined> {
-  if (!isAboutCluster(level, command) || !(await runsHaresources(call.desk))) return undefined;
+  if (!isAboutCluster(level, command) || !(await runsHaresources(call.context))) return undefined;
   const way = ways[`${level.name} ${command}`]?.(call);
   if (way === undefined)
     return call.refuse({ code: 'crm-haresources-mode', fields: { command: `${level.name} ${command}`.trim() } });
   const [program, ...words] = way;
-  return call.desk.around.runProgram(program, words);
+  return call.context.system.runProgram(program, words);
 }

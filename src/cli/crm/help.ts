@@ -3,7 +3,7 @@
 import { wrap } from '../common/text.ts';
 import { sessionWords } from './configure/session.ts';
 import type { Described } from './configure/statements.ts';
-import type { Level } from './desk/command.ts';
+import type { Level } from './context/command.ts';
 import { configure, levelNamed, levels, root } from './levels.ts';
 
 const everywhere = 'Everywhere: help [WORD], ls, cd LEVEL, up, quit. Completion: source <(crm completion bash).';

@@ -1,5 +1,5 @@
 /** The levels of the shell, and how they may be called. */
-import type { Command, Level } from './desk/command.ts';
+import type { Command, Level } from './context/command.ts';
 import { cib } from './levels/cib.ts';
 import { cibstatus } from './levels/cibstatus.ts';
 import { cluster } from './levels/cluster.ts';

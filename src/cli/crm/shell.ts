@@ -10,9 +10,9 @@ import { type Invocation, succeed } from '../common/report.ts';
 import { completionScript, shells } from './completion-script.ts';
 import { isSessionWord } from './configure/session.ts';
 import { wordsOf } from './configure/words.ts';
-import type { Call, Command, Level } from './desk/command.ts';
-import type { Desk } from './desk/desk.ts';
-import { sayError, sayLong } from './desk/tell.ts';
+import type { Call, Command, Level } from './context/command.ts';
+import { printError, printPaged } from './context/output.ts';
+import type { ShellContext } from './context/shell-context.ts';
 import { runBesideHaresources } from './haresources.ts';
 import { helpText, levelText } from './help.ts';
 import { runConfigureLine } from './levels/configure.ts';
@@ -20,13 +20,13 @@ import { commandIn, configure, levelNamed, levels, root } from './levels.ts';
 import { whyNotHere } from './not-here.ts';
 
 export class Shell {
-  readonly desk: Desk;
+  readonly desk: ShellContext;
   level: Level = root;
   /** Somebody said "quit". */
   isOver = false;
 
-  constructor(desk: Desk) {
-    this.desk = desk;
+  constructor(context: ShellContext) {
+    this.desk = context;
   }
 
   get prompt(): string {
@@ -49,7 +49,7 @@ export class Shell {
     } catch (error) {
       // Whoever has worked on a draft for an hour keeps it, and the lines behind this one are read.
       this.#refuse('crm', { code: 'crm-line-broke', fields: { line: line.trim(), error: (error as Error).message } });
-      this.desk.around.terminal.error(`${(error as Error).stack}\n`);
+      this.desk.system.terminal.error(`${(error as Error).stack}\n`);
       return exitCodes.software;
     }
   }
@@ -77,7 +77,7 @@ export class Shell {
 
   /** Moving about and asking for help work everywhere. */
   async #navigate(level: Level, word: string, rest: readonly string[]): Promise<number | undefined> {
-    const { terminal } = this.desk.around;
+    const { terminal } = this.desk.system;
     switch (word.toLowerCase()) {
       case 'quit':
       case 'exit':
@@ -110,7 +110,7 @@ export class Shell {
       case '?': {
         const text = helpText(level, rest, terminal.columns);
         if (text === undefined) return this.#refuse('help', unknown(level, rest.at(-1) ?? ''));
-        await sayLong(this.desk, text);
+        await printPaged(this.desk, text);
         return exitCodes.ok;
       }
       default:
@@ -120,9 +120,9 @@ export class Shell {
 
   async #call(level: Level, command: Command, words: readonly string[], line: string): Promise<number> {
     const request = ['crm', level.name, command.keyword].filter((word) => word !== '').join(' ');
-    const invocation: Invocation = { request, json: this.desk.options.json, terminal: this.desk.around.terminal };
+    const invocation: Invocation = { request, json: this.desk.options.json, terminal: this.desk.system.terminal };
     const call: Call = {
-      desk: this.desk,
+      context: this.desk,
       words,
       line,
       request,
@@ -143,15 +143,15 @@ export class Shell {
 
   #refuse(request: string, reported: Problem, code = exitCodeOf(reported)): number {
     const problem = this.#withNearest(reported);
-    const { options, around } = this.desk;
+    const { options, system } = this.desk;
     const { what, meaning, advice } = describe(problem);
     if (options.json) {
       const data = { apiVersion: '1', request, problem: { ...problem, what, meaning, advice } };
-      around.terminal.out(`${JSON.stringify({ ...data, status: { code, message: what } }, null, 2)}\n`);
+      system.terminal.out(`${JSON.stringify({ ...data, status: { code, message: what } }, null, 2)}\n`);
       return code;
     }
-    sayError(this.desk, `ERROR: ${what}\n`);
-    for (const more of [meaning, advice]) if (more !== '') around.terminal.error(`  ${more}\n`);
+    printError(this.desk, `ERROR: ${what}\n`);
+    for (const more of [meaning, advice]) if (more !== '') system.terminal.error(`  ${more}\n`);
     return code;
   }
 }

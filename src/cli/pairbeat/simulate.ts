@@ -1,7 +1,7 @@
 /** `pairbeat simulate`: what the policy would do about a CIB, why, and how the cluster would look afterwards. */
 import type { Command } from 'commander';
-import { circlesIn, keyOf } from '../../admin/preview/cycles.ts';
-import { prepare, type SimulationRequest } from '../../admin/preview/prepare.ts';
+import { operationKeyOf, orderCyclesIn } from '../../admin/preview/cycles.ts';
+import { prepareSimulation, type SimulationRequest } from '../../admin/preview/prepare-simulation.ts';
 import { dueTo } from '../../core/scheduler/explain/due.ts';
 import { explain } from '../../core/scheduler/explain/explain.ts';
 import { remarksOn } from '../../core/scheduler/explain/remarks.ts';
@@ -68,7 +68,7 @@ export async function runSimulate(options: SimulateOptions, session: SimulateSes
     });
   const request = requestOf(options.cib ?? 'the cluster', options);
   const { environment } = session.terminal;
-  const prepared = await prepare(options.cib === undefined ? { ...request, cluster: environment } : request);
+  const prepared = await prepareSimulation(options.cib === undefined ? { ...request, cluster: environment } : request);
   if (!prepared.ok) {
     const isMissing = options.cib === undefined && prepared.problem.code === 'crm-simulate-no-live-cluster';
     const reason = 'A CIB is needed: --cib FILE, or a running cluster of crm mode.';
@@ -86,7 +86,7 @@ export async function runSimulate(options: SimulateOptions, session: SimulateSes
       code: 'simulate-no-such-resource',
       fields: { resource: subject, kinds: 'group or clone' },
     });
-  const cycles = circlesIn(decision);
+  const cycles = orderCyclesIn(decision);
   const findings = prepared.value.findings.map(({ code, fields }) => ({ code, fields }));
   const warnings = [...findings, ...remarksOn(decision)];
   const { recheckAtS } = decision.facts;
@@ -103,7 +103,7 @@ export async function runSimulate(options: SimulateOptions, session: SimulateSes
     warnings,
     asPacemaker: asPacemaker ?? seriesOf(original),
     left: played.left.map((step) => ({
-      key: keyOf(step),
+      key: operationKeyOf(step),
       ...(step.node === undefined ? {} : { node: step.node.name }),
     })),
     ...(recheckAtS === undefined ? {} : { recheckAt: recheckAtS }),
@@ -128,7 +128,7 @@ function heldIn(decision: Decision): object[] {
     const reason = dueTo(decision, step);
     return [
       {
-        key: keyOf(step),
+        key: operationKeyOf(step),
         task,
         resource: resource.id,
         node: node.name,

@@ -1,13 +1,13 @@
 /** What the tab key offers, level by level. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { completionsFor } from '../../../src/cli/crm/complete.ts';
-import { Desk } from '../../../src/cli/crm/desk/desk.ts';
-import { standardPreferences } from '../../../src/cli/crm/desk/preferences.ts';
+import { defaultPreferences } from '../../../src/cli/crm/context/preferences.ts';
+import { ShellContext } from '../../../src/cli/crm/context/shell-context.ts';
 import { levelNamed, root } from '../../../src/cli/crm/levels.ts';
 import { Room } from './surroundings.ts';
 
 let room: Room;
-let desk: Desk;
+let context: ShellContext;
 beforeEach(async () => {
   room = new Room();
   const lines = [
@@ -20,12 +20,12 @@ beforeEach(async () => {
   ];
   expect((await room.crm(['configure'], lines.join('\n'))).code).toBe(0);
   const options = { file: room.cib, json: false, dryRun: false, force: false, wait: false };
-  desk = new Desk(
+  context = new ShellContext(
     room.around(
       () => {},
       () => {},
     ),
-    { ...options, preferences: standardPreferences() },
+    { ...options, preferences: defaultPreferences() },
   );
 });
 afterEach(() => room.leave());
@@ -48,12 +48,12 @@ it.each([
   ['configure', 'colocation c inf: web ', ['web', 'g', 'vip', '(', '[', 'node-attribute=']],
   ['configure', 'modgroup g re', ['remove']],
 ])('in "%s" behind "%s"', async (level, line, words) => {
-  expect(await completionsFor(desk, levelNamed(level) ?? root, line)).toEqual(words);
+  expect(await completionsFor(context, levelNamed(level) ?? root, line)).toEqual(words);
 });
 
 it('leaves the draft alone', async () => {
-  const bench = await desk.workbench();
+  const bench = await context.workbench();
   const before = bench.ok && bench.value.session.draft.root;
-  await completionsFor(desk, levelNamed('configure')!, 'delete web ');
+  await completionsFor(context, levelNamed('configure')!, 'delete web ');
   expect(bench.ok && bench.value.session.draft.root).toBe(before);
 });

@@ -94,7 +94,7 @@ it('commits at the end of a script what is still open, and says once what is ref
 
 it('keeps the draft when a line hits a fault of its own, and reads the lines behind it', async () => {
   const said: string[] = [];
-  const around = room.around(
+  const system = room.around(
     (text) => said.push(text),
     (text) => said.push(text),
     [`${dummy('a')}\nverify\nshow a\n`],
@@ -102,7 +102,7 @@ it('keeps the draft when a line hits a fault of its own, and reads the lines beh
   const askAgent = () => {
     throw new Error('out of order');
   };
-  expect(await runCrm(['-c', room.cib, 'configure'], { ...around, askAgent })).toBe(1);
+  expect(await runCrm(['-c', room.cib, 'configure'], { ...system, askAgent })).toBe(1);
   expect(said.join('')).toMatch(/fault in crm itself: out of order.*verify.*primitive a Dummy/s);
 });
 
@@ -117,14 +117,14 @@ it('advises fencing together with a device: without one nothing would start any 
 
 it('says that no cluster runs before anything that only a running one could tell', async () => {
   let said = '';
-  const around = room.around(
+  const system = room.around(
     (text) => {
       said += text;
     },
     () => {},
   );
   const openCib = async () => success({ ...cibFile(room.cib), isStored: true as const });
-  await runCrm(['doctor'], { ...around, openCib });
+  await runCrm(['doctor'], { ...system, openCib });
   expect(said).toMatch(/^warning: cluster \[not-running\]/);
   expect(said).not.toContain('one-node');
 });
@@ -151,16 +151,16 @@ it('knows that a node that has never been up has no failures', async () => {
 
 it('warns of values that its agent would refuse, once all that it needs is there', async () => {
   const told = async (...words: string[]) => {
-    const around = room.around(
+    const system = room.around(
       () => {},
       (text) => said.push(text),
     );
-    const askAgent: typeof around.askAgent = (...agent) => ({
-      ...around.askAgent(...agent),
+    const askAgent: typeof system.askAgent = (...agent) => ({
+      ...system.askAgent(...agent),
       faultIn: ({ ip }) => (ip === 'x' ? 'x is no address' : undefined),
     });
     const said: string[] = [];
-    await runCrm(['-c', room.cib, 'configure', 'primitive', ...words], { ...around, askAgent });
+    await runCrm(['-c', room.cib, 'configure', 'primitive', ...words], { ...system, askAgent });
     return said.join('');
   };
   expect(await told('a', 'IPaddr2', 'params', 'ip=x')).toBe('WARNING: a: it could not start: x is no address\n');

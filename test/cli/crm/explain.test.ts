@@ -1,9 +1,9 @@
 /** Questions that people ask on mailing lists again and again, with the cause that those who know have named. */
 import { expect, it } from 'vitest';
+import { previewCluster } from '../../../src/admin/preview/preview.ts';
 import { Session } from '../../../src/cli/crm/configure/session.ts';
 import { emptyConfiguration } from '../../../src/cli/crm/configure/workbench.ts';
-import { outlookOn } from '../../../src/cli/crm/outlook/outlook.ts';
-import { whyOf, whyText } from '../../../src/cli/crm/outlook/why.ts';
+import { explainPlacement, explanationText } from '../../../src/cli/crm/preview/explanation.ts';
 import type { Cib } from '../../../src/core/cib/model.ts';
 import { writeXml } from '../../../src/core/cib/xml/write.ts';
 import { parseCib } from '../../../src/core/cib/xml.ts';
@@ -40,11 +40,11 @@ function why(lines: readonly string[], events: readonly string[], resource = 'vi
   });
   const ups: Injection[] = ['alpha', 'beta'].map((name) => ({ kind: 'node', node: name, state: 'up' }));
   const cib = inject(parsed.value.cib, [...ups, ...injections], nowS) as { ok: true; value: Cib };
-  const outlook = outlookOn(cib.value);
+  const outlook = previewCluster(cib.value);
   if (!outlook.ok) throw new Error(outlook.problem.code);
-  const found = whyOf(outlook.value, resource, node);
+  const found = explainPlacement(outlook.value, resource, node);
   expect(found).toBeDefined();
-  return whyText(found!);
+  return explanationText(found!);
 }
 
 it.each<[string, Parameters<typeof why>, RegExp]>([

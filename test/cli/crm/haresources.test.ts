@@ -23,9 +23,9 @@ async function crm(line: string): Promise<{ code: number; said: string }> {
   const say = (text: string): void => {
     said += text;
   };
-  const around = room.around(say, say);
-  const directories = { ...around.directories, runDir: daemon.runDir };
-  return { code: await runCrm(line.split(' '), { ...around, directories }), said };
+  const system = room.around(say, say);
+  const directories = { ...system.directories, runDir: daemon.runDir };
+  return { code: await runCrm(line.split(' '), { ...system, directories }), said };
 }
 
 it.each([

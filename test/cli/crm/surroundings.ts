@@ -6,8 +6,8 @@ import { Readable, Writable } from 'node:stream';
 import { cibFile } from '../../../src/admin/cib-file.ts';
 import { replaceFile } from '../../../src/admin/replace-file.ts';
 import type { AskAgent } from '../../../src/cli/crm/configure/agents.ts';
+import type { SystemAccess } from '../../../src/cli/crm/context/system-access.ts';
 import { runCrm } from '../../../src/cli/crm/crm.ts';
-import type { Surroundings } from '../../../src/cli/crm/desk/surroundings.ts';
 import { success } from '../../../src/core/base/result.ts';
 
 export interface Said {
@@ -43,9 +43,9 @@ export class Room {
   hasSystemd = false;
   runDir = join(this.folder, 'home', 'run');
   /** Of programs whose output is read; they get what `input` says. */
-  programOutput: Surroundings['programOutput'] = async () => ({ code: 1, output: '' });
+  programOutput: SystemAccess['programOutput'] = async () => ({ code: 1, output: '' });
 
-  around(out: (text: string) => void, error: (text: string) => void, input: Iterable<string> = []): Surroundings {
+  around(out: (text: string) => void, error: (text: string) => void, input: Iterable<string> = []): SystemAccess {
     const home = join(this.folder, 'home');
     return {
       terminal: {
@@ -61,7 +61,7 @@ export class Room {
       version: '0',
       interrupt: () => {},
       directories: { haDir: join(home, 'ha.d'), stateDir: home, runDir: this.runDir, logDir: home },
-      ownNode: 'alpha',
+      localNode: 'alpha',
       hasSystemd: this.hasSystemd,
       interfaces: () => ['eth0'],
       openCib: async (file) => success(cibFile(file ?? this.cib)),
@@ -79,7 +79,7 @@ export class Room {
         return this.programCode;
       },
       programOutput: (program, words, input) => this.programOutput(program, words, input),
-      leaveBehind: (words) => void this.started.push(['crm', ...words].join(' ')),
+      spawnDetached: (words) => void this.started.push(['crm', ...words].join(' ')),
     };
   }
 
@@ -89,8 +89,8 @@ export class Room {
     const say = (where: keyof typeof said) => (text: string) => {
       said[where] += text;
     };
-    const around = this.around(say('out'), say('error'), typeof input === 'function' ? input() : [input]);
-    const code = await runCrm(['-c', this.cib, ...argv], around);
+    const system = this.around(say('out'), say('error'), typeof input === 'function' ? input() : [input]);
+    const code = await runCrm(['-c', this.cib, ...argv], system);
     return { code, ...said };
   }
 

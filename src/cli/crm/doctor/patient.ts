@@ -66,7 +66,7 @@ export function examine(cib: Cib, ask: Ask): Patient {
     const template = templates.get(primitive.template ?? '');
     const { class: standard = '', provider = '', type = '' } = template ?? primitive;
     const facts = ask(standard, provider, type);
-    const around = [clone, group].filter((each) => each !== undefined);
+    const system = [clone, group].filter((each) => each !== undefined);
     return {
       id: primitive.id,
       agent: [standard, provider, type].filter((part) => part !== '').join(':'),
@@ -76,7 +76,7 @@ export function examine(cib: Cib, ask: Ask): Patient {
       meta: Object.assign(
         {},
         defaults,
-        ...around.map(({ meta }) => valuesOf(meta)),
+        ...system.map(({ meta }) => valuesOf(meta)),
         valuesOf(template?.meta ?? []),
         valuesOf(primitive.meta),
       ),

@@ -1,7 +1,7 @@
 /** What an agent says of itself in XML, as a page that a person reads. */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { wrap } from '../../common/text.ts';
-import { readElement } from './read-element.ts';
+import { readElement } from './lenient-xml.ts';
 
 export interface Manual {
   readonly data: object;

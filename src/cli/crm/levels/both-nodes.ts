@@ -7,8 +7,8 @@ import { resolve } from 'node:path';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { quote } from '../../pairbeat/push/push.ts';
 import { wordsOf } from '../configure/words.ts';
-import type { Call, Command } from '../desk/command.ts';
-import { nodesOfPair, ownNodeOf, runOverSsh } from './pair-nodes.ts';
+import type { Call, Command } from '../context/command.ts';
+import { localNodeOf, nodesOfPair, runOverSsh } from './pair-nodes.ts';
 
 const copiedBytesMax = 64 << 20;
 
@@ -46,14 +46,14 @@ async function runOnNodes(call: Call): Promise<number> {
   const stranger = named.find((name) => !pair.includes(name));
   if (stranger !== undefined)
     return call.misuse(`${stranger} is no node of this pair; a command of several words stands in quotation marks`);
-  const ownNode = ownNodeOf(call);
+  const ownNode = localNodeOf(call);
   const nodes = named.length > 0 ? named : pair;
-  if (call.desk.options.dryRun) return call.answer({ nodes }, `Would run on ${nodes.join(' and ')}: ${command}\n`);
+  if (call.context.options.dryRun) return call.answer({ nodes }, `Would run on ${nodes.join(' and ')}: ${command}\n`);
   const answers = await Promise.all(
     nodes.map(async (node) => {
       const { code, output } =
         node === ownNode
-          ? await call.desk.around.programOutput(program, argv, '')
+          ? await call.context.system.programOutput(program, argv, '')
           : await runOverSsh(call, node, words.map(quote).join(' '));
       return { node, code, output };
     }),
@@ -67,7 +67,7 @@ async function runOnNodes(call: Call): Promise<number> {
 }
 
 async function otherNode(call: Call, named: string | undefined): Promise<string | undefined> {
-  const ownNode = ownNodeOf(call);
+  const ownNode = localNodeOf(call);
   const others = (await nodesOfPair(call)).filter((name) => name !== ownNode);
   return named === undefined ? others[0] : others.find((name) => name === named.toLowerCase());
 }
@@ -90,7 +90,7 @@ async function copyFile(call: Call): Promise<number> {
   } catch (error) {
     return call.refuse({ code: 'file-not-readable', fields: { path, error: (error as Error).message } });
   }
-  if (call.desk.options.dryRun) return call.answer({ node, path }, `Would copy ${path} to ${node}.\n`);
+  if (call.context.options.dryRun) return call.answer({ node, path }, `Would copy ${path} to ${node}.\n`);
   // Whole or not at all over there too, and under a name that nobody else has.
   const command = `new=$(mktemp ${quote(`${path}.XXXXXX`)}) && { cat > "$new" && chmod ${mode} "$new" && mv -T "$new" ${quote(path)} || { rm -f "$new"; false; }; }`;
   const { code } = await runOverSsh(call, node, command, bytes);
@@ -99,17 +99,17 @@ async function copyFile(call: Call): Promise<number> {
 }
 
 async function diffFile(call: Call): Promise<number> {
-  const { around } = call.desk;
+  const { system } = call.context;
   const [file, named] = call.words.filter((word) => word !== '--checksum');
-  if (file === undefined) return around.runProgram('pairbeat', ['check', '--peer']);
+  if (file === undefined) return system.runProgram('pairbeat', ['check', '--peer']);
   const node = await otherNode(call, named);
   if (node === undefined)
     return call.refuse({ code: 'crm-no-such-object', fields: { id: named ?? 'the other node', kind: 'node' } });
   const path = resolve(file);
   const theirs = await runOverSsh(call, node, `cat ${quote(path)}`);
   if (theirs.code !== exitCodes.ok) return call.refuse({ code: 'crm-not-fetched', fields: { path, node } });
-  const labels = ['--label', `${node}:${path}`, '--label', `${around.ownNode}:${path}`];
-  const { code, output } = await around.programOutput('diff', ['-u', ...labels, '--', '-', path], theirs.output);
+  const labels = ['--label', `${node}:${path}`, '--label', `${system.localNode}:${path}`];
+  const { code, output } = await system.programOutput('diff', ['-u', ...labels, '--', '-', path], theirs.output);
   if (code > 1) return code;
   return call.answer({ node, path, isSame: code === 0, difference: output }, output, code);
 }

@@ -4,8 +4,8 @@ import { basename, dirname } from 'node:path';
 import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { Call, Level } from '../desk/command.ts';
-import { type Desk, shadowPath } from '../desk/desk.ts';
+import type { Call, Level } from '../context/command.ts';
+import { type ShellContext, shadowPath } from '../context/shell-context.ts';
 
 export const cib: Level = {
   name: 'cib',
@@ -27,7 +27,7 @@ export const cib: Level = {
         const [name] = call.words;
         const isLive = name === undefined || name === 'live';
         if (!isLive && !isThere(call, name)) return missing(call, name);
-        switchTo(call.desk, isLive ? undefined : name);
+        switchTo(call.context, isLive ? undefined : name);
         return call.answer({ shadow: isLive ? null : name }, '');
       },
     },
@@ -37,7 +37,7 @@ export const cib: Level = {
       summary: 'the shadows that there are',
       examples: ['list'],
       run: (call) => {
-        const folder = dirname(shadowPath(call.desk.around, 'x'));
+        const folder = dirname(shadowPath(call.context.system, 'x'));
         const names = existsSync(folder) ? readdirSync(folder).filter((name) => name.endsWith('.xml')) : [];
         const shadows = names.map((name) => name.slice(0, -'.xml'.length)).sort();
         return call.answer({ shadows }, shadows.map((name) => `${name}\n`).join(''));
@@ -70,7 +70,7 @@ export const cib: Level = {
       summary: 'makes a shadow a copy of what is in force again',
       examples: ['reset test'],
       run: (call) => {
-        const name = call.words[0] ?? call.desk.shadow;
+        const name = call.words[0] ?? call.context.shadow;
         if (name === undefined) return call.misuse('Which shadow?');
         return isThere(call, name) ? copyLive(call, name) : missing(call, name);
       },
@@ -84,8 +84,8 @@ export const cib: Level = {
         const [name] = call.words;
         if (name === undefined) return call.misuse('Which shadow?');
         if (!isThere(call, name)) return missing(call, name);
-        rmSync(shadowPath(call.desk.around, name));
-        if (call.desk.shadow === name) switchTo(call.desk, undefined);
+        rmSync(shadowPath(call.context.system, name));
+        if (call.context.shadow === name) switchTo(call.context, undefined);
         return call.answer({ deleted: name }, '');
       },
     },
@@ -95,24 +95,25 @@ export const cib: Level = {
 const isName = (text: string): boolean => /^[\w.-]+$/.test(text);
 
 /** "../other" is a file of somebody else, and no shadow. */
-const isThere = ({ desk }: Call, name: string): boolean => isName(name) && existsSync(shadowPath(desk.around, name));
+const isThere = ({ context }: Call, name: string): boolean =>
+  isName(name) && existsSync(shadowPath(context.system, name));
 
 const missing = (call: Call, id: string): number =>
   call.refuse({ code: 'crm-no-such-object', fields: { id, kind: 'shadow' } });
 
-function switchTo(desk: Desk, name: string | undefined): void {
-  desk.shadow = name;
-  desk.work = undefined;
+function switchTo(context: ShellContext, name: string | undefined): void {
+  context.shadow = name;
+  context.editing = undefined;
 }
 
 async function create(call: Call): Promise<number> {
   const [name, ...rest] = call.words;
   if (name === undefined || !isName(name)) return call.misuse('A name is missing: letters, digits, "-" and "."');
-  const isForced = call.desk.options.force || rest.includes('--force') || rest.includes('force');
-  if (existsSync(shadowPath(call.desk.around, name)) && !isForced)
+  const isForced = call.context.options.force || rest.includes('--force') || rest.includes('force');
+  if (existsSync(shadowPath(call.context.system, name)) && !isForced)
     return call.refuse({ code: 'crm-shadow-there', fields: { name } });
   const code = rest.includes('empty') ? writeShadow(call, name, emptyCib) : await copyLive(call, name);
-  if (code === exitCodes.ok) switchTo(call.desk, name);
+  if (code === exitCodes.ok) switchTo(call.context, name);
   return code;
 }
 
@@ -123,13 +124,13 @@ const emptyCib = `<cib admin_epoch="0" epoch="0" num_updates="0" validate-with="
 `;
 
 function writeShadow(call: Call, name: string, text: string): number {
-  const path = shadowPath(call.desk.around, name);
+  const path = shadowPath(call.context.system, name);
   try {
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   } catch (error) {
     return call.refuse({ code: 'crm-shadow-unwritable', fields: { path, error: (error as Error).message } });
   }
-  const written = call.desk.around.replaceFile(path, text);
+  const written = call.context.system.replaceFile(path, text);
   return written.ok ? call.answer({ shadow: name }, '') : call.refuse(written.problem);
 }
 
@@ -142,14 +143,14 @@ async function importFile(call: Call): Promise<number> {
   if (!existsSync(file))
     return call.refuse({ code: 'file-not-readable', fields: { path: file, error: 'there is no such file' } });
   const isPacked = file.endsWith('.bz2');
-  const source = isPacked ? undefined : await call.desk.around.openCib(file);
+  const source = isPacked ? undefined : await call.context.system.openCib(file);
   const reading = source?.ok === true ? await source.value.read() : source;
   if (reading?.ok === false) return call.refuse(reading.problem);
-  const text = reading?.value.text ?? (await call.desk.around.programOutput('bzip2', ['-dc', '--', file])).output;
+  const text = reading?.value.text ?? (await call.context.system.programOutput('bzip2', ['-dc', '--', file])).output;
   const parsed = parseCib(text);
   if (!parsed.ok) return call.refuse(parsed.problem);
   const code = writeShadow(call, name, text);
-  if (code === exitCodes.ok) switchTo(call.desk, name);
+  if (code === exitCodes.ok) switchTo(call.context, name);
   return code;
 }
 
@@ -158,21 +159,21 @@ async function copyLive(call: Call, name: string): Promise<number> {
   return typeof text === 'number' ? text : writeShadow(call, name, text);
 }
 
-async function liveText({ desk, refuse }: Call): Promise<string | number> {
-  const source = await desk.around.openCib(desk.options.file);
+async function liveText({ context, refuse }: Call): Promise<string | number> {
+  const source = await context.system.openCib(context.options.file);
   const reading = source.ok ? await source.value.read() : source;
   return reading.ok ? reading.value.text : refuse(reading.problem);
 }
 
 async function shadowText(call: Call, name: string): Promise<string | number> {
   if (!isThere(call, name)) return missing(call, name);
-  const source = await call.desk.around.openCib(shadowPath(call.desk.around, name));
+  const source = await call.context.system.openCib(shadowPath(call.context.system, name));
   const reading = source.ok ? await source.value.read() : source;
   return reading.ok ? reading.value.text : call.refuse(reading.problem);
 }
 
 async function diff(call: Call): Promise<number> {
-  const name = call.words[0] ?? call.desk.shadow;
+  const name = call.words[0] ?? call.context.shadow;
   if (name === undefined) return call.misuse('Which shadow?');
   const [live, shadow] = [await liveText(call), await shadowText(call, name)];
   if (typeof live === 'number' || typeof shadow === 'number') return exitCodes.error;
@@ -184,24 +185,24 @@ async function diff(call: Call): Promise<number> {
 }
 
 async function commit(call: Call): Promise<number> {
-  const { desk } = call;
-  const name = call.words.find((word) => !/force/.test(word)) ?? desk.shadow;
+  const { context } = call;
+  const name = call.words.find((word) => !/force/.test(word)) ?? context.shadow;
   if (name === undefined) return call.misuse('Which shadow?');
   const shadow = await shadowText(call, name);
   if (typeof shadow === 'number') return shadow;
   const parsed = parseCib(shadow);
   if (!parsed.ok) return call.refuse(parsed.problem);
-  const former = desk.shadow;
-  desk.shadow = undefined;
-  const reading = await desk.read();
+  const former = context.shadow;
+  context.shadow = undefined;
+  const reading = await context.read();
   const done = reading.ok
-    ? await desk.commit(
+    ? await context.commit(
         reading.value,
         { ...reading.value.cib, configuration: parsed.value.cib.configuration },
         'crm cib commit',
       )
     : reading;
-  desk.shadow = former;
+  context.shadow = former;
   if (!done.ok) return call.refuse(done.problem);
   return call.answer({ ...done.value }, `The shadow ${name} is the configuration now.\n`);
 }

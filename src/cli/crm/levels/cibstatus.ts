@@ -1,11 +1,12 @@
 /** `cibstatus`: a situation made up step by step, and what the cluster would do in it. */
+
+import { actionText, previewCluster } from '../../../admin/preview/preview.ts';
 import { type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { parseBoolean, parseDurationMs } from '../../../core/cib/values.ts';
 import { printCib } from '../../../core/cib/xml.ts';
 import { type Injection, inject } from '../../../core/scheduler/inject/inject.ts';
-import type { Call, Level } from '../desk/command.ts';
-import { actionText, outlookOn } from '../outlook/outlook.ts';
+import type { Call, Level } from '../context/command.ts';
 
 const nodeStates = { online: 'up', offline: 'down', unclean: 'failed' } as const;
 const exitCodeNames: Readonly<Record<string, number>> = {
@@ -34,10 +35,10 @@ export const cibstatus: Level = {
       summary: 'begins with the situation in a file, or with that of the cluster',
       examples: ['load', 'load situation.xml'],
       run: async (call) => {
-        const source = await call.desk.around.openCib(call.words[0] ?? call.desk.options.file);
+        const source = await call.context.system.openCib(call.words[0] ?? call.context.options.file);
         const reading = source.ok ? await source.value.read() : source;
         if (!reading.ok) return call.refuse(reading.problem);
-        call.desk.situation = undefined;
+        call.context.scenario = undefined;
         const cib = await situationOf(call, reading.value.text);
         return cib.ok ? call.answer({}, '') : call.refuse(cib.problem);
       },
@@ -52,7 +53,7 @@ export const cibstatus: Level = {
         if (!cib.ok) return call.refuse(cib.problem);
         const [file] = call.words;
         if (file === undefined) return call.misuse('A file is missing');
-        const written = call.desk.around.replaceFile(file, printCib(cib.value));
+        const written = call.context.system.replaceFile(file, printCib(cib.value));
         return written.ok ? call.answer({ file }, '') : call.refuse(written.problem);
       },
     },
@@ -63,9 +64,9 @@ export const cibstatus: Level = {
       examples: ['show'],
       run: async (call) => {
         const cib = await situationOf(call);
-        const outlook = cib.ok ? outlookOn(cib.value) : cib;
-        if (!outlook.ok) return call.refuse(outlook.problem);
-        const { nodesBefore, current } = outlook.value.simulation.answer;
+        const preview = cib.ok ? previewCluster(cib.value) : cib;
+        if (!preview.ok) return call.refuse(preview.problem);
+        const { nodesBefore, current } = preview.value.simulation.answer;
         const nodes = Object.entries(nodesBefore).map(([name, state]) => `${name}: ${state.replaceAll('+', ', ')}\n`);
         const resources = Object.entries(current.resources).map(([id, places]) => {
           const where = Object.entries(places).map(([node, role]) => `${role} on ${node}`);
@@ -142,9 +143,9 @@ export const cibstatus: Level = {
       examples: ['run'],
       run: async (call) => {
         const cib = await situationOf(call);
-        const outlook = cib.ok ? outlookOn(cib.value) : cib;
-        if (!outlook.ok) return call.refuse(outlook.problem);
-        const { actions } = outlook.value.simulation.answer;
+        const preview = cib.ok ? previewCluster(cib.value) : cib;
+        if (!preview.ok) return call.refuse(preview.problem);
+        const { actions } = preview.value.simulation.answer;
         const text = actions.length === 0 ? 'Nothing.\n' : actions.map((action) => `${actionText(action)}\n`).join('');
         return call.answer({ actions }, text);
       },
@@ -153,9 +154,9 @@ export const cibstatus: Level = {
 };
 
 /** As it has been made so far; it begins with what is so. */
-async function situationOf({ desk }: Call, text?: string): Promise<Result<Cib>> {
-  if (desk.situation !== undefined) return success(desk.situation);
-  const reading = text === undefined ? await desk.read() : desk.parse(text);
+async function situationOf({ context }: Call, text?: string): Promise<Result<Cib>> {
+  if (context.scenario !== undefined) return success(context.scenario);
+  const reading = text === undefined ? await context.read() : context.parse(text);
   if (!reading.ok) return reading;
   const { cib } = reading.value;
   const nodes = cib.status.nodes.length > 0 ? [] : cib.configuration.nodes;
@@ -164,7 +165,7 @@ async function situationOf({ desk }: Call, text?: string): Promise<Result<Cib>> 
     nodes.map(({ uname }) => ({ kind: 'node', node: uname, state: 'up' }) as const),
     0,
   );
-  if (begun.ok) desk.situation = begun.value;
+  if (begun.ok) context.scenario = begun.value;
   return begun;
 }
 
@@ -172,6 +173,6 @@ async function happen(call: Call, injection: Injection): Promise<number> {
   const cib = await situationOf(call);
   const changed = cib.ok ? inject(cib.value, [injection], Math.floor(Date.now() / 1000)) : cib;
   if (!changed.ok) return call.refuse(changed.problem);
-  call.desk.situation = changed.value;
+  call.context.scenario = changed.value;
   return call.answer({}, '');
 }

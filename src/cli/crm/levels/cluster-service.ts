@@ -6,8 +6,8 @@ import { ask } from '../../../client/connection.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { pause } from '../../common/pause.ts';
 import { quote } from '../../pairbeat/push/push.ts';
-import type { Call, Command } from '../desk/command.ts';
-import { nodesOfPair, ownNodeOf, runOverSsh } from './pair-nodes.ts';
+import type { Call, Command } from '../context/command.ts';
+import { localNodeOf, nodesOfPair, runOverSsh } from './pair-nodes.ts';
 
 type Verb = 'start' | 'stop' | 'restart' | 'enable' | 'disable';
 type CommandLine = readonly [program: string, ...words: string[]];
@@ -39,16 +39,16 @@ function command(verb: Verb, summary: string): Command {
 }
 
 async function controlService(call: Call, verb: Verb): Promise<number> {
-  const { around, options } = call.desk;
+  const { system, options } = call.context;
   const selection = await selectNodes(call);
   if ('mistake' in selection) return call.misuse(selection.mistake);
   const { nodes } = selection;
   if (options.dryRun) return call.answer({ nodes }, `Would ${verb} the cluster service on ${nodes.join(' and ')}.\n`);
-  const commandLine = around.hasSystemd ? (['systemctl', verb, 'heartbeat'] as const) : withoutSystemd[verb];
+  const commandLine = system.hasSystemd ? (['systemctl', verb, 'heartbeat'] as const) : withoutSystemd[verb];
   if (commandLine === undefined) return call.refuse({ code: 'crm-no-systemd', fields: { verb } });
 
   // The connection is tested first, so that `--all` does not change one node and then find the peer unreachable.
-  const ownNode = ownNodeOf(call);
+  const ownNode = localNodeOf(call);
   for (const node of nodes.filter((name) => name !== ownNode)) {
     const { code } = await runOverSsh(call, node, 'true');
     if (code !== exitCodes.ok) return call.refuse({ code: 'crm-node-unreachable', fields: { node, verb } });
@@ -67,7 +67,7 @@ async function controlService(call: Call, verb: Verb): Promise<number> {
 
 async function selectNodes(call: Call): Promise<{ readonly nodes: readonly string[] } | { readonly mistake: string }> {
   const { words } = call;
-  if (words.length === 0) return { nodes: [ownNodeOf(call)] };
+  if (words.length === 0) return { nodes: [localNodeOf(call)] };
   const unknownOption = words.find((word) => word.startsWith('-') && word !== '--all');
   if (unknownOption !== undefined) return { mistake: `The option ${unknownOption} is unknown` };
   const pair = await nodesOfPair(call);
@@ -82,9 +82,9 @@ async function selectNodes(call: Call): Promise<{ readonly nodes: readonly strin
 }
 
 async function runOnNode(call: Call, node: string, verb: Verb, commandLine: CommandLine): Promise<number> {
-  const { around } = call.desk;
+  const { system } = call.context;
   const [program, ...words] = commandLine;
-  if (node === ownNodeOf(call)) return around.runProgram(program, words);
+  if (node === localNodeOf(call)) return system.runProgram(program, words);
   const { code } = await runOverSsh(call, node, commandLine.map(quote).join(' '));
   return code === exitCodes.ok ? code : call.refuse({ code: 'crm-service-failed', fields: { node, verb, code } });
 }
@@ -92,7 +92,7 @@ async function runOnNode(call: Call, node: string, verb: Verb, commandLine: Comm
 /** Sorts by the number of running resources. If the standby node stops first, nothing moves to a node that is about to stop. */
 async function leastBusyFirst(call: Call, nodes: readonly string[]): Promise<readonly string[]> {
   if (nodes.length < 2) return nodes;
-  const status = await ask(call.desk.around.directories.runDir, 'status', {});
+  const status = await ask(call.context.system.directories.runDir, 'status', {});
   const groups = status.ok ? status.value.groups : [];
   const runningOn = (node: string): number => groups.filter(({ holdings }) => holdings[node] === 'running').length;
   return nodes.toSorted((left, right) => runningOn(left) - runningOn(right));
@@ -110,7 +110,7 @@ async function inSequence(nodes: readonly string[], runOn: (node: string) => Pro
 
 /** Waits until the daemon on this node answers. */
 export async function waitForStart(call: Call, timeoutMs: number): Promise<number> {
-  const { directories, terminal } = call.desk.around;
+  const { directories, terminal } = call.context.system;
   const endMs = Date.now() + timeoutMs;
   while (Date.now() < endMs && !terminal.interrupted.aborted) {
     const answer = await ask(directories.runDir, 'status', {});

@@ -2,20 +2,20 @@
 
 import { success } from '../../../core/base/result.ts';
 import { setProperty } from '../../../core/cib/edit.ts';
-import type { Level } from '../desk/command.ts';
+import type { Level } from '../context/command.ts';
 import { bothNodes } from './both-nodes.ts';
-import { change } from './change.ts';
 import { clusterServiceCommands, waitForStart } from './cluster-service.ts';
+import { initCluster, joinCluster } from './cluster-setup.ts';
+import { commitChange } from './commit-change.ts';
 import { crashTest } from './crash-test.ts';
+import { delegated } from './delegated.ts';
 import { deleteNode } from './delete-node.ts';
-import { borrowed } from './pair-programs.ts';
-import { initCluster, joinCluster } from './set-up.ts';
 
 export const cluster: Level = {
   name: 'cluster',
   summary: 'start, stop and set up the cluster service',
   commands: [
-    borrowed({
+    delegated({
       keyword: 'status',
       summary: 'the pair as heartbeat sees it: nodes, links, protection',
       argv: ['status'],
@@ -54,7 +54,7 @@ export const cluster: Level = {
       examples: ['remove gamma'],
       run: deleteNode,
     },
-    borrowed({ keyword: 'health', summary: 'whether anything is wrong, for monitoring', argv: ['check-health'] }),
+    delegated({ keyword: 'health', summary: 'whether anything is wrong, for monitoring', argv: ['check-health'] }),
     ...bothNodes,
     {
       keyword: 'rename',
@@ -64,8 +64,8 @@ export const cluster: Level = {
       run: (call) => {
         const [name] = call.words;
         if (name === undefined) return call.misuse('A name is missing');
-        return change(call, (cib) =>
-          success({ cib: setProperty(cib, 'cluster-name', name), said: `The cluster is called ${name} now.\n` }),
+        return commitChange(call, (cib) =>
+          success({ cib: setProperty(cib, 'cluster-name', name), message: `The cluster is called ${name} now.\n` }),
         );
       },
     },

@@ -3,25 +3,25 @@
  * With `--confirm` the cluster takes it back unless somebody says "crm confirm" in time, on either node: for who may cut himself off.
  */
 
+import { actionsCausedBy, actionText, type Preview, previewCluster } from '../../../admin/preview/preview.ts';
+import { locationsOf } from '../../../admin/resource-locations.ts';
 import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { parseDurationMs } from '../../../core/cib/values.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { Call } from '../desk/command.ts';
-import type { Reading } from '../desk/desk.ts';
-import { sayError, sayNotice, tell } from '../desk/tell.ts';
-import { outagesOf, outageText } from '../outlook/outage.ts';
-import { actionText, brought, type Outlook, outlookOn } from '../outlook/outlook.ts';
-import { placesOf } from '../outlook/places.ts';
-import { whyOf } from '../outlook/why.ts';
-import { arm, deadlineText } from './confirm.ts';
-import { answerSettled } from './settle.ts';
+import type { Call } from '../context/command.ts';
+import { printError, printRemarks, printWarning } from '../context/output.ts';
+import type { CibSnapshot } from '../context/shell-context.ts';
+import { explainPlacement } from '../preview/explanation.ts';
+import { outagesOf, outageText } from '../preview/outage.ts';
+import { deadlineText, startRollbackTimer } from './confirm.ts';
+import { answerAfterWaiting } from './wait.ts';
 
 const dayMs = 86_400_000;
 
 export async function commit(call: Call): Promise<number> {
-  const { desk, words } = call;
-  const { options, around, work } = desk;
+  const { context, words } = call;
+  const { options, system, editing: work } = context;
   const at = words.indexOf('--confirm');
   const confirmMs = at < 0 ? undefined : (parseDurationMs(words[at + 1] ?? '60s') ?? 0);
   if (confirmMs !== undefined && !(confirmMs >= 1000 && confirmMs <= dayMs))
@@ -29,47 +29,47 @@ export async function commit(call: Call): Promise<number> {
   if (work === undefined || !work.bench.session.isChanged) return exitCodes.ok;
   const { reading, bench } = work;
   const isForced = options.force || words.includes('force') || words.includes('--force');
-  const { errors, remarks } = bench.verdict(around);
+  const { errors, remarks } = bench.verdict(system);
   const after = bench.document();
-  const warnings = [...(desk.unsaid ?? []), ...remarks].map(({ text }) => text);
-  if (!options.json) tell(desk, remarks, errors);
+  const warnings = [...(context.deferredRemarks ?? []), ...remarks].map(({ text }) => text);
+  if (!options.json) printRemarks(context, remarks, errors);
   if (after !== undefined && errors.length > 0 && !isForced && !options.json)
-    sayError(desk, 'INFO: Nothing was committed. If it is right all the same: "crm -F", or "commit force".\n');
+    printError(context, 'INFO: Nothing was committed. If it is right all the same: "crm -F", or "commit force".\n');
   if (after === undefined || (errors.length > 0 && !isForced))
     return options.json ? call.answer({ errors, warnings }, '', exitCodes.error) : exitCodes.error;
   const preview = previewOf(reading, after.cib);
   if (options.dryRun) return call.answer({ ...preview, warnings }, previewText(preview));
-  if (desk.question !== undefined && !options.json) {
-    around.terminal.out(previewText(preview));
+  if (context.prompt !== undefined && !options.json) {
+    system.terminal.out(previewText(preview));
     const isHarmful = preview.outages.length > 0 || preview.stops.length > 0;
     if (isHarmful && !isForced && options.preferences.confirm === 'yes') {
-      const answer = await desk.question('Commit this? [y]es, [n]o, keep editing: ');
+      const answer = await context.prompt('Commit this? [y]es, [n]o, keep editing: ');
       if (!/^y/i.test(answer)) {
-        around.terminal.out('Nothing was committed. The draft is as it was: "show changed", "refresh" forgets it.\n');
+        system.terminal.out('Nothing was committed. The draft is as it was: "show changed", "refresh" forgets it.\n');
         return exitCodes.error;
       }
     }
   }
-  const source = await desk.source();
+  const source = await context.source();
   // Both nodes know the deadline; beside a file somebody has to wait for it.
   const isForCluster = source.ok && source.value.confirm !== undefined;
-  const guard = confirmMs === undefined || isForCluster ? undefined : arm(desk, confirmMs);
-  const done = await desk.commit(reading, after.cib, 'crm configure', {
+  const guard = confirmMs === undefined || isForCluster ? undefined : startRollbackTimer(context, confirmMs);
+  const done = await context.commit(reading, after.cib, 'crm configure', {
     token: guard?.token,
     root: after.root,
     confirmWithinMs: isForCluster ? confirmMs : undefined,
   });
   if (!done.ok) {
-    guard?.disarm();
+    guard?.cancel();
     const code = call.refuse(done.problem, exitCodes.error);
-    if (desk.question !== undefined && /^(configuration-stale|cib-file-changed)$/.test(done.problem.code))
-      around.terminal.error(keepDraftText);
+    if (context.prompt !== undefined && /^(configuration-stale|cib-file-changed)$/.test(done.problem.code))
+      system.terminal.error(keepDraftText);
     return code;
   }
-  desk.work = undefined;
-  sayNotice(desk, done.value.notice);
-  if (confirmMs !== undefined && !options.json) around.terminal.out(deadlineText(confirmMs, isForCluster));
-  return answerSettled(call, done.value, { ...done.value, ...preview, warnings }, '');
+  context.editing = undefined;
+  printWarning(context, done.value.notice);
+  if (confirmMs !== undefined && !options.json) system.terminal.out(deadlineText(confirmMs, isForCluster));
+  return answerAfterWaiting(call, done.value, { ...done.value, ...preview, warnings }, '');
 }
 
 /** What it says of itself is for a single command; here somebody may have worked for an hour. */
@@ -79,7 +79,7 @@ const keepDraftText = `Your draft is as it was. To bring it together with what i
   load update mine.crm
 `;
 
-interface Preview {
+interface CommitPreview {
   readonly difference: readonly string[];
   readonly actions: readonly string[];
   readonly stops: readonly string[];
@@ -88,11 +88,11 @@ interface Preview {
   readonly idle: readonly string[];
 }
 
-export function previewOf({ cib }: Pick<Reading, 'cib'>, after: Cib): Preview {
+export function previewOf({ cib }: Pick<CibSnapshot, 'cib'>, after: Cib): CommitPreview {
   const difference = differenceLines(configurationDifferences(cib, after), 40);
-  const [old, next] = [outlookOn(cib), outlookOn(after)];
+  const [old, next] = [previewCluster(cib), previewCluster(after)];
   if (!old.ok || !next.ok) return { difference, actions: [], stops: [], outages: [], idle: [] };
-  const actions = brought(old.value, next.value);
+  const actions = actionsCausedBy(old.value, next.value);
   return {
     difference,
     actions: actions.map(actionText),
@@ -103,17 +103,17 @@ export function previewOf({ cib }: Pick<Reading, 'cib'>, after: Cib): Preview {
 }
 
 /** Somebody who configures his first service is told here that nothing starts without a fence device. */
-function idleIn({ configuration }: Cib, after: Cib, next: Outlook): readonly string[] {
+function idleIn({ configuration }: Cib, after: Cib, next: Preview): readonly string[] {
   const known = new Set(configuration.resources.map(({ id }) => id));
   const fresh = after.configuration.resources.filter(({ id }) => !known.has(id));
   const whys = fresh
-    .filter(({ id }) => placesOf(next.simulation.after, id).length === 0)
-    .flatMap(({ id }) => whyOf(next, id) ?? []);
+    .filter(({ id }) => locationsOf(next.simulation.after, id).length === 0)
+    .flatMap(({ id }) => explainPlacement(next, id) ?? []);
   const advice = new Set(whys.flatMap((why) => (why.advice === undefined ? [] : [`-> ${why.advice}`])));
   return [...whys.map(({ sentence }) => sentence), ...advice];
 }
 
-export function previewText({ difference, actions, outages, idle }: Preview): string {
+export function previewText({ difference, actions, outages, idle }: CommitPreview): string {
   const listed = (title: string, lines: readonly string[]): string =>
     lines.length === 0 ? '' : `${title}\n${lines.map((line) => `  ${line}\n`).join('')}`;
   const none = actions.length === 0 ? 'Nothing is started, stopped or moved by it.\n' : '';

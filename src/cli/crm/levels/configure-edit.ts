@@ -8,13 +8,13 @@ import { load } from '../configure/load.ts';
 import { configurationText } from '../configure/show.ts';
 import { wordsOf } from '../configure/words.ts';
 import type { Workbench } from '../configure/workbench.ts';
-import type { Call } from '../desk/command.ts';
-import type { Desk } from '../desk/desk.ts';
-import { fail, tell } from '../desk/tell.ts';
+import type { Call } from '../context/command.ts';
+import { printRemarks, reportFault } from '../context/output.ts';
+import type { ShellContext } from '../context/shell-context.ts';
 
 /** The program and its words. */
-export const editorOf = ({ options, around }: Desk): readonly string[] =>
-  (options.preferences.editor || around.terminal.environment['EDITOR'] || 'vi').trim().split(/\s+/);
+export const editorOf = ({ options, system }: ShellContext): readonly string[] =>
+  (options.preferences.editor || system.terminal.environment['EDITOR'] || 'vi').trim().split(/\s+/);
 
 /** All of it where nothing is named. A number: refused, with this exit code. */
 export function selection(call: Call, { draft }: Workbench['session'], ids: readonly string[]) {
@@ -25,8 +25,8 @@ export function selection(call: Call, { draft }: Workbench['session'], ids: read
 }
 
 export async function editDraft(call: Call, { session }: Workbench): Promise<number> {
-  const { desk, words } = call;
-  const { around } = desk;
+  const { context, words } = call;
+  const { system } = context;
   const { draft } = session;
   const chosen = selection(call, session, words);
   if (typeof chosen === 'number') return chosen;
@@ -35,18 +35,18 @@ export async function editDraft(call: Call, { session }: Workbench): Promise<num
   const file = join(folder, 'configuration.crm');
   const before = configurationText(draft, { selected, reveal: true });
   writeFileSync(file, before, { mode: 0o600 });
-  const [program = 'vi', ...argv] = editorOf(desk);
+  const [program = 'vi', ...argv] = editorOf(context);
   try {
     for (;;) {
-      const code = await around.runProgram(program, [...argv, file]);
+      const code = await system.runProgram(program, [...argv, file]);
       if (code !== 0) return call.refuse({ code: 'crm-editor-failed', fields: { editor: program, code } });
       const text = readText(readFileSync(file));
       if (text === before) return call.answer({ changed: false }, 'Nothing was changed.\n');
       const { faults, remarks } = load(session, selected === undefined ? 'replace' : 'update', text);
-      tell(desk, remarks, []);
+      printRemarks(context, remarks, []);
       if (faults.length === 0) return exitCodes.ok;
-      for (const { fault, line } of faults) fail(desk, fault, { file: 'configuration.crm', line });
-      const again = await desk.question?.('Edit it again? [y]es, [n]o, the draft stays as it was: ');
+      for (const { fault, line } of faults) reportFault(context, fault, { file: 'configuration.crm', line });
+      const again = await context.prompt?.('Edit it again? [y]es, [n]o, the draft stays as it was: ');
       if (again === undefined || !/^y/i.test(again)) return exitCodes.error;
     }
   } finally {
@@ -56,7 +56,7 @@ export async function editDraft(call: Call, { session }: Workbench): Promise<num
 
 /** `filter "sed s/10s/30s/"`: the program gets its words as they are; no shell reads them. */
 export async function filterDraft(call: Call, { session }: Workbench): Promise<number> {
-  const { desk } = call;
+  const { context } = call;
   const [command = '', ...ids] = call.words;
   const [program, ...argv] = wordsOf(command)?.map(({ text }) => text) ?? [];
   if (program === undefined) return call.misuse('A program is missing');
@@ -64,10 +64,10 @@ export async function filterDraft(call: Call, { session }: Workbench): Promise<n
   if (typeof chosen === 'number') return chosen;
   const { selected } = chosen;
   const before = configurationText(session.draft, { selected, reveal: true });
-  const { code, output } = await desk.around.programOutput(program, argv, before);
+  const { code, output } = await context.system.programOutput(program, argv, before);
   if (code !== 0) return call.refuse({ code: 'crm-filter-failed', fields: { program, code } });
   const { faults, remarks } = load(session, selected === undefined ? 'replace' : 'update', output);
-  tell(desk, remarks, []);
-  for (const { fault, line } of faults) fail(desk, fault, { file: program, line });
+  printRemarks(context, remarks, []);
+  for (const { fault, line } of faults) reportFault(context, fault, { file: program, line });
   return faults.length === 0 ? exitCodes.ok : exitCodes.error;
 }

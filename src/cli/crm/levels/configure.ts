@@ -8,9 +8,9 @@ import { graphText } from '../configure/graph.ts';
 import { isLoadMethod, load } from '../configure/load.ts';
 import { configurationText } from '../configure/show.ts';
 import type { Workbench } from '../configure/workbench.ts';
-import type { Call, Level } from '../desk/command.ts';
-import type { Desk } from '../desk/desk.ts';
-import { fail, placeOf, sayLong, tell } from '../desk/tell.ts';
+import type { Call, Level } from '../context/command.ts';
+import { printPaged, printRemarks, reportFault, sourceOfLine } from '../context/output.ts';
+import type { ShellContext } from '../context/shell-context.ts';
 import { commit, previewOf, previewText } from './configure-commit.ts';
 import { editDraft, filterDraft, selection } from './configure-edit.ts';
 import { confirm } from './confirm.ts';
@@ -40,11 +40,11 @@ export const configure: Level = {
       summary: 'what schema and agents have against the draft',
       examples: ['verify'],
       run: withBench((call, bench) => {
-        const { errors, remarks } = bench.verdict(call.desk.around, true);
-        if (!call.desk.options.json) tell(call.desk, remarks, errors);
+        const { errors, remarks } = bench.verdict(call.context.system, true);
+        if (!call.context.options.json) printRemarks(call.context, remarks, errors);
         const warnings = remarks.map(({ text }) => text);
         const code = errors.length === 0 ? exitCodes.ok : exitCodes.error;
-        return call.desk.options.json ? call.answer({ errors, warnings }, '', code) : code;
+        return call.context.options.json ? call.answer({ errors, warnings }, '', code) : code;
       }),
     },
     {
@@ -55,7 +55,7 @@ export const configure: Level = {
       examples: ['simulate'],
       run: withBench((call, bench) => {
         const document = bench.document();
-        const reading = call.desk.work?.reading;
+        const reading = call.context.editing?.reading;
         if (document === undefined || reading === undefined) return call.misuse('The draft is not valid: see "verify"');
         const preview = previewOf(reading, document.cib);
         return call.answer(preview, previewText(preview));
@@ -70,7 +70,7 @@ export const configure: Level = {
         const [id = ''] = call.words;
         if (bench.session.draft.find(id) === undefined)
           return call.refuse({ code: 'crm-no-such-object', fields: { id, kind: 'resource' } });
-        const { errors, remarks } = bench.verdict(call.desk.around, true);
+        const { errors, remarks } = bench.verdict(call.context.system, true);
         const own = [...errors, ...remarks.map(({ text }) => text)].filter((text) => text.startsWith(`${id}:`));
         const code = errors.some((text) => text.startsWith(`${id}:`)) ? exitCodes.error : exitCodes.ok;
         return call.answer({ objections: own }, own.map((text) => `${text}\n`).join(''), code);
@@ -82,7 +82,7 @@ export const configure: Level = {
       summary: 'the version of the schema that the configuration names',
       examples: ['schema'],
       run: withBench((call) => {
-        const schema = call.desk.work?.reading.cib.attributes['validate-with'] ?? 'none';
+        const schema = call.context.editing?.reading.cib.attributes['validate-with'] ?? 'none';
         return call.answer({ schema }, `${schema}\n`);
       }),
     },
@@ -125,7 +125,7 @@ export const configure: Level = {
         const text = graphText(document.cib);
         const file = call.words.find((word) => word !== 'dot');
         if (file === undefined) return call.answer({ graph: text }, text);
-        const written = call.desk.around.replaceFile(file, text);
+        const written = call.context.system.replaceFile(file, text);
         return written.ok ? call.answer({ file }, '') : call.refuse(written.problem, exitCodes.error);
       }),
     },
@@ -135,7 +135,7 @@ export const configure: Level = {
       summary: 'forgets the draft and begins with what is in force',
       examples: ['refresh'],
       run: (call) => {
-        call.desk.work = undefined;
+        call.context.editing = undefined;
         return call.answer({}, '');
       },
     },
@@ -146,26 +146,28 @@ export const configure: Level = {
       summary: 'writes down the timeouts that the agents advise',
       examples: ['default-timeouts fs'],
       run: withBench((call, bench) => {
-        const objection = bench.adviseTimeouts(call.words, call.desk.around.askAgent);
-        return objection === undefined ? exitCodes.ok : fail(call.desk, { message: objection }, placeOf(call.line));
+        const objection = bench.adviseTimeouts(call.words, call.context.system.askAgent);
+        return objection === undefined
+          ? exitCodes.ok
+          : reportFault(call.context, { message: objection }, sourceOfLine(call.line));
       }),
     },
   ],
 };
 
 /** A line that is none of the commands above. */
-export async function runConfigureLine(desk: Desk, line: string): Promise<number> {
-  const bench = await desk.workbench();
-  if (!bench.ok) return fail(desk, { message: describe(bench.problem).what }, placeOf(line));
+export async function runConfigureLine(context: ShellContext, line: string): Promise<number> {
+  const bench = await context.workbench();
+  if (!bench.ok) return reportFault(context, { message: describe(bench.problem).what }, sourceOfLine(line));
   const { session } = bench.value;
-  session.isSorted = desk.options.preferences['sort-elements'] === 'yes';
+  session.isSorted = context.options.preferences['sort-elements'] === 'yes';
   const { output, fault, remarks } = session.run(line);
-  if (fault !== undefined) return fail(desk, fault, placeOf(line));
-  if (desk.unsaid !== undefined && session.isChanged) {
-    desk.unsaid.push(...remarks);
+  if (fault !== undefined) return reportFault(context, fault, sourceOfLine(line));
+  if (context.deferredRemarks !== undefined && session.isChanged) {
+    context.deferredRemarks.push(...remarks);
     return exitCodes.ok;
   }
-  if (desk.options.json) {
+  if (context.options.json) {
     const data = {
       apiVersion: '1',
       request: 'crm configure',
@@ -173,23 +175,23 @@ export async function runConfigureLine(desk: Desk, line: string): Promise<number
       remarks,
       status: { code: 0, message: 'OK' },
     };
-    desk.around.terminal.out(`${JSON.stringify(data, null, 2)}\n`);
+    context.system.terminal.out(`${JSON.stringify(data, null, 2)}\n`);
     return exitCodes.ok;
   }
-  if (output !== '') await sayLong(desk, output);
-  tell(desk, remarks, []);
+  if (output !== '') await printPaged(context, output);
+  printRemarks(context, remarks, []);
   return exitCodes.ok;
 }
 
 function withBench(run: (call: Call, bench: Workbench) => number | Promise<number>) {
   return async (call: Call): Promise<number> => {
-    const bench = await call.desk.workbench();
+    const bench = await call.context.workbench();
     return bench.ok ? run(call, bench.value) : call.refuse(bench.problem);
   };
 }
 
 function loadFile(call: Call, bench: Workbench): number {
-  const { desk, words } = call;
+  const { context, words } = call;
   const [method = '', file = ''] = words[0] === 'xml' ? words.slice(1) : words;
   if (!isLoadMethod(method)) return call.misuse('It takes update, replace or push');
   if (file === '') return call.misuse('A file is missing');
@@ -198,16 +200,16 @@ function loadFile(call: Call, bench: Workbench): number {
     text = readText(readFileSync(file === '-' ? 0 : file));
   } catch (error) {
     const reason = (error as Error).message.replace(/, \w+( '.*')?$/, '');
-    return fail(desk, { message: `could not open ${file}: ${reason}` }, placeOf(call.line));
+    return reportFault(context, { message: `could not open ${file}: ${reason}` }, sourceOfLine(call.line));
   }
   const { faults, remarks } = load(bench.session, method, text);
-  tell(desk, remarks, []);
-  for (const { fault, line } of faults) fail(desk, fault, { file, line });
+  printRemarks(context, remarks, []);
+  for (const { fault, line } of faults) reportFault(context, fault, { file, line });
   return faults.length === 0 ? exitCodes.ok : exitCodes.error;
 }
 
 function saveFile(call: Call, bench: Workbench): number {
-  const { desk, words } = call;
+  const { context, words } = call;
   const isXml = words[0] === 'xml';
   const ids = isXml ? words.slice(1) : [...words];
   const file = ids.pop();
@@ -220,9 +222,9 @@ function saveFile(call: Call, bench: Workbench): number {
     ? (selected ?? [draft.root]).map((object) => writeXml(object)).join('')
     : configurationText(draft, { selected, reveal: true, isWhole: true, isSorted: bench.session.isSorted });
   if (file === '-') {
-    desk.around.terminal.out(text);
+    context.system.terminal.out(text);
     return exitCodes.ok;
   }
-  const written = desk.around.replaceFile(file, text);
+  const written = context.system.replaceFile(file, text);
   return written.ok ? exitCodes.ok : call.refuse(written.problem, exitCodes.error);
 }

@@ -2,17 +2,18 @@
  * `cluster crash_test`: a rehearsal while somebody looks on. Everything leaves a node and may come back, or heartbeat is killed here.
  * It begins only when both nodes are well, and ends with what has become of each resource.
  */
+
+import { actionText, previewCluster } from '../../../admin/preview/preview.ts';
+import { locationsOf } from '../../../admin/resource-locations.ts';
 import { ask } from '../../../client/connection.ts';
 import { setAttribute } from '../../../core/cib/edit.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { pause } from '../../common/pause.ts';
-import type { Call, Command } from '../desk/command.ts';
-import { sayNotice } from '../desk/tell.ts';
-import { actionText, outlookOn } from '../outlook/outlook.ts';
-import { placesOf } from '../outlook/places.ts';
+import type { Call, Command } from '../context/command.ts';
+import { printWarning } from '../context/output.ts';
 import { nodeMeant } from './node-meant.ts';
-import { settle } from './settle.ts';
+import { waitUntilSettled } from './wait.ts';
 
 export const crashTest: Command = {
   keyword: 'crash_test',
@@ -35,41 +36,41 @@ const kinds: Readonly<Record<string, 'switchover' | 'kill'>> = {
 const killedMostMs = 60_000;
 
 async function rehearse(call: Call): Promise<number> {
-  const { desk, words } = call;
+  const { context, words } = call;
   const kind = kinds[words[0] ?? '--switchover'];
   if (kind === undefined || words.length > 1)
     return call.misuse('It takes --switchover or --kill-heartbeat; "crm node fence NODE" tries a fence device');
-  const source = await desk.source();
+  const source = await context.source();
   if (!source.ok) return call.refuse(source.problem);
   if (!source.value.isLive)
     return call.refuse({ code: 'crm-nothing-runs-here', fields: { source: source.value.name } });
-  const { ownNode, hasSystemd } = desk.around;
+  const { localNode: ownNode, hasSystemd } = context.system;
   if (kind === 'kill' && !hasSystemd) return call.refuse({ code: 'crm-no-systemd', fields: { verb: 'restart' } });
-  const before = await desk.read();
+  const before = await context.read();
   if (!before.ok) return call.refuse(before.problem);
   const reason = whyNotNow(before.value.cib);
   if (reason !== undefined) return call.refuse({ code: 'crm-not-ready', fields: { reason } });
   const emptied = busyNode(before.value.cib, ownNode);
   const what = kind === 'kill' ? `heartbeat on ${ownNode} is killed` : `everything leaves ${emptied}`;
-  if (desk.options.dryRun) return call.answer({ kind }, `Would begin now: ${what}.\n`);
-  if (!desk.options.force) {
-    if (desk.question === undefined) return call.refuse({ code: 'crm-needs-force', fields: { what } });
-    if (!/^y/i.test(await desk.question(`Now ${what}; services are away for a moment. Do it? [y/n] `)))
+  if (context.options.dryRun) return call.answer({ kind }, `Would begin now: ${what}.\n`);
+  if (!context.options.force) {
+    if (context.prompt === undefined) return call.refuse({ code: 'crm-needs-force', fields: { what } });
+    if (!/^y/i.test(await context.prompt(`Now ${what}; services are away for a moment. Do it? [y/n] `)))
       return exitCodes.error;
   }
   const begunMs = Date.now();
   const code = kind === 'kill' ? await killAndWait(call) : await emptyAndReturn(call, emptied);
   const tookMs = Date.now() - begunMs;
-  const after = await desk.read();
+  const after = await context.read();
   if (!after.ok) return call.refuse(after.problem);
   return tell(call, { kind, tookMs, code, before: placesIn(before.value.cib), after: placesIn(after.value.cib) });
 }
 
 /** A rehearsal on a pair that is ill already shows nothing, and costs a service. */
 function whyNotNow(cib: Cib): string | undefined {
-  const outlook = outlookOn(cib);
-  if (!outlook.ok) return 'the configuration cannot be judged';
-  const { nodesBefore, actions } = outlook.value.simulation.answer;
+  const preview = previewCluster(cib);
+  if (!preview.ok) return 'the configuration cannot be judged';
+  const { nodesBefore, actions } = preview.value.simulation.answer;
   const away = Object.entries(nodesBefore).find(([, state]) => state !== 'online');
   if (away !== undefined) return `${away[0]} is ${away[1].replaceAll('+', ', ')}`;
   const [open] = actions;
@@ -77,11 +78,11 @@ function whyNotNow(cib: Cib): string | undefined {
 }
 
 function placesIn(cib: Cib): ReadonlyMap<string, string> {
-  const outlook = outlookOn(cib);
-  if (!outlook.ok) return new Map();
-  const { facts } = outlook.value.simulation.decision;
+  const preview = previewCluster(cib);
+  if (!preview.ok) return new Map();
+  const { facts } = preview.value.simulation.decision;
   const nodes = (id: string): string =>
-    placesOf(facts, id)
+    locationsOf(facts, id)
       .map(({ node }) => node)
       .sort()
       .join(' and ');
@@ -97,29 +98,33 @@ function busyNode(cib: Cib, ownNode: string): string {
 /** Standby and back. Whatever happens in between, also Ctrl-C: the node does not stay in standby. */
 async function emptyAndReturn(call: Call, node: string): Promise<number> {
   const left = await setStandby(call, node, 'on');
-  const emptied = left === exitCodes.ok ? await settle(call) : left;
+  const emptied = left === exitCodes.ok ? await waitUntilSettled(call) : left;
   const back = await setStandby(call, node, undefined);
-  const settled = back === exitCodes.ok ? await settle(call) : back;
+  const settled = back === exitCodes.ok ? await waitUntilSettled(call) : back;
   return emptied === exitCodes.ok ? settled : emptied;
 }
 
 /** An error also where the other node does not know of it: nothing will move. */
-async function setStandby({ desk, request, refuse }: Call, name: string, value: string | undefined): Promise<number> {
-  const reading = await desk.read();
+async function setStandby(
+  { context, request, refuse }: Call,
+  name: string,
+  value: string | undefined,
+): Promise<number> {
+  const reading = await context.read();
   if (!reading.ok) return refuse(reading.problem);
   const { cib } = reading.value;
   const node = nodeMeant(cib, name, name);
   if (!node.ok) return refuse(node.problem);
   const changed = setAttribute(cib, node.value.id, 'attributes', 'standby', value);
-  const done = await desk.commit(reading.value, changed, request, { isPassing: true });
+  const done = await context.commit(reading.value, changed, request, { skipUndo: true });
   if (!done.ok) return refuse(done.problem);
-  sayNotice(desk, done.value.notice);
+  printWarning(context, done.value.notice);
   return done.value.notice === undefined ? exitCodes.ok : exitCodes.error;
 }
 
 /** Until another process answers in its place, and nothing is left to do. */
 async function killAndWait(call: Call): Promise<number> {
-  const { directories, terminal, runProgram } = call.desk.around;
+  const { directories, terminal, runProgram } = call.context.system;
   const status = await ask(directories.runDir, 'status', {});
   if (!status.ok) return call.refuse(status.problem);
   const killed = await runProgram('kill', ['-KILL', String(status.value.pid)]);
@@ -127,7 +132,7 @@ async function killAndWait(call: Call): Promise<number> {
   const endMs = Date.now() + killedMostMs;
   while (Date.now() < endMs && !terminal.interrupted.aborted) {
     const now = await ask(directories.runDir, 'status', {});
-    if (now.ok && now.value.pid !== status.value.pid) return settle(call);
+    if (now.ok && now.value.pid !== status.value.pid) return waitUntilSettled(call);
     await pause(200, terminal.interrupted);
   }
   return call.refuse({ code: 'crm-not-started', fields: { seconds: killedMostMs / 1000 } });

@@ -4,41 +4,41 @@ import { type Result, success } from '../../../core/base/result.ts';
 import { findById } from '../../../core/cib/edit.ts';
 import type { Cib, NodeState, NvPair } from '../../../core/cib/model.ts';
 import { infinity } from '../../../core/cib/values.ts';
-import type { Call } from '../desk/command.ts';
-import { noSuchObject } from '../desk/desk.ts';
-import { change } from './change.ts';
+import type { Call } from '../context/command.ts';
+import { noSuchObject } from '../context/shell-context.ts';
+import { commitChange } from './commit-change.ts';
 
 /** The running cluster forgets by itself; in a file what was recorded is taken out. */
 export async function cleanup(call: Call): Promise<number> {
-  const { desk, words } = call;
+  const { context, words } = call;
   const [id, node] = words.filter((word) => !/^(--)?force$/.test(word));
-  const reading = await desk.read();
-  const source = reading.ok ? await desk.source() : reading;
+  const reading = await context.read();
+  const source = reading.ok ? await context.source() : reading;
   if (!reading.ok) return call.refuse(reading.problem);
   if (!source.ok) return call.refuse(source.problem);
   if (id !== undefined && findById(reading.value.cib, id) === undefined)
     return call.refuse({ code: 'crm-no-such-object', fields: { id, kind: 'resource' } });
-  const said = `Failures of ${id ?? 'all resources'} are forgotten${node === undefined ? '' : ` on ${node}`}.\n`;
+  const message = `Failures of ${id ?? 'all resources'} are forgotten${node === undefined ? '' : ` on ${node}`}.\n`;
   if (source.value.isLive) {
-    if (desk.options.dryRun) return call.answer({}, `Would forget the failures of ${id ?? 'all resources'}.\n`);
+    if (context.options.dryRun) return call.answer({}, `Would forget the failures of ${id ?? 'all resources'}.\n`);
     const which = { ...(id === undefined ? {} : { group: id }), ...(node === undefined ? {} : { node }) };
-    const answer = await ask(desk.around.directories.runDir, 'cleanup', which);
-    return answer.ok ? call.answer({ resource: id ?? 'all' }, said) : call.refuse(answer.problem);
+    const answer = await ask(context.system.directories.runDir, 'cleanup', which);
+    return answer.ok ? call.answer({ resource: id ?? 'all' }, message) : call.refuse(answer.problem);
   }
-  return change(call, (cib) => {
-    return success({ cib: withoutFailures(cib, id, node), said });
+  return commitChange(call, (cib) => {
+    return success({ cib: withoutFailures(cib, id, node), message });
   });
 }
 
 /** The agents are asked anew too, where there are any. */
 export async function refresh(call: Call): Promise<number> {
-  const { desk, words } = call;
-  const source = await desk.source();
+  const { context, words } = call;
+  const source = await context.source();
   if (!source.ok) return call.refuse(source.problem);
-  if (!source.value.isLive || desk.options.dryRun) return cleanup(call);
+  if (!source.value.isLive || context.options.dryRun) return cleanup(call);
   const [id, node] = words.filter((word) => !/^(--)?force$/.test(word));
   const which = [...(id === undefined ? [] : ['-r', id]), ...(node === undefined ? [] : ['-N', node])];
-  return desk.around.runProgram('crm_resource', ['--refresh', ...which]);
+  return context.system.runProgram('crm_resource', ['--refresh', ...which]);
 }
 
 function withoutFailures(cib: Cib, id: string | undefined, node: string | undefined): Cib {
@@ -78,7 +78,7 @@ export async function failcount(call: Call): Promise<number> {
   if (id === undefined || node === undefined || !/^(show|set|delete)$/.test(verb ?? ''))
     return call.misuse('It takes a resource, then show, set or delete, and a node');
   if (verb === 'show') {
-    const reading = await call.desk.read();
+    const reading = await call.context.read();
     if (!reading.ok) return call.refuse(reading.problem);
     const { configuration, status } = reading.value.cib;
     const isNode = (each: { readonly uname?: string; readonly id: string }) => each.uname === node || each.id === node;
@@ -90,15 +90,15 @@ export async function failcount(call: Call): Promise<number> {
   }
   if (verb === 'delete') return cleanup({ ...call, words: [id, node] });
   if (!/^(\d+|INFINITY)$/.test(value ?? '')) return call.misuse('A number is missing');
-  const source = await call.desk.source();
-  if (source.ok && source.value.isLive && !call.desk.options.dryRun) {
+  const source = await call.context.source();
+  if (source.ok && source.value.isLive && !call.context.options.dryRun) {
     const which = { resource: id, node, count: Math.min(infinity, Number(value === 'INFINITY' ? infinity : value)) };
-    const done = await ask(call.desk.around.directories.runDir, 'failures', which);
+    const done = await ask(call.context.system.directories.runDir, 'failures', which);
     return done.ok ? call.answer({ failcount: value }, '') : call.refuse(done.problem);
   }
-  return change(call, (cib) => {
+  return commitChange(call, (cib) => {
     const count = countOn(cib, id, node);
-    return count.ok ? success({ cib: withCount(cib, id, node, value!), said: '' }) : count;
+    return count.ok ? success({ cib: withCount(cib, id, node, value!), message: '' }) : count;
   });
 }
 

@@ -2,14 +2,14 @@
 import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { Call, Command, Level } from '../desk/command.ts';
-import { borrowed } from './pair-programs.ts';
+import type { Call, Command, Level } from '../context/command.ts';
+import { delegated } from './delegated.ts';
 
 export const history: Level = {
   name: 'history',
   summary: 'who did what, when and why; and what became of the configuration',
   commands: [
-    borrowed({
+    delegated({
       keyword: 'events',
       aliases: ['log'],
       usage: '[--since TIME] [--peer JOURNAL]',
@@ -17,8 +17,8 @@ export const history: Level = {
       example: 'events --since 14:30',
       argv: ['timeline', '--since', '1d'],
     }),
-    borrowed({ keyword: 'latest', summary: 'the last incident, moment by moment', argv: ['timeline', '--last'] }),
-    borrowed({
+    delegated({ keyword: 'latest', summary: 'the last incident, moment by moment', argv: ['timeline', '--last'] }),
+    delegated({
       keyword: 'transitions',
       aliases: ['info'],
       usage: '[--count NUMBER]',
@@ -60,7 +60,7 @@ function about(keyword: string, owner: string, summary: string): Command {
     run: async (call) => {
       const [name] = call.words;
       if (name === undefined) return call.misuse(`A ${keyword} is missing`);
-      const { code, output } = await call.desk.around.programOutput('pairbeat', [
+      const { code, output } = await call.context.system.programOutput('pairbeat', [
         'timeline',
         '--since',
         '1d',
@@ -108,10 +108,10 @@ const timeText = (seconds: number): string => new Date(seconds * 1000).toISOStri
 
 async function changes(call: Call): Promise<number> {
   // A connection to the cluster that nobody asks anything would keep the process waiting.
-  const reading = await call.desk.read();
-  const source = reading.ok ? await call.desk.source() : reading;
+  const reading = await call.context.read();
+  const source = reading.ok ? await call.context.source() : reading;
   if (!source.ok) return call.refuse(source.problem);
-  const kept = call.desk.undo.list(source.value.name).slice(-Number(call.words[0] ?? '10'));
+  const kept = call.context.undo.list(source.value.name).slice(-Number(call.words[0] ?? '10'));
   const told = kept.flatMap(({ before, after, tool, at }, index) => {
     const [old, next] = [parseCib(before), parseCib(after)];
     if (!old.ok || !next.ok) return [];

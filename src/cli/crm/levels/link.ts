@@ -2,9 +2,9 @@
 import { join } from 'node:path';
 import { ask } from '../../../client/connection.ts';
 import { age } from '../../common/text.ts';
-import type { Call, Level } from '../desk/command.ts';
+import type { Call, Level } from '../context/command.ts';
 import { editorOf } from './configure-edit.ts';
-import { borrowed } from './pair-programs.ts';
+import { delegated } from './delegated.ts';
 
 export const link: Level = {
   name: 'link',
@@ -19,38 +19,38 @@ export const link: Level = {
       examples: ['status'],
       run: status,
     },
-    borrowed({
+    delegated({
       keyword: 'test',
       usage: '[--seconds SECONDS]',
       summary: 'sends over every link for some seconds, and counts what arrives',
       argv: ['link-test'],
     }),
-    borrowed({ keyword: 'observe', summary: 'the packets of the pair, as they come', argv: ['observe'] }),
+    delegated({ keyword: 'observe', summary: 'the packets of the pair, as they come', argv: ['observe'] }),
     {
       keyword: 'edit',
       usage: '',
       summary: 'opens ha.cf in your editor, and checks it; "reload" and "push" are up to you',
       examples: ['edit'],
       run: async (call) => {
-        const { runProgram, directories } = call.desk.around;
-        const [program = 'vi', ...argv] = editorOf(call.desk);
+        const { runProgram, directories } = call.context.system;
+        const [program = 'vi', ...argv] = editorOf(call.context);
         const code = await runProgram(program, [...argv, join(directories.haDir, 'ha.cf')]);
         return code === 0 ? runProgram('pairbeat', ['check']) : code;
       },
     },
-    borrowed({ keyword: 'check', summary: 'what is wrong in the files of this node', argv: ['check'] }),
-    borrowed({
+    delegated({ keyword: 'check', summary: 'what is wrong in the files of this node', argv: ['check'] }),
+    delegated({
       keyword: 'diff',
       summary: 'in what the files of the two nodes differ',
       argv: ['check', '--peer'],
     }),
-    borrowed({ keyword: 'push', summary: 'copies the files of this node to the other one', argv: ['push-config'] }),
-    borrowed({ keyword: 'reload', summary: 'has the files of this node read again', argv: ['reload'] }),
+    delegated({ keyword: 'push', summary: 'copies the files of this node to the other one', argv: ['push-config'] }),
+    delegated({ keyword: 'reload', summary: 'has the files of this node read again', argv: ['reload'] }),
   ],
 };
 
 async function status(call: Call): Promise<number> {
-  const answer = await ask(call.desk.around.directories.runDir, 'status', {});
+  const answer = await ask(call.context.system.directories.runDir, 'status', {});
   if (!answer.ok) return call.refuse(answer.problem);
   const peers = answer.value.nodes.filter(({ self }) => !self);
   const links = peers.flatMap((node) => node.links.map((each) => ({ node: node.name, ...each })));

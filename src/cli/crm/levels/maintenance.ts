@@ -1,9 +1,9 @@
 /** `maintenance`: hands off everything, or one resource, and agents called by hand meanwhile. */
 import { success } from '../../../core/base/result.ts';
 import { setProperty } from '../../../core/cib/edit.ts';
-import type { Call, Level } from '../desk/command.ts';
-import { partlyUnmanaged } from '../outlook/partly-unmanaged.ts';
-import { change } from './change.ts';
+import type { Call, Level } from '../context/command.ts';
+import { partlyUnmanagedWarnings } from '../preview/partly-unmanaged.ts';
+import { commitChange } from './commit-change.ts';
 import { withMeta } from './resource-meta.ts';
 
 const handActions: Readonly<Record<string, string>> = {
@@ -37,11 +37,11 @@ export const maintenance: Level = {
       usage: 'RESOURCE monitor|start|stop|promote|demote',
       summary: 'calls the agent of a resource by hand, on this node; refused where another node has it',
       examples: ['action web monitor'],
-      run: ({ desk, words: [id, action = 'monitor'], misuse }) => {
+      run: ({ context, words: [id, action = 'monitor'], misuse }) => {
         const option = handActions[action];
         return id === undefined || option === undefined
           ? misuse(`It takes a resource, and ${Object.keys(handActions).join(', ')}`)
-          : desk.around.runProgram('crm_resource', [option, '-r', id]);
+          : context.system.runProgram('crm_resource', [option, '-r', id]);
       },
     },
   ],
@@ -49,15 +49,16 @@ export const maintenance: Level = {
 
 function set(call: Call, value: string | undefined): Promise<number> {
   const [id] = call.words;
-  return change(call, (cib) => {
+  return commitChange(call, (cib) => {
     const what = id ?? 'everything';
-    const said =
+    const message =
       value === undefined
         ? `${what} is looked after again.\n`
         : `Hands off ${what}: it is neither restarted nor taken over.\n`;
-    if (id === undefined) return success({ cib: setProperty(cib, 'maintenance-mode', value), said });
+    if (id === undefined) return success({ cib: setProperty(cib, 'maintenance-mode', value), message });
     const changed = withMeta(cib, id, 'maintenance', value);
-    const warnings = value === undefined ? [] : partlyUnmanaged(cib, [id], (group) => `crm maintenance on ${group}`);
-    return changed.ok ? success({ cib: changed.value, said, warnings }) : changed;
+    const warnings =
+      value === undefined ? [] : partlyUnmanagedWarnings(cib, [id], (group) => `crm maintenance on ${group}`);
+    return changed.ok ? success({ cib: changed.value, message, warnings }) : changed;
   });
 }

@@ -1,63 +1,63 @@
 /**
  * `move`, `ban`, `clear`. A move needs a constraint while it goes on, and a constraint that is forgotten keeps the resource from ever
- * coming back. So it goes again when the resource has arrived, unless that would send it back at once: then it stays, and that is said.
+ * coming back. So it goes again when the resource has arrived, unless that would send it back at once: then it stays, and that is message.
  */
 
 import { pairNodesOf } from '../../../admin/former-node.ts';
+import { previewCluster } from '../../../admin/preview/preview.ts';
+import { activeNodesOf, movableRoleOf } from '../../../admin/resource-locations.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { findById, removeById } from '../../../core/cib/edit.ts';
 import type { Cib, LocationConstraint } from '../../../core/cib/model.ts';
 import { parseDurationMs } from '../../../core/cib/values.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { Call } from '../desk/command.ts';
-import { noSuchObject, type Reading } from '../desk/desk.ts';
-import { sayNotice } from '../desk/tell.ts';
-import { outlookOn } from '../outlook/outlook.ts';
-import { runsOn, seatOf } from '../outlook/places.ts';
-import { change } from './change.ts';
-import { settle } from './settle.ts';
+import type { Call } from '../context/command.ts';
+import { printWarning } from '../context/output.ts';
+import { type CibSnapshot, noSuchObject } from '../context/shell-context.ts';
+import { commitChange } from './commit-change.ts';
+import { waitUntilSettled } from './wait.ts';
 
 export async function move(call: Call): Promise<number> {
   const asked = wordsOf(call);
   if (!asked.ok) return call.refuse(asked.problem);
   const { id, node, forMs, isSticky } = asked.value;
-  const reading = await call.desk.read();
+  const reading = await call.context.read();
   if (!reading.ok) return call.refuse(reading.problem);
   const { cib } = reading.value;
   const target = targetOf(cib, id, node);
   if (!target.ok) return call.refuse(target.problem);
-  const source = await call.desk.source();
+  const source = await call.context.source();
   if (!source.ok) return call.refuse(source.problem);
-  const { role } = seatOf(cib, id);
+  const { role } = movableRoleOf(cib, id);
   const preferring = withConstraint(cib, { ...preference(id, target.value, forMs), role });
   const arrived = wouldRunOn(preferring, id, target.value);
   if (source.value.isLive && !arrived)
     return call.refuse({ code: 'crm-cannot-move', fields: { resource: id, node: target.value } });
-  const passes = source.value.isLive && forMs === undefined && !isSticky && !call.desk.options.dryRun;
+  const passes = source.value.isLive && forMs === undefined && !isSticky && !call.context.options.dryRun;
   if (!passes) {
     const until = forMs === undefined ? `until "crm resource clear ${id}"` : `for ${asked.value.forText}`;
-    const said = `${id} is kept on ${target.value} ${until} (constraint cli-prefer-${id}).\n`;
-    return change(call, () => success({ cib: preferring, said, data: { resource: id, node: target.value } }));
+    const message = `${id} is kept on ${target.value} ${until} (constraint cli-prefer-${id}).\n`;
+    return commitChange(call, () => success({ cib: preferring, message, data: { resource: id, node: target.value } }));
   }
   return moveOnce(call, reading.value, preferring, { id, node: target.value });
 }
 
 async function moveOnce(
   call: Call,
-  before: Reading,
+  before: CibSnapshot,
   preferring: Cib,
   { id, node }: { readonly id: string; readonly node: string },
 ): Promise<number> {
-  const { desk, request } = call;
-  const done = await desk.commit(before, preferring, request, { isPassing: true });
+  const { context, request } = call;
+  const done = await context.commit(before, preferring, request, { skipUndo: true });
   if (!done.ok) return call.refuse(done.problem);
-  sayNotice(desk, done.value.notice);
+  printWarning(context, done.value.notice);
   // Whatever comes of it, and also when somebody presses Ctrl-C: nothing is left behind.
-  const settled = done.value.isHeldUp === true ? exitCodes.ok : await settle(call);
-  const now = await desk.read();
+  const settled = done.value.isHeldUp === true ? exitCodes.ok : await waitUntilSettled(call);
+  const now = await context.read();
   if (!now.ok) return call.refuse(now.problem);
   const without = withoutOurs(now.value.cib, id);
-  const { role, nodes } = seatOf(now.value.cib, id);
+  const { role, nodes } = movableRoleOf(now.value.cib, id);
   const isThere = nodes.includes(node);
   const what = role === 'Promoted' ? 'is promoted' : 'runs';
   if (isThere && !wouldRunOn(without, id, node))
@@ -65,7 +65,7 @@ async function moveOnce(
       { resource: id, node, constraint: `cli-prefer-${id}` },
       `${id} ${what} on ${node}, and would go back at once: the constraint cli-prefer-${id} stays until "crm resource clear ${id}".\n`,
     );
-  const cleared = await desk.commit(now.value, without, request, { isPassing: true });
+  const cleared = await context.commit(now.value, without, request, { skipUndo: true });
   if (!cleared.ok) return call.refuse(cleared.problem);
   if (isThere) return call.answer({ resource: id, node }, `${id} ${what} on ${node} now. Nothing was left behind.\n`);
   return settled === exitCodes.ok ? call.refuse({ code: 'crm-did-not-move', fields: { resource: id, node } }) : settled;
@@ -75,9 +75,9 @@ export async function ban(call: Call): Promise<number> {
   const asked = wordsOf(call);
   if (!asked.ok) return call.refuse(asked.problem);
   const { id, node, forMs, forText } = asked.value;
-  return change(call, (cib) => {
+  return commitChange(call, (cib) => {
     if (findById(cib, id) === undefined) return noSuchObject(id, 'resource');
-    const from = node ?? runsOn(cib, id)[0];
+    const from = node ?? activeNodesOf(cib, id)[0];
     if (from === undefined) return failure('crm-runs-nowhere', { resource: id });
     if (!cib.configuration.nodes.some(({ uname }) => uname === from)) return noSuchObject(from, 'node');
     const until = forMs === undefined ? `until "crm resource clear ${id}"` : `for ${forText}`;
@@ -86,21 +86,21 @@ export async function ban(call: Call): Promise<number> {
       `${id}-on-${from}`,
       forMs,
     );
-    return success({ cib: withConstraint(cib, constraint), said: `${id} is kept off ${from} ${until}.\n` });
+    return success({ cib: withConstraint(cib, constraint), message: `${id} is kept off ${from} ${until}.\n` });
   });
 }
 
 export function clear(call: Call): number | Promise<number> {
   const [id, node] = call.words;
   if (id === undefined) return call.misuse('A resource is missing');
-  return change(call, (cib) => {
+  return commitChange(call, (cib) => {
     // What a move has left behind goes with or without its resource.
     const isKnown = findById(cib, id) !== undefined || oursIn(cib, id).length > 0;
     if (!isKnown) return noSuchObject(id, 'resource');
     const ours = oursIn(cib, id).filter((each) => node === undefined || each.includes(node));
     const cleared = ours.reduce(removeById, cib);
-    const said = ours.length === 0 ? `There was nothing to clear for ${id}.\n` : `Removed: ${ours.join(', ')}.\n`;
-    return success({ cib: cleared, said, data: { removed: ours } });
+    const message = ours.length === 0 ? `There was nothing to clear for ${id}.\n` : `Removed: ${ours.join(', ')}.\n`;
+    return success({ cib: cleared, message, data: { removed: ours } });
   });
 }
 
@@ -131,15 +131,15 @@ function wordsOf({ words }: Call): Result<Asked> {
 function targetOf(cib: Cib, id: string, node: string | undefined): Result<string> {
   if (findById(cib, id) === undefined) return noSuchObject(id, 'resource');
   const names = pairNodesOf(cib);
-  const here = seatOf(cib, id).nodes;
+  const here = movableRoleOf(cib, id).nodes;
   const target = node ?? names.find((name) => !here.includes(name));
   if (target === undefined || !names.includes(target)) return noSuchObject(target ?? 'the other node', 'node');
   return here.includes(target) ? failure('crm-runs-there', { resource: id, node: target }) : success(target);
 }
 
 function wouldRunOn(cib: Cib, id: string, node: string): boolean {
-  const outlook = outlookOn(cib);
-  return outlook.ok && seatOf(outlook.value.simulation.played.cib, id).nodes.includes(node);
+  const preview = previewCluster(cib);
+  return preview.ok && movableRoleOf(preview.value.simulation.played.cib, id).nodes.includes(node);
 }
 
 const bare = { kind: 'location', role: 'Started', sets: [], rules: [] } as const;

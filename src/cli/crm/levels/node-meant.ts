@@ -1,6 +1,6 @@
 import { type Result, success } from '../../../core/base/result.ts';
 import type { Cib, NodeDefinition } from '../../../core/cib/model.ts';
-import { noSuchObject } from '../desk/desk.ts';
+import { noSuchObject } from '../context/shell-context.ts';
 
 /** The node that is named, or the one on which we are. */
 export function nodeMeant(cib: Cib, name: string | undefined, own: string): Result<NodeDefinition> {

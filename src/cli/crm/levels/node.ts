@@ -1,13 +1,14 @@
 /** `node`: the two nodes, and what they are allowed to do. */
+
+import { previewCluster } from '../../../admin/preview/preview.ts';
 import { ask } from '../../../client/connection.ts';
 import { type Result, success } from '../../../core/base/result.ts';
 import { setAttribute } from '../../../core/cib/edit.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { Call, Level } from '../desk/command.ts';
-import { outlookOn } from '../outlook/outlook.ts';
-import { type Changed, change } from './change.ts';
+import type { Call, Level } from '../context/command.ts';
+import { attributeCommand } from './attribute-commands.ts';
+import { type CibChange, commitChange } from './commit-change.ts';
 import { deleteNode } from './delete-node.ts';
-import { attributeCommand } from './node-attributes.ts';
 import { nodeMeant } from './node-meant.ts';
 import { online, standby } from './standby.ts';
 
@@ -29,7 +30,7 @@ export const node: Level = {
       summary: 'the names of the machines, a line each, for scripts',
       examples: ['server'],
       run: async (call) => {
-        const reading = await call.desk.read();
+        const reading = await call.context.read();
         if (!reading.ok) return call.refuse(reading.problem);
         const [wanted] = call.words;
         const found = wanted === undefined ? undefined : nodeMeant(reading.value.cib, wanted, '');
@@ -87,12 +88,12 @@ export const node: Level = {
       usage: 'NODE set|delete|show NAME [VALUE]',
       summary: 'attributes that a node loses when it restarts',
       examples: ['status-attr alpha show pingd'],
-      run: ({ desk, words: [name = '', verb, attribute = '', value = ''], misuse }) => {
+      run: ({ context, words: [name = '', verb, attribute = '', value = ''], misuse }) => {
         const ways: Readonly<Record<string, readonly string[]>> = { set: ['-v', value], delete: ['-D'], show: ['-G'] };
         const way = ways[verb ?? ''];
         if (way === undefined || attribute === '')
           return misuse('It takes a node, then set, delete or show, and a name');
-        return desk.around.runProgram('crm_attribute', ['-N', name, '-l', 'reboot', '-n', attribute, ...way]);
+        return context.system.runProgram('crm_attribute', ['-N', name, '-l', 'reboot', '-n', attribute, ...way]);
       },
     },
     attributeCommand('utilization', 'utilization', 'what a node can carry'),
@@ -107,19 +108,19 @@ export const node: Level = {
 };
 
 async function show(call: Call): Promise<number> {
-  const reading = await call.desk.read();
+  const reading = await call.context.read();
   if (!reading.ok) return call.refuse(reading.problem);
-  const outlook = outlookOn(reading.value.cib);
-  if (!outlook.ok) return call.refuse(outlook.problem);
+  const preview = previewCluster(reading.value.cib);
+  if (!preview.ok) return call.refuse(preview.problem);
   const [wanted] = call.words;
-  const { nodesBefore } = outlook.value.simulation.answer;
+  const { nodesBefore } = preview.value.simulation.answer;
   const nodes = reading.value.cib.configuration.nodes
     .filter(({ uname, id }) => wanted === undefined || uname === wanted || id === wanted)
     .map(({ uname, id, type, attributes }) => ({
       name: uname,
       id,
       type: type ?? 'member',
-      state: outlook.value.isOnPaper ? 'unknown' : (nodesBefore[uname] ?? 'offline'),
+      state: preview.value.assumesNodesUp ? 'unknown' : (nodesBefore[uname] ?? 'offline'),
       attributes: Object.fromEntries(
         attributes.flatMap(({ pairs }) => pairs.map(({ name = '', value = '' }) => [name, value])),
       ),
@@ -137,43 +138,43 @@ function set(
   call: Call,
   attribute: string,
   value: string | undefined,
-  said: (name: string) => string,
+  message: (name: string) => string,
 ): Promise<number> {
   const name = call.words.find((word) => !/^(reboot|forever)$/.test(word));
-  return change(call, (cib): Result<Changed> => {
-    const found = nodeMeant(cib, name, call.desk.around.ownNode);
+  return commitChange(call, (cib): Result<CibChange> => {
+    const found = nodeMeant(cib, name, call.context.system.localNode);
     if (!found.ok) return found;
     const { id, uname } = found.value;
     return success({
       cib: setAttribute(cib, id, 'attributes', attribute, value),
-      said: said(uname),
+      message: message(uname),
       data: { node: uname },
     });
   });
 }
 
 async function fence(call: Call): Promise<number> {
-  const { desk, words } = call;
+  const { context, words } = call;
   const [name] = words;
   if (name === undefined) return call.misuse('A node is missing');
-  if (!desk.options.force) {
-    if (desk.question === undefined)
+  if (!context.options.force) {
+    if (context.prompt === undefined)
       return call.refuse({ code: 'crm-needs-force', fields: { what: `${name} would be switched off` } });
-    if (!/^y/i.test(await desk.question(`${name} is switched off, whatever runs there. Do it? [y/n] `)))
+    if (!/^y/i.test(await context.prompt(`${name} is switched off, whatever runs there. Do it? [y/n] `)))
       return exitCodes.error;
   }
-  const source = await desk.source();
+  const source = await context.source();
   if (!source.ok) return call.refuse(source.problem);
-  if (!source.value.isLive || desk.options.dryRun)
-    return change(call, (cib) => {
+  if (!source.value.isLive || context.options.dryRun)
+    return commitChange(call, (cib) => {
       const found = nodeMeant(cib, name, '');
       if (!found.ok) return found;
       return success({
         cib: setAttribute(cib, found.value.id, 'attributes', 'terminate', 'true'),
-        said: `${name} is to be fenced.\n`,
+        message: `${name} is to be fenced.\n`,
       });
     });
-  const { runDir } = desk.around.directories;
+  const { runDir } = context.system.directories;
   const done = await ask(runDir, 'fence', { node: name, action: 'reset' }, { timeoutMs: fencingMostMs });
   return done.ok ? call.answer({ node: name }, `${name} was fenced: its device says so.\n`) : call.refuse(done.problem);
 }
@@ -184,6 +185,6 @@ const fencingMostMs = 120_000;
 async function clearState(call: Call): Promise<number> {
   const [name] = call.words;
   if (name === undefined) return call.misuse('A node is missing');
-  const answer = await ask(call.desk.around.directories.runDir, 'confirmOff', { node: name });
+  const answer = await ask(call.context.system.directories.runDir, 'confirmOff', { node: name });
   return answer.ok ? call.answer({ node: name }, `${name} counts as off now.\n`) : call.refuse(answer.problem);
 }

@@ -1,13 +1,13 @@
 /** `options`: what you prefer. */
 
-import type { Call, Command, Level } from '../desk/command.ts';
+import type { Call, Command, Level } from '../context/command.ts';
 import {
+  defaultPreferences,
   isPreference,
   type PreferenceName,
   preferenceTable,
   savePreferences,
-  standardPreferences,
-} from '../desk/preferences.ts';
+} from '../context/preferences.ts';
 
 /** Preferences of crmsh that mean nothing here. */
 const withoutEffect = [
@@ -30,7 +30,7 @@ export const options: Level = {
       summary: 'what is set',
       examples: ['show'],
       run: (call) => {
-        const { preferences } = call.desk.options;
+        const { preferences } = call.context.options;
         const [name] = call.words;
         if (name !== undefined && !isPreference(name)) return unknown(call, name);
         const entries = Object.entries(preferences).filter(([each]) => name === undefined || each === name);
@@ -53,7 +53,7 @@ export const options: Level = {
       summary: 'keeps them for the next time',
       examples: ['save'],
       run: (call) => {
-        const saved = savePreferences(call.desk.around, call.desk.options.preferences);
+        const saved = savePreferences(call.context.system, call.context.options.preferences);
         return saved.ok ? call.answer({}, '') : call.refuse(saved.problem);
       },
     },
@@ -63,7 +63,7 @@ export const options: Level = {
       summary: 'as they were in the beginning',
       examples: ['reset'],
       run: (call) => {
-        Object.assign(call.desk.options.preferences, standardPreferences());
+        Object.assign(call.context.options.preferences, defaultPreferences());
         return call.answer({}, '');
       },
     },
@@ -72,7 +72,7 @@ export const options: Level = {
       (name): Command => ({
         keyword: name,
         usage: 'VALUE',
-        summary: preferenceTable[name].meaning,
+        summary: preferenceTable[name].description,
         examples: [`${name} ${exampleOf(name)}`],
         run: (call) => set(call, name, call.words[0]),
       }),
@@ -92,11 +92,11 @@ export const options: Level = {
 const isWithoutEffect = (name: string): boolean => withoutEffect.some((each) => each === name);
 
 function exampleOf(name: PreferenceName): string {
-  const { values, standard } = preferenceTable[name] as {
+  const { values, defaultValue } = preferenceTable[name] as {
     readonly values?: readonly string[];
-    readonly standard: string;
+    readonly defaultValue: string;
   };
-  return values?.find((value) => value !== standard) ?? (name === 'editor' ? 'nano' : 'less');
+  return values?.find((value) => value !== defaultValue) ?? (name === 'editor' ? 'nano' : 'less');
 }
 
 function set(call: Call, name: string, value: string | undefined): number {
@@ -105,7 +105,7 @@ function set(call: Call, name: string, value: string | undefined): number {
   if (value === undefined) return call.misuse('A value is missing');
   const { values } = preferenceTable[name] as { readonly values?: readonly string[] };
   if (values !== undefined && !values.includes(value)) return call.misuse(`${name} takes ${values.join(' or ')}`);
-  call.desk.options.preferences[name] = value;
+  call.context.options.preferences[name] = value;
   return call.answer({ [name]: value }, '');
 }
 

@@ -2,7 +2,7 @@
 
 import { nodesOfHaCf } from '../../../admin/former-node.ts';
 import { ask } from '../../../client/connection.ts';
-import type { Call } from '../desk/command.ts';
+import type { Call } from '../context/command.ts';
 
 interface CommandResult {
   readonly code: number;
@@ -14,22 +14,22 @@ interface CommandResult {
  * @param input - is empty by default, because ssh would otherwise read the rest of the script that contains this command.
  */
 export function runOverSsh(
-  { desk }: Call,
+  { context }: Call,
   host: string,
   command: string,
   input: string | Uint8Array = '',
 ): Promise<CommandResult> {
-  return desk.around.programOutput('ssh', ['-o', 'ConnectTimeout=10', '--', host, command], input);
+  return context.system.programOutput('ssh', ['-o', 'ConnectTimeout=10', '--', host, command], input);
 }
 
 /** Node names are compared in lower case. */
-export const ownNodeOf = ({ desk }: Call): string => desk.around.ownNode.toLowerCase();
+export const localNodeOf = ({ context }: Call): string => context.system.localNode.toLowerCase();
 
 /** Asks the daemon for the node names, or reads them from ha.cf when the daemon is not running. */
 export async function nodesOfPair(call: Call): Promise<readonly string[]> {
-  const { runDir, haDir } = call.desk.around.directories;
+  const { runDir, haDir } = call.context.system.directories;
   const status = await ask(runDir, 'status', {});
   if (status.ok) return status.value.nodes.map(({ name }) => name);
   const named = nodesOfHaCf(haDir);
-  return named.length === 0 ? [ownNodeOf(call)] : named;
+  return named.length === 0 ? [localNodeOf(call)] : named;
 }

@@ -1,7 +1,7 @@
 /** `ra`: the resource agents that are installed here, and what they say of themselves. */
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { agentOf } from '../configure/resources.ts';
-import type { Call, Level } from '../desk/command.ts';
+import type { Call, Level } from '../context/command.ts';
 import { manualOf } from './agent-manual.ts';
 
 const classes = ['lsb', 'ocf', 'service', 'stonith', 'systemd'] as const;
@@ -16,7 +16,7 @@ export const ra: Level = {
       summary: 'the kinds of agents, and who provides them',
       examples: ['classes'],
       run: (call) => {
-        const providers = call.desk.around.agents.list('ocf');
+        const providers = call.context.system.agents.list('ocf');
         const lines = classes.map((name) =>
           name === 'ocf' && providers.length > 0 ? `ocf / ${providers.join(' ')}` : name,
         );
@@ -31,7 +31,7 @@ export const ra: Level = {
       run: (call) => {
         const [standard = '', provider] = call.words;
         if (!classes.some((known) => known === standard)) return call.misuse(`It takes ${classes.join(', ')}`);
-        const { agents } = call.desk.around;
+        const { agents } = call.context.system;
         const providers = standard !== 'ocf' ? [undefined] : provider === undefined ? agents.list('ocf') : [provider];
         const names = [...new Set(providers.flatMap((each) => agents.list(standard, each ?? '')))].sort();
         return call.answer({ agents: names }, columns(names));
@@ -43,7 +43,7 @@ export const ra: Level = {
       summary: 'who provides an agent of that name',
       examples: ['providers Dummy'],
       run: (call) => {
-        const { agents } = call.desk.around;
+        const { agents } = call.context.system;
         const providers = agents
           .list('ocf')
           .filter((provider) => agents.list('ocf', provider).includes(call.words[0] ?? ''));
@@ -71,7 +71,7 @@ export const ra: Level = {
       run: (call) => {
         const [agent = '', ...pairs] = call.words;
         const { class: standard = '', provider = '', type = '' } = agentOf(agent);
-        const facts = call.desk.around.askAgent(standard, provider, type);
+        const facts = call.context.system.askAgent(standard, provider, type);
         if (facts === undefined)
           return call.refuse({ code: 'crm-no-such-object', fields: { id: agent, kind: 'agent' } });
         const given = new Set(pairs.map((pair) => pair.split('=')[0]!));
@@ -93,7 +93,7 @@ function metadataOf(call: Call): string | number {
   const [agent] = call.words;
   if (agent === undefined) return call.misuse('An agent is missing');
   const { class: standard = '', provider = '', type = '' } = agentOf(agent);
-  const text = call.desk.around.agents.metadata(standard, provider, type);
+  const text = call.context.system.agents.metadata(standard, provider, type);
   return text ?? call.refuse({ code: 'crm-no-such-object', fields: { id: agent, kind: 'agent' } });
 }
 

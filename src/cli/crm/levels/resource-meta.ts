@@ -2,7 +2,7 @@
 import { type Result, success } from '../../../core/base/result.ts';
 import { findById, setAttribute } from '../../../core/cib/edit.ts';
 import type { Cib, ResourceDefinition } from '../../../core/cib/model.ts';
-import { noSuchObject } from '../desk/desk.ts';
+import { noSuchObject } from '../context/shell-context.ts';
 
 /** A tag stands for all that it names. Problem code `crm-no-such-object`. */
 export function withMeta(cib: Cib, id: string, name: string, value: string | undefined): Result<Cib> {

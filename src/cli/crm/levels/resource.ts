@@ -2,16 +2,16 @@
 import { type Result, success } from '../../../core/base/result.ts';
 import { findById } from '../../../core/cib/edit.ts';
 import type { Cib } from '../../../core/cib/model.ts';
-import type { Command, Level } from '../desk/command.ts';
-import { noSuchObject } from '../desk/desk.ts';
-import { obstacleTo, type Wanted } from '../outlook/obstacle.ts';
-import { partlyUnmanaged } from '../outlook/partly-unmanaged.ts';
-import { change } from './change.ts';
+import type { Command, Level } from '../context/command.ts';
+import { noSuchObject } from '../context/shell-context.ts';
+import { obstacleText, type TargetState } from '../preview/obstacle.ts';
+import { partlyUnmanagedWarnings } from '../preview/partly-unmanaged.ts';
+import { valueCommand } from './attribute-commands.ts';
+import { commitChange } from './commit-change.ts';
 import { cleanup, failcount, refresh } from './failures.ts';
 import { ban, clear, move } from './move.ts';
-import { valueCommand } from './node-attributes.ts';
 import { withMeta } from './resource-meta.ts';
-import { constraints, list, locate, operations, scores } from './resource-questions.ts';
+import { constraints, list, locate, operations, scores } from './resource-queries.ts';
 import { restart } from './restart.ts';
 import { secret } from './secret.ts';
 import { traceCommand } from './trace.ts';
@@ -21,8 +21,8 @@ function metaCommand(
   described: Pick<Command, 'keyword' | 'summary' | 'aliases'>,
   name: string,
   value: string | undefined,
-  said: string,
-  wanted?: Wanted,
+  message: string,
+  wanted?: TargetState,
 ): Command {
   return {
     usage: 'RESOURCE ...',
@@ -30,18 +30,18 @@ function metaCommand(
     ...described,
     run: (call) => {
       if (call.words.length === 0) return call.misuse('A resource is missing');
-      return change(call, (cib) => {
+      return commitChange(call, (cib) => {
         let changed = cib;
         for (const id of call.words) {
           const next = withMeta(changed, id, name, value);
           if (!next.ok) return next;
           changed = next.value;
         }
-        const but = wanted === undefined ? [] : call.words.map((id) => obstacleTo(changed, id, wanted));
-        const text = `${call.words.join(', ')} ${said}.\n${but.join('')}`;
+        const but = wanted === undefined ? [] : call.words.map((id) => obstacleText(changed, id, wanted));
+        const text = `${call.words.join(', ')} ${message}.\n${but.join('')}`;
         const ids = name === 'is-managed' && value === 'false' ? call.words : [];
-        const warnings = partlyUnmanaged(changed, ids, (group) => `crm resource unmanage ${group}`);
-        return success({ cib: changed, said: text, data: { resources: call.words }, warnings });
+        const warnings = partlyUnmanagedWarnings(changed, ids, (group) => `crm resource unmanage ${group}`);
+        return success({ cib: changed, message: text, data: { resources: call.words }, warnings });
       });
     },
   };
@@ -60,12 +60,12 @@ const maintenance: Command = {
   run: (call) => {
     const [id, word = 'on'] = call.words;
     if (id === undefined || !/^(on|off)$/.test(word)) return call.misuse('It takes a resource, and on or off');
-    return change(call, (cib) => {
+    return commitChange(call, (cib) => {
       const changed = withMeta(cib, id, 'maintenance', word === 'on' ? 'true' : undefined);
       if (!changed.ok) return changed;
-      if (word === 'off') return success({ cib: changed.value, said: `${id} is managed again.\n` });
-      const warnings = partlyUnmanaged(cib, [id], (group) => `crm resource maintenance ${group} on`);
-      return success({ cib: changed.value, said: `Hands off ${id}.\n`, warnings });
+      if (word === 'off') return success({ cib: changed.value, message: `${id} is managed again.\n` });
+      const warnings = partlyUnmanagedWarnings(cib, [id], (group) => `crm resource maintenance ${group} on`);
+      return success({ cib: changed.value, message: `Hands off ${id}.\n`, warnings });
     });
   },
 };

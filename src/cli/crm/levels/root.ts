@@ -1,16 +1,17 @@
 /** The first level: how the cluster is, why, and what if. */
+
+import { previewCluster } from '../../../admin/preview/preview.ts';
 import { ask } from '../../../client/connection.ts';
 import { validateCib } from '../../../core/cib/validate.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { Call, Level } from '../desk/command.ts';
+import type { Call, Level } from '../context/command.ts';
 import { diagnose } from '../doctor/doctor.ts';
 import { withPair } from '../doctor/pair.ts';
 import { examine, type Finding } from '../doctor/patient.ts';
-import { absentPeer } from '../outlook/absent-peer.ts';
-import { outlookOn } from '../outlook/outlook.ts';
-import { whyOf, whyText } from '../outlook/why.ts';
-import { confirm, takeBack, takeBackUnlessConfirmed } from './confirm.ts';
+import { absentPeer } from '../preview/absent-peer.ts';
+import { explainPlacement, explanationText } from '../preview/explanation.ts';
+import { confirm, rollBackUnlessConfirmed, undoCommits } from './confirm.ts';
 import { move } from './move.ts';
 import { status } from './status.ts';
 import { supportReport } from './support-report.ts';
@@ -66,10 +67,10 @@ export const root: Level = {
       examples: ['undo', 'undo 2'],
       run: (call) => {
         const [first, token = '', afterMs = '0'] = call.words;
-        if (first === '--unconfirmed') return takeBackUnlessConfirmed(call, token, Number(afterMs));
+        if (first === '--unconfirmed') return rollBackUnlessConfirmed(call, token, Number(afterMs));
         const count = Number(first ?? '1');
         if (!Number.isInteger(count) || count < 1) return call.misuse('It takes a number of changes');
-        return takeBack(call, (_, fromEnd) => fromEnd === count);
+        return undoCommits(call, (_, fromEnd) => fromEnd === count);
       },
     },
     {
@@ -89,19 +90,19 @@ async function explainResource(call: Call): Promise<number> {
   const [name] = call.words.filter((_, index) => at < 0 || (index !== at && index !== at + 1));
   if (name === undefined || (at >= 0 && node === undefined))
     return call.misuse('It takes a resource, and a node behind --on');
-  const reading = await call.desk.read();
+  const reading = await call.context.read();
   if (!reading.ok) return call.refuse(reading.problem);
-  const outlook = outlookOn(reading.value.cib);
-  if (!outlook.ok) return call.refuse(outlook.problem);
-  const nodes = outlook.value.simulation.decision.facts.nodes.map((each) => each.name);
+  const preview = previewCluster(reading.value.cib);
+  if (!preview.ok) return call.refuse(preview.problem);
+  const nodes = preview.value.simulation.decision.facts.nodes.map((each) => each.name);
   if (node !== undefined && !nodes.includes(node))
     return call.refuse({ code: 'crm-no-such-object', fields: { id: node, kind: 'node' } });
-  const why = whyOf(outlook.value, name, node);
+  const why = explainPlacement(preview.value, name, node);
   if (why === undefined) return call.refuse({ code: 'crm-no-such-object', fields: { id: name, kind: 'resource' } });
-  const absent = await absentPeer(call.desk);
-  if (absent === undefined) return call.answer({ ...why }, whyText(why));
+  const absent = await absentPeer(call.context);
+  if (absent === undefined) return call.answer({ ...why }, explanationText(why));
   const text = `${absent.alarm}\nUntil then, these resources do not move. The scheduler's plan for afterwards:\n`;
-  return call.answer({ ...why, heldBack: absent.alarm }, text + whyText(why));
+  return call.answer({ ...why, heldBack: absent.alarm }, text + explanationText(why));
 }
 
 const notRunning: Finding = {
@@ -113,14 +114,14 @@ const notRunning: Finding = {
 };
 
 async function doctor(call: Call): Promise<number> {
-  const { desk } = call;
-  const reading = await desk.read();
+  const { context } = call;
+  const reading = await context.read();
   if (!reading.ok) return call.refuse(reading.problem);
-  let found = diagnose(examine(reading.value.cib, desk.around.askAgent));
-  const source = await desk.source();
+  let found = diagnose(examine(reading.value.cib, context.system.askAgent));
+  const source = await context.source();
   if (source.ok && source.value.isStored) found = [...found, notRunning];
   if (source.ok && source.value.isLive) {
-    const pair = await ask(desk.around.directories.runDir, 'status', {});
+    const pair = await ask(context.system.directories.runDir, 'status', {});
     if (pair.ok) found = withPair(found, pair.value);
   }
   const code = found.some(({ severity }) => severity === 'error') ? exitCodes.error : exitCodes.ok;
@@ -133,7 +134,7 @@ async function doctor(call: Call): Promise<number> {
 }
 
 async function verify(call: Call): Promise<number> {
-  const reading = await call.desk.read();
+  const reading = await call.context.read();
   if (!reading.ok) return call.refuse(reading.problem);
   const findings = validateCib(reading.value.cib);
   const errors = findings.filter(({ severity }) => severity === 'error');

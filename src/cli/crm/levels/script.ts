@@ -4,8 +4,8 @@ import { pairNodesOf } from '../../../admin/former-node.ts';
 import { nearestWord } from '../../../core/config/nearest.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { type Recipe, recipes } from '../configure/recipes.ts';
-import type { Call, Level } from '../desk/command.ts';
-import { fail, placeOf } from '../desk/tell.ts';
+import type { Call, Level } from '../context/command.ts';
+import { reportFault, sourceOfLine } from '../context/output.ts';
 import { commit } from './configure-commit.ts';
 
 export const script: Level = {
@@ -58,7 +58,7 @@ function recipeNamed(call: Call): Recipe | number {
 
 /** The names of the nodes: some want a value for each. */
 async function nodesFor(call: Call): Promise<readonly string[] | number> {
-  const reading = await call.desk.read();
+  const reading = await call.context.read();
   if (!reading.ok) return call.refuse(reading.problem);
   return pairNodesOf(reading.value.cib);
 }
@@ -94,7 +94,7 @@ async function run(call: Call): Promise<number> {
   const missing = ingredients.filter(({ name, standard }) => standard === undefined && !given[name]);
   if (missing.length > 0) return call.misuse(`${missing.map(({ name }) => `${name}=`).join(', ')} is missing`);
   const values = Object.fromEntries(ingredients.map(({ name, standard = '' }) => [name, given[name] ?? standard]));
-  const bench = await call.desk.workbench();
+  const bench = await call.context.workbench();
   if (!bench.ok) return call.refuse(bench.problem);
   const { session } = bench.value;
   const before = session.draft.root;
@@ -103,11 +103,11 @@ async function run(call: Call): Promise<number> {
     const { fault } = session.run(line);
     if (fault === undefined) continue;
     session.draft.restore(before);
-    return fail(call.desk, fault, placeOf(line));
+    return reportFault(call.context, fault, sourceOfLine(line));
   }
   // Whoever has begun something commits both himself.
   if (hasDraft) return call.answer({}, 'It is in your draft: "show changed", then "commit".\n');
   const code = await commit({ ...call, words: [] });
-  if (code !== exitCodes.ok || call.desk.options.dryRun) session.draft.restore(before);
+  if (code !== exitCodes.ok || call.context.options.dryRun) session.draft.restore(before);
   return code;
 }

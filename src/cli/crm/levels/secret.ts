@@ -10,9 +10,9 @@ import { findById, setAttribute } from '../../../core/cib/edit.ts';
 import type { Cib, NvSet } from '../../../core/cib/model.ts';
 import { isPassword } from '../../../core/cib/secret.ts';
 import { readText } from '../../../core/config/decode-text.ts';
-import type { Call, Command } from '../desk/command.ts';
-import { noSuchObject } from '../desk/desk.ts';
-import { change } from './change.ts';
+import type { Call, Command } from '../context/command.ts';
+import { noSuchObject } from '../context/shell-context.ts';
+import { commitChange } from './commit-change.ts';
 
 const pacemakersFolder = '/var/lib/pacemaker/lrm/secrets';
 const keptElsewhere = 'lrm://';
@@ -51,20 +51,20 @@ function valueIn(cib: Cib, id: string, name: string): Result<string | undefined>
 }
 
 function store(call: Call, id: string, name: string, value: string | undefined): Promise<number> {
-  return change(call, (cib) => {
+  return commitChange(call, (cib) => {
     const known = valueIn(cib, id, name);
     if (!known.ok) return known;
     if (value === undefined && known.value === undefined) return failure('crm-no-such-value', { owner: id, name });
     const open =
       isPassword(name) || value === undefined ? '' : `"show" does not hide ${name}; "show obscure:${name}" does.\n`;
-    const said =
+    const message =
       value === undefined ? `${id} has no ${name} any more.\n` : `${id} has a new ${name}, on both nodes.\n${open}`;
-    return success({ cib: setAttribute(cib, id, 'params', name, value), said });
+    return success({ cib: setAttribute(cib, id, 'params', name, value), message });
   });
 }
 
 async function tell(call: Call, id: string, name: string, verb: 'show' | 'check' | 'stash'): Promise<number> {
-  const reading = await call.desk.read();
+  const reading = await call.context.read();
   if (!reading.ok) return call.refuse(reading.problem);
   const value = valueIn(reading.value.cib, id, name);
   if (!value.ok) return call.refuse(value.problem);

@@ -1,8 +1,8 @@
 /** `status`: what `crm_mon -1` shows, in the words of crmsh. */
 import { runCrmCommand } from '../../pacemaker/commands/command.ts';
 import { crmMon } from '../../pacemaker/crm-mon/crm-mon.ts';
-import type { Call } from '../desk/command.ts';
-import { shadowPath } from '../desk/desk.ts';
+import type { Call } from '../context/command.ts';
+import { shadowPath } from '../context/shell-context.ts';
 import { pendingText } from './confirm.ts';
 
 const options: Readonly<Record<string, readonly string[]>> = {
@@ -30,18 +30,22 @@ export const statusWords: readonly string[] = Object.keys(options);
 const isForPrograms = (word: string): boolean => /^(xml|html|simple)$/.test(word);
 
 export async function status(call: Call): Promise<number> {
-  const { desk, words } = call;
+  const { context, words } = call;
   const unknown = words.find((word) => options[word] === undefined);
   if (unknown !== undefined) return call.misuse(`"${unknown}" is none of ${statusWords.join(', ')}`);
-  const { terminal } = desk.around;
-  const file = desk.shadow === undefined ? desk.options.file : shadowPath(desk.around, desk.shadow);
+  const { terminal } = context.system;
+  const file = context.shadow === undefined ? context.options.file : shadowPath(context.system, context.shadow);
   const environment = file === undefined ? terminal.environment : { ...terminal.environment, CIB_file: file };
-  const argv = ['-1', ...words.flatMap((word) => options[word]!), ...(desk.options.json ? ['--output-as=json'] : [])];
-  const around = Object.create(terminal, { environment: { value: environment } });
-  const code = await runCrmCommand('crm_mon', crmMon, argv, around);
+  const argv = [
+    '-1',
+    ...words.flatMap((word) => options[word]!),
+    ...(context.options.json ? ['--output-as=json'] : []),
+  ];
+  const system = Object.create(terminal, { environment: { value: environment } });
+  const code = await runCrmCommand('crm_mon', crmMon, argv, system);
   // Without a cluster nothing waits.
-  if (code !== 0 || file !== undefined || desk.options.json || words.some(isForPrograms)) return code;
-  const reading = await desk.read();
+  if (code !== 0 || file !== undefined || context.options.json || words.some(isForPrograms)) return code;
+  const reading = await context.read();
   if (reading.ok) terminal.out(pendingText(reading.value));
   return code;
 }

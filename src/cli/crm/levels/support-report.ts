@@ -1,17 +1,17 @@
 /** `report`: that of `pairbeat report`, also with the options that people know from crmsh and hb_report. */
 import { type Result, success } from '../../../core/base/result.ts';
 import { parseWhen } from '../../common/when.ts';
-import type { Command } from '../desk/command.ts';
+import type { Command } from '../context/command.ts';
 
 export const supportReport: Command = {
   keyword: 'report',
   usage: '[-f TIME] [-n NODE] [FILE]',
   summary: 'logs, state and configuration in one file, for support; with -n those of the other node too',
   examples: ['report', 'report -f 14:30 -n beta incident'],
-  run: ({ desk, words, refuse }) => {
-    const translated = reportWords(words, desk.around.ownNode, Date.now() / 1000);
+  run: ({ context, words, refuse }) => {
+    const translated = reportWords(words, context.system.localNode, Date.now() / 1000);
     return translated.ok
-      ? desk.around.runProgram('pairbeat', ['report', ...translated.value])
+      ? context.system.runProgram('pairbeat', ['report', ...translated.value])
       : refuse(translated.problem);
   },
 };

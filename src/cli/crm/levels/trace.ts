@@ -2,9 +2,9 @@
 import { failure, success } from '../../../core/base/result.ts';
 import { findById, setAttribute } from '../../../core/cib/edit.ts';
 import type { Primitive } from '../../../core/cib/model.ts';
-import type { Command } from '../desk/command.ts';
-import { noSuchObject } from '../desk/desk.ts';
-import { change } from './change.ts';
+import type { Command } from '../context/command.ts';
+import { noSuchObject } from '../context/shell-context.ts';
+import { commitChange } from './commit-change.ts';
 
 export function traceCommand(keyword: 'trace' | 'untrace', summary: string): Command {
   const value = keyword === 'trace' ? '1' : undefined;
@@ -16,7 +16,7 @@ export function traceCommand(keyword: 'trace' | 'untrace', summary: string): Com
     run: (call) => {
       const [id, operation, interval] = call.words;
       if (id === undefined) return call.misuse('A resource is missing');
-      return change(call, (cib) => {
+      return commitChange(call, (cib) => {
         const found = findById(cib, id);
         if (found?.kind !== 'primitive') return noSuchObject(id, 'primitive');
         const meant = (found.value as Primitive).operations.filter(
@@ -29,8 +29,9 @@ export function traceCommand(keyword: 'trace' | 'untrace', summary: string): Com
         const ids = meant.flatMap((each) => each.id ?? []);
         const changed = ids.reduce((before, each) => setAttribute(before, each, 'params', 'trace_ra', value), cib);
         const names = meant.map((each) => each.name).join(', ');
-        const said = value === undefined ? `${id} (${names}) is no longer traced.\n` : `${id} (${names}) is traced.\n`;
-        return success({ cib: changed, said });
+        const message =
+          value === undefined ? `${id} (${names}) is no longer traced.\n` : `${id} (${names}) is traced.\n`;
+        return success({ cib: changed, message });
       });
     },
   };

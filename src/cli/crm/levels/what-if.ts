@@ -1,5 +1,7 @@
 /** `what-if`: something happens, on paper, and the cluster answers. */
 import { readFileSync } from 'node:fs';
+import { actionsCausedBy, actionText, type Preview, previewCluster } from '../../../admin/preview/preview.ts';
+import { locationsOf } from '../../../admin/resource-locations.ts';
 import { failure, type Result } from '../../../core/base/result.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
 import { readText } from '../../../core/config/decode-text.ts';
@@ -7,12 +9,10 @@ import type { Injection } from '../../../core/scheduler/inject/inject.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { load } from '../configure/load.ts';
 import { Workbench } from '../configure/workbench.ts';
-import type { Call, Command } from '../desk/command.ts';
-import type { Reading } from '../desk/desk.ts';
-import { faultText } from '../desk/fault-text.ts';
-import { outagesOf, outageText } from '../outlook/outage.ts';
-import { actionText, brought, type Outlook, outlookOn } from '../outlook/outlook.ts';
-import { placesOf } from '../outlook/places.ts';
+import type { Call, Command } from '../context/command.ts';
+import { faultText } from '../context/fault-text.ts';
+import type { CibSnapshot } from '../context/shell-context.ts';
+import { outagesOf, outageText } from '../preview/outage.ts';
 
 export const whatIf: Command = {
   keyword: 'what-if',
@@ -23,27 +23,27 @@ export const whatIf: Command = {
   run: async (call) => {
     const [event = '', subject] = call.words;
     if (subject === undefined) return call.misuse('It takes what happens, and to whom');
-    const reading = await call.desk.read();
+    const reading = await call.context.read();
     if (!reading.ok) return call.refuse(reading.problem);
-    const now = outlookOn(reading.value.cib);
+    const now = previewCluster(reading.value.cib);
     if (!now.ok) return call.refuse(now.problem);
     if (event === 'link-down') return linkDown(call, subject);
     // On a configuration without a status it happens to a cluster in which everything has been started.
-    const cib = now.value.isOnPaper ? now.value.simulation.played.cib : reading.value.cib;
-    const before = outlookOn(cib);
+    const cib = now.value.assumesNodesUp ? now.value.simulation.played.cib : reading.value.cib;
+    const before = previewCluster(cib);
     if (!before.ok) return call.refuse(before.problem);
     const then = await thenFor(call, event, subject, { cib, root: reading.value.root });
     if (typeof then === 'number') return then;
     if (!then.ok) return call.refuse(then.problem);
-    const actions = brought(before.value, then.value);
+    const actions = actionsCausedBy(before.value, then.value);
     const { facts } = then.value.simulation.decision;
     const outages = outagesOf(cib, actions).map(outageText);
     const down = then.value.simulation.after.resources
       .map(({ id }) => id)
       .filter(
         (id) =>
-          placesOf(before.value.simulation.after, id).length > 0 &&
-          placesOf(then.value.simulation.after, id).length === 0,
+          locationsOf(before.value.simulation.after, id).length > 0 &&
+          locationsOf(then.value.simulation.after, id).length === 0,
       );
     const lines = [
       actions.length === 0 ? 'Nothing would be started, stopped or moved.' : 'This would follow:',
@@ -63,13 +63,13 @@ async function thenFor(
   call: Call,
   event: string,
   subject: string,
-  { cib, root }: Pick<Reading, 'cib' | 'root'>,
-): Promise<Result<Outlook> | number> {
+  { cib, root }: Pick<CibSnapshot, 'cib' | 'root'>,
+): Promise<Result<Preview> | number> {
   switch (event) {
     case 'node-down':
-      return outlookOn(cib, { injections: [{ kind: 'node', node: subject, state: 'failed' }] });
+      return previewCluster(cib, { injections: [{ kind: 'node', node: subject, state: 'failed' }] });
     case 'ping-lost':
-      return outlookOn(withoutPing(cib, subject));
+      return previewCluster(withoutPing(cib, subject));
     case 'fail':
       return failing(cib, subject);
     case 'apply':
@@ -87,12 +87,12 @@ If ${link} is the last one, both nodes take each other for dead: see "crm what-i
 }
 
 /** `web`, `web:monitor`: where it runs, its agent says that it does not any more. */
-function failing(cib: Cib, subject: string): Result<Outlook> {
+function failing(cib: Cib, subject: string): Result<Preview> {
   const [resource = '', task = 'monitor'] = subject.split(':');
-  const now = outlookOn(cib);
+  const now = previewCluster(cib);
   if (!now.ok) return now;
   const { decision } = now.value.simulation;
-  const [place] = placesOf(decision.facts, resource);
+  const [place] = locationsOf(decision.facts, resource);
   if (place === undefined) {
     const isKnown = decision.facts.resourceById.has(resource);
     return isKnown
@@ -102,7 +102,7 @@ function failing(cib: Cib, subject: string): Result<Outlook> {
   const intervalMs = task === 'monitor' ? 10_000 : 0;
   const operation = { resource, task, intervalMs, node: place.node, rc: task === 'monitor' ? 7 : 1 };
   const injections: Injection[] = [{ kind: 'operation', operation }];
-  return outlookOn(cib, { injections });
+  return previewCluster(cib, { injections });
 }
 
 /** The attributes in which ping helpers count what a node reaches, one target less on the nodes that have them. */
@@ -130,7 +130,7 @@ function withoutPing(cib: Cib, target: string): Cib {
   return { ...cib, status: { ...cib.status, nodes } };
 }
 
-function applied(call: Call, file: string, { status }: Cib, root: RawElement): Result<Outlook> | number {
+function applied(call: Call, file: string, { status }: Cib, root: RawElement): Result<Preview> | number {
   let text: string;
   try {
     text = readText(readFileSync(file));
@@ -139,7 +139,7 @@ function applied(call: Call, file: string, { status }: Cib, root: RawElement): R
   }
   const bench = new Workbench(root);
   const { faults } = load(bench.session, 'update', text);
-  for (const { fault, line } of faults) call.desk.around.terminal.error(faultText(fault, { file, line }));
+  for (const { fault, line } of faults) call.context.system.terminal.error(faultText(fault, { file, line }));
   const document = faults.length === 0 ? bench.document() : undefined;
-  return document === undefined ? exitCodes.error : outlookOn({ ...document.cib, status });
+  return document === undefined ? exitCodes.error : previewCluster({ ...document.cib, status });
 }

@@ -1,6 +1,6 @@
 /** `attrd_updater`: attributes that last as long as the node is in the cluster. */
 import { ask } from '../../../client/connection.ts';
-import { knownAttributes } from '../../../client/known-attributes.ts';
+import { readPublishedAttributes } from '../../../client/published-attributes.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { VerbArguments } from '../../../protocol/schemas.ts';
 import { element } from '../crm-simulate/element.ts';
@@ -54,7 +54,9 @@ async function change(call: Call, name: string): Promise<number> {
   }
   const node = given.get('node');
   const kept =
-    given.has('update-delay') && value === undefined ? knownAttributes(call.runDir, name, node)[0]?.value : value;
+    given.has('update-delay') && value === undefined
+      ? readPublishedAttributes(call.runDir, name, node)[0]?.value
+      : value;
   const wish: VerbArguments['attribute'] = {
     name,
     ...(node === undefined ? {} : { node }),
@@ -76,7 +78,7 @@ async function query(call: Call, name: string): Promise<number> {
     call.complain(`${call.name}: Could not connect to attrd: Connection refused`);
     return exitCodes.disconnected;
   }
-  const found = knownAttributes(call.runDir, name, call.given.has('all') ? 'all' : call.given.get('node'));
+  const found = readPublishedAttributes(call.runDir, name, call.given.has('all') ? 'all' : call.given.get('node'));
   if (found.length === 0) {
     call.complain(`${call.name}: Could not query value of ${name}: attribute does not exist`);
     return exitCodes['no-such-object'];

@@ -1,6 +1,6 @@
 /** The cluster as the policy reads it, for commands that tell what runs where. */
 
-import { md5 } from '../../../admin/preview/prepare.ts';
+import { md5 } from '../../../admin/preview/prepare-simulation.ts';
 import type { CibSource } from '../../../client/cib-source.ts';
 import { type Result, success } from '../../../core/base/result.ts';
 import { readFacts } from '../../../core/scheduler/facts/facts.ts';

@@ -70,7 +70,7 @@ export const crmAttribute: CrmCommand = {
     }
     const type = given.get('type');
     const name = promoted === undefined ? given.get('name') : promotionAttribute(resource!);
-    return changeOrTell(call, {
+    return runAttributeRequest(call, {
       scope: scopeOf(type, lifetime, given.has('node')),
       node: given.get('node'),
       name,
@@ -119,7 +119,7 @@ function scopeOf(type: string | undefined, lifetime: string | undefined, isOfNod
 
 const isOfNode = (scope: Scope): scope is 'nodes' | 'status' => scope === 'nodes' || scope === 'status';
 
-export async function changeOrTell(call: Call, request: AttributeRequest): Promise<number> {
+export async function runAttributeRequest(call: Call, request: AttributeRequest): Promise<number> {
   const source = await (request.scope === 'status' ? call.openRunning() : call.open());
   if (!source.ok) return call.refuse(source.problem);
   const tree = await readTree(source.value);

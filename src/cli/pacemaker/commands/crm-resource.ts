@@ -14,8 +14,8 @@ import { callAgent, forceHere, tellAgents } from './resource-agents.ts';
 import { tellConstraints } from './resource-constraints.ts';
 import { tellDigests } from './resource-digests.ts';
 import { listIds, listOperations, listResources, locate, tellConfiguration, tellWhy } from './resource-listing.ts';
-import { deleteOption, resourceElement, setOption, tellOption } from './resource-options.ts';
-import { banResource, clearResource, moveResource } from './resource-places.ts';
+import { deleteOption, printOption, resourceElement, setOption } from './resource-options.ts';
+import { banResource, clearResource, moveResource } from './resource-placement.ts';
 import { forgetFailures } from './shortcuts.ts';
 
 const grammar: Grammar = [
@@ -96,7 +96,7 @@ const tasks: Readonly<Record<string, Task>> = {
   cleanup: cleaning,
   refresh: cleaning,
   wait: { all: (call) => waitUntilDone(call) },
-  'get-parameter': { one: tellOption },
+  'get-parameter': { one: printOption },
   'set-parameter': { one: setOption },
   'delete-parameter': { one: deleteOption },
   'get-property': { one: tellProperty },

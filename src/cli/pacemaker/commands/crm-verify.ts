@@ -1,6 +1,6 @@
 /** `crm_verify`: whether a configuration makes sense, by its exit code; `-V` says what does not. */
 import { readFileSync } from 'node:fs';
-import { md5 } from '../../../admin/preview/prepare.ts';
+import { md5 } from '../../../admin/preview/prepare-simulation.ts';
 import { ask } from '../../../client/connection.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { hasCibErrors, validateCib } from '../../../core/cib/validate.ts';

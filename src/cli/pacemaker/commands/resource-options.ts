@@ -14,7 +14,7 @@ export function resourceElement({ tree }: ClusterView, id: string): Branch | und
 const setNameOf = ({ given }: Call): string =>
   given.has('meta') ? 'meta_attributes' : given.has('utilization') ? 'utilization' : 'instance_attributes';
 
-export function tellOption(call: Call, cluster: ClusterView, id: string, name: string): number {
+export function printOption(call: Call, cluster: ClusterView, id: string, name: string): number {
   const value = call.given.has('meta')
     ? cluster.facts.resourceById.get(id)?.options.meta.get(name)
     : (

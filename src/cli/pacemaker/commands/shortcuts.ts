@@ -6,7 +6,7 @@ import { element } from '../crm-simulate/element.ts';
 import { readTree } from './cib-tree.ts';
 import type { Call, CrmCommand } from './command.ts';
 import { millisecondsIn } from './command.ts';
-import { changeOrTell, placeOf, promotionAttribute } from './crm-attribute.ts';
+import { placeOf, promotionAttribute, runAttributeRequest } from './crm-attribute.ts';
 import { localNode } from './local-node.ts';
 import type { Grammar } from './options.ts';
 
@@ -38,12 +38,18 @@ export const crmStandby: CrmCommand = {
     const [value, isDeleted] = [given.get('update'), given.has('delete')];
     if (value !== undefined || isDeleted || given.has('lifetime')) {
       const scope = given.get('lifetime') === 'reboot' ? 'status' : 'nodes';
-      return changeOrTell(call, { ...request, scope, value, isDeleted, ...(isDeleted ? {} : { fallback: 'off' }) });
+      return runAttributeRequest(call, {
+        ...request,
+        scope,
+        value,
+        isDeleted,
+        ...(isDeleted ? {} : { fallback: 'off' }),
+      });
     }
     // What ends with the next start goes before what stays.
     const isSet = await hasAttribute(call, request.node, 'standby', 'nodes');
     const isPassing = await hasAttribute(call, request.node, 'standby', 'status');
-    return changeOrTell(call, { ...request, scope: isPassing || !isSet ? 'status' : 'nodes', fallback: 'off' });
+    return runAttributeRequest(call, { ...request, scope: isPassing || !isSet ? 'status' : 'nodes', fallback: 'off' });
   },
 };
 
@@ -173,7 +179,7 @@ export const crmMaster: CrmCommand = {
       call.complain('error: No resource specified');
       return Promise.resolve(exitCodes.error);
     }
-    return changeOrTell(call, {
+    return runAttributeRequest(call, {
       scope: given.get('lifetime') === 'reboot' ? 'status' : 'nodes',
       node: given.get('node'),
       name: promotionAttribute(resource),

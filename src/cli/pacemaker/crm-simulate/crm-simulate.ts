@@ -1,7 +1,11 @@
 /** `crm_simulate` under its own name: Pacemaker's options, words, layouts and exit codes, Pairbeat's decision. */
 import { writeFile } from 'node:fs/promises';
-import { type Circle, circlesIn } from '../../../admin/preview/cycles.ts';
-import { type PreparedSimulation, prepare, type SimulationRequest } from '../../../admin/preview/prepare.ts';
+import { type OrderCycle, orderCyclesIn } from '../../../admin/preview/cycles.ts';
+import {
+  type PreparedSimulation,
+  prepareSimulation,
+  type SimulationRequest,
+} from '../../../admin/preview/prepare-simulation.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
@@ -44,7 +48,7 @@ async function simulated(
     return failure('usage', { reason: '-X needs an input file (-x FILE).' });
   const request = requestOf(options, input.kind === 'live' ? 'the cluster' : input.file);
   if (!request.ok) return request;
-  return prepare(input.kind === 'live' ? { ...request.value, cluster: environment } : request.value);
+  return prepareSimulation(input.kind === 'live' ? { ...request.value, cluster: environment } : request.value);
 }
 
 function requestOf(options: CrmSimulateOptions, file: string): Result<SimulationRequest> {
@@ -72,7 +76,7 @@ async function answer(
   argv: readonly string[],
   terminal: Terminal,
 ): Promise<number> {
-  const cycles = circlesIn(prepared.simulation.decision);
+  const cycles = orderCyclesIn(prepared.simulation.decision);
   const isInvalid = options.task === 'simulate' && cycles.length > 0;
   const code = isInvalid ? exitCodes.error : exitCodes.ok;
   const errors = isInvalid ? ['Transition failed: terminated', 'An invalid transition was produced'] : [];
@@ -140,7 +144,7 @@ function scoresOf({ show }: CrmSimulateOptions, { simulation: { decision } }: Pr
   ];
 }
 
-function cycleText({ actions, dropConstraint }: Circle): string {
+function cycleText({ actions, dropConstraint }: OrderCycle): string {
   const advice =
     dropConstraint === undefined
       ? '; none of them is done'

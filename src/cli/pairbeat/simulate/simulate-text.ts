@@ -1,6 +1,6 @@
 /** `pairbeat simulate` for a reader: what is, what would be done and why, what would be then. */
 
-import type { Circle } from '../../../admin/preview/cycles.ts';
+import type { OrderCycle } from '../../../admin/preview/cycles.ts';
 import { printScore } from '../../../core/cib/values.ts';
 import type { ActionEntry, Answer, TransitionEntry } from '../../../core/scheduler/answer.ts';
 import type { Explanation } from '../../../core/scheduler/explain/explain.ts';
@@ -13,7 +13,7 @@ import { contributionsOf } from './contributions.ts';
 
 export interface SimulationView {
   readonly answer: Answer;
-  readonly cycles: readonly Circle[];
+  readonly cycles: readonly OrderCycle[];
   readonly warnings: readonly Warning[];
   readonly steps: boolean;
 }
@@ -104,7 +104,7 @@ function stepText(entry: Exclude<TransitionEntry, { pseudo: string }>): string {
   return `${what.trim()} on ${entry.node ?? '?'}${interval}`;
 }
 
-function cycleText(terminal: Terminal, { actions, dropConstraint }: Circle): string {
+function cycleText(terminal: Terminal, { actions, dropConstraint }: OrderCycle): string {
   const text = `These are ordered in a circle: ${actions.join(', ')}.`;
   const advice =
     dropConstraint === undefined

@@ -38,7 +38,7 @@ afterEach(() => room.leave());
 async function crm(line: string): Promise<Said> {
   const said = { out: '', error: '' };
   const interrupt = new AbortController();
-  const around = room.around(
+  const system = room.around(
     (text) => {
       said.out += text;
     },
@@ -57,8 +57,8 @@ async function crm(line: string): Promise<Said> {
     return success({ ...reading.value, text });
   };
   const code = await runCrm(line.split(' '), {
-    ...around,
-    terminal: { ...around.terminal, interrupted: interrupt.signal },
+    ...system,
+    terminal: { ...system.terminal, interrupted: interrupt.signal },
     openCib: async () => success({ ...file, isLive: true, read }),
   });
   return { code, ...said };

@@ -17,7 +17,7 @@ afterEach(() => room.leave());
 async function crm(argv: readonly string[], input = ''): Promise<Said> {
   const said = { out: '', error: '' };
   const file = cibFile(room.cib);
-  const around = room.around(
+  const system = room.around(
     (text) => {
       said.out += text;
     },
@@ -44,7 +44,7 @@ async function crm(argv: readonly string[], input = ''): Promise<Said> {
         return success({ version: '0.2.0' });
       },
     });
-  return { code: await runCrm(argv, { ...around, openCib }), ...said };
+  return { code: await runCrm(argv, { ...system, openCib }), ...said };
 }
 
 it('leaves the deadline to the cluster, and confirms there', async () => {

@@ -22,7 +22,7 @@ afterEach(() => room.leave());
 async function crm(argv: readonly string[], about: Partial<CibCommitted>): Promise<Said> {
   const said = { out: '', error: '' };
   const file = cibFile(room.cib);
-  const around = room.around(
+  const system = room.around(
     (text) => {
       said.out += text;
     },
@@ -57,7 +57,7 @@ async function crm(argv: readonly string[], about: Partial<CibCommitted>): Promi
         return done.ok ? success({ ...done.value, ...about }) : done;
       },
     });
-  return { code: await runCrm(argv, { ...around, openCib }), ...said };
+  return { code: await runCrm(argv, { ...system, openCib }), ...said };
 }
 
 const notice = 'Only this node has it.';

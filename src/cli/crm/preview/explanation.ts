@@ -1,12 +1,13 @@
 /** `explain`: why a resource is where it is, or nowhere, as one would tell a colleague. */
+
+import type { Preview } from '../../../admin/preview/preview.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { infinity, printScore } from '../../../core/cib/values.ts';
 import { type Explanation, explain } from '../../../core/scheduler/explain/explain.ts';
 import { causeOf } from '../../../core/scheduler/explain/phrases.ts';
 import type { Decision, Reason, Wish } from '../../../core/scheduler/model.ts';
-import type { Outlook } from './outlook.ts';
 
-export interface Why {
+export interface PlacementExplanation {
   readonly resource: string;
   readonly sentence: string;
   readonly advice?: string;
@@ -14,7 +15,11 @@ export interface Why {
   readonly nodes: readonly { readonly node: string; readonly text: string }[];
 }
 
-export function whyOf({ simulation, isOnPaper }: Outlook, name: string, only?: string): Why | undefined {
+export function explainPlacement(
+  { simulation, assumesNodesUp }: Preview,
+  name: string,
+  only?: string,
+): PlacementExplanation | undefined {
   const { decision } = simulation;
   const own = explain(decision, name, only);
   if (own === undefined) return undefined;
@@ -24,33 +29,37 @@ export function whyOf({ simulation, isOnPaper }: Outlook, name: string, only?: s
   const isWhole = whole?.sentence.startsWith(`${group} `) === true;
   const found = isWhole ? whole : own;
   const said = isWhole ? `${name} goes with its group: ${whole.sentence}` : own.sentence;
-  const sentence = isOnPaper ? `With both nodes up: ${said}` : said;
+  const sentence = assumesNodesUp ? `With both nodes up: ${said}` : said;
   return {
     resource: name,
     sentence,
     ...(found.advice === undefined ? {} : { advice: found.advice }),
     // Where nothing speaks for or against a node, only who has asked for it is told.
     nodes: found.nodes.flatMap(({ node }) => {
-      const text = standingOn(decision, found, node) ?? (only === undefined ? undefined : `${node}: ${neutral}.`);
+      const text = nodeScoreText(decision, found, node) ?? (only === undefined ? undefined : `${node}: ${neutral}.`);
       return text === undefined ? [] : [{ node, text }];
     }),
   };
 }
 
-export const whyText = ({ sentence, advice, nodes }: Why): string =>
+export const explanationText = ({ sentence, advice, nodes }: PlacementExplanation): string =>
   [sentence, ...(advice === undefined ? [] : [`-> ${advice}`]), ...nodes.map(({ text }) => `  ${text}`)]
     .map((line) => `${line}\n`)
     .join('');
 
 const neutral = 'nothing speaks for or against it';
 
-function standingOn({ facts }: Decision, { resource, nodes, wishes }: Explanation, name: string): string | undefined {
+function nodeScoreText(
+  { facts }: Decision,
+  { resource, nodes, wishes }: Explanation,
+  name: string,
+): string | undefined {
   const { closed, score } = nodes.find(({ node }) => node === name) ?? {};
   const node = facts.nodes.find((each) => each.name === name);
   if (closed !== undefined) return closed.startsWith(name) ? `${closed}.` : `${name}: ${closed}.`;
   // What its own members wish of each other is no reason of its own.
   const isOwn = ({ why }: Wish): boolean => /^(colocation|group)$/.test(why.rule) && why.by === resource;
-  const here = joinedWishes(wishes.filter((wish) => wish.where === node && wish.points !== 0 && !isOwn(wish)));
+  const here = distinctEntries(wishes.filter((wish) => wish.where === node && wish.points !== 0 && !isOwn(wish)));
   const forbidding = here.filter(({ points }) => points <= -infinity);
   if (forbidding.length > 0)
     return `Not on ${name}: ${forbidding.map(({ why }) => banText(facts.cib, why)).join(', and ')}.`;
@@ -75,7 +84,7 @@ function groupOf({ configuration }: Cib, id: string): string | undefined {
 }
 
 /** The same reason may come from each member of a group. */
-function joinedWishes(wishes: readonly Wish[]): readonly Wish[] {
+function distinctEntries(wishes: readonly Wish[]): readonly Wish[] {
   const seen = new Map<string, Wish>();
   for (const wish of wishes) {
     const key = `${wish.why.rule} ${wish.why.by ?? ''}`;

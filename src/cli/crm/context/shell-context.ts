@@ -13,12 +13,12 @@ import { pause } from '../../common/pause.ts';
 import type { Remark } from '../configure/cursor.ts';
 import { inOrderOf } from '../configure/in-order-of.ts';
 import { Workbench } from '../configure/workbench.ts';
-import { leaveNames, namesOf } from './names-file.ts';
+import { namesOf, writeCompletionNames } from './completion-names.ts';
 import type { Preferences } from './preferences.ts';
-import type { Surroundings } from './surroundings.ts';
-import { UndoShelf } from './undo-shelf.ts';
+import type { SystemAccess } from './system-access.ts';
+import { UndoStack } from './undo-stack.ts';
 
-export interface Reading {
+export interface CibSnapshot {
   readonly cib: Cib;
   /** The same as it was written: attributes in their order. */
   readonly root: RawElement;
@@ -28,7 +28,7 @@ export interface Reading {
   readonly pending?: CibReading['pending'];
 }
 
-export interface Committed {
+export interface CommitOutcome {
   readonly version: string;
   readonly notice?: string;
   readonly isHeldUp?: true;
@@ -42,12 +42,12 @@ export interface CommitOptions {
   /** The cluster takes it back after so long unless somebody confirms it. */
   readonly confirmWithinMs?: number | undefined;
   /** It is taken back by the same command: no step for "undo". */
-  readonly isPassing?: boolean;
+  readonly skipUndo?: boolean;
   /** The document as it was written; otherwise it follows the one before. */
   readonly root?: RawElement;
 }
 
-export interface DeskOptions {
+export interface ShellOptions {
   /** `-c`, `CIB_file` or nothing: the cluster. */
   readonly file: string | undefined;
   readonly json: boolean;
@@ -62,31 +62,31 @@ export interface DeskOptions {
 const startingMs = 10_000;
 const pollMs = 250;
 
-export class Desk {
-  readonly around: Surroundings;
-  readonly options: DeskOptions;
+export class ShellContext {
+  readonly system: SystemAccess;
+  readonly options: ShellOptions;
   /** The name of the shadow in use. */
   shadow: string | undefined;
   /** The draft of "configure", from its first line to the next commit or refresh. */
-  work: { readonly reading: Reading; readonly bench: Workbench } | undefined;
+  editing: { readonly reading: CibSnapshot; readonly bench: Workbench } | undefined;
   /** Undefined where nobody is there who could answer. */
-  question: ((text: string) => Promise<string>) | undefined;
+  prompt: ((text: string) => Promise<string>) | undefined;
   /** Present while one statement is a whole session: the commit behind it gives the one answer that a program reads. */
-  unsaid: Remark[] | undefined;
+  deferredRemarks: Remark[] | undefined;
   /** What "cibstatus" has made up. */
-  situation: Cib | undefined;
-  readonly #undo: UndoShelf;
+  scenario: Cib | undefined;
+  readonly #undo: UndoStack;
   #source: CibSource | undefined;
   #sourceOf: string | undefined;
   #lastRead: Cib | undefined;
 
-  constructor(around: Surroundings, options: DeskOptions) {
-    this.around = around;
+  constructor(system: SystemAccess, options: ShellOptions) {
+    this.system = system;
     this.options = options;
-    this.#undo = new UndoShelf(around);
+    this.#undo = new UndoStack(system);
   }
 
-  get undo(): UndoShelf {
+  get undo(): UndoStack {
     return this.#undo;
   }
 
@@ -101,9 +101,9 @@ export class Desk {
   }
 
   async source(): Promise<Result<CibSource>> {
-    const file = this.shadow === undefined ? this.options.file : shadowPath(this.around, this.shadow);
+    const file = this.shadow === undefined ? this.options.file : shadowPath(this.system, this.shadow);
     if (this.#source !== undefined && this.#sourceOf === file) return success(this.#source);
-    const opened = await this.around.openCib(file);
+    const opened = await this.system.openCib(file);
     if (opened.ok) {
       this.#source = opened.value;
       this.#sourceOf = file;
@@ -111,11 +111,11 @@ export class Desk {
     return opened;
   }
 
-  async read(): Promise<Result<Reading>> {
+  async read(): Promise<Result<CibSnapshot>> {
     const reading = await this.#readText();
     const read = reading.ok ? this.parse(reading.value.text, reading.value.base) : reading;
     if (!reading.ok || !read.ok) return read;
-    leaveNames(this.around, read.value.cib);
+    writeCompletionNames(this.system, read.value.cib);
     this.#lastRead = read.value.cib;
     const { pending } = reading.value;
     return pending === undefined ? read : success({ ...read.value, pending });
@@ -127,7 +127,7 @@ export class Desk {
     for (;;) {
       const source = await this.source();
       const reading = source.ok ? await source.value.read() : source;
-      const { interrupted } = this.around.terminal;
+      const { interrupted } = this.system.terminal;
       const isStarting = !reading.ok && reading.problem.code === 'configuration-locked';
       if (!isStarting || interrupted.aborted || Date.now() >= endMs) return reading;
       this.#source = undefined;
@@ -135,28 +135,28 @@ export class Desk {
     }
   }
 
-  parse(text: string, base = ''): Result<Reading> {
+  parse(text: string, base = ''): Result<CibSnapshot> {
     const parsed = parseCib(text);
     return parsed.ok ? success({ cib: parsed.value.cib, root: parsed.value.positions.root, text, base }) : parsed;
   }
 
   async workbench(): Promise<Result<Workbench>> {
     // Somebody at the prompt may have opened it long ago: until he changes something it is as things are now.
-    const isIdle = this.question !== undefined && this.work?.bench.session.isChanged === false;
-    if (this.work !== undefined && !isIdle) return success(this.work.bench);
+    const isIdle = this.prompt !== undefined && this.editing?.bench.session.isChanged === false;
+    if (this.editing !== undefined && !isIdle) return success(this.editing.bench);
     const reading = await this.read();
     if (!reading.ok) return reading;
-    this.work = { reading: reading.value, bench: new Workbench(reading.value.root) };
-    return success(this.work.bench);
+    this.editing = { reading: reading.value, bench: new Workbench(reading.value.root) };
+    return success(this.editing.bench);
   }
 
   /** All of it or nothing. With `--dry-run` nothing, and the same answer. */
   async commit(
-    before: Reading,
+    before: CibSnapshot,
     after: Cib,
     tool: string,
-    { token, root, isPassing = false, confirmWithinMs }: CommitOptions = {},
-  ): Promise<Result<Committed>> {
+    { token, root, skipUndo: isPassing = false, confirmWithinMs }: CommitOptions = {},
+  ): Promise<Result<CommitOutcome>> {
     const source = await this.source();
     if (!source.ok) return source;
     const difference = differenceLines(configurationDifferences(before.cib, after), 40);
@@ -168,7 +168,7 @@ export class Desk {
     const done = await source.value.commit(text, before.base, tool, wish);
     if (!done.ok) return done;
     if (!isPassing)
-      this.#undo.keep(source.value.name, {
+      this.#undo.push(source.value.name, {
         before: before.text,
         after: text,
         tool,
@@ -178,7 +178,7 @@ export class Desk {
   }
 }
 
-export const shadowPath = ({ directories, terminal }: Surroundings, name: string): string =>
+export const shadowPath = ({ directories, terminal }: SystemAccess, name: string): string =>
   `${terminal.environment['CIB_shadow_dir'] || `${directories.stateDir}/crm/shadow`}/${name}.xml`;
 
 /** Problem code `crm-no-such-object`. */

@@ -1,12 +1,12 @@
 /** What a tool hears of a commit that is on one node only. */
 import { PassThrough } from 'node:stream';
 import { expect, it } from 'vitest';
-import { cibOver } from '../../src/client/cib-question.ts';
+import { plannerCibSource } from '../../src/client/cib-request.ts';
 import { success } from '../../src/core/base/result.ts';
 
 async function heldUp(why: string): Promise<boolean | undefined> {
   const notice = { code: 'configuration-committed-here', fields: { why } };
-  const source = cibOver('the cluster', true, async () => {
+  const source = plannerCibSource('the cluster', true, async () => {
     const input = new PassThrough();
     const output = new PassThrough();
     output.once('data', () => input.write(`${JSON.stringify({ ok: true, value: { version: '0.2.0', notice } })}\n`));

@@ -2,7 +2,7 @@
 import type { Cib } from '../../../core/cib/model.ts';
 
 /** `ids`: the resources that a command has just made unmanaged. `command`: how to do the same for a whole group. */
-export function partlyUnmanaged(
+export function partlyUnmanagedWarnings(
   { configuration }: Cib,
   ids: readonly string[],
   command: (group: string) => string,

@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Cib, ResourceDefinition } from '../../../core/cib/model.ts';
-import type { Surroundings } from './surroundings.ts';
+import type { SystemAccess } from './system-access.ts';
 
 export const kindsOfNames = ['resource', 'primitive', 'group', 'node', 'id'] as const;
 
@@ -12,14 +12,14 @@ export const namesFile = `\${XDG_STATE_HOME:-$HOME/.local/state}/pairbeat/crm-na
 /** A shell expands what it completes: nothing but plain names gets there. */
 const plainName = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,199}$/;
 
-export function leaveNames({ terminal: { environment } }: Surroundings, { configuration }: Cib): void {
+export function writeCompletionNames({ terminal: { environment } }: SystemAccess, { configuration }: Cib): void {
   const state = environment['XDG_STATE_HOME'] || join(environment['HOME'] || '/root', '.local', 'state');
   const path = join(state, 'pairbeat', 'crm-names');
   const text = namesOf(configuration)
     .filter(([, name]) => plainName.test(name))
     .map(([kind, name]) => `${kind} ${name}\n`);
   try {
-    if (readOr(path) === text.join('')) return;
+    if (readIfPresent(path) === text.join('')) return;
     mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
     writeFileSync(path, text.join(''), { mode: 0o600 });
   } catch {
@@ -38,7 +38,7 @@ export const namesOf = ({
   ...constraints.map(({ id }) => ['id', id] as const),
 ];
 
-function readOr(path: string): string | undefined {
+function readIfPresent(path: string): string | undefined {
   try {
     return readFileSync(path, 'utf8');
   } catch {

@@ -1,6 +1,6 @@
 /** Asks the daemon whether it holds resources back for an absent peer. The scheduler cannot tell that from the CIB. */
 import { ask } from '../../../client/connection.ts';
-import type { Desk } from '../desk/desk.ts';
+import type { ShellContext } from '../context/shell-context.ts';
 
 export interface AbsentPeer {
   /** The text of the alarm: which resources may still run on the peer, and what to do. */
@@ -9,10 +9,10 @@ export interface AbsentPeer {
   readonly hasLeft: boolean;
 }
 
-export async function absentPeer(desk: Desk): Promise<AbsentPeer | undefined> {
-  const source = await desk.source();
+export async function absentPeer(context: ShellContext): Promise<AbsentPeer | undefined> {
+  const source = await context.source();
   if (!source.ok || !source.value.isLive) return undefined;
-  const status = await ask(desk.around.directories.runDir, 'status', {});
+  const status = await ask(context.system.directories.runDir, 'status', {});
   if (!status.ok) return undefined;
   const { alarms, condition } = status.value;
   const alarm = alarms.find(({ code }) => code === 'may-run-on-absent-peer');

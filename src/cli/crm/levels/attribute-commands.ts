@@ -2,9 +2,9 @@
 import { type Result, success } from '../../../core/base/result.ts';
 import { findById, type SetField, setAttribute } from '../../../core/cib/edit.ts';
 import type { Cib, NvSet } from '../../../core/cib/model.ts';
-import type { Call, Command } from '../desk/command.ts';
-import { noSuchObject } from '../desk/desk.ts';
-import { change } from './change.ts';
+import type { Call, Command } from '../context/command.ts';
+import { noSuchObject } from '../context/shell-context.ts';
+import { commitChange } from './commit-change.ts';
 
 export function attributeCommand(keyword: string, field: SetField, summary: string): Command {
   return valueCommand(keyword, field, summary, 'NODE', (cib, name) => {
@@ -31,10 +31,13 @@ export function valueCommand(
         return call.misuse('It takes whose value is meant, then set, delete or show, and a name');
       if (verb === 'show') return show(call, { field, owned, name, idOf });
       if (verb === 'set' && value === undefined) return call.misuse('A value is missing');
-      return change(call, (cib) => {
+      return commitChange(call, (cib) => {
         const id = idOf(cib, owned);
         if (!id.ok) return id;
-        return success({ cib: setAttribute(cib, id.value, field, name, verb === 'set' ? value : undefined), said: '' });
+        return success({
+          cib: setAttribute(cib, id.value, field, name, verb === 'set' ? value : undefined),
+          message: '',
+        });
       });
     },
   };
@@ -49,7 +52,7 @@ interface Question {
 
 /** The value alone: scripts read it. */
 async function show(call: Call, { field, owned, name, idOf }: Question): Promise<number> {
-  const reading = await call.desk.read();
+  const reading = await call.context.read();
   if (!reading.ok) return call.refuse(reading.problem);
   const id = idOf(reading.value.cib, owned);
   if (!id.ok) return call.refuse(id.problem);

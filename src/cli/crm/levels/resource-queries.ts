@@ -1,4 +1,7 @@
 /** Questions about resources. The words of "locate" are those that scripts look for. */
+
+import { type Preview, previewCluster } from '../../../admin/preview/preview.ts';
+import { locationsOf } from '../../../admin/resource-locations.ts';
 import { findById } from '../../../core/cib/edit.ts';
 import type { Constraint } from '../../../core/cib/model.ts';
 import { printScore } from '../../../core/cib/values.ts';
@@ -6,25 +9,23 @@ import type { Facts, Resource } from '../../../core/scheduler/model.ts';
 import { Outline } from '../../pacemaker/crm-simulate/outline.ts';
 import { writeResources } from '../../pacemaker/crm-simulate/status-text.ts';
 import { statusView } from '../../pacemaker/crm-simulate/status-view.ts';
-import type { Call } from '../desk/command.ts';
-import { type Outlook, outlookOn } from '../outlook/outlook.ts';
-import { placesOf } from '../outlook/places.ts';
+import type { Call } from '../context/command.ts';
 
-async function outlookFor(call: Call, ids: readonly string[]): Promise<Outlook | number> {
-  const reading = await call.desk.read();
+async function outlookFor(call: Call, ids: readonly string[]): Promise<Preview | number> {
+  const reading = await call.context.read();
   if (!reading.ok) return call.refuse(reading.problem);
   const missing = ids.find((id) => findById(reading.value.cib, id) === undefined);
   if (missing !== undefined)
     return call.refuse({ code: 'crm-no-such-object', fields: { id: missing, kind: 'resource' } });
-  const outlook = outlookOn(reading.value.cib);
-  return outlook.ok ? outlook.value : call.refuse(outlook.problem);
+  const preview = previewCluster(reading.value.cib);
+  return preview.ok ? preview.value : call.refuse(preview.problem);
 }
 
 export async function list(call: Call): Promise<number> {
   if (call.words.length > 0) return locate(call);
-  const outlook = await outlookFor(call, []);
-  if (typeof outlook === 'number') return outlook;
-  const { facts } = outlook.simulation.decision;
+  const preview = await outlookFor(call, []);
+  if (typeof preview === 'number') return preview;
+  const { facts } = preview.simulation.decision;
   const view = statusView(facts);
   const outline = new Outline();
   outline.list('Full List of Resources', () => writeResources(outline, view));
@@ -32,11 +33,11 @@ export async function list(call: Call): Promise<number> {
 }
 
 export async function locate(call: Call): Promise<number> {
-  const outlook = await outlookFor(call, call.words);
-  if (typeof outlook === 'number') return outlook;
-  const { facts } = outlook.simulation.decision;
+  const preview = await outlookFor(call, call.words);
+  if (typeof preview === 'number') return preview;
+  const { facts } = preview.simulation.decision;
   const ids = call.words.length > 0 ? call.words : facts.resources.map(({ id }) => id);
-  const found = ids.map((resource) => ({ resource, nodes: placesOf(facts, resource) }));
+  const found = ids.map((resource) => ({ resource, nodes: locationsOf(facts, resource) }));
   const lines = found.flatMap(({ resource, nodes }) =>
     nodes.length === 0
       ? [`resource ${resource} is NOT running`]
@@ -48,9 +49,9 @@ export async function locate(call: Call): Promise<number> {
 }
 
 export async function scores(call: Call): Promise<number> {
-  const outlook = await outlookFor(call, call.words);
-  if (typeof outlook === 'number') return outlook;
-  const { facts, placement } = outlook.simulation.decision;
+  const preview = await outlookFor(call, call.words);
+  if (typeof preview === 'number') return preview;
+  const { facts, placement } = preview.simulation.decision;
   const wanted =
     call.words.length === 0 ? facts.resources : call.words.flatMap((id) => facts.resourceById.get(id) ?? []);
   const rows = wanted.flatMap((resource: Resource) =>
@@ -65,9 +66,9 @@ export async function scores(call: Call): Promise<number> {
 
 export async function operations(call: Call): Promise<number> {
   const [id, node] = call.words;
-  const outlook = await outlookFor(call, id === undefined ? [] : [id]);
-  if (typeof outlook === 'number') return outlook;
-  const { cib }: Facts = outlook.simulation.decision.facts;
+  const preview = await outlookFor(call, id === undefined ? [] : [id]);
+  if (typeof preview === 'number') return preview;
+  const { cib }: Facts = preview.simulation.decision.facts;
   const rows = cib.status.nodes.flatMap((state) =>
     state.history
       .filter((each) => id === undefined || each.id.replace(/:\d+$/, '') === id)
@@ -94,9 +95,9 @@ export async function operations(call: Call): Promise<number> {
 export async function constraints(call: Call): Promise<number> {
   const [id] = call.words;
   if (id === undefined) return call.misuse('A resource is missing');
-  const outlook = await outlookFor(call, [id]);
-  if (typeof outlook === 'number') return outlook;
-  const about = outlook.simulation.decision.facts.cib.configuration.constraints.filter((each) =>
+  const preview = await outlookFor(call, [id]);
+  if (typeof preview === 'number') return preview;
+  const about = preview.simulation.decision.facts.cib.configuration.constraints.filter((each) =>
     names(each).includes(id),
   );
   const lines = about.map((each) => `  ${constraintText(each)}\n`);

@@ -51,7 +51,7 @@ export interface PreparedSimulation {
 /** A CIB of a large cluster is a few megabytes; what is larger is no CIB. */
 const inputLimitBytes = 64 * 1024 * 1024;
 
-export async function prepare(request: SimulationRequest): Promise<Result<PreparedSimulation>> {
+export async function prepareSimulation(request: SimulationRequest): Promise<Result<PreparedSimulation>> {
   const text = request.cluster === undefined ? await readInput(request.file) : await readCluster(request.cluster);
   if (!text.ok) return text;
   const parsed = parseCib(text.value);
@@ -61,12 +61,12 @@ export async function prepare(request: SimulationRequest): Promise<Result<Prepar
   const environment = { nowS: nowS.value, md5 };
   const injections = injectionsOf(request);
   if (!injections.ok) return injections;
-  const failures = each(request.failures, parseOperationSpec);
+  const failures = parseAll(request.failures, parseOperationSpec);
   if (!failures.ok) return failures;
   const original = parsed.value.cib;
   const changed = inject(request.change?.(original) ?? original, injections.value, nowS.value);
   if (!changed.ok) return changed;
-  const simulation = simulated(changed.value, environment, failures.value);
+  const simulation = simulateWithinStack(changed.value, environment, failures.value);
   if (!simulation.ok) return simulation;
   const findings = request.validated === true ? validateCib(original, parsed.value.positions) : [];
   return success({
@@ -80,7 +80,11 @@ export async function prepare(request: SimulationRequest): Promise<Result<Prepar
 }
 
 /** Chains of colocations are followed step into step, so that one of thousands reaches the end of the stack. */
-function simulated(cib: Cib, environment: Environment, failures: readonly OperationSpec[]): Result<Simulation> {
+function simulateWithinStack(
+  cib: Cib,
+  environment: Environment,
+  failures: readonly OperationSpec[],
+): Result<Simulation> {
   try {
     return success(simulate(cib, environment, failures));
   } catch (error) {
@@ -145,7 +149,7 @@ function timeOf(text: string | undefined, cib: Cib): Result<number> {
 }
 
 function injectionsOf(request: SimulationRequest): Result<Injection[]> {
-  const operations = each(request.operations, parseOperationSpec);
+  const operations = parseAll(request.operations, parseOperationSpec);
   if (!operations.ok) return operations;
   return success([
     ...request.nodesUp.map((node) => ({ kind: 'node', node, state: 'up' }) as const),
@@ -157,7 +161,7 @@ function injectionsOf(request: SimulationRequest): Result<Injection[]> {
   ]);
 }
 
-function each<Value>(texts: readonly string[], parse: (text: string) => Result<Value>): Result<Value[]> {
+function parseAll<Value>(texts: readonly string[], parse: (text: string) => Result<Value>): Result<Value[]> {
   const values: Value[] = [];
   for (const text of texts) {
     const parsed = parse(text);

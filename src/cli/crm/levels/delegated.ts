@@ -1,7 +1,7 @@
 /** Commands of the shell that are another program's: one place does the work, and both names lead there. */
-import type { Command } from '../desk/command.ts';
+import type { Command } from '../context/command.ts';
 
-interface Borrowed {
+interface DelegatedCommand {
   readonly keyword: string;
   readonly aliases?: readonly string[];
   readonly usage?: string;
@@ -11,7 +11,7 @@ interface Borrowed {
   readonly argv: readonly string[];
 }
 
-export function borrowed({
+export function delegated({
   keyword,
   aliases,
   usage = '',
@@ -19,18 +19,18 @@ export function borrowed({
   example,
   program = 'pairbeat',
   argv,
-}: Borrowed): Command {
+}: DelegatedCommand): Command {
   return {
     keyword,
     ...(aliases === undefined ? {} : { aliases }),
     usage,
     summary,
     examples: [example ?? keyword],
-    run: ({ desk, words }) =>
-      desk.around.runProgram(program, [
+    run: ({ context, words }) =>
+      context.system.runProgram(program, [
         ...argv,
         ...words,
-        ...(desk.options.json && program === 'pairbeat' ? ['--json'] : []),
+        ...(context.options.json && program === 'pairbeat' ? ['--json'] : []),
       ]),
   };
 }

@@ -1,20 +1,20 @@
 /** What the cluster would do about a configuration: the policy asked on paper, in the words of a person who would carry it out. */
 
-import { md5 } from '../../../admin/preview/prepare.ts';
-import { failure, type Result, success } from '../../../core/base/result.ts';
-import type { Cib } from '../../../core/cib/model.ts';
-import type { ActionEntry } from '../../../core/scheduler/answer.ts';
-import { type Injection, inject } from '../../../core/scheduler/inject/inject.ts';
-import type { OperationSpec } from '../../../core/scheduler/inject/operation-spec.ts';
-import { type Simulation, simulate } from '../../../core/scheduler/simulate.ts';
+import { failure, type Result, success } from '../../core/base/result.ts';
+import type { Cib } from '../../core/cib/model.ts';
+import type { ActionEntry } from '../../core/scheduler/answer.ts';
+import { type Injection, inject } from '../../core/scheduler/inject/inject.ts';
+import type { OperationSpec } from '../../core/scheduler/inject/operation-spec.ts';
+import { type Simulation, simulate } from '../../core/scheduler/simulate.ts';
+import { md5 } from './prepare-simulation.ts';
 
-export interface Outlook {
+export interface Preview {
   readonly simulation: Simulation;
   /** The configuration came without a status: both nodes were taken as up, with nothing running. */
-  readonly isOnPaper: boolean;
+  readonly assumesNodesUp: boolean;
 }
 
-export interface Question {
+export interface PreviewEvents {
   readonly injections?: readonly Injection[];
   readonly failures?: readonly OperationSpec[];
 }
@@ -22,18 +22,21 @@ export interface Question {
 const nowS = (): number => Math.floor(Date.now() / 1000);
 
 /** Problem codes: those of the injections, `simulate-too-entangled`. */
-export function outlookOn(cib: Cib, { injections = [], failures = [] }: Question = {}): Result<Outlook> {
-  const isOnPaper = cib.status.nodes.length === 0;
-  const ups = isOnPaper
+export function previewCluster(cib: Cib, { injections = [], failures = [] }: PreviewEvents = {}): Result<Preview> {
+  const assumesNodesUp = cib.status.nodes.length === 0;
+  const ups = assumesNodesUp
     ? cib.configuration.nodes.map(({ uname }) => ({ kind: 'node', node: uname, state: 'up' }) as const)
     : [];
-  const quorum = isOnPaper ? [{ kind: 'quorum', have: true } as const] : [];
+  const quorum = assumesNodesUp ? [{ kind: 'quorum', have: true } as const] : [];
   const recordedS = Number(cib.attributes['execution-date'] ?? '');
   const atS = recordedS > 0 ? recordedS : nowS();
   const happened = inject(cib, [...ups, ...quorum, ...injections], atS);
   if (!happened.ok) return happened;
   try {
-    return success({ simulation: simulate(happened.value, { nowS: atS, md5 }, failures), isOnPaper });
+    return success({
+      simulation: simulate(happened.value, { nowS: atS, md5 }, failures),
+      assumesNodesUp: assumesNodesUp,
+    });
   } catch (error) {
     if (error instanceof RangeError) return failure('simulate-too-entangled', {});
     throw error;
@@ -68,7 +71,7 @@ export function actionText(entry: ActionEntry): string {
 const keyOf = (entry: ActionEntry): string => JSON.stringify({ ...entry, reason: '' });
 
 /** What a change brings about: what would have been done anyway is left out. */
-export function brought(before: Outlook, after: Outlook): readonly ActionEntry[] {
+export function actionsCausedBy(before: Preview, after: Preview): readonly ActionEntry[] {
   const known = new Set(before.simulation.answer.actions.map(keyOf));
   return after.simulation.answer.actions.filter((entry) => !known.has(keyOf(entry)));
 }

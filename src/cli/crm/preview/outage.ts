@@ -12,7 +12,7 @@ export interface Outage {
 
 const interrupting = new Set(['stop', 'move', 'restart', 'recover']);
 /** What an operation may take where nothing is said. */
-const standardMs = 20_000;
+const defaultTimeoutMs = 20_000;
 
 export function outagesOf(cib: Cib, actions: readonly ActionEntry[]): readonly Outage[] {
   return actions
@@ -20,11 +20,15 @@ export function outagesOf(cib: Cib, actions: readonly ActionEntry[]): readonly O
     .flatMap(({ action, resource = '', from }) => {
       if (action === 'stop') return [];
       const tasks = ['stop', 'start'] as const;
-      const longestMs = tasks.reduce((sum, task) => sum + limitOf(cib, resource, task), 0);
-      const took = tasks.map((task) => lastTook(cib, resource, task, from ?? undefined));
-      const known = took.every((ms) => ms !== undefined);
+      const longestMs = tasks.reduce((sum, task) => sum + operationTimeoutMs(cib, resource, task), 0);
+      const durationMs = tasks.map((task) => lastDurationMs(cib, resource, task, from ?? undefined));
+      const known = durationMs.every((ms) => ms !== undefined);
       return [
-        { resource, longestMs, ...(known ? { usualMs: took.reduce<number>((sum, ms) => sum + (ms ?? 0), 0) } : {}) },
+        {
+          resource,
+          longestMs,
+          ...(known ? { usualMs: durationMs.reduce<number>((sum, ms) => sum + (ms ?? 0), 0) } : {}),
+        },
       ];
     });
 }
@@ -43,9 +47,9 @@ function primitiveNamed({ configuration }: Cib, id: string): Primitive | undefin
   return inside.find((each) => each.id === id);
 }
 
-function limitOf(cib: Cib, id: string, task: string): number {
+function operationTimeoutMs(cib: Cib, id: string, task: string): number {
   const operation = primitiveNamed(cib, id)?.operations.find(({ name }) => name === task);
-  return timeoutOf(operation) ?? defaultTimeout(cib) ?? standardMs;
+  return timeoutOf(operation) ?? defaultTimeout(cib) ?? defaultTimeoutMs;
 }
 
 const timeoutOf = (operation: Operation | undefined): number | undefined =>
@@ -58,12 +62,12 @@ function defaultTimeout({ configuration }: Cib): number | undefined {
 }
 
 /** Any node will do where the one in question has none on record. */
-function lastTook({ status }: Cib, id: string, task: string, node: string | undefined): number | undefined {
+function lastDurationMs({ status }: Cib, id: string, task: string, node: string | undefined): number | undefined {
   const nodes = [...status.nodes].sort((one, other) => Number(other.uname === node) - Number(one.uname === node));
   for (const { history } of nodes) {
     const operations = history.filter((each) => each.id === id).flatMap((each) => each.operations);
-    const took = operations.find(({ attributes }) => attributes['operation'] === task)?.attributes['exec-time'];
-    if (took !== undefined && Number(took) > 0) return Number(took);
+    const durationMs = operations.find(({ attributes }) => attributes['operation'] === task)?.attributes['exec-time'];
+    if (durationMs !== undefined && Number(durationMs) > 0) return Number(durationMs);
   }
   return undefined;
 }

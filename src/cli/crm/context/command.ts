@@ -1,7 +1,7 @@
 /** What a level of the shell consists of, and what a command is given when it runs. */
 import type { Problem } from '../../../core/base/result.ts';
 import type { Described } from '../configure/statements.ts';
-import type { Desk } from './desk.ts';
+import type { ShellContext } from './shell-context.ts';
 
 export interface Command extends Described {
   /** @returns the exit code. */
@@ -18,7 +18,7 @@ export interface Level {
 }
 
 export interface Call {
-  readonly desk: Desk;
+  readonly context: ShellContext;
   readonly words: readonly string[];
   /** The line as it was written, for commands that quote it. */
   readonly line: string;

@@ -5,7 +5,7 @@ import type { Directories } from '../../../protocol/directories.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import type { AskAgent } from '../configure/agents.ts';
 
-export interface Surroundings {
+export interface SystemAccess {
   readonly terminal: Terminal;
   readonly input: NodeJS.ReadableStream & { readonly isTTY?: boolean };
   readonly output: NodeJS.WritableStream;
@@ -14,7 +14,7 @@ export interface Surroundings {
   readonly version: string;
   readonly directories: Directories;
   /** The name of this machine. */
-  readonly ownNode: string;
+  readonly localNode: string;
   readonly hasSystemd: boolean;
   /** Network interfaces that lead to other machines. */
   interfaces(): readonly string[];
@@ -37,5 +37,5 @@ export interface Surroundings {
     input?: string | Uint8Array,
   ): Promise<{ readonly code: number; readonly output: string }>;
   /** One that goes on when this one has ended. */
-  leaveBehind(argv: readonly string[]): void;
+  spawnDetached(argv: readonly string[]): void;
 }

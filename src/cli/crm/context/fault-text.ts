@@ -2,24 +2,24 @@
 import type { Fault } from '../configure/session.ts';
 import type { Line } from '../configure/words.ts';
 
-export interface Place {
+export interface LineSource {
   /** The file that is read. */
   readonly file?: string;
   readonly line: Line;
 }
 
 /** Wider than that, and a terminal breaks the line under which the caret stands. */
-const widest = 160;
+const maxColumns = 160;
 
-export function faultText({ message, at, length = 1, hint }: Fault, { file, line }: Place): string {
+export function faultText({ message, at, length = 1, hint }: Fault, { file, line }: LineSource): string {
   const part = at === undefined ? undefined : line.parts.findLast((each) => each.at <= at);
   const first = line.parts[0]?.line;
   const head = `ERROR: ${file === undefined || first === undefined ? '' : `${first}: `}${message}\n`;
   const lines: string[] = [];
   if (at !== undefined && part !== undefined && line.text.trim() !== '') {
     const column = Math.min(at - part.at, part.text.length);
-    const from = column > widest - 40 ? column - 40 : 0;
-    const shown = part.text.slice(from, from + widest).replaceAll('\t', ' ');
+    const from = column > maxColumns - 40 ? column - 40 : 0;
+    const shown = part.text.slice(from, from + maxColumns).replaceAll('\t', ' ');
     const marks = `^${'~'.repeat(Math.max(0, Math.min(length, shown.length - (column - from)) - 1))}`;
     const margin = file === undefined ? '' : `${part.line} | `;
     if (file !== undefined) lines.push(`${file}:${part.line}:${column + 1}`);
@@ -33,7 +33,7 @@ export function faultText({ message, at, length = 1, hint }: Fault, { file, line
 }
 
 /** The same for programs. */
-export function faultData({ message, at, length, hint }: Fault, { file, line }: Place): object {
+export function faultData({ message, at, length, hint }: Fault, { file, line }: LineSource): object {
   const part = at === undefined ? line.parts[0] : line.parts.findLast((each) => each.at <= at);
   return {
     ...(file === undefined ? {} : { file }),

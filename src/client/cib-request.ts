@@ -12,16 +12,19 @@ import {
 import type { CibCommitted, CibReading, CibSource } from './cib-source.ts';
 import { clientName } from './client-name.ts';
 
-export interface CibLine {
+export interface PlannerConnection {
   readonly input: Readable;
   readonly output: Writable;
   close(): void;
 }
 
 /** A commit is answered within 35 s: see the store's limits (docs/internals/configuration-store.md). */
-const answerMs = 60_000;
+const answerTimeoutMs = 60_000;
 
-export function askOver({ input, output, close }: CibLine, question: CibQuestion): Promise<Result<unknown>> {
+export function sendCibRequest(
+  { input, output, close }: PlannerConnection,
+  request: CibQuestion,
+): Promise<Result<unknown>> {
   return new Promise((resolve) => {
     const pieces: Buffer[] = [];
     let bytes = 0;
@@ -31,10 +34,10 @@ export function askOver({ input, output, close }: CibLine, question: CibQuestion
       resolve(result);
     };
     const timer = setTimeout(
-      () => end(failure('answer-timeout', { verb: question.ask, timeoutMs: answerMs })),
-      answerMs,
+      () => end(failure('answer-timeout', { verb: request.ask, timeoutMs: answerTimeoutMs })),
+      answerTimeoutMs,
     );
-    const lost = (): void => end(failure(question.ask === 'read' ? 'planner-gone' : 'configuration-outcome-unknown'));
+    const lost = (): void => end(failure(request.ask === 'read' ? 'planner-gone' : 'configuration-outcome-unknown'));
     input.on('error', lost).on('close', lost).on('end', lost);
     output.on('error', () => {});
     input.on('data', (chunk: Buffer) => {
@@ -45,44 +48,51 @@ export function askOver({ input, output, close }: CibLine, question: CibQuestion
       end(readCibAnswer(Buffer.concat(pieces).toString('utf8')) ?? failure('frame-malformed', { bytes }));
     });
     const client = clientName();
-    output.write(`${JSON.stringify({ ...question, ...(client === undefined ? {} : { client }) })}\n`);
+    output.write(`${JSON.stringify({ ...request, ...(client === undefined ? {} : { client }) })}\n`);
   });
 }
 
 /** @param open - a fresh line to a planner for each question. */
-export function cibOver(name: string, isLive: boolean, open: () => Promise<Result<CibLine>>): CibSource {
-  const ask = async (question: CibQuestion): Promise<Result<unknown>> => {
-    const line = await open();
-    return line.ok ? askOver(line.value, question) : line;
+export function plannerCibSource(
+  name: string,
+  isLive: boolean,
+  open: () => Promise<Result<PlannerConnection>>,
+): CibSource {
+  const send = async (request: CibQuestion): Promise<Result<unknown>> => {
+    const connection = await open();
+    return connection.ok ? sendCibRequest(connection.value, request) : connection;
   };
   return {
     name,
     isLive,
     async read() {
-      const answer = (await ask({ ask: 'read' })) as Result<CibRead>;
+      const answer = (await send({ ask: 'read' })) as Result<CibRead>;
       return answer satisfies Result<CibReading>;
     },
-    async commit(text, base, tool, wish): Promise<Result<CibCommitted>> {
-      return committed((await ask({ ask: 'commit', text, base, tool, ...wish })) as Result<CibCommit>);
+    async commit(text, base, tool, options): Promise<Result<CibCommitted>> {
+      return toCommitted((await send({ ask: 'commit', text, base, tool, ...options })) as Result<CibCommit>);
     },
     async confirm(tool) {
-      return committed((await ask({ ask: 'confirm', tool })) as Result<CibCommit>);
+      return toCommitted((await send({ ask: 'confirm', tool })) as Result<CibCommit>);
     },
   };
 }
 
-function committed(answer: Result<CibCommit>): Result<CibCommitted> {
+function toCommitted(answer: Result<CibCommit>): Result<CibCommitted> {
   if (!answer.ok) return answer;
   const { version, notice } = answer.value;
   if (notice === undefined) return { ok: true, value: { version } };
-  return { ok: true, value: { version, notice: inWords(notice), ...(isHeldUp(notice) ? { isHeldUp: true } : {}) } };
+  return {
+    ok: true,
+    value: { version, notice: noticeText(notice), ...(isWaitingForPeer(notice) ? { isHeldUp: true } : {}) },
+  };
 }
 
 /** A node that is alone goes by what it has, and a peer that cannot write a version runs by it from memory. */
-const isHeldUp = ({ code, fields }: Problem): boolean =>
+const isWaitingForPeer = ({ code, fields }: Problem): boolean =>
   code === 'configuration-committed-here' && !['alone', 'gone', 'refused'].includes(String(fields['why']));
 
-function inWords(notice: Problem): string {
+function noticeText(notice: Problem): string {
   const { what, meaning } = describe(notice);
   return [what, meaning].filter((part) => part !== '').join(' ');
 }

@@ -5,9 +5,9 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Surroundings } from './surroundings.ts';
+import type { SystemAccess } from './system-access.ts';
 
-export interface Kept {
+export interface UndoEntry {
   readonly before: string;
   readonly after: string;
   readonly tool: string;
@@ -17,27 +17,27 @@ export interface Kept {
   readonly token?: string;
 }
 
-const keptMost = 20;
+const maxEntries = 20;
 
-export class UndoShelf {
-  readonly #around: Surroundings;
+export class UndoStack {
+  readonly #system: SystemAccess;
 
-  constructor(around: Surroundings) {
-    this.#around = around;
+  constructor(system: SystemAccess) {
+    this.#system = system;
   }
 
   /** Losing it costs an undo, not the commit: a home that cannot be written is no reason to fail. */
-  keep(source: string, kept: Omit<Kept, 'at'>): void {
+  push(source: string, entry: Omit<UndoEntry, 'at'>): void {
     const folder = this.#folderOf(source);
     try {
       mkdirSync(folder, { recursive: true, mode: 0o700 });
       const names = this.#names(source);
       const next = String(Number(names.at(-1)?.slice(0, -'.json'.length) ?? 0) + 1).padStart(8, '0');
-      this.#around.replaceFile(
+      this.#system.replaceFile(
         join(folder, `${next}.json`),
-        JSON.stringify({ ...kept, at: new Date().toISOString().replace(/\.\d+Z$/, 'Z') }),
+        JSON.stringify({ ...entry, at: new Date().toISOString().replace(/\.\d+Z$/, 'Z') }),
       );
-      for (const old of names.slice(0, Math.max(0, names.length + 1 - keptMost)))
+      for (const old of names.slice(0, Math.max(0, names.length + 1 - maxEntries)))
         rmSync(join(folder, old), { force: true });
     } catch {
       // Said when somebody wants to undo.
@@ -45,10 +45,10 @@ export class UndoShelf {
   }
 
   /** The newest last. */
-  list(source: string): readonly Kept[] {
+  list(source: string): readonly UndoEntry[] {
     return this.#names(source).flatMap((name) => {
       try {
-        return [JSON.parse(readFileSync(join(this.#folderOf(source), name), 'utf8')) as Kept];
+        return [JSON.parse(readFileSync(join(this.#folderOf(source), name), 'utf8')) as UndoEntry];
       } catch {
         return [];
       }
@@ -82,12 +82,12 @@ export class UndoShelf {
 
   #folderOf(source: string): string {
     // "The cluster" is another one where its daemon has another directory.
-    const name = `${this.#around.directories.runDir} ${source}`;
+    const name = `${this.#system.directories.runDir} ${source}`;
     return join(this.#root(), createHash('sha256').update(name).digest('hex').slice(0, 16));
   }
 
   #root(): string {
-    const { environment } = this.#around.terminal;
+    const { environment } = this.#system.terminal;
     const state = environment['XDG_STATE_HOME'] || join(environment['HOME'] || '/root', '.local', 'state');
     return join(state, 'pairbeat', 'undo');
   }

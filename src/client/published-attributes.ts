@@ -2,13 +2,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-export interface KnownAttribute {
+export interface PublishedAttribute {
   readonly node: string;
   readonly value: string;
 }
 
 /** @param of - a node, `all`, or by default this one. */
-export function knownAttributes(runDir: string, name: string, of?: string): readonly KnownAttribute[] {
+export function readPublishedAttributes(runDir: string, name: string, of?: string): readonly PublishedAttribute[] {
   const known = join(runDir, 'known');
   const read = (...path: string[]): string | undefined => {
     try {

@@ -1,0 +1,51 @@
+/** How the shell says what is wrong, and what is to be said besides: for a person on standard error, for a program as JSON. */
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { paint, type Tone, wrap } from '../../common/text.ts';
+import type { Remark } from '../configure/cursor.ts';
+import type { Fault } from '../configure/session.ts';
+import { joinedLines } from '../configure/words.ts';
+import { faultData, faultText, type LineSource } from './fault-text.ts';
+import type { ShellContext } from './shell-context.ts';
+
+export const sourceOfLine = (line: string): LineSource => ({ line: joinedLines(line)[0] ?? { text: line, parts: [] } });
+
+export function reportFault(context: ShellContext, fault: Fault, source: LineSource): number {
+  if (context.options.json) context.system.terminal.out(`${JSON.stringify(envelopeOf(fault, source))}\n`);
+  else printError(context, faultText(fault, source));
+  return exitCodes.error;
+}
+
+export function printRemarks(context: ShellContext, remarks: readonly Remark[], errors: readonly string[]): void {
+  for (const { level, text } of remarks) printError(context, `${level}: ${text}\n`);
+  for (const error of errors) printError(context, `ERROR: ${error}\n`);
+}
+
+const tones: Readonly<Record<string, Tone>> = { ERROR: 'bad', WARNING: 'doubtful' };
+
+/** Text that begins with `ERROR:` or `WARNING:`, which stands out at a terminal. */
+export function printError({ system: { terminal }, options }: ShellContext, text: string): void {
+  const [word = ''] = /^[A-Z]+(?=:)/.exec(text) ?? [];
+  const isPlain = options.preferences.output === 'plain';
+  terminal.error(isPlain ? text : paint(terminal, tones[word], word) + text.slice(word.length));
+}
+
+/** A commit that holds, and what is to be known of it. */
+export function printWarning(context: ShellContext, notice: string | undefined): void {
+  if (notice === undefined || context.options.json) return;
+  printError(context, wrap(`WARNING: ${notice}`, context.system.terminal.columns, '  ', ''));
+}
+
+/** What is longer than the terminal goes through the pager that somebody has chosen. */
+export async function printPaged({ system, options, prompt: question }: ShellContext, text: string): Promise<void> {
+  const [program, ...argv] = options.preferences.pager.split(/\s+/).filter((word) => word !== '');
+  const { rows = Number.POSITIVE_INFINITY } = system.output as { readonly rows?: number };
+  if (question === undefined || program === undefined || text.split('\n').length <= rows) system.terminal.out(text);
+  else await system.runProgram(program, argv, text);
+}
+
+const envelopeOf = (fault: Fault, source: LineSource): object => ({
+  apiVersion: '1',
+  request: 'crm configure',
+  error: faultData(fault, source),
+  status: { code: exitCodes.error, message: fault.message },
+});
