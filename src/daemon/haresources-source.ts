@@ -16,14 +16,14 @@ import { parseHaCf, parsePairbeatConf } from '../core/config/parse-ha-cf.ts';
 import { parseHaresources } from '../core/config/parse-haresources.ts';
 import { findingSentence } from '../core/config/render-finding.ts';
 import type { HaresourcesCluster } from '../core/migration/import-cib.ts';
-import type { ScriptPlaces } from '../core/migration/resource.ts';
+import type { InstalledScripts } from '../core/migration/resource.ts';
 import { installedHere } from '../io/agent-host/installed.ts';
 import { readOcfParameters } from '../io/agent-host/ocf-parameters.ts';
 import { readFenceFile } from './fence-file.ts';
 
 export interface HaresourcesSource {
   readonly cluster: HaresourcesCluster;
-  readonly places: ScriptPlaces;
+  readonly places: InstalledScripts;
 }
 
 /** Problem codes: import-file-missing, import-nodes, import-haresources-invalid. */
@@ -75,7 +75,7 @@ const errorsIn = ({ findings }: Reporter): string =>
     .map((finding) => findingSentence(finding))
     .join(' ');
 
-function placesOf(haDir: string): ScriptPlaces {
+function placesOf(haDir: string): InstalledScripts {
   return {
     ...installedHere('/usr/lib/ocf'),
     resourceScript(name) {

@@ -3,9 +3,9 @@
  * the other. What is so already costs none, and what cannot be committed now is tried again.
  */
 import type { Problem, Result } from '../core/base/result.ts';
-import { asBranch, type Branch } from '../core/cib/branch.ts';
 import type { Cib } from '../core/cib/model.ts';
-import { nodeIdOf, type Place, pairsIn, setPair } from '../core/cib/pairs.ts';
+import { type MutableElement, toMutableTree } from '../core/cib/mutable-tree.ts';
+import { nodeIdOf, type PairLocation, pairsIn, setPair } from '../core/cib/nvpairs.ts';
 import { activeVersion, type Candidate, type Committed, type StoreState } from '../core/cib/store/state.ts';
 import { writeXml } from '../core/cib/xml/write.ts';
 import { cibToTree, parseCib } from '../core/cib/xml.ts';
@@ -84,7 +84,7 @@ export class AttributeClerk {
     const parsed = current === undefined ? undefined : parseCib(new TextDecoder().decode(current.document));
     if (current === undefined || parsed?.ok !== true) return false;
     const cib = withNodes(parsed.value.cib, nodes);
-    const root = asBranch(cibToTree(cib));
+    const root = toMutableTree(cibToTree(cib));
     const isChanged = owed.map((each) => change(root, cib, each)).includes(true);
     if (!isChanged) return this.#settle(owed);
     const read = readDocument(writeXml(root));
@@ -125,10 +125,10 @@ export class AttributeClerk {
 }
 
 /** Whether there was anything to change. A node that is not configured any more has no attributes. */
-function change(root: Branch, cib: Cib, { node, set, name, value }: OwedAttribute): boolean {
+function change(root: MutableElement, cib: Cib, { node, set, name, value }: OwedAttribute): boolean {
   const nodeId = node === undefined ? undefined : nodeIdOf(cib, node);
   if (node !== undefined && nodeId === undefined) return false;
-  const place: Place = nodeId === undefined ? { scope: 'crm_config', set } : { scope: 'nodes', nodeId, set };
+  const place: PairLocation = nodeId === undefined ? { scope: 'crm_config', set } : { scope: 'nodes', nodeId, set };
   const known = pairsIn(root, place).find(({ pair }) => pair.attributes['name'] === name);
   if (known?.pair.attributes['value'] === value) return false;
   setPair(root, place, name, value);

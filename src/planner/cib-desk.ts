@@ -10,7 +10,7 @@ import { createHmac, randomBytes } from 'node:crypto';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
 import { emptyCibText } from '../core/cib/empty.ts';
 import type { Cib } from '../core/cib/model.ts';
-import type { Current } from '../core/cib/store/load.ts';
+import type { LoadedVersion } from '../core/cib/store/load.ts';
 import { activeVersion, type Candidate, type Committed } from '../core/cib/store/state.ts';
 import { runningVersion } from '../core/cib/store/store.ts';
 import { versionText } from '../core/cib/store/version.ts';
@@ -77,7 +77,7 @@ export class CibDesk {
     return success({ text: printCib(reader.isRoot ? whole : asOperatorReads(whole)), ...said });
   }
 
-  get #active(): Current | undefined {
+  get #active(): LoadedVersion | undefined {
     return activeVersion(this.#parts.store.state);
   }
 
@@ -144,7 +144,7 @@ export class CibDesk {
       when: now(),
       tool: question.tool,
       adopts: store.state.condition === 'foreign',
-      ...(question.confirmWithinMs === undefined ? {} : { trialMs: question.confirmWithinMs }),
+      ...(question.confirmWithinMs === undefined ? {} : { confirmWithinMs: question.confirmWithinMs }),
     };
     const committed = await commit(candidate);
     if (!committed.ok) return committed;

@@ -6,11 +6,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
 import type { Cib } from '../core/cib/model.ts';
-import { decodeVersionFile, hasEntry } from '../core/cib/store/entry.ts';
+import { currentFile, rejectedFile } from '../core/cib/store/file-layout.ts';
 import { fileBytesMax } from '../core/cib/store/parts.ts';
-import { currentFile, rejectedFile } from '../core/cib/store/shelf.ts';
 import { activeDigest, activeVersion, type Candidate, type Committed } from '../core/cib/store/state.ts';
 import { versionText } from '../core/cib/store/version.ts';
+import { decodeVersionFile, hasEntry } from '../core/cib/store/version-file.ts';
 import { type ConfigurationStore, nodeSha256, openConfigurationStore } from '../io/files/configuration-store.ts';
 import type { PlainFiles } from '../ports/plain-files.ts';
 import type { PairWord } from '../ports/planner.ts';
@@ -177,7 +177,7 @@ export class ConfigurationKeeper {
 
   /** When nothing is being written: a process that ended before would leave a repair undone. */
   async close(): Promise<void> {
-    while (this.#store?.state.work !== undefined) await delay(pollMs);
+    while (this.#store?.state.job !== undefined) await delay(pollMs);
     clearTimeout(this.#timer);
     this.#trial?.close();
   }

@@ -2,7 +2,7 @@
  * Why an agent has failed, for tools on the other node. Keepalives carry exit codes alone: what an agent says is long, and may hold what
  * nobody on the network is to read. So it is asked for when somebody reads the status, over the encrypted way between the planners.
  */
-import { tidyText } from '../core/cib/store/entry.ts';
+import { sanitizeText } from '../core/cib/store/version-file.ts';
 import type { CrmFailure, CrmQuestion } from '../core/node/crm-plan.ts';
 import { type Message, messageOf, textOf } from '../core/transport/message.ts';
 import { decodeNetstring, encodeNetstringBody } from '../core/transport/netstring.ts';
@@ -79,7 +79,7 @@ export class FailureWords {
     const situation = await this.#parts.situation();
     const own = situation?.nodes.find(({ name }) => name === this.#parts.node)?.failures ?? [];
     const words = own.flatMap((failure) =>
-      failure.reason === undefined ? [] : [[keyOf(failure), tidyText(failure.reason, reasonLength)]],
+      failure.reason === undefined ? [] : [[keyOf(failure), sanitizeText(failure.reason, reasonLength)]],
     );
     const value = JSON.stringify(words.slice(-reasonsMax));
     this.#say(messageOf(answer, { words: value }));
@@ -107,5 +107,5 @@ function reasonsIn(text: string): (readonly [string, string])[] {
   return pairs
     .filter(isPair)
     .slice(0, reasonsMax)
-    .map(([key, reason]) => [key, tidyText(reason, reasonLength)]);
+    .map(([key, reason]) => [key, sanitizeText(reason, reasonLength)]);
 }

@@ -4,10 +4,10 @@
  * before. The coordinator comes first; for the other one there is nothing left to do then.
  */
 import type { Problem, Result } from '../core/base/result.ts';
-import type { Entry, Trial } from '../core/cib/store/entry.ts';
+import { candidateFromVersion } from '../core/cib/store/history.ts';
 import { activeVersion, type Candidate, type Committed } from '../core/cib/store/state.ts';
 import { versionText } from '../core/cib/store/version.ts';
-import { again } from '../core/cib/store/versions.ts';
+import type { PendingConfirmation, VersionEntry } from '../core/cib/store/version-file.ts';
 import type { ConfigurationStore } from '../io/files/configuration-store.ts';
 
 export interface TrialClockParts {
@@ -25,7 +25,7 @@ const againMs = 5000;
 
 export class TrialClock {
   readonly #parts: TrialClockParts;
-  #trial: Trial | undefined;
+  #trial: PendingConfirmation | undefined;
   #endMs = 0;
   #timer: NodeJS.Timeout | undefined;
 
@@ -51,7 +51,7 @@ export class TrialClock {
     clearTimeout(this.#timer);
   }
 
-  get #entry(): Entry | undefined {
+  get #entry(): VersionEntry | undefined {
     return activeVersion(this.#parts.store.state)?.entry;
   }
 
@@ -68,7 +68,7 @@ export class TrialClock {
     this.#wake(againMs);
     const file = await store.read(trial.before);
     if (!file.ok) return problem(file.problem);
-    const candidate = again(file.value, store.state, { who: trial.who, when: now(), tool: takenBackBy });
+    const candidate = candidateFromVersion(file.value, store.state, { who: trial.who, when: now(), tool: takenBackBy });
     if (candidate === undefined || this.#entry?.trial === undefined) return;
     const committed = await commit({ ...candidate, endsTrial: true });
     // Somebody was quicker: the other node, or one more change, which is taken back as well.

@@ -1,10 +1,10 @@
 /** docs/reference/cluster-options.md, written from the vocabulary of the configuration. */
 
-import type { OptionWord } from '../core/cib/vocabulary/option.ts';
-import { cloneOptions, groupOptions } from '../core/cib/vocabulary/resource-options.ts';
-import { vocabulary } from '../core/cib/vocabulary.ts';
+import type { OptionDefinition } from '../core/cib/options/option.ts';
+import { cloneOptions, groupOptions } from '../core/cib/options/resource-options.ts';
+import { optionsByScope } from '../core/cib/options.ts';
 
-const typeWords: Readonly<Record<OptionWord['type'], string>> = {
+const typeWords: Readonly<Record<OptionDefinition['type'], string>> = {
   boolean: 'true or false',
   integer: 'number',
   score: 'score',
@@ -14,18 +14,18 @@ const typeWords: Readonly<Record<OptionWord['type'], string>> = {
   text: 'text',
 };
 
-const standingWords: Readonly<Record<NonNullable<OptionWord['standing']>, string>> = {
+const standingWords: Readonly<Record<NonNullable<OptionDefinition['status']>, string>> = {
   informative: 'It is informational, and setting it changes nothing.',
   deprecated: 'Deprecated in Pacemaker.',
   gone: 'Obsolete.',
 };
 
-const sections: readonly (readonly [heading: string, text: string, options: readonly OptionWord[]])[] = [
-  ['Cluster', 'Properties: `<crm_config>`, "property" in the crm shell.', vocabulary.cluster],
-  ['Resources', 'Meta attributes of every resource, and of `rsc_defaults`.', vocabulary.resource],
+const sections: readonly (readonly [heading: string, text: string, options: readonly OptionDefinition[]])[] = [
+  ['Cluster', 'Properties: `<crm_config>`, "property" in the crm shell.', optionsByScope.cluster],
+  ['Resources', 'Meta attributes of every resource, and of `rsc_defaults`.', optionsByScope.resource],
   ['Groups', 'Meta attributes that only a group knows.', groupOptions],
   ['Clones', 'Meta attributes that only a clone knows.', cloneOptions],
-  ['Operations', 'Attributes of an operation; most can also stand in `op_defaults`.', vocabulary.operation],
+  ['Operations', 'Attributes of an operation; most can also stand in `op_defaults`.', optionsByScope.operation],
 ];
 
 export function clusterOptionsReference(): string {
@@ -40,33 +40,33 @@ export function clusterOptionsReference(): string {
     '    crm configure rsc_defaults resource-stickiness=100',
     '    crm resource meta web set migration-threshold 3',
     ...sections.flatMap(([heading, text, options]) => ['', `## ${heading}`, '', text, '', ...options.flatMap(entry)]),
-    'Generated from `src/core/cib/vocabulary`.',
+    'Generated from `src/core/cib/options`.',
   ]
     .join('\n')
     .trimEnd()
     .concat('\n');
 }
 
-function entry(option: OptionWord): string[] {
+function entry(option: OptionDefinition): string[] {
   const facts = [
     ...(option.default === undefined || option.default === '' ? [] : [`Default: ${option.default}.`]),
     ...(option.newName === undefined ? [] : [`In 3.0: \`${option.newName}\`.`]),
     ...(option.oldName === undefined ? [] : [`Formerly \`${option.oldName}\`.`]),
     ...(option.since === undefined ? [] : [`Since ${option.since}.`]),
-    ...(option.standing === undefined || option.isIgnored ? [] : [standingWords[option.standing]]),
+    ...(option.status === undefined || option.isIgnored ? [] : [standingWords[option.status]]),
   ];
   return [
     `### ${option.name}: ${kindOf(option)}`,
     '',
-    option.isIgnored ? `**Has no effect in Pairbeat.** In Pacemaker: ${option.meaning}` : option.meaning,
+    option.isIgnored ? `**Has no effect in Pairbeat.** In Pacemaker: ${option.description}` : option.description,
     ...(facts.length === 0 ? [] : ['', facts.join(' ')]),
     '',
   ];
 }
 
-function kindOf(option: OptionWord): string {
+function kindOf(option: OptionDefinition): string {
   if (option.type !== 'choice') return typeWords[option.type];
   const words = (option.values ?? []).filter((word) => word !== '').join(', ');
-  const others = Object.entries(option.otherValues ?? {}).map(([other, word]) => `${other} is ${word}`);
+  const others = Object.entries(option.valueAliases ?? {}).map(([other, word]) => `${other} is ${word}`);
   return `${typeWords.choice} ${words}${others.length === 0 ? '' : ` (${others.join(', ')})`}`;
 }

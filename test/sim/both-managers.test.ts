@@ -9,7 +9,7 @@ import { groupKey } from '../../src/core/base/types.ts';
 import { setProperty } from '../../src/core/cib/edit.ts';
 import type { Cib, Primitive } from '../../src/core/cib/model.ts';
 import { importHaresources } from '../../src/core/migration/import-cib.ts';
-import type { ScriptPlaces } from '../../src/core/migration/resource.ts';
+import type { InstalledScripts } from '../../src/core/migration/resource.ts';
 import { Adviser } from '../../src/planner/answer.ts';
 import { nodeNames, type Setup } from '../../src/simulator/world/setup.ts';
 import type { World } from '../../src/simulator/world/world.ts';
@@ -31,7 +31,7 @@ const stories = [
 ];
 
 /** The agents are there. */
-const places: ScriptPlaces = {
+const places: InstalledScripts = {
   agent: () => true,
   unit: () => false,
   resourceScript: () => 'script',

@@ -4,12 +4,12 @@
  * the store (S11 to S14) looks on.
  */
 
-import { currentFrom } from '../../src/core/cib/store/commit.ts';
-import { type Digest, type Entry, nobody } from '../../src/core/cib/store/entry.ts';
+import { buildVersionFile } from '../../src/core/cib/store/commit.ts';
+import { currentFile, ringFiles } from '../../src/core/cib/store/file-layout.ts';
 import type { StoreMessage } from '../../src/core/cib/store/messages.ts';
 import { withRootVersion } from '../../src/core/cib/store/root-element.ts';
-import { currentFile, ringFiles } from '../../src/core/cib/store/shelf.ts';
 import { type Candidate, currentDigest, type StoreEffect, type StoreEvent } from '../../src/core/cib/store/state.ts';
+import { type Digest, noPrecedence, type VersionEntry } from '../../src/core/cib/store/version-file.ts';
 import type { EngineEffect, EngineEvent } from '../../src/core/engine.ts';
 import { StoreLink } from '../../src/daemon/store-link.ts';
 import { nodeSha256 } from '../../src/io/files/configuration-store.ts';
@@ -69,7 +69,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
 
   /** As an administrator does who has copied one file to both. */
   #putOnBoth(begin: CrmScene): void {
-    const entry: Omit<Entry, 'digest'> = {
+    const entry: Omit<VersionEntry, 'digest'> = {
       version: { adminEpoch: 0, epoch: 2, numUpdates: 0 },
       parent: '',
       who: 'root',
@@ -78,7 +78,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
       node: this.nodes[0].name,
       difference: [],
     };
-    const { bytes } = currentFrom(withRootVersion(this.#documentOf(begin), entry.version)!, entry, nodeSha256);
+    const { bytes } = buildVersionFile(withRootVersion(this.#documentOf(begin), entry.version)!, entry, nodeSha256);
     for (const { disk } of this.nodes) {
       for (const name of [ringFiles[0]!, currentFile]) {
         disk.platter.write(`${directory}/${name}`, bytes);
@@ -156,9 +156,9 @@ export class StoredConfigurations implements Configurations, StoreWorld {
     const busy = this.nodes.filter(
       ({ state }) =>
         state === undefined ||
-        state.work !== undefined ||
+        state.job !== undefined ||
         state.waiting.length > 0 ||
-        state.unconfirmed !== undefined ||
+        state.unacknowledged !== undefined ||
         state.proposal !== undefined,
     );
     if (busy.length > 0) return busy.map(({ name }) => `${name} has not finished with its configuration`);
@@ -241,7 +241,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
     const { state, life } = node;
     delete place.peer;
     node.seesPeer = false;
-    node.standing = nobody;
+    node.standing = noPrecedence;
     if (state === undefined) return;
     const store = {
       state,

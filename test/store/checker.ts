@@ -4,11 +4,11 @@
  */
 
 import type { Result } from '../../src/core/base/result.ts';
-import type { Entry, Standing } from '../../src/core/cib/store/entry.ts';
+import { currentFile, isLostFile } from '../../src/core/cib/store/file-layout.ts';
 import type { Loaded } from '../../src/core/cib/store/load.ts';
-import { currentFile, isLostFile } from '../../src/core/cib/store/shelf.ts';
 import type { Committed, StoreEffect } from '../../src/core/cib/store/state.ts';
 import { compareVersions, type Version, versionText } from '../../src/core/cib/store/version.ts';
+import type { PrecedenceFacts, VersionEntry } from '../../src/core/cib/store/version-file.ts';
 import { nodeSha256 } from '../../src/io/files/configuration-store.ts';
 import type { StoreNode, StoreWorld } from './node.ts';
 
@@ -29,7 +29,7 @@ interface Asked {
   readonly node: StoreNode;
   readonly token: string;
   readonly parent: string;
-  readonly standing: Standing;
+  readonly standing: PrecedenceFacts;
   /** How often the node has met its peer so far; `undefined` while it sees it. */
   readonly aloneAfter: number | undefined;
   readonly life: number;
@@ -122,7 +122,7 @@ export class StoreChecker {
     for (const node of [first, second]) {
       const { state } = node;
       if (state === undefined) return this.object('comes to rest', `${node.name} does not run`);
-      if ((state.work ?? state.unconfirmed ?? state.unwritten) !== undefined || state.waiting.length > 0)
+      if ((state.job ?? state.unacknowledged ?? state.unwritten) !== undefined || state.waiting.length > 0)
         this.object('comes to rest', `${node.name} still has work`);
       if (state.current !== undefined) this.#everythingReadable(node);
       this.#plainFile(node);
@@ -156,7 +156,7 @@ export class StoreChecker {
   }
 
   /** Made from what it was made from, and with what spoke for a node that was alone. */
-  #isAsAsked(entry: Entry, { node, parent, standing, aloneAfter: before }: Asked): void {
+  #isAsAsked(entry: VersionEntry, { node, parent, standing, aloneAfter: before }: Asked): void {
     if (entry.parent !== parent) this.object('based on the current one', `${versionText(entry.version)} is not`);
     // It may have come or gone while the disk was slow.
     const quorum = standing.quorum && node.standing.quorum;
@@ -173,7 +173,7 @@ export class StoreChecker {
   }
 
   /** S11, and what was refused does not come back. */
-  #isCurrent(node: StoreNode, { version, digest }: Entry, document: Uint8Array): void {
+  #isCurrent(node: StoreNode, { version, digest }: VersionEntry, document: Uint8Array): void {
     const text = versionText(version);
     const known = this.#digests.get(text);
     if (known !== undefined && known !== digest) this.object('S11 one digest', `${text} is two configurations`);
@@ -190,7 +190,7 @@ export class StoreChecker {
   }
 
   /** S13: what was current before lies before the new version, in its own words or in what the other node has. */
-  #follows(node: StoreNode, { parent, settled }: Entry): void {
+  #follows(node: StoreNode, { parent, settled }: VersionEntry): void {
     const before = this.#current.get(node);
     if (before === undefined || before === parent || before === settled?.winner || before === settled?.lost) return;
     if (this.#rotted.size === 0 && !knownTo(this.#world.peerOf(node).versions()).has(before))
@@ -226,7 +226,7 @@ export class StoreChecker {
   }
 
   /** S13: the right side went on, above both, and the other one can be read here. */
-  #settled(node: StoreNode, entry: Entry): void {
+  #settled(node: StoreNode, entry: VersionEntry): void {
     const { settled, version } = entry;
     if (settled === undefined) return;
     this.#world.count(`settled: ${settled.reason}`);
@@ -248,7 +248,7 @@ export class StoreChecker {
       const alone = [...side.versions().values()]
         .filter(({ entry, name }) => !isLostFile(name) && isAfter(entry.version, common))
         .flatMap((file) => (file.entry.alone === undefined ? [] : [file.entry.alone]));
-      return strength([...alone, side.state?.apart ?? { fenced: false, quorum: false, held: 0 }]);
+      return strength([...alone, side.state?.precedenceSinceSync ?? { fenced: false, quorum: false, held: 0 }]);
     };
     const [own, other] = [strengthOf(node), strengthOf(peer)];
     const first = own.findIndex((value, index) => value !== other[index]);
@@ -275,7 +275,7 @@ function aloneAfter({ seesPeer, meetings }: StoreNode): number | undefined {
   return seesPeer ? undefined : meetings;
 }
 
-type Files = ReadonlyMap<string, { readonly entry: Entry; readonly name: string }>;
+type Files = ReadonlyMap<string, { readonly entry: VersionEntry; readonly name: string }>;
 
 /** The newest version that both disks name, wherever its file is. */
 function highestCommon(mine: Files, theirs: Files): Version | undefined {
@@ -302,7 +302,7 @@ function isAfter(version: Version, common: Version | undefined): boolean {
   return common === undefined || compareVersions(version, common) > 0;
 }
 
-function strength(standings: readonly Standing[]): readonly number[] {
+function strength(standings: readonly PrecedenceFacts[]): readonly number[] {
   return [
     standings.some(({ fenced }) => fenced) ? 1 : 0,
     standings.some(({ quorum }) => quorum) ? 1 : 0,

@@ -1,13 +1,13 @@
 /** One simulated node: its disk, which stays, and the store that runs on it, which does not. */
 
 import type { Result } from '../../src/core/base/result.ts';
-import type { Standing, VersionFile } from '../../src/core/cib/store/entry.ts';
-import { decodeVersionFile, nobody } from '../../src/core/cib/store/entry.ts';
+import { allFiles, currentFile, isLostFile, isRingFile } from '../../src/core/cib/store/file-layout.ts';
 import { createLoader, type Loaded } from '../../src/core/cib/store/load.ts';
 import type { StoreMessage } from '../../src/core/cib/store/messages.ts';
-import { allFiles, currentFile, isLostFile, isRingFile } from '../../src/core/cib/store/shelf.ts';
 import type { StoreEffect, StoreEvent, StoreState } from '../../src/core/cib/store/state.ts';
 import { createStore, dueUs, stepStore } from '../../src/core/cib/store/store.ts';
+import type { PrecedenceFacts, VersionFile } from '../../src/core/cib/store/version-file.ts';
+import { decodeVersionFile, noPrecedence } from '../../src/core/cib/store/version-file.ts';
 import { nodeSha256 } from '../../src/io/files/configuration-store.ts';
 import type { FileProcedure } from '../../src/io/files/file-procedure.ts';
 import { makeSurePlain, removePlain, replacePlain } from '../../src/io/files/plain-files.ts';
@@ -52,7 +52,7 @@ export class StoreNode {
   seesPeer = false;
   /** How often it met its peer. */
   meetings = 0;
-  standing: Standing = nobody;
+  standing: PrecedenceFacts = noPrecedence;
   /** The power goes, or the process dies, when this many more steps of the disk have been taken. */
   cut: { steps: number; readonly how: Cut } | undefined;
   readonly #world: StoreWorld;
@@ -155,7 +155,7 @@ export class StoreNode {
   /** One bit of one file, as long as another copy is left of a version that is current. */
   rot(): boolean {
     const { state } = this;
-    if (state === undefined || state.work !== undefined || state.current === undefined) return false;
+    if (state === undefined || state.job !== undefined || state.current === undefined) return false;
     const name = this.draw.pick(allFiles.filter((each) => this.file(each) !== undefined));
     const digest = this.#digestIn(name);
     if (digest === undefined) return false;
@@ -178,7 +178,7 @@ export class StoreNode {
     for (const effect of effects) {
       if (this.life !== life) return;
       if (effect.type !== 'send') this.#world.trace(this, () => `  -> ${short(effect)}`);
-      if (this.state?.work?.purpose.kind === 'settle' && this.state.work.at === 0) this.#world.checker.settles(this);
+      if (this.state?.job?.purpose.kind === 'settle' && this.state.job.at === 0) this.#world.checker.settles(this);
       if (effect.type === 'replace')
         this.#run(replacePlain(directory, effect.name, effect.bytes), (result) =>
           this.handle({ type: 'written', id: effect.id, result }),

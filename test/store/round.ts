@@ -2,13 +2,14 @@
  * One simulated round: some seconds of two nodes with commits on either, while power fails, processes die, disks fill up, fail, are
  * slow and rot, and the network is cut; then everything is mended, and the nodes must come to rest, equal, with nothing lost.
  */
-import { nobody, type Standing } from '../../src/core/cib/store/entry.ts';
+
 import { activeDigest } from '../../src/core/cib/store/state.ts';
+import { noPrecedence, type PrecedenceFacts } from '../../src/core/cib/store/version-file.ts';
 import type { Draw } from '../../src/simulator/world/draw.ts';
 import type { Objection } from './checker.ts';
 import { failures } from './disk.ts';
+import { runSickDisk } from './failing-disk.ts';
 import type { StoreNode } from './node.ts';
-import { runSickDisk } from './sick-disk.ts';
 import { World } from './world.ts';
 
 export interface RoundResult {
@@ -140,7 +141,7 @@ function cutNetwork(world: World, draw: Draw): void {
   world.network.isUp = false;
   world.membershipChanged();
   const favoured = draw.pick(world.nodes);
-  const plan = (node: StoreNode, standing: Standing): void =>
+  const plan = (node: StoreNode, standing: PrecedenceFacts): void =>
     world.plan(draw.between(0, 600_000), () => {
       if (!world.network.isUp) stand(node, standing);
     });
@@ -151,11 +152,11 @@ function cutNetwork(world: World, draw: Draw): void {
 
 function heal(world: World): void {
   world.network.isUp = true;
-  for (const node of world.nodes) stand(node, nobody);
+  for (const node of world.nodes) stand(node, noPrecedence);
   world.membershipChanged();
 }
 
-function stand(node: StoreNode, standing: Standing): void {
+function stand(node: StoreNode, standing: PrecedenceFacts): void {
   node.standing = standing;
   node.handle({ type: 'standing', standing });
 }

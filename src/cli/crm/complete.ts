@@ -1,63 +1,65 @@
 /** What may come next in a line, by name: from what the readers of statements and the usage of commands expect there. */
 import type { RawElement } from '../../core/cib/model.ts';
-import { namesOf, type OptionScope, optionNamed, vocabulary } from '../../core/cib/vocabulary.ts';
-import { agentOf } from './configure/resources.ts';
-import { sessionWords } from './configure/session.ts';
-import { wordsOf } from './configure/words.ts';
-import type { Workbench } from './configure/workbench.ts';
+import { namesOf, type OptionScope, optionNamed, optionsByScope } from '../../core/cib/options.ts';
+import { parseAgentName } from './configure/resources.ts';
+import { sessionCommands } from './configure/session.ts';
+import { splitWords } from './configure/tokenize.ts';
+import type { WorkingCopy } from './configure/working-copy.ts';
 import type { Level } from './context/command.ts';
 import type { ShellContext } from './context/shell-context.ts';
 import { commandIn, configure, levelNamed, levels, root } from './levels.ts';
 
-const moving = ['help', 'ls', 'cd', 'up', 'quit'];
+const navigationCommands = ['help', 'ls', 'cd', 'up', 'quit'];
 
 /** @returns words that may stand in place of the last one, which has begun or is empty. */
 export async function completionsFor(context: ShellContext, level: Level, line: string): Promise<readonly string[]> {
-  const begun = /(\S*)$/.exec(line)?.[1] ?? '';
-  const behind = line.slice(0, line.length - begun.length);
-  const found = await wordsBehind(context, level, behind, begun);
+  const partial = /(\S*)$/.exec(line)?.[1] ?? '';
+  const preceding = line.slice(0, line.length - partial.length);
+  const found = await candidatesAfter(context, level, preceding, partial);
   const words = [...new Set(found)];
-  const exact = words.filter((word) => word.startsWith(begun));
+  const exact = words.filter((word) => word.startsWith(partial));
   // "Du" is Dummy alone, though there is a dummypy.
-  return exact.length > 0 ? exact : words.filter((word) => word.toLowerCase().startsWith(begun.toLowerCase()));
+  return exact.length > 0 ? exact : words.filter((word) => word.toLowerCase().startsWith(partial.toLowerCase()));
 }
 
-async function wordsBehind(
+async function candidatesAfter(
   context: ShellContext,
   level: Level,
-  behind: string,
-  begun: string,
+  preceding: string,
+  partial: string,
 ): Promise<readonly string[]> {
-  const words = wordsOf(behind)?.map(({ text }) => text) ?? [];
+  const words = splitWords(preceding)?.map(({ text }) => text) ?? [];
   const [first = '', ...rest] = words;
   if (first === '') return firstWords(level);
   const command = commandIn(level, first);
   const other = command === undefined ? levelNamed(first) : undefined;
-  if (other !== undefined) return wordsBehind(context, other, behind.replace(/^\s*\S+\s*/, ''), begun);
+  if (other !== undefined) return candidatesAfter(context, other, preceding.replace(/^\s*\S+\s*/, ''), partial);
   if (first === 'help') return [...firstWords(level), ...levels.map(({ name }) => name)];
   if (first === 'cd') return levels.map(({ name }) => name);
-  const bench = await context.workbench();
-  if (!bench.ok) return [];
+  const workingCopy = await context.workbench();
+  if (!workingCopy.ok) return [];
   const expected =
-    command === undefined ? bench.value.session.expectedBehind(behind) : expectedByUsage(command.usage, rest.length);
-  return expected.flatMap((each) => namesFor(context, bench.value, each, words, begun));
+    command === undefined
+      ? workingCopy.value.session.expectedAfter(preceding)
+      : expectedByUsage(command.usage, rest.length);
+  return expected.flatMap((item) => namesFor(context, workingCopy.value, item, words, partial));
 }
 
 function firstWords(level: Level): readonly string[] {
   const own = level.commands.map(({ keyword }) => keyword);
-  if (level === configure) return [...sessionWords.map(({ keyword }) => keyword), ...own, ...moving];
-  return [...own, ...(level === root ? levels.map(({ name }) => name) : []), ...moving];
+  if (level === configure) return [...sessionCommands.map(({ keyword }) => keyword), ...own, ...navigationCommands];
+  return [...own, ...(level === root ? levels.map(({ name }) => name) : []), ...navigationCommands];
 }
 
 /** `RESOURCE [NODE] on|off`: capitals are kinds of names, the rest stands as it is. Behind the last one comes more of the same. */
 export function expectedByUsage(usage: string, at: number): readonly string[] {
-  if (usage.includes(' | ')) return usage.split(' | ').flatMap((way) => expectedByUsage(way, at));
+  if (usage.includes(' | ')) return usage.split(' | ').flatMap((translated) => expectedByUsage(translated, at));
   const places = usage
     .replace(/[[\]]/g, '')
     .split(/\s+/)
     .filter((place) => place !== '' && place !== '...');
   const place = places[at] ?? (usage.includes('...') ? places.at(-1) : undefined);
-  const options = places.filter((each) => each.startsWith('--')).flatMap((each) => each.split('|'));
+  const options = places.filter((item) => item.startsWith('--')).flatMap((item) => item.split('|'));
   const words = place?.split('|').map((word) => (/^[A-Z]/.test(word) ? `<${word.toLowerCase()}>` : word)) ?? [];
   return [...words, ...options];
 }
@@ -73,14 +75,14 @@ const kinds: Readonly<Record<string, RegExp>> = {
   '<id>': /./,
 };
 
-const optionNames = (scope: OptionScope): string[] => vocabulary[scope].flatMap(namesOf).map((name) => `${name}=`);
+const optionNames = (scope: OptionScope): string[] => optionsByScope[scope].flatMap(namesOf).map((name) => `${name}=`);
 
 function namesFor(
   context: ShellContext,
-  { session }: Workbench,
+  { session }: WorkingCopy,
   expected: string,
   words: readonly string[],
-  begun: string,
+  partial: string,
 ): readonly string[] {
   const { draft } = session;
   const { agents, askAgent } = context.system;
@@ -92,18 +94,18 @@ function namesFor(
     return expected.startsWith('@') ? ids.map((id) => `@${id}`) : ids;
   }
   const factsOf = () => {
-    const { class: standard = '', provider = '', type = '' } = agentOf(words[2] ?? '');
-    return askAgent(standard, provider, type);
+    const { class: agentClass = '', provider = '', type = '' } = parseAgentName(words[2] ?? '');
+    return askAgent(agentClass, provider, type);
   };
   switch (expected) {
     case '<node>':
-      return idsOf(draft.in('nodes'));
+      return idsOf(draft.childrenOf('nodes'));
     case '<node>:':
-      return idsOf(draft.in('nodes')).map((name) => `${name}:`);
+      return idsOf(draft.childrenOf('nodes')).map((name) => `${name}:`);
     case '<fence device>':
       return idsOf(draft.objects().filter(({ attributes }) => attributes['class'] === 'stonith'));
     case '<agent>':
-      return agentNames(agents, begun);
+      return agentNames(agents, partial);
     case '<parameter>=':
       return factsOf()?.parameters?.map(({ name }) => `${name}=`) ?? [];
     case '<operation>':
@@ -111,30 +113,30 @@ function namesFor(
     case '<operation attribute>=':
       return optionNames('operation').filter((name) => name !== 'interval-origin=');
     case '<meta attribute>=':
-      return begun.includes('=') ? valuesFor('clone', begun) : optionNames('clone');
+      return partial.includes('=') ? valuesFor('clone', partial) : optionNames('clone');
     case '<property>=':
-      return begun.includes('=') ? valuesFor('cluster', begun) : optionNames('cluster');
+      return partial.includes('=') ? valuesFor('cluster', partial) : optionNames('cluster');
     case '<property>':
-      return vocabulary.cluster.flatMap(namesOf);
+      return optionsByScope.cluster.flatMap(namesOf);
     default:
       return expected.includes('<') ? [] : [expected];
   }
 }
 
 /** `no-quorum-policy=`: the values that it can have. */
-function valuesFor(scope: OptionScope, begun: string): readonly string[] {
-  const name = begun.slice(0, begun.indexOf('='));
+function valuesFor(scope: OptionScope, partial: string): readonly string[] {
+  const name = partial.slice(0, partial.indexOf('='));
   const option = optionNamed(scope, name);
   const values = option?.type === 'boolean' ? ['true', 'false'] : (option?.values ?? []);
   return values.map((value) => `${name}=${value}`);
 }
 
 /** `ocf:heartbeat` needs not be said; `systemd:` is completed with the units there are. */
-function agentNames(agents: ShellContext['system']['agents'], begun: string): readonly string[] {
-  const [standard = '', provider] = begun.split(':');
-  if (!begun.includes(':'))
+function agentNames(agents: ShellContext['system']['agents'], partial: string): readonly string[] {
+  const [agentClass = '', provider] = partial.split(':');
+  if (!partial.includes(':'))
     return [...agents.list('ocf', 'heartbeat'), 'ocf:', 'systemd:', 'lsb:', 'stonith:', 'service:'];
-  if (standard !== 'ocf') return agents.list(standard).map((name) => `${standard}:${name}`);
+  if (agentClass !== 'ocf') return agents.list(agentClass).map((name) => `${agentClass}:${name}`);
   const providers = agents.list('ocf');
   if (provider === undefined || !providers.includes(provider)) return providers.map((name) => `ocf:${name}:`);
   return agents.list('ocf', provider).map((name) => `ocf:${provider}:${name}`);

@@ -3,7 +3,7 @@
  * behind, so that a press of the tab key starts no program.
  */
 import { expectedByUsage } from './complete.ts';
-import { sessionWords } from './configure/session.ts';
+import { sessionCommands } from './configure/session.ts';
 import type { Command, Level } from './context/command.ts';
 import { kindsOfNames, namesFile } from './context/completion-names.ts';
 import { configure, levels, root } from './levels.ts';
@@ -13,8 +13,8 @@ export type ShellName = (typeof shells)[number];
 
 const options = '-c -f -F -w -n --json --help --version';
 
-const wordsIn = (level: Level): readonly string[] => [
-  ...(level === configure ? sessionWords : []).map(({ keyword }) => keyword),
+const commandsIn = (level: Level): readonly string[] => [
+  ...(level === configure ? sessionCommands : []).map(({ keyword }) => keyword),
   ...level.commands.map(({ keyword }) => keyword),
 ];
 
@@ -27,16 +27,16 @@ function choicesOf({ usage }: Pick<Command, 'usage'>): { readonly words: string;
 }
 
 /** For bash and zsh alike: from the words behind `crm` to those that are offered, in `offered`. */
-function choosing(): string {
+function candidateSelectionCode(): string {
   const branches = [root, ...levels].map((level) => {
-    const described = level === configure ? [...sessionWords, ...level.commands] : level.commands;
+    const described = level === configure ? [...sessionCommands, ...level.commands] : level.commands;
     const commands = described.map((command) => {
       const { words, kinds } = choicesOf(command);
       return `        ${command.keyword}) offered="${words}" kinds="${kinds}" ;;\n`;
     });
     return `    ${level.name === '' ? "''" : level.name})
       case $command in
-        '') offered="${[...wordsIn(level), ...(level === root ? levels.map(({ name }) => name) : [])].join(' ')}" ;;
+        '') offered="${[...commandsIn(level), ...(level === root ? levels.map(({ name }) => name) : [])].join(' ')}" ;;
 ${commands.join('')}      esac ;;
 `;
   });
@@ -63,7 +63,7 @@ const bash = (): string => `# Completion of crm: source <(crm completion bash)
 _crm() {
   local current=\${COMP_WORDS[COMP_CWORD]} level= command= offered= kinds= kind name word before=
   for word in "\${COMP_WORDS[@]:1:COMP_CWORD-1}"; do
-${choosing()}  COMPREPLY=($(compgen -W "$offered" -- "$current"))
+${candidateSelectionCode()}  COMPREPLY=($(compgen -W "$offered" -- "$current"))
 }
 complete -o default -F _crm crm
 `;
@@ -74,7 +74,7 @@ const zsh = (): string => `#compdef crm
 _crm() {
   local current=$words[CURRENT] level= command= offered= kinds= kind name word before=
   for word in "\${(@)words[2,CURRENT-1]}"; do
-${choosing()}  compadd -- \${=offered} || _files
+${candidateSelectionCode()}  compadd -- \${=offered} || _files
 }
 if [ "$funcstack[1]" = _crm ]; then _crm "$@"; else compdef _crm crm; fi
 `;
@@ -98,12 +98,12 @@ end
   const lines = [
     ...first.map(({ keyword, summary }) => `complete -c crm -f -n __crm_at -a ${keyword} -d '${plain(summary)}'`),
     ...levels.flatMap((level) =>
-      (level === configure ? [...sessionWords, ...level.commands] : level.commands).flatMap((command) => {
+      (level === configure ? [...sessionCommands, ...level.commands] : level.commands).flatMap((command) => {
         const { words, kinds } = choicesOf(command);
         const here = `complete -c crm -f -n '__crm_at ${level.name}' -a ${command.keyword} -d '${plain(command.summary)}'`;
-        const behind = `'__crm_at ${level.name} ${command.keyword}'`;
+        const preceding = `'__crm_at ${level.name} ${command.keyword}'`;
         const offered = `${words}${kinds === '' ? '' : ` (__crm_names ${kinds})`}`.trim();
-        return offered === '' ? [here] : [here, `complete -c crm -f -n ${behind} -a '${offered}'`];
+        return offered === '' ? [here] : [here, `complete -c crm -f -n ${preceding} -a '${offered}'`];
       }),
     ),
   ];

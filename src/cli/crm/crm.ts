@@ -5,11 +5,11 @@
 import { readFileSync } from 'node:fs';
 import { readText } from '../../core/config/decode-text.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
-import { joinedLines } from './configure/words.ts';
+import { logicalLines } from './configure/tokenize.ts';
 import { loadPreferences } from './context/preferences.ts';
 import { ShellContext } from './context/shell-context.ts';
 import type { SystemAccess } from './context/system-access.ts';
-import { converse } from './converse.ts';
+import { runInteractive } from './interactive.ts';
 import { configure } from './levels.ts';
 import { readOptions, usage } from './options.ts';
 import { Shell } from './shell.ts';
@@ -47,7 +47,7 @@ export async function runCrm(argv: readonly string[], system: SystemAccess): Pro
     if (!isLevel)
       return code === exitCodes.ok && context.editing?.bench.session.isChanged ? shell.run('configure commit') : code;
   }
-  if (input.isTTY === true && read.script !== '-') return converse(shell);
+  if (input.isTTY === true && read.script !== '-') return runInteractive(shell);
   // What comes is about the configuration as it is now, however long it takes.
   if (shell.level === configure) await context.workbench();
   const text = await textFrom(input);
@@ -91,8 +91,8 @@ async function runText(shell: Shell, text: string): Promise<number> {
     code = exitCodes.error;
     if (/\bcommit\b/.test(line)) refused = context.editing?.bench.session.draft.root;
   };
-  for (const { text: line } of joinedLines(text)) {
-    if (shell.isOver) break;
+  for (const { text: line } of logicalLines(text)) {
+    if (shell.hasQuit) break;
     await run(line);
   }
   const session = context.editing?.bench.session;

@@ -1,20 +1,20 @@
 /** Help, made of what commands and statements say of themselves. */
 
 import { wrap } from '../common/text.ts';
-import { sessionWords } from './configure/session.ts';
-import type { Described } from './configure/statements.ts';
+import { sessionCommands } from './configure/session.ts';
+import type { CommandHelp } from './configure/statements.ts';
 import type { Level } from './context/command.ts';
 import { configure, levelNamed, levels, root } from './levels.ts';
 
 const everywhere = 'Everywhere: help [WORD], ls, cd LEVEL, up, quit. Completion: source <(crm completion bash).';
 
-const wordsIn = (level: Level): readonly Described[] =>
-  level === configure ? [...sessionWords, ...level.commands] : level.commands;
+const commandsIn = (level: Level): readonly CommandHelp[] =>
+  level === configure ? [...sessionCommands, ...level.commands] : level.commands;
 
 /** `ls`: names only. */
 export function levelText(level: Level): string {
   const names = [
-    ...wordsIn(level).map(({ keyword }) => keyword),
+    ...commandsIn(level).map(({ keyword }) => keyword),
     ...(level === root ? levels.map(({ name }) => `${name}/`) : []),
   ];
   const width = Math.max(...names.map((name) => name.length)) + 2;
@@ -38,8 +38,8 @@ export function helpText(level: Level, words: readonly string[], columns = 80): 
   const places = second === undefined ? [level, ...levels, root] : [named ?? level];
   const wanted = (second ?? first).toLowerCase();
   for (const place of places) {
-    const found = wordsIn(place).find(({ keyword, aliases }) => keyword === wanted || aliases?.includes(wanted));
-    if (found !== undefined) return wordHelp(place, found, columns);
+    const found = commandsIn(place).find(({ keyword, aliases }) => keyword === wanted || aliases?.includes(wanted));
+    if (found !== undefined) return commandHelp(place, found, columns);
   }
   return undefined;
 }
@@ -58,15 +58,19 @@ ${everywhere}
 }
 
 const levelHelp = (level: Level): string =>
-  `${level.name}: ${level.summary}\n\n${listed(wordsIn(level))}\n${everywhere}\n`;
+  `${level.name}: ${level.summary}\n\n${listed(commandsIn(level))}\n${everywhere}\n`;
 
-const listed = (words: readonly Described[]): string =>
+const listed = (words: readonly CommandHelp[]): string =>
   words.map(({ keyword, summary }) => `  ${keyword.padEnd(18)} ${summary}\n`).join('');
 
-function wordHelp(level: Level, { keyword, aliases, usage, summary, examples }: Described, columns: number): string {
+function commandHelp(
+  level: Level,
+  { keyword, aliases, usage, summary, examples }: CommandHelp,
+  columns: number,
+): string {
   const other = aliases === undefined ? '' : `Also: ${aliases.join(', ')}\n`;
   const prefix = level === root ? 'crm' : `crm ${level.name}`;
-  const lines = examples.map((each) => `  ${prefix} ${each}\n`).join('');
+  const lines = examples.map((item) => `  ${prefix} ${item}\n`).join('');
   const how = wrap(`Usage: ${prefix} ${keyword} ${usage}`, columns, '         ', '');
   return `${keyword}: ${summary}\n\n${how}${other}${lines === '' ? '' : `Examples:\n${lines}`}`;
 }

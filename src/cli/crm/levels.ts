@@ -32,27 +32,27 @@ export const levels: readonly Level[] = [
   options,
 ];
 
-type Called = { readonly name?: string; readonly keyword?: string; readonly aliases?: readonly string[] };
+type Named = { readonly name?: string; readonly keyword?: string; readonly aliases?: readonly string[] };
 
-const isCalled = ({ name, keyword = name, aliases }: Called, word: string): boolean =>
+const hasName = ({ name, keyword = name, aliases }: Named, word: string): boolean =>
   word !== '' && (keyword === word || aliases?.includes(word) === true);
 
 export const levelNamed = (word: string): Level | undefined =>
-  levels.find((level) => isCalled(level, word.toLowerCase())) ?? begunBy(levels, word);
+  levels.find((level) => hasName(level, word.toLowerCase())) ?? findByPrefix(levels, word);
 
 /** The word itself, another name for it, or a beginning that no other command and no level shares. */
 export function commandIn(level: Level, word: string): Command | undefined {
-  const exact = level.commands.find((command) => isCalled(command, word.toLowerCase()));
-  if (exact !== undefined || level === configure || levels.some((each) => isCalled(each, word.toLowerCase())))
+  const exact = level.commands.find((command) => hasName(command, word.toLowerCase()));
+  if (exact !== undefined || level === configure || levels.some((item) => hasName(item, word.toLowerCase())))
     return exact;
-  return begunBy<Command | Level>([...level.commands, ...levels], word) === undefined
+  return findByPrefix<Command | Level>([...level.commands, ...levels], word) === undefined
     ? undefined
-    : begunBy(level.commands, word);
+    : findByPrefix(level.commands, word);
 }
 
 const shortest = 2;
 
-function begunBy<Value extends Called>(all: readonly Value[], word: string): Value | undefined {
-  const begun = all.filter(({ name, keyword = name }) => keyword?.startsWith(word.toLowerCase()));
-  return word.length >= shortest && begun.length === 1 ? begun[0] : undefined;
+function findByPrefix<Value extends Named>(all: readonly Value[], word: string): Value | undefined {
+  const matches = all.filter(({ name, keyword = name }) => keyword?.startsWith(word.toLowerCase()));
+  return word.length >= shortest && matches.length === 1 ? matches[0] : undefined;
 }

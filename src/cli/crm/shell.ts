@@ -8,22 +8,22 @@ import { describe } from '../../messages/catalogue.ts';
 import { exitCodeOf, exitCodes } from '../../protocol/exit-codes.ts';
 import { type Invocation, succeed } from '../common/report.ts';
 import { completionScript, shells } from './completion-script.ts';
-import { isSessionWord } from './configure/session.ts';
-import { wordsOf } from './configure/words.ts';
+import { isSessionCommand } from './configure/session.ts';
+import { splitWords } from './configure/tokenize.ts';
 import type { Call, Command, Level } from './context/command.ts';
 import { printError, printPaged } from './context/output.ts';
 import type { ShellContext } from './context/shell-context.ts';
-import { runBesideHaresources } from './haresources.ts';
+import { runInHaresourcesMode } from './haresources-mode.ts';
 import { helpText, levelText } from './help.ts';
 import { runConfigureLine } from './levels/configure.ts';
 import { commandIn, configure, levelNamed, levels, root } from './levels.ts';
-import { whyNotHere } from './not-here.ts';
+import { unsupportedCommandProblem } from './unsupported-commands.ts';
 
 export class Shell {
   readonly desk: ShellContext;
   level: Level = root;
   /** Somebody said "quit". */
-  isOver = false;
+  hasQuit = false;
 
   constructor(context: ShellContext) {
     this.desk = context;
@@ -36,10 +36,10 @@ export class Shell {
   }
 
   /** @returns the exit code of the line. */
-  async run(written: string): Promise<number> {
+  async run(typed: string): Promise<number> {
     // Pasted from a handbook, with its prompt.
-    const line = written.replace(/^\s*crm\([^()]*\)[\w/]*#\s*/, '');
-    const words = wordsOf(line);
+    const line = typed.replace(/^\s*crm\([^()]*\)[\w/]*#\s*/, '');
+    const words = splitWords(line);
     if (words === undefined && this.level !== configure)
       return this.#refuse('', { code: 'crm-quotation-open', fields: {} });
     const texts = words?.map(({ text }) => text) ?? [line.trim()];
@@ -62,11 +62,12 @@ export class Shell {
     if (navigated !== undefined) return navigated;
     const command = commandIn(level, first);
     if (command !== undefined) return this.#call(level, command, rest, line);
-    const missing = whyNotHere(level.name, first);
+    const missing = unsupportedCommandProblem(level.name, first);
     if (missing !== undefined) return this.#refuse(level.name, missing);
     const other = levelNamed(first.replace(/^\.\.\//, ''));
     // "node" is a statement of "configure" before it is a level.
-    if (level === configure && (other === undefined || isSessionWord(first))) return runConfigureLine(this.desk, line);
+    if (level === configure && (other === undefined || isSessionCommand(first)))
+      return runConfigureLine(this.desk, line);
     if (other === undefined) return this.#refuse(level.name, unknown(level, first));
     if (rest.length === 0) {
       this.level = other;
@@ -82,7 +83,7 @@ export class Shell {
       case 'quit':
       case 'exit':
       case 'bye':
-        this.isOver = true;
+        this.hasQuit = true;
         return exitCodes.ok;
       case 'up':
       case 'end':
@@ -101,7 +102,7 @@ export class Shell {
         terminal.out(levelText(level));
         return exitCodes.ok;
       case 'completion': {
-        const name = shells.find((each) => each === (rest[0] ?? 'bash'));
+        const name = shells.find((item) => item === (rest[0] ?? 'bash'));
         if (name === undefined) return this.#refuse('completion', unknown(level, rest[0] ?? ''));
         terminal.out(completionScript(name));
         return exitCodes.ok;
@@ -131,7 +132,7 @@ export class Shell {
       misuse: (reason) =>
         this.#refuse(request, { code: 'crm-misuse', fields: { reason, usage: `${command.keyword} ${command.usage}` } }),
     };
-    return (await runBesideHaresources(level, command.keyword, call)) ?? command.run(call);
+    return (await runInHaresourcesMode(level, command.keyword, call)) ?? command.run(call);
   }
 
   #withNearest(problem: Problem): Problem {

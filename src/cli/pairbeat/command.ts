@@ -6,7 +6,7 @@ import type { Problem, Result } from '../../core/base/result.ts';
 import type { Authentication, Configuration } from '../../core/config/configuration.ts';
 import type { JournalEntry } from '../../core/journal/records.ts';
 import type { HaresourcesCluster } from '../../core/migration/import-cib.ts';
-import type { ScriptPlaces } from '../../core/migration/resource.ts';
+import type { InstalledScripts } from '../../core/migration/resource.ts';
 import type { Hashes } from '../../core/transport/mac.ts';
 import { type Directories, directoriesFrom } from '../../protocol/directories.ts';
 import type { FenceProbeReport } from '../../protocol/fence-probe.ts';
@@ -84,7 +84,7 @@ export interface AgentKit {
 
 export interface HaresourcesSource {
   readonly cluster: HaresourcesCluster;
-  readonly places: ScriptPlaces;
+  readonly places: InstalledScripts;
 }
 
 export interface LinkPlan extends Pick<Configuration, 'nodes' | 'links' | 'udpport' | 'meaning'> {

@@ -3,7 +3,7 @@
  * comparison of the two nodes show these lines. Parts are matched by id, so a changed value is one line and not two trees.
  */
 import type { Cib, RawElement } from './model.ts';
-import { hidden, isPassword } from './secret.ts';
+import { isPassword, maskedValue } from './secret.ts';
 import { commentName } from './xml/tree.ts';
 import { cibToTree } from './xml.ts';
 
@@ -53,15 +53,15 @@ function configurationOf(cib: Cib): RawElement {
 /** Two elements that stand for the same thing. */
 function compare(before: RawElement, after: RawElement, path: readonly string[], found: Difference[]): void {
   compareAttributes(before, after, path, found);
-  const befores = keyed(before.children);
-  const afters = keyed(after.children);
-  for (const [key, child] of befores) if (!afters.has(key)) report('removed', child, path, found);
-  for (const [key, child] of afters) {
-    const old = befores.get(key);
+  const oldChildren = childrenByKey(before.children);
+  const newChildren = childrenByKey(after.children);
+  for (const [key, child] of oldChildren) if (!newChildren.has(key)) report('removed', child, path, found);
+  for (const [key, child] of newChildren) {
+    const old = oldChildren.get(key);
     if (old === undefined) report('added', child, path, found);
     else compare(old, child, pathTo(child, path), found);
   }
-  compareOrder(befores, afters, path, found);
+  compareOrder(oldChildren, newChildren, path, found);
 }
 
 function compareAttributes(before: RawElement, after: RawElement, path: readonly string[], found: Difference[]): void {
@@ -74,7 +74,7 @@ function compareAttributes(before: RawElement, after: RawElement, path: readonly
     const whole = place.length < 2 ? [after.name, ...place] : place;
     const shown = (text: string | undefined) =>
       text !== undefined && after.name === 'nvpair' && name === 'value' && isPassword(after.attributes['name'])
-        ? hidden
+        ? maskedValue
         : text;
     found.push({ kind: 'changed', path: whole, ...optional('before', shown(old)), ...optional('after', shown(value)) });
   }
@@ -82,13 +82,13 @@ function compareAttributes(before: RawElement, after: RawElement, path: readonly
 
 /** Order counts where Pacemaker breaks ties by it, and in groups and sets. */
 function compareOrder(
-  befores: ReadonlyMap<string, RawElement>,
-  afters: ReadonlyMap<string, RawElement>,
+  oldChildren: ReadonlyMap<string, RawElement>,
+  newChildren: ReadonlyMap<string, RawElement>,
   path: readonly string[],
   found: Difference[],
 ): void {
-  const common = [...befores.keys()].filter((key) => afters.has(key));
-  const now = [...afters.keys()].filter((key) => befores.has(key));
+  const common = [...oldChildren.keys()].filter((key) => newChildren.has(key));
+  const now = [...newChildren.keys()].filter((key) => oldChildren.has(key));
   if (common.every((key, index) => key === now[index])) return;
   const first = common.findIndex((key, index) => key !== now[index]);
   let last = common.length - 1;
@@ -96,26 +96,26 @@ function compareOrder(
   const shown = (keys: readonly string[], children: ReadonlyMap<string, RawElement>) =>
     keys
       .slice(first, Math.min(last + 1, first + 8))
-      .map((key) => wordsFor(children.get(key)!))
+      .map((key) => labelOf(children.get(key)!))
       .join(', ');
   const where = path.length === 0 ? ['configuration'] : path;
-  found.push({ kind: 'moved', path: where, before: shown(common, befores), after: shown(now, afters) });
+  found.push({ kind: 'moved', path: where, before: shown(common, oldChildren), after: shown(now, newChildren) });
 }
 
 function report(kind: 'added' | 'removed', element: RawElement, path: readonly string[], found: Difference[]): void {
-  if (isTransparent(element)) {
+  if (isContainer(element)) {
     for (const child of element.children) report(kind, child, path, found);
     return;
   }
   const place = pathTo(element, path);
-  const facts = factsOf(element);
-  const text = facts === '' ? {} : { [kind === 'added' ? 'after' : 'before']: facts };
+  const details = inlineText(element);
+  const text = details === '' ? {} : { [kind === 'added' ? 'after' : 'before']: details };
   found.push({ kind, path: place, ...text });
-  for (const child of element.children) if (!isFact(child)) report(kind, child, place, found);
+  for (const child of element.children) if (!isShownInline(child)) report(kind, child, place, found);
 }
 
 /** Children by id, and by name and number where they have none. */
-function keyed(children: readonly RawElement[]): ReadonlyMap<string, RawElement> {
+function childrenByKey(children: readonly RawElement[]): ReadonlyMap<string, RawElement> {
   const found = new Map<string, RawElement>();
   const numbers = new Map<string, number>();
   for (const child of children) {
@@ -129,7 +129,7 @@ function keyed(children: readonly RawElement[]): ReadonlyMap<string, RawElement>
 }
 
 /** Elements that say nothing by themselves: a reader of a difference does not miss them. */
-const transparent = new Set([
+const containerNames = new Set([
   'crm_config',
   'nodes',
   'resources',
@@ -139,15 +139,15 @@ const transparent = new Set([
   'tags',
 ]);
 
-function isTransparent(element: RawElement): boolean {
-  return transparent.has(element.name);
+function isContainer(element: RawElement): boolean {
+  return containerNames.has(element.name);
 }
 
 function pathTo(element: RawElement, path: readonly string[]): readonly string[] {
-  return isTransparent(element) ? path : [...path, wordsFor(element)];
+  return isContainer(element) ? path : [...path, labelOf(element)];
 }
 
-const wordsOfElement: Readonly<Record<string, string>> = {
+const labelsByElementName: Readonly<Record<string, string>> = {
   cluster_property_set: 'properties',
   instance_attributes: 'params',
   meta_attributes: 'meta',
@@ -161,41 +161,41 @@ const wordsOfElement: Readonly<Record<string, string>> = {
   op_defaults: 'operation defaults',
 };
 
-function wordsFor({ name, attributes, text }: RawElement): string {
+function labelOf({ name, attributes, text }: RawElement): string {
   if (name === commentName) return `comment "${(text ?? '').trim()}"`;
   if (name === 'nvpair') return attributes['name'] ?? attributes['id-ref'] ?? attributes['id'] ?? name;
   if (name === 'op') return `op ${attributes['name'] ?? ''} ${attributes['interval'] ?? '0'}`;
-  const word = wordsOfElement[name] ?? name;
-  if (word === 'meta' || word === 'params' || name === 'utilization') return word;
+  const label = labelsByElementName[name] ?? name;
+  if (label === 'meta' || label === 'params' || name === 'utilization') return label;
   const id = name === 'node' ? (attributes['uname'] ?? attributes['id']) : attributes['id'];
-  return id === undefined ? word : `${word} ${id}`;
+  return id === undefined ? label : `${label} ${id}`;
 }
 
 /** Pairs and references are shown on the line of what holds them. */
-function isFact({ name, children }: RawElement): boolean {
+function isShownInline({ name, children }: RawElement): boolean {
   return (name === 'nvpair' || name === 'resource_ref' || name === 'obj_ref') && children.length === 0;
 }
 
-const saidByTheWords = new Set(['id', 'uname']);
+const attributesInLabel = new Set(['id', 'uname']);
 
-function factsOf(element: RawElement): string {
+function inlineText(element: RawElement): string {
   if (element.name === 'nvpair') return shownValue(element);
   const attributes = Object.entries(element.attributes)
     .filter(
-      ([name]) => !saidByTheWords.has(name) && !(element.name === 'op' && (name === 'name' || name === 'interval')),
+      ([name]) => !attributesInLabel.has(name) && !(element.name === 'op' && (name === 'name' || name === 'interval')),
     )
     .map(([name, value]) => `${name}=${value}`);
-  const facts = element.children
-    .filter(isFact)
+  const details = element.children
+    .filter(isShownInline)
     .map((child) =>
-      child.name === 'nvpair' ? `${wordsFor(child)}=${shownValue(child)}` : (child.attributes['id'] ?? ''),
+      child.name === 'nvpair' ? `${labelOf(child)}=${shownValue(child)}` : (child.attributes['id'] ?? ''),
     );
-  return [...attributes, ...facts].join(' ');
+  return [...attributes, ...details].join(' ');
 }
 
 /** These lines end up in terminals, logs and reports. */
 const shownValue = ({ attributes }: RawElement): string =>
-  isPassword(attributes['name']) ? hidden : (attributes['value'] ?? '');
+  isPassword(attributes['name']) ? maskedValue : (attributes['value'] ?? '');
 
 function optional(field: 'before' | 'after', value: string | undefined): Partial<Pick<Difference, 'before' | 'after'>> {
   return value === undefined ? {} : { [field]: value };

@@ -1,8 +1,8 @@
 /** Changes of a configuration by id, each a function from a CIB to a CIB: what the crm shell's commands are made of. */
-import { changeIdentified, findById, idsOf } from './identified.ts';
+import { changeIdentified, findById, idsOf } from './identified-parts.ts';
 import { newId, pairId } from './ids.ts';
 import type { Cib, Configuration, NvPair, NvSet } from './model.ts';
-import { namesOf, type OptionScope, optionNamed } from './vocabulary.ts';
+import { namesOf, type OptionScope, optionNamed } from './options.ts';
 
 export { findById, idsOf };
 
@@ -107,8 +107,8 @@ function changeConfiguration(
 }
 
 function changedSets(sets: readonly NvSet[], change: PairChange): readonly NvSet[] {
-  const place = sets.findIndex(({ rule, idRef }) => rule === undefined && idRef === undefined);
-  const set = sets[place];
+  const index = sets.findIndex(({ rule, idRef }) => rule === undefined && idRef === undefined);
+  const set = sets[index];
   if (set === undefined) {
     if (change.value === undefined) return sets;
     const taken = idsOf(change.cib);
@@ -119,17 +119,17 @@ function changedSets(sets: readonly NvSet[], change: PairChange): readonly NvSet
   const pairs = changedPairs(set, change);
   if (pairs === set.pairs) return sets;
   // A set without anything in it says nothing, and nobody would take it out.
-  return pairs.length === 0 ? sets.toSpliced(place, 1) : sets.with(place, { ...set, pairs });
+  return pairs.length === 0 ? sets.toSpliced(index, 1) : sets.with(index, { ...set, pairs });
 }
 
 function changedPairs(set: NvSet, { cib, base, scope, name, value }: PairChange): readonly NvPair[] {
   const option = scope === undefined ? undefined : optionNamed(scope, name);
   const names = option === undefined ? [name] : namesOf(option);
-  const place = set.pairs.findIndex((pair) => pair.name !== undefined && names.includes(pair.name));
-  const pair = set.pairs[place];
-  if (value === undefined) return pair === undefined ? set.pairs : set.pairs.toSpliced(place, 1);
+  const index = set.pairs.findIndex((pair) => pair.name !== undefined && names.includes(pair.name));
+  const pair = set.pairs[index];
+  if (value === undefined) return pair === undefined ? set.pairs : set.pairs.toSpliced(index, 1);
   if (pair === undefined) return [...set.pairs, newPair(set.id ?? base, name, value, idsOf(cib))];
-  return pair.value === value ? set.pairs : set.pairs.with(place, { ...pair, value });
+  return pair.value === value ? set.pairs : set.pairs.with(index, { ...pair, value });
 }
 
 function newPair(setId: string, name: string, value: string, taken: ReadonlySet<string>): NvPair {

@@ -2,7 +2,7 @@
  * Ids of parts that nobody named, as the crm shell makes them: the id of what they belong to and what they are. Taken ones
  * get `-0`, `-1`, ... at the end. People read these ids in dumps and scripts name them, so they follow crmsh to the letter.
  */
-import { idsOf, referringElements } from './identified.ts';
+import { idsOf, referringElements } from './identified-parts.ts';
 import type { Attributes, Cib, RawElement } from './model.ts';
 import { cibFromTree, cibToTree } from './xml.ts';
 
@@ -55,28 +55,29 @@ export function completeElementIds(root: RawElement): RawElement {
   return withIds(root, { owner: '', section: '' }, taken);
 }
 
-interface Around {
+interface ParentContext {
   /** Id, or the name of a node, of what the element belongs to. */
   readonly owner: string;
   /** Name of the element around it. */
   readonly section: string;
 }
 
-function withIds(element: RawElement, around: Around, taken: Set<string>): RawElement {
+function withIds(element: RawElement, parent: ParentContext, taken: Set<string>): RawElement {
   const { attributes } = element;
   const given = attributes['id'];
-  const made = given === undefined && attributes['id-ref'] === undefined ? madeId(element, around, taken) : undefined;
-  if (made !== undefined) taken.add(made);
-  const id = given ?? made;
-  const inside: Around = { owner: ownerName(element, id) ?? around.owner, section: element.name };
-  let changed = made !== undefined;
+  const generated =
+    given === undefined && attributes['id-ref'] === undefined ? generateId(element, parent, taken) : undefined;
+  if (generated !== undefined) taken.add(generated);
+  const id = given ?? generated;
+  const inside: ParentContext = { owner: ownerName(element, id) ?? parent.owner, section: element.name };
+  let changed = generated !== undefined;
   const children = element.children.map((child) => {
     const next = withIds(child, inside, taken);
     if (next !== child) changed = true;
     return next;
   });
   if (!changed) return element;
-  return { ...element, attributes: made === undefined ? attributes : withId(element, made), children };
+  return { ...element, attributes: generated === undefined ? attributes : withId(element, generated), children };
 }
 
 /** First, but for mappings of bundles: there it is shown, and comes last as crmsh has it. */
@@ -88,7 +89,7 @@ function ownerName({ name, attributes }: RawElement, id: string | undefined): st
   return name === 'node' ? (attributes['uname'] ?? id) : id;
 }
 
-const ownSets: Readonly<Record<string, string>> = { rsc_defaults: 'rsc-options', op_defaults: 'op-options' };
+const defaultSetIds: Readonly<Record<string, string>> = { rsc_defaults: 'rsc-options', op_defaults: 'op-options' };
 
 const suffixes: Readonly<Record<string, string>> = {
   instance_attributes: 'instance_attributes',
@@ -104,7 +105,11 @@ const suffixes: Readonly<Record<string, string>> = {
 };
 
 /** @returns undefined for elements that need no id, or that only a person can name. */
-function madeId(element: RawElement, { owner, section }: Around, taken: ReadonlySet<string>): string | undefined {
+function generateId(
+  element: RawElement,
+  { owner, section }: ParentContext,
+  taken: ReadonlySet<string>,
+): string | undefined {
   const { name, attributes } = element;
   switch (name) {
     case 'cluster_property_set':
@@ -125,6 +130,8 @@ function madeId(element: RawElement, { owner, section }: Around, taken: Readonly
     case 'recipient':
       return numberedId(taken, `${owner}-recipient`, 1);
     default:
-      return suffixes[name] === undefined ? undefined : newId(taken, ownSets[section] ?? `${owner}-${suffixes[name]}`);
+      return suffixes[name] === undefined
+        ? undefined
+        : newId(taken, defaultSetIds[section] ?? `${owner}-${suffixes[name]}`);
   }
 }

@@ -30,7 +30,7 @@ export interface Rest {
   readonly within?: Readonly<Record<string, Rest>>;
 }
 
-interface Kept {
+interface CommonFields {
   readonly description?: string;
   readonly rest?: Rest;
 }
@@ -64,7 +64,7 @@ export interface Configuration {
 }
 
 /** `<nvpair>`; with `idRef` it stands for the pair of that id. */
-export interface NvPair extends Kept {
+export interface NvPair extends CommonFields {
   readonly id?: string;
   readonly idRef?: string;
   readonly name?: string;
@@ -72,7 +72,7 @@ export interface NvPair extends Kept {
 }
 
 /** `meta_attributes`, `instance_attributes`, `utilization`, `cluster_property_set`: pairs that may hold only under a rule. */
-export interface NvSet extends Kept {
+export interface NvSet extends CommonFields {
   readonly id?: string;
   /** Stands for the set of that id, wherever it is. */
   readonly idRef?: string;
@@ -81,7 +81,7 @@ export interface NvSet extends Kept {
   readonly pairs: readonly NvPair[];
 }
 
-export interface Rule extends Kept {
+export interface Rule extends CommonFields {
   readonly kind: 'rule';
   readonly id?: string;
   readonly idRef?: string;
@@ -95,7 +95,7 @@ export interface Rule extends Kept {
 export type RuleExpression = Rule | AttributeExpression | DateExpression | ResourceExpression | OperationExpression;
 
 /** `<expression attribute= operation= value= type= value-source=>` */
-export interface AttributeExpression extends Kept {
+export interface AttributeExpression extends CommonFields {
   readonly kind: 'attribute';
   readonly id?: string;
   readonly attribute: string;
@@ -106,7 +106,7 @@ export interface AttributeExpression extends Kept {
 }
 
 /** `<date_expression>` with `<duration>` or `<date_spec>` */
-export interface DateExpression extends Kept {
+export interface DateExpression extends CommonFields {
   readonly kind: 'date';
   readonly id?: string;
   readonly operation?: string;
@@ -118,7 +118,7 @@ export interface DateExpression extends Kept {
 }
 
 /** `<rsc_expression class= provider= type=>`, in defaults only */
-export interface ResourceExpression extends Kept {
+export interface ResourceExpression extends CommonFields {
   readonly kind: 'resource';
   readonly id?: string;
   readonly class?: string;
@@ -127,14 +127,14 @@ export interface ResourceExpression extends Kept {
 }
 
 /** `<op_expression name= interval=>`, in operation defaults only */
-export interface OperationExpression extends Kept {
+export interface OperationExpression extends CommonFields {
   readonly kind: 'operation';
   readonly id?: string;
   readonly name?: string;
   readonly interval?: string;
 }
 
-export interface NodeDefinition extends Kept {
+export interface NodeDefinition extends CommonFields {
   readonly id: string;
   readonly uname: string;
   readonly type?: string;
@@ -144,7 +144,7 @@ export interface NodeDefinition extends Kept {
   readonly utilization: readonly NvSet[];
 }
 
-export interface Operation extends Kept {
+export interface Operation extends CommonFields {
   readonly id?: string;
   readonly idRef?: string;
   readonly name: string;
@@ -155,7 +155,7 @@ export interface Operation extends Kept {
   readonly params: readonly NvSet[];
 }
 
-interface ResourceParts extends Kept {
+interface ResourceParts extends CommonFields {
   readonly id: string;
   readonly meta: readonly NvSet[];
   readonly params: readonly NvSet[];
@@ -209,7 +209,7 @@ export interface Template extends ResourceParts {
 export type Constraint = LocationConstraint | ColocationConstraint | OrderConstraint | TicketConstraint;
 
 /** `<resource_set>` */
-export interface ResourceSet extends Kept {
+export interface ResourceSet extends CommonFields {
   readonly id?: string;
   readonly idRef?: string;
   readonly members: readonly string[];
@@ -222,7 +222,7 @@ export interface ResourceSet extends Kept {
   readonly kind?: string;
 }
 
-export interface LocationConstraint extends Kept {
+export interface LocationConstraint extends CommonFields {
   readonly kind: 'location';
   readonly id: string;
   readonly resource?: string;
@@ -237,7 +237,7 @@ export interface LocationConstraint extends Kept {
   readonly lifetime?: readonly Rule[];
 }
 
-export interface ColocationConstraint extends Kept {
+export interface ColocationConstraint extends CommonFields {
   readonly kind: 'colocation';
   readonly id: string;
   readonly score?: string;
@@ -257,7 +257,7 @@ export interface ColocationConstraint extends Kept {
   readonly lifetime?: readonly Rule[];
 }
 
-export interface OrderConstraint extends Kept {
+export interface OrderConstraint extends CommonFields {
   readonly kind: 'order';
   readonly id: string;
   readonly orderKind?: string;
@@ -274,7 +274,7 @@ export interface OrderConstraint extends Kept {
   readonly lifetime?: readonly Rule[];
 }
 
-export interface TicketConstraint extends Kept {
+export interface TicketConstraint extends CommonFields {
   readonly kind: 'ticket';
   readonly id: string;
   readonly ticket: string;
@@ -284,7 +284,7 @@ export interface TicketConstraint extends Kept {
   readonly sets: readonly ResourceSet[];
 }
 
-export interface FencingLevel extends Kept {
+export interface FencingLevel extends CommonFields {
   readonly id?: string;
   readonly index: string;
   /** Comma separated. */
@@ -295,7 +295,7 @@ export interface FencingLevel extends Kept {
   readonly targetValue?: string;
 }
 
-export interface Tag extends Kept {
+export interface Tag extends CommonFields {
   readonly id: string;
   readonly references: readonly string[];
 }

@@ -1,6 +1,6 @@
 /** Where something stands in the text that a configuration was read from, for messages of those who know only its id. */
 
-import { referringElements } from './identified.ts';
+import { referringElements } from './identified-parts.ts';
 import { attributeOffset, type LineAndColumn, lineAndColumn } from './xml/positions.ts';
 import type { XmlElement } from './xml/tree.ts';
 import type { CibPositions } from './xml.ts';

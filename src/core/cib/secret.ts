@@ -1,14 +1,14 @@
 /** Passwords among the parameters: what is shown to people has stars in their place. */
-export const hidden = '******';
+export const maskedValue = '******';
 
-const secret = /passw|secret/i;
+const passwordName = /passw|secret/i;
 
-export const isPassword = (name: string | undefined): boolean => name !== undefined && secret.test(name);
+export const isPassword = (name: string | undefined): boolean => name !== undefined && passwordName.test(name);
 
-const nobodysBusiness = /pass|secret|token|cred|key|pin$/i;
+const secretName = /pass|secret|token|cred|key|pin$/i;
 
 /** Wider than `isPassword`: what is never told to anybody who may not read the configuration itself. */
-export const isSecretName = (name: string): boolean => nobodysBusiness.test(name);
+export const isSecretName = (name: string): boolean => secretName.test(name);
 
 const pairTag = /<nvpair(?:\s+[\w:.-]+\s*=\s*(?:"[^"]*"|'[^']*'))*\s*\/?>/g;
 
@@ -16,7 +16,7 @@ const pairTag = /<nvpair(?:\s+[\w:.-]+\s*=\s*(?:"[^"]*"|'[^']*'))*\s*\/?>/g;
 export function withoutSecretValues(line: string): string {
   return line.replace(pairTag, (tag) =>
     isSecretName(/\sname\s*=\s*["']([^"']*)/.exec(tag)?.[1] ?? '')
-      ? tag.replace(/(\svalue\s*=\s*)(?:"[^"]*"|'[^']*')/, `$1"${hidden}"`)
+      ? tag.replace(/(\svalue\s*=\s*)(?:"[^"]*"|'[^']*')/, `$1"${maskedValue}"`)
       : tag,
   );
 }

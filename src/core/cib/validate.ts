@@ -6,7 +6,7 @@
 import type { Cib } from './model.ts';
 import { type CibFinding, Findings } from './validation/findings.ts';
 import { checkReferences } from './validation/references.ts';
-import { checkSense } from './validation/sense.ts';
+import { checkSemantics } from './validation/semantics.ts';
 import { checkStructure } from './validation/structure.ts';
 import { LineIndex } from './xml/positions.ts';
 import { type CibPositions, cibToTree } from './xml.ts';
@@ -19,17 +19,17 @@ export function validateCib(cib: Cib, positions?: CibPositions): readonly CibFin
   const findings = new Findings(positions === undefined ? undefined : once(() => new LineIndex(positions.text)));
   // A configuration alone, or one that is just being made, has no versions yet: the store gives them.
   const versioned = Object.keys(root.attributes).length > 0;
-  const survey = checkStructure(root, findings, versioned);
-  checkReferences(root, survey, findings);
-  checkSense(root, findings);
-  return inOrder(findings.list);
+  const idUsage = checkStructure(root, findings, versioned);
+  checkReferences(root, idUsage, findings);
+  checkSemantics(root, findings);
+  return sortByPosition(findings.list);
 }
 
 export function hasCibErrors(findings: readonly CibFinding[]): boolean {
   return findings.some(({ severity }) => severity === 'error');
 }
 
-function inOrder(findings: readonly CibFinding[]): readonly CibFinding[] {
+function sortByPosition(findings: readonly CibFinding[]): readonly CibFinding[] {
   return findings.toSorted((left, right) => lineOf(left) - lineOf(right) || (left.column ?? 0) - (right.column ?? 0));
 }
 
@@ -39,9 +39,9 @@ function lineOf({ line }: CibFinding): number {
 }
 
 function once<Value>(make: () => Value): () => Value {
-  let made: Value | undefined;
+  let value: Value | undefined;
   return () => {
-    made ??= make();
-    return made;
+    value ??= make();
+    return value;
   };
 }

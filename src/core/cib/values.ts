@@ -30,15 +30,15 @@ export function printScore(score: number): string {
   return score <= -infinity ? '-INFINITY' : String(score);
 }
 
-const yes = new Set(['true', 'on', 'yes', 'y', '1']);
-const no = new Set(['false', 'off', 'no', 'n', '0']);
+const trueValues = new Set(['true', 'on', 'yes', 'y', '1']);
+const falseValues = new Set(['false', 'off', 'no', 'n', '0']);
 
 /** Pacemaker's words for yes and no, in any case. */
 export function parseBoolean(text: string | undefined): boolean | undefined {
-  const word = text?.toLowerCase();
-  if (word === undefined) return undefined;
-  if (yes.has(word)) return true;
-  return no.has(word) ? false : undefined;
+  const lowerCase = text?.toLowerCase();
+  if (lowerCase === undefined) return undefined;
+  if (trueValues.has(lowerCase)) return true;
+  return falseValues.has(lowerCase) ? false : undefined;
 }
 
 /** A whole number with an optional sign; nothing may follow it. */
@@ -63,13 +63,13 @@ const units: readonly (readonly [beginning: string, factorMs: number])[] = [
  */
 export function parseDurationMs(text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
-  let known = durations.get(text);
-  if (known === undefined) {
+  let cached = durations.get(text);
+  if (cached === undefined) {
     if (durations.size >= durationsMax) durations.clear();
-    known = { ms: readDurationMs(text) };
-    durations.set(text, known);
+    cached = { ms: readDurationMs(text) };
+    durations.set(text, cached);
   }
-  return known.ms;
+  return cached.ms;
 }
 
 /** A configuration writes the same few durations thousands of times. */
@@ -81,7 +81,7 @@ function readDurationMs(text: string): number | undefined {
   if (/^p/i.test(trimmed)) return parseIsoDurationMs(trimmed);
   const match = /^(\d+)[.\d]*\s*(.*)$/.exec(trimmed);
   const unit = match?.[2]?.toLowerCase();
-  const factorMs = unit === '' ? 1000 : units.find(([beginning]) => unit?.startsWith(beginning))?.[1];
+  const factorMs = unit === '' ? 1000 : units.find(([prefix]) => unit?.startsWith(prefix))?.[1];
   if (match === null || factorMs === undefined) return undefined;
   const value = Math.trunc(Number(match[1]) * factorMs);
   return Number.isSafeInteger(value) ? value : undefined;
@@ -115,8 +115,8 @@ const roles: Readonly<Record<string, Role>> = {
 
 /** `Master` and `Slave` are the old words for `Promoted` and `Unpromoted`; any case. */
 export function parseRole(text: string | undefined): Role | undefined {
-  const word = text?.toLowerCase() ?? '';
-  return Object.hasOwn(roles, word) ? roles[word] : undefined;
+  const lowerCase = text?.toLowerCase() ?? '';
+  return Object.hasOwn(roles, lowerCase) ? roles[lowerCase] : undefined;
 }
 
 /** Dotted numbers, part by part; a missing part counts as 0. @returns below, at or above 0, as a sort wants it. */

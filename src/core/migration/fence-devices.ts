@@ -2,47 +2,47 @@
 import type { LocationConstraint, Primitive } from '../cib/model.ts';
 import { fenceKindOf, fenceProgramOf } from '../config/fencing/fence-device.ts';
 import type { FenceLine } from '../config/fencing/parse-fence-line.ts';
-import { emptyParts, pairs } from './parts.ts';
-import type { Remark } from './remark.ts';
+import { emptyAttributeSets, toNvSets } from './attribute-sets.ts';
+import type { ImportNote } from './import-note.ts';
 
 export interface FenceDevices {
   readonly devices: readonly Primitive[];
   readonly constraints: readonly LocationConstraint[];
-  readonly remarks: readonly Remark[];
+  readonly remarks: readonly ImportNote[];
 }
 
 /** `name` makes an id that nobody has. */
 export function importFenceLines(
   lines: readonly FenceLine[],
   nodes: readonly string[],
-  name: (base: string) => string,
+  uniqueId: (base: string) => string,
 ): FenceDevices {
   const devices: Primitive[] = [];
   const constraints: LocationConstraint[] = [];
-  const remarks: Remark[] = [];
+  const notes: ImportNote[] = [];
   for (const { host, type, parameters } of lines) {
     if (parameters?.form !== 'named') {
       // The order of its words is known to the device alone.
-      remarks.push({ code: 'import-fence-line', fields: { type } });
+      notes.push({ code: 'import-fence-line', fields: { type } });
       continue;
     }
     // Whoever uses the device switches off the other one.
     const target = host === '*' ? undefined : nodes.find((node) => node !== host);
-    const id = name(target === undefined ? `fence-${fenceProgramOf(type)}` : `fence-${target}`);
+    const id = uniqueId(target === undefined ? `fence-${fenceProgramOf(type)}` : `fence-${target}`);
     const { values } = parameters;
-    const isNamed = Object.keys(values).some((key) => /^(pcmk_host_|hostlist$|hostname$)/.test(key));
+    const namesItsTargets = Object.keys(values).some((key) => /^(pcmk_host_|hostlist$|hostname$)/.test(key));
     devices.push({
-      ...emptyParts,
+      ...emptyAttributeSets,
       kind: 'primitive',
       id,
       class: 'stonith',
       type: fenceKindOf(type) === 'agent' ? fenceProgramOf(type) : type,
-      params: pairs({ ...values, ...(target === undefined || isNamed ? {} : { pcmk_host_list: target }) }),
+      params: toNvSets({ ...values, ...(target === undefined || namesItsTargets ? {} : { pcmk_host_list: target }) }),
       operations: [],
     });
     if (target === undefined) continue;
-    const place = { resource: id, node: target, score: '-INFINITY' };
-    constraints.push({ kind: 'location', id: name(`not-itself-${id}`), ...place, sets: [], rules: [] });
+    const placement = { resource: id, node: target, score: '-INFINITY' };
+    constraints.push({ kind: 'location', id: uniqueId(`not-itself-${id}`), ...placement, sets: [], rules: [] });
   }
-  return { devices, constraints, remarks };
+  return { devices, constraints, remarks: notes };
 }

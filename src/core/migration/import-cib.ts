@@ -13,10 +13,10 @@ import { noProofReason } from '../config/fencing/no-proof.ts';
 import type { FenceLine } from '../config/fencing/parse-fence-line.ts';
 import { addressTypes } from '../config/parse-resource.ts';
 import { intervalOf } from '../node/groups/watch.ts';
+import { emptyAttributeSets, toNvSets } from './attribute-sets.ts';
 import { importFenceLines } from './fence-devices.ts';
-import { emptyParts, pairs } from './parts.ts';
-import type { Remark } from './remark.ts';
-import { type Agent, type ScriptPlaces, translate } from './resource.ts';
+import type { ImportNote } from './import-note.ts';
+import { type Agent, type InstalledScripts, translateResource } from './resource.ts';
 
 /** What is read of the directory. */
 export interface HaresourcesCluster {
@@ -29,9 +29,9 @@ export interface HaresourcesCluster {
   readonly helpers: readonly string[];
 }
 
-export interface Imported {
+export interface ImportResult {
   readonly cib: Cib;
-  readonly remarks: readonly Remark[];
+  readonly remarks: readonly ImportNote[];
   /** With the lines of ha.cf, which hold in crm mode too. */
   readonly canFence: boolean;
 }
@@ -40,61 +40,61 @@ export interface Imported {
 const preference = 100;
 const stickiness = 1000;
 
-export function importHaresources(cluster: HaresourcesCluster, places: ScriptPlaces): Imported {
-  const remarks: Remark[] = [];
+export function importHaresources(cluster: HaresourcesCluster, installed: InstalledScripts): ImportResult {
+  const notes: ImportNote[] = [];
   const taken = new Set<string>();
-  const name = (base: string): string => {
+  const uniqueId = (base: string): string => {
     const id = numbered(taken, newId(new Set(), base));
     taken.add(id);
     return id;
   };
   const resources: ResourceDefinition[] = [];
   const constraints: LocationConstraint[] = [];
-  const ofBothNodes = new Set<string>();
+  const clusterAddresses = new Set<string>();
   for (const group of cluster.groups) {
     const shared = group.resources.find(({ type }) => type === clusterAddressType);
     if (shared !== undefined) {
       // One line has become a group for each of its parts.
-      ofBothNodes.add(shared.args[0] ?? '');
+      clusterAddresses.add(shared.args[0] ?? '');
       continue;
     }
     const members = group.resources.map((resource, index): Primitive => {
-      const { agent, remark } = translate(resource, places);
-      const id = name(baseOf(resource, agent));
+      const { agent, remark } = translateResource(resource, installed);
+      const id = uniqueId(idBaseOf(resource, agent));
       if (remark !== undefined)
-        remarks.push({ code: remark, fields: { word: resource.written, resource: id, agent: agentText(agent) } });
-      const { parameters, ...standard } = agent;
+        notes.push({ code: remark, fields: { word: resource.written, resource: id, agent: agentText(agent) } });
+      const { parameters, ...agentFields } = agent;
       return {
-        ...emptyParts,
+        ...emptyAttributeSets,
         kind: 'primitive',
         id,
-        ...standard,
-        params: pairs(parameters),
+        ...agentFields,
+        params: toNvSets(parameters),
         operations: operationsOf(group, index, cluster.tuning, addressTypes.includes(resource.type)),
       };
     });
     const [first] = members;
     if (first === undefined) continue;
     const resource: ResourceDefinition =
-      members.length === 1 ? first : { ...emptyParts, kind: 'group', id: name('group-1'), members };
+      members.length === 1 ? first : { ...emptyAttributeSets, kind: 'group', id: uniqueId('group-1'), members };
     resources.push(resource);
-    const place = { resource: resource.id, node: group.owner, score: String(preference) };
-    constraints.push({ kind: 'location', id: name(`home-${resource.id}`), ...place, sets: [], rules: [] });
+    const placement = { resource: resource.id, node: group.owner, score: String(preference) };
+    constraints.push({ kind: 'location', id: uniqueId(`home-${resource.id}`), ...placement, sets: [], rules: [] });
   }
-  for (const address of ofBothNodes) remarks.push({ code: 'import-cluster-address', fields: { address } });
-  const fencing = importFenceLines(cluster.fenceLines, cluster.nodes, name);
-  remarks.push(...fencing.remarks, ...remarksOn(cluster));
+  for (const address of clusterAddresses) notes.push({ code: 'import-cluster-address', fields: { address } });
+  const fencing = importFenceLines(cluster.fenceLines, cluster.nodes, uniqueId);
+  notes.push(...fencing.remarks, ...clusterNotes(cluster));
   const { failuresMax } = cluster.tuning.monitoring;
   const cib: Cib = {
     attributes: { admin_epoch: '0', epoch: '1', num_updates: '0', 'validate-with': 'pacemaker-3.0' },
     configuration: {
       // One of two that is left goes on, as it did.
-      properties: pairs({ 'no-quorum-policy': 'ignore' }),
+      properties: toNvSets({ 'no-quorum-policy': 'ignore' }),
       nodes: cluster.nodes.map((uname, at) => ({ id: String(at + 1), uname, attributes: [], utilization: [] })),
       resources: [...resources, ...fencing.devices],
       templates: [],
       constraints: [...constraints, ...fencing.constraints],
-      resourceDefaults: pairs({
+      resourceDefaults: toNvSets({
         'resource-stickiness': String(cluster.autoFailback === 'off' ? stickiness : 0),
         'migration-threshold': String(failuresMax),
       }),
@@ -106,7 +106,7 @@ export function importHaresources(cluster: HaresourcesCluster, places: ScriptPla
   };
   return {
     cib: completeIds(cib),
-    remarks,
+    remarks: notes,
     canFence: cluster.fenceLines.some(({ type }) => noProofReason(type) === undefined),
   };
 }
@@ -121,15 +121,15 @@ function numbered(taken: ReadonlySet<string>, id: string): string {
 }
 
 /** What an administrator would call it. */
-function baseOf({ kind, args, type }: ResourceConfiguration, agent: Agent): string {
+function idBaseOf({ kind, args, type }: ResourceConfiguration, agent: Agent): string {
   if (kind === 'ocf') return `${type}-${args[0]}`;
   if (addressTypes.includes(type)) return `ip-${agent.parameters['ip'] ?? ''}`;
   if (type === 'IPsrcaddr') return `source-${agent.parameters['ipaddress'] ?? ''}`;
   return agent.class === 'systemd' ? agent.type : type;
 }
 
-const agentText = ({ class: standard, provider, type }: Agent): string =>
-  [standard, provider, type].filter((part) => part !== undefined).join(':');
+const agentText = ({ class: agentFields, provider, type }: Agent): string =>
+  [agentFields, provider, type].filter((part) => part !== undefined).join(':');
 
 /** With the times that hold in haresources mode: a start that takes long is not killed there either. */
 function operationsOf(
@@ -138,8 +138,8 @@ function operationsOf(
   { startTimeoutMs, stopTimeoutMs, statusTimeoutMs, monitoring }: HaresourcesCluster['tuning'],
   isAddress: boolean,
 ): Operation[] {
-  const operation = (name: string, intervalMs: number, timeoutMs: number): Operation => ({
-    name,
+  const operation = (uniqueId: string, intervalMs: number, timeoutMs: number): Operation => ({
+    name: uniqueId,
     interval: intervalMs === 0 ? '0' : seconds(intervalMs),
     attributes: { timeout: seconds(timeoutMs) },
     meta: [],
@@ -154,12 +154,12 @@ function operationsOf(
 const seconds = (milliseconds: number): string =>
   milliseconds % 1000 === 0 ? `${milliseconds / 1000}s` : `${milliseconds}ms`;
 
-function remarksOn({ helpers, tuning, groups }: HaresourcesCluster): Remark[] {
-  const remarks: Remark[] = [];
-  if (groups.length === 0) remarks.push({ code: 'import-nothing', fields: {} });
-  if (helpers.includes('ipfail')) remarks.push({ code: 'import-ipfail', fields: {} });
-  if (helpers.includes('pingd')) remarks.push({ code: 'import-pingd', fields: {} });
+function clusterNotes({ helpers, tuning, groups }: HaresourcesCluster): ImportNote[] {
+  const notes: ImportNote[] = [];
+  if (groups.length === 0) notes.push({ code: 'import-nothing', fields: {} });
+  if (helpers.includes('ipfail')) notes.push({ code: 'import-ipfail', fields: {} });
+  if (helpers.includes('pingd')) notes.push({ code: 'import-pingd', fields: {} });
   if (groups.length > 0 && tuning.monitoring.failuresMax > 0)
-    remarks.push({ code: 'import-failures', fields: { count: tuning.monitoring.failuresMax } });
-  return remarks;
+    notes.push({ code: 'import-failures', fields: { count: tuning.monitoring.failuresMax } });
+  return notes;
 }

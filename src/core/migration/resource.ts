@@ -8,7 +8,7 @@ export type Agent = Required<Pick<Primitive, 'class' | 'type'>> &
   Pick<Primitive, 'provider'> & { readonly parameters: Readonly<Record<string, string>> };
 
 /** What the machine has for the words of its haresources. */
-export interface ScriptPlaces extends Installed {
+export interface InstalledScripts extends Installed {
   /** In resource.d. `wrapper`: it does nothing but call an OCF agent, as Heartbeat's own did. */
   resourceScript(name: string): 'wrapper' | 'script' | undefined;
   initScript(name: string): boolean;
@@ -16,7 +16,7 @@ export interface ScriptPlaces extends Installed {
   parameters(type: string, instance: string): Readonly<Record<string, string>> | undefined;
 }
 
-export interface Translated {
+export interface TranslatedResource {
   readonly agent: Agent;
   /** For the administrator: codes of remarks.ts. */
   readonly remark?: 'import-script' | 'import-service' | 'import-arguments-lost' | 'import-parameters-unread';
@@ -29,24 +29,24 @@ const ocf = (type: string, parameters: Agent['parameters'], provider = 'heartbea
   parameters,
 });
 
-export function translate(resource: ResourceConfiguration, places: ScriptPlaces): Translated {
+export function translateResource(resource: ResourceConfiguration, installed: InstalledScripts): TranslatedResource {
   const { kind, type, args } = resource;
   if (kind === 'ocf') {
-    const parameters = places.parameters(type, args[0] ?? '');
+    const parameters = installed.parameters(type, args[0] ?? '');
     const agent = ocf(type, parameters ?? {});
     return parameters === undefined ? { agent, remark: 'import-parameters-unread' } : { agent };
   }
   if (addressTypes.includes(type)) return { agent: ocf('IPaddr2', addressParameters(args.join('::'))) };
   if (type === 'IPsrcaddr') return { agent: ocf('IPsrcaddr', { ipaddress: args.join('::').split('/')[0] ?? '' }) };
-  if (type === 'systemd' && places.resourceScript('systemd') === undefined)
+  if (type === 'systemd' && installed.resourceScript('systemd') === undefined)
     return { agent: { class: 'systemd', type: (args[0] ?? '').replace(/\.service$/, ''), parameters: {} } };
-  return translateScript(resource, places);
+  return translateScript(resource, installed);
 }
 
 /** As the agent host looks for it: resource.d, init.d, then what stands in for a script that is gone. */
-function translateScript(resource: ResourceConfiguration, places: ScriptPlaces): Translated {
+function translateScript(resource: ResourceConfiguration, installed: InstalledScripts): TranslatedResource {
   const { type, args } = resource;
-  const script = places.resourceScript(type);
+  const script = installed.resourceScript(type);
   const wrapped = wrappedParameters(resource);
   if (wrapped !== undefined && script === 'wrapper') return { agent: ocf(type, wrapped) };
   if (script !== undefined) {
@@ -54,8 +54,8 @@ function translateScript(resource: ResourceConfiguration, places: ScriptPlaces):
     return { agent: { class: 'heartbeat', type, parameters }, remark: 'import-script' };
   }
   const lost = args.length === 0 ? {} : ({ remark: 'import-arguments-lost' } as const);
-  if (places.initScript(type)) return { agent: { class: 'lsb', type, parameters: {} }, ...lost };
-  const found = standInFor(resource, places);
+  if (installed.initScript(type)) return { agent: { class: 'lsb', type, parameters: {} }, ...lost };
+  const found = standInFor(resource, installed);
   if (found?.kind === 'unit')
     return { agent: { class: 'systemd', type: found.unit.replace(/\.service$/, ''), parameters: {} } };
   if (found?.kind === 'agent') return { agent: ocf(found.type, found.parameters) };

@@ -4,11 +4,17 @@
  */
 import { createHash } from 'node:crypto';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
-import type { Digest, Sha256, VersionFile } from '../../core/cib/store/entry.ts';
+import { allFiles } from '../../core/cib/store/file-layout.ts';
+import {
+  candidateFromVersion,
+  fileOfVersion,
+  type KnownVersion,
+  readVersion,
+  versionsOf,
+} from '../../core/cib/store/history.ts';
 import { createLoader, type FileContent, type Loaded } from '../../core/cib/store/load.ts';
 import type { StoreMessage } from '../../core/cib/store/messages.ts';
 import { fileBytesMax } from '../../core/cib/store/parts.ts';
-import { allFiles } from '../../core/cib/store/shelf.ts';
 import type {
   Candidate,
   Committed,
@@ -18,7 +24,7 @@ import type {
   StoreState,
 } from '../../core/cib/store/state.ts';
 import { createStore, dueUs, stepStore } from '../../core/cib/store/store.ts';
-import { again, fileOfVersion, type KnownVersion, readVersion, versionsOf } from '../../core/cib/store/versions.ts';
+import type { Digest, Sha256, VersionFile } from '../../core/cib/store/version-file.ts';
 import type { PlainFiles } from '../../ports/plain-files.ts';
 
 export const nodeSha256: Sha256 = (bytes) => createHash('sha256').update(bytes).digest('hex');
@@ -146,7 +152,7 @@ function runStore(files: PlainFiles, options: StoreOptions, loaded: Loaded, hook
     commitAgain: async (digest, asker) => {
       const file = await read(digest);
       if (!file.ok) return file;
-      const candidate = again(file.value, state, asker);
+      const candidate = candidateFromVersion(file.value, state, asker);
       return candidate === undefined ? failure('configuration-without-root') : commit(candidate);
     },
     versions: () => versionsOf(state),

@@ -1,7 +1,7 @@
 /** Differences and digests as the commands of Pacemaker 2.1.5 printed them for these documents. */
 import { expect, it } from 'vitest';
 import { applyPatch, diskDigest, wireDigest } from '../../../src/cli/pacemaker/commands/cib-patch.ts';
-import { asBranch, type Branch } from '../../../src/cli/pacemaker/commands/cib-tree.ts';
+import { type MutableElement, toMutableTree } from '../../../src/cli/pacemaker/commands/cib-tree.ts';
 import { readXml } from '../../../src/core/cib/xml/read.ts';
 import { writeXml } from '../../../src/core/cib/xml/write.ts';
 
@@ -19,10 +19,10 @@ const patch = `<diff format="2"><version><source admin_epoch="0" epoch="4" num_u
     <change-list><change-attr name="value" operation="set" value="Started"/></change-list>
     <change-result><nvpair id="x" name="target-role" value="Started"/></change-result></change></diff>`;
 
-function treeOf(text: string): Branch {
+function treeOf(text: string): MutableElement {
   const read = readXml(text);
   if (!read.ok) throw new Error(read.problem.code);
-  return asBranch(read.value.root);
+  return toMutableTree(read.value.root);
 }
 
 it('creates, moves and modifies', () => {

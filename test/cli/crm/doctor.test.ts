@@ -1,10 +1,10 @@
 /** Mistakes that pairs are lost by, each planted into a good configuration; and good configurations, with which it has no quarrel. */
 import { expect, it } from 'vitest';
-import { Session } from '../../../src/cli/crm/configure/session.ts';
-import { emptyConfiguration } from '../../../src/cli/crm/configure/workbench.ts';
-import { diagnose } from '../../../src/cli/crm/doctor/doctor.ts';
-import { pairFindings, withPair } from '../../../src/cli/crm/doctor/pair.ts';
-import { examine } from '../../../src/cli/crm/doctor/patient.ts';
+import { ConfigureSession } from '../../../src/cli/crm/configure/session.ts';
+import { emptyConfiguration } from '../../../src/cli/crm/configure/working-copy.ts';
+import { prepareCheck } from '../../../src/cli/crm/doctor/checked-configuration.ts';
+import { runDoctorRules } from '../../../src/cli/crm/doctor/doctor.ts';
+import { clusterFindings, withClusterFindings } from '../../../src/cli/crm/doctor/running-cluster.ts';
 import { writeXml } from '../../../src/core/cib/xml/write.ts';
 import { parseCib } from '../../../src/core/cib/xml.ts';
 import { statusFixture } from './status-fixture.ts';
@@ -32,11 +32,11 @@ const ping = [
 const sticky = 'rsc_defaults resource-stickiness=100';
 
 function findingsIn(lines: readonly string[]): string[] {
-  const session = new Session(emptyConfiguration());
-  for (const line of [...nodes, ...lines]) expect(session.run(line).fault?.message, line).toBeUndefined();
+  const session = new ConfigureSession(emptyConfiguration());
+  for (const line of [...nodes, ...lines]) expect(session.run(line).error?.message, line).toBeUndefined();
   const parsed = parseCib(writeXml({ name: 'cib', attributes: {}, children: [session.draft.root] }));
   expect(parsed.ok).toBe(true);
-  return parsed.ok ? diagnose(examine(parsed.value.cib, agents)).map(({ id }) => id) : [];
+  return parsed.ok ? runDoctorRules(prepareCheck(parsed.value.cib, agents)).map(({ id }) => id) : [];
 }
 
 it.each<[string, readonly string[]]>([
@@ -159,8 +159,8 @@ it.each<[string, Parameters<typeof statusFixture>[0]]>([
   ['deadtime-too-short', { links: ['eth0', 'eth1'], deadtimeMs: 200 }],
   ['weak-key', { links: ['eth0', 'eth1'], weak: ['key 1 uses crc'] }],
 ])('finds %s in what the pair says of itself', (id, differently) => {
-  expect(pairFindings(statusFixture({ links: ['eth0', 'eth1'] }))).toEqual([]);
-  expect(pairFindings(statusFixture(differently)).map((finding) => finding.id)).toContain(id);
+  expect(clusterFindings(statusFixture({ links: ['eth0', 'eth1'] }))).toEqual([]);
+  expect(clusterFindings(statusFixture(differently)).map((finding) => finding.id)).toContain(id);
 });
 
 it('misses no fence device where ha.cf has one', () => {
@@ -176,6 +176,6 @@ it('misses no fence device where ha.cf has one', () => {
     attempts: 0,
   } as const;
   const fencing = { ...usual, devices };
-  expect(withPair([missing], status)).toEqual([missing]);
-  expect(withPair([missing], { ...status, fencing })).toEqual([]);
+  expect(withClusterFindings([missing], status)).toEqual([missing]);
+  expect(withClusterFindings([missing], { ...status, fencing })).toEqual([]);
 });

@@ -1,8 +1,8 @@
 /** Questions that people ask on mailing lists again and again, with the cause that those who know have named. */
 import { expect, it } from 'vitest';
 import { previewCluster } from '../../../src/admin/preview/preview.ts';
-import { Session } from '../../../src/cli/crm/configure/session.ts';
-import { emptyConfiguration } from '../../../src/cli/crm/configure/workbench.ts';
+import { ConfigureSession } from '../../../src/cli/crm/configure/session.ts';
+import { emptyConfiguration } from '../../../src/cli/crm/configure/working-copy.ts';
 import { explainPlacement, explanationText } from '../../../src/cli/crm/preview/explanation.ts';
 import type { Cib } from '../../../src/core/cib/model.ts';
 import { writeXml } from '../../../src/core/cib/xml/write.ts';
@@ -25,8 +25,8 @@ const replicated = [
 
 /** @param events - `alpha down`, `vip_start_0@alpha=1`: in this order, in a cluster with both nodes up. */
 function why(lines: readonly string[], events: readonly string[], resource = 'vip', node?: string): string {
-  const session = new Session(emptyConfiguration());
-  for (const line of [...begun, ...lines]) expect(session.run(line).fault?.message, line).toBeUndefined();
+  const session = new ConfigureSession(emptyConfiguration());
+  for (const line of [...begun, ...lines]) expect(session.run(line).error?.message, line).toBeUndefined();
   const attributes = { 'have-quorum': '1', 'execution-date': String(nowS) };
   const parsed = parseCib(writeXml({ name: 'cib', attributes, children: [session.draft.root] }));
   if (!parsed.ok) throw new Error(parsed.problem.code);

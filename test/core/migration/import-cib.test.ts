@@ -10,14 +10,18 @@ import { parseCib, printCib } from '../../../src/core/cib/xml.ts';
 import { createReporter } from '../../../src/core/config/findings.ts';
 import { parseHaCf } from '../../../src/core/config/parse-ha-cf.ts';
 import { parseHaresources } from '../../../src/core/config/parse-haresources.ts';
-import { type HaresourcesCluster, type Imported, importHaresources } from '../../../src/core/migration/import-cib.ts';
-import type { ScriptPlaces } from '../../../src/core/migration/resource.ts';
+import {
+  type HaresourcesCluster,
+  type ImportResult,
+  importHaresources,
+} from '../../../src/core/migration/import-cib.ts';
+import type { InstalledScripts } from '../../../src/core/migration/resource.ts';
 import { inject } from '../../../src/core/scheduler/inject/inject.ts';
 import { simulate } from '../../../src/core/scheduler/simulate.ts';
 
 const nodes = ['node1', 'node2'].map(nodeName);
 const facts = { nodeName: 'node1', directory: '/etc/ha.d', sha256: () => '' };
-const nothingHere: ScriptPlaces = {
+const nothingHere: InstalledScripts = {
   agent: () => false,
   unit: () => false,
   resourceScript: () => undefined,
@@ -44,12 +48,12 @@ function clusterOf(haresources: string, more: Partial<HaresourcesCluster> = {}):
 
 const imported = (
   haresources: string,
-  places: Partial<ScriptPlaces> = {},
+  places: Partial<InstalledScripts> = {},
   more: Partial<HaresourcesCluster> = {},
-): Imported => importHaresources(clusterOf(haresources, more), { ...nothingHere, ...places });
+): ImportResult => importHaresources(clusterOf(haresources, more), { ...nothingHere, ...places });
 
 /** `id agent name=value ...` of every primitive, groups in front of their members. */
-function outline({ cib }: Imported): string[] {
+function outline({ cib }: ImportResult): string[] {
   return cib.configuration.resources.flatMap((resource) => {
     const primitives = resource.kind === 'group' ? resource.members : resource.kind === 'primitive' ? [resource] : [];
     const lines = primitives.map(({ id, class: standard, provider, type, params }) =>
@@ -88,7 +92,7 @@ describe('what a word becomes', () => {
   ])('%s', (word, expected) => expect(outline(imported(`node1 ${word}\n`))).toEqual([expected]));
 
   it('is what this machine runs for it', () => {
-    const of = (places: Partial<ScriptPlaces>, word = 'httpd'): string[] =>
+    const of = (places: Partial<InstalledScripts>, word = 'httpd'): string[] =>
       outline(imported(`node1 ${word}\n`, places));
     expect(of({ initScript: () => true })).toEqual(['httpd lsb:httpd']);
     expect(of({ unit: (name) => name === 'apache2' })).toEqual(['apache2 systemd:apache2']);
@@ -126,7 +130,7 @@ it('asks as often as pairbeat.conf says, and not at all where it says so', () =>
 });
 
 describe('fence devices', () => {
-  const fencing = (lines: string): Imported => {
+  const fencing = (lines: string): ImportResult => {
     const parsed = nodes.map((node) => parseHaCf(lines, { ...facts, nodeName: node }, createReporter()).fenceLines);
     const fenceLines = parsed[0]!.map((line, at) => (line.parameters === undefined ? parsed[1]![at]! : line));
     return imported('node1 192.168.1.100\n', {}, { fenceLines });

@@ -6,9 +6,9 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { decodeVersionFile, type VersionFile } from '../../../src/core/cib/store/entry.ts';
-import { allFiles, currentFile } from '../../../src/core/cib/store/shelf.ts';
+import { allFiles, currentFile } from '../../../src/core/cib/store/file-layout.ts';
 import { compareVersions, type Version } from '../../../src/core/cib/store/version.ts';
+import { decodeVersionFile, type VersionFile } from '../../../src/core/cib/store/version-file.ts';
 import { nodeSha256 } from '../../../src/io/files/configuration-store.ts';
 import { Draw } from '../../../src/simulator/world/draw.ts';
 import { tokenIn } from '../checker.ts';

@@ -1,7 +1,7 @@
 /** What the agents say about the resources that are configured for them: missing and unknown parameters, operations, times. */
 import type { RawElement } from '../../../core/cib/model.ts';
+import { optionNamed } from '../../../core/cib/options.ts';
 import { parseBoolean, parseDurationMs, parseRole } from '../../../core/cib/values.ts';
-import { optionNamed } from '../../../core/cib/vocabulary.ts';
 import { editDistance } from '../../../core/config/nearest.ts';
 import type { Draft } from './draft.ts';
 import { element, idOf } from './elements.ts';
@@ -13,29 +13,29 @@ export interface AgentFacts {
 }
 
 /** `undefined`: there is no such agent on this machine. Without facts: it is there, and has no parameters that it could tell. */
-export type AskAgent = (standard: string, provider: string, type: string) => Partial<AgentFacts> | undefined;
+export type AskAgent = (agentClass: string, provider: string, type: string) => Partial<AgentFacts> | undefined;
 
 /** The names of a class and provider. */
-export type ListAgents = (standard: string, provider?: string) => readonly string[];
+export type ListAgents = (agentClass: string, provider?: string) => readonly string[];
 
-export interface Objections {
+export interface AgentCheckResult {
   readonly errors: readonly string[];
   readonly warnings: readonly string[];
 }
 
 /** @param isAsked - about which primitives: asking an agent starts a program. */
-export function askAgents(
+export function checkAgainstAgents(
   draft: Draft,
   ask: AskAgent,
   list: ListAgents,
-  isAsked: (resource: RawElement) => boolean,
-): Objections {
+  shouldCheck: (resource: RawElement) => boolean,
+): AgentCheckResult {
   const errors: string[] = [];
   const warnings: string[] = [];
   const primitives = draft.objects().filter(({ name }) => name === 'primitive');
-  for (const resource of primitives.filter(isAsked)) {
+  for (const resource of primitives.filter(shouldCheck)) {
     const id = idOf(resource);
-    const { class: standard = '', provider = '', type = '' } = agentOf(draft, resource);
+    const { class: agentClass = '', provider = '', type = '' } = agentAttributesOf(draft, resource);
     // Without its template nobody knows whom to ask, and that it is missing is said already.
     if (type === '') continue;
     for (const { attributes } of childrenOf(resource, 'meta_attributes'))
@@ -44,11 +44,11 @@ export function askAgents(
     const role = childrenOf(resource, 'meta_attributes').find(({ attributes }) => attributes['name'] === 'target-role');
     if (role !== undefined && parseRole(role.attributes['value']) === undefined)
       errors.push(`${id}: target-role '${role.attributes['value']}' is not valid`);
-    const facts = ask(standard, provider, type);
+    const facts = ask(agentClass, provider, type);
     if (facts === undefined) {
-      const other = otherAgent(standard, type, list);
+      const other = similarAgent(agentClass, type, list);
       const hint = other === undefined ? '' : `; did you mean ${other}?`;
-      errors.push(`${nameOf([standard, provider, type])}: no such resource agent${hint}`);
+      errors.push(`${nameOf([agentClass, provider, type])}: no such resource agent${hint}`);
       continue;
     }
     if (!isComplete(facts)) continue;
@@ -59,8 +59,8 @@ export function askAgents(
         set.children.some(({ attributes }) => attributes['id-ref'] !== undefined),
     );
     const template = draft.find(resource.attributes['template'] ?? '');
-    const pairs = [...(template === undefined ? [] : [template]), resource].flatMap((each) =>
-      childrenOf(each, 'instance_attributes'),
+    const pairs = [...(template === undefined ? [] : [template]), resource].flatMap((item) =>
+      childrenOf(item, 'instance_attributes'),
     );
     const given = pairs.flatMap(({ attributes }) => attributes['name'] ?? []);
     for (const { name, required } of facts.parameters)
@@ -68,50 +68,51 @@ export function askAgents(
     const known = new Set(facts.parameters.map(({ name }) => name));
     for (const name of given) if (!known.has(name)) errors.push(`${id}: parameter "${name}" is not known`);
     // Where something is missing, or comes from elsewhere, the values are not all there is.
-    const isTold = refers || facts.parameters.some(({ name, required }) => required && !given.includes(name));
+    const lacksValues = refers || facts.parameters.some(({ name, required }) => required && !given.includes(name));
     const values = Object.fromEntries(pairs.map(({ attributes: { name = '', value = '' } }) => [name, value]));
-    const fault = isTold ? undefined : facts.faultIn?.(values);
+    const fault = lacksValues ? undefined : facts.faultIn?.(values);
     if (fault !== undefined) warnings.push(`${id}: it could not start: ${fault}`);
-    warnings.push(...aboutOperations(resource, facts));
+    warnings.push(...operationWarnings(resource, facts));
     for (const { name, unique } of facts.parameters)
-      if (unique === true) errors.push(...aboutUnique(draft, primitives, resource, name));
+      if (unique === true) errors.push(...uniquenessErrors(draft, primitives, resource, name));
   }
-  errors.push(...aboutTickets(draft));
+  errors.push(...ticketErrors(draft));
   return { errors, warnings };
 }
 
 const nameOf = (parts: readonly string[]): string => parts.filter((part) => part !== '').join(':');
 
 /** Distributions have replaced their init scripts by units, and Pacemaker its `pingd` by `ping`. */
-function otherAgent(standard: string, type: string, list: ListAgents): string | undefined {
-  if (standard === 'stonith') return undefined;
-  const places = [['ocf', 'pacemaker'], ['ocf', 'heartbeat'], ['lsb'], ['systemd']] as const;
-  const found = places.flatMap(([kind, provider]) =>
+function similarAgent(agentClass: string, type: string, list: ListAgents): string | undefined {
+  if (agentClass === 'stonith') return undefined;
+  const searchPath = [['ocf', 'pacemaker'], ['ocf', 'heartbeat'], ['lsb'], ['systemd']] as const;
+  const found = searchPath.flatMap(([kind, provider]) =>
     list(kind, provider).map((name) => ({ name, agent: nameOf([kind, provider ?? '', name]) })),
   );
-  const today = type.replace(/^pingd$/, 'ping');
-  const same = found.find(({ name }) => name === today) ?? found.find(({ name }) => isLike(name, today));
+  const currentName = type.replace(/^pingd$/, 'ping');
+  const same =
+    found.find(({ name }) => name === currentName) ?? found.find(({ name }) => isSimilarName(name, currentName));
   return same?.agent;
 }
 
-const isLike = (left: string, right: string): boolean =>
+const isSimilarName = (left: string, right: string): boolean =>
   editDistance(left.toLowerCase(), right.toLowerCase()) <= Math.min(1, Math.floor(left.length / 4));
 
 /** What must be there once only, such as an address; the first of those that share it is not to blame. */
-function aboutUnique(draft: Draft, all: readonly RawElement[], resource: RawElement, name: string): string[] {
-  const valuesIn = (each: RawElement): string[] =>
-    childrenOf(each, 'instance_attributes').flatMap(({ attributes }) =>
+function uniquenessErrors(draft: Draft, all: readonly RawElement[], resource: RawElement, name: string): string[] {
+  const valuesIn = (item: RawElement): string[] =>
+    childrenOf(item, 'instance_attributes').flatMap(({ attributes }) =>
       attributes['name'] === name && attributes['value'] !== undefined ? [attributes['value']] : [],
     );
-  const agentName = (each: RawElement): string => {
-    const { class: standard, provider, type } = agentOf(draft, each);
-    return `${standard}:${provider}:${type}`;
+  const agentName = (item: RawElement): string => {
+    const { class: agentClass, provider, type } = agentAttributesOf(draft, item);
+    return `${agentClass}:${provider}:${type}`;
   };
   const own = valuesIn(resource);
   const twice = own.find((value, at) => own.indexOf(value) !== at);
   const before = all.slice(0, all.indexOf(resource));
   const other = before.find(
-    (each) => agentName(each) === agentName(resource) && valuesIn(each).some((value) => own.includes(value)),
+    (item) => agentName(item) === agentName(resource) && valuesIn(item).some((value) => own.includes(value)),
   );
   const [first, value] = twice === undefined ? [other, own[0]] : [resource, twice];
   if (first === undefined) return [];
@@ -119,17 +120,17 @@ function aboutUnique(draft: Draft, all: readonly RawElement[], resource: RawElem
   return [`Resources ${idOf(first)},${idOf(resource)} violate uniqueness for parameter "${name}": "${value}"${advice}`];
 }
 
-function aboutTickets(draft: Draft): string[] {
-  const properties = draft.in('crm_config').flatMap(({ children }) => children);
+function ticketErrors(draft: Draft): string[] {
+  const properties = draft.childrenOf('crm_config').flatMap(({ children }) => children);
   const fencing = properties.find(({ attributes }) => /^(stonith|fencing)-enabled$/.test(attributes['name'] ?? ''));
   if (parseBoolean(fencing?.attributes['value']) !== false) return [];
   return draft
-    .in('constraints')
+    .childrenOf('constraints')
     .filter(({ attributes }) => attributes['loss-policy'] === 'fence')
     .map((ticket) => `${idOf(ticket)}: loss-policy=fence needs fencing, and that is switched off`);
 }
 
-function aboutOperations(resource: RawElement, { actions }: AgentFacts): string[] {
+function operationWarnings(resource: RawElement, { actions }: AgentFacts): string[] {
   const id = idOf(resource);
   return childrenOf(resource, 'operations').flatMap(({ attributes }) => {
     const { name = '', timeout } = attributes;
@@ -162,7 +163,7 @@ export function withAdvisedTimeouts(resource: RawElement, { actions = [] }: Part
   };
 }
 
-export function agentOf(draft: Draft, resource: RawElement): Readonly<Record<string, string>> {
+export function agentAttributesOf(draft: Draft, resource: RawElement): Readonly<Record<string, string>> {
   const { template } = resource.attributes;
   return template === undefined ? resource.attributes : (draft.find(template)?.attributes ?? {});
 }

@@ -1,27 +1,27 @@
 /** `alert`: whom to tell what, and by which program. */
 import type { RawElement } from '../../../core/cib/model.ts';
+import { descriptionText, lineBreak, type PrintOptions, readSet, setsText, setText } from './attribute-sets.ts';
 import type { Cursor } from './cursor.ts';
 import { element } from './elements.ts';
 import { readId } from './resources.ts';
-import { descriptionText, next, readSet, type Style, setsText, setText } from './sets.ts';
-import { quoted } from './words.ts';
+import { quoted } from './tokenize.ts';
 
 const setNames = { instance_attributes: 'attributes', meta_attributes: 'meta' } as const;
 
 export function readAlert(cursor: Cursor): RawElement {
-  cursor.needs(2);
+  cursor.requireArguments(2);
   const id = readId(cursor);
   const path = cursor.take('path', '<path>');
   const description = cursor.match(/^description=([\s\S]*)$/, 'description=')?.[1];
   const children = readAlertSets(cursor);
-  if (cursor.takes('select') !== undefined) children.push(readSelect(cursor));
-  while (cursor.takes('to') !== undefined) {
-    const isBlock = cursor.takes('{') !== undefined;
+  if (cursor.takeKeyword('select') !== undefined) children.push(readSelect(cursor));
+  while (cursor.takeKeyword('to') !== undefined) {
+    const isBlock = cursor.takeKeyword('{') !== undefined;
     const value = cursor.take('recipient', '<recipient>');
     // Without a block it would be another recipient; "show" says it as XML.
     const description = isBlock ? cursor.match(/^description=([\s\S]*)$/)?.[1] : undefined;
     children.push(element('recipient', { value, description }, readAlertSets(cursor)));
-    if (isBlock && cursor.takes('}') === undefined) cursor.fail('Expected }');
+    if (isBlock && cursor.takeKeyword('}') === undefined) cursor.fail('Expected }');
   }
   if (!cursor.isAtEnd) cursor.fail('Expected to');
   return element('alert', { id, path, description }, children);
@@ -29,7 +29,7 @@ export function readAlert(cursor: Cursor): RawElement {
 
 function readAlertSets(cursor: Cursor): RawElement[] {
   const sets: RawElement[] = [];
-  const next = () => cursor.takes('attributes', 'meta');
+  const next = () => cursor.takeKeyword('attributes', 'meta');
   for (let part = next(); part !== undefined; part = next())
     sets.push(
       part === 'meta'
@@ -41,13 +41,13 @@ function readAlertSets(cursor: Cursor): RawElement[] {
 
 function readSelect(cursor: Cursor): RawElement {
   const kinds: RawElement[] = [];
-  const next = () => cursor.takes('nodes', 'fencing', 'resources', 'attributes');
+  const next = () => cursor.takeKeyword('nodes', 'fencing', 'resources', 'attributes');
   for (let kind = next(); kind !== undefined; kind = next()) {
     const names: RawElement[] = [];
-    if (kind === 'attributes' && cursor.takes('{') !== undefined) {
-      while (!cursor.isAtEnd && cursor.ahead !== '}')
+    if (kind === 'attributes' && cursor.takeKeyword('{') !== undefined) {
+      while (!cursor.isAtEnd && cursor.nextWord !== '}')
         names.push(element('attribute', { name: cursor.take('attribute', '<node attribute>') }));
-      if (cursor.takes('}') === undefined) cursor.fail('Expected }');
+      if (cursor.takeKeyword('}') === undefined) cursor.fail('Expected }');
     }
     kinds.push(element(`select_${kind}`, {}, names));
   }
@@ -55,12 +55,14 @@ function readSelect(cursor: Cursor): RawElement {
   return element('select', {}, kinds);
 }
 
-export function alertText({ attributes, children }: RawElement, style: Style): string {
+export function alertText({ attributes, children }: RawElement, printOptions: PrintOptions): string {
   const parts = children.map((child) => {
-    if (child.name === 'select') return `${next}select ${child.children.map(selectText).join(' ')}`;
-    if (child.name !== 'recipient') return setsText([child], style, setNames);
-    const inside = child.children.map((set) => ` ${setNames[set.name as 'meta_attributes']} ${setText(set, style)}`);
-    return `${next}to ${quoted(child.attributes['value'] ?? '')}${inside.join('')}`;
+    if (child.name === 'select') return `${lineBreak}select ${child.children.map(selectText).join(' ')}`;
+    if (child.name !== 'recipient') return setsText([child], printOptions, setNames);
+    const inside = child.children.map(
+      (set) => ` ${setNames[set.name as 'meta_attributes']} ${setText(set, printOptions)}`,
+    );
+    return `${lineBreak}to ${quoted(child.attributes['value'] ?? '')}${inside.join('')}`;
   });
   return `${attributes['id']} ${quoted(attributes['path'] ?? '')}${descriptionText(attributes)}${parts.join('')}`;
 }

@@ -1,18 +1,18 @@
 /** `bundle`: a container and what is in it. They are kept in the configuration and not run. */
 import type { Attributes, RawElement } from '../../../core/cib/model.ts';
+import { descriptionText, lineBreak, type PrintOptions, readPairs, readSet, setsText } from './attribute-sets.ts';
 import type { Cursor } from './cursor.ts';
 import { element, idOf, isId } from './elements.ts';
 import { type Container, readId } from './resources.ts';
-import { descriptionText, next, readPairs, readSet, type Style, setsText } from './sets.ts';
-import { quoted } from './words.ts';
+import { quoted } from './tokenize.ts';
 
 const containers = ['docker', 'podman', 'rkt'];
 const mappings: Readonly<Record<string, string>> = { network: 'port-mapping', storage: 'storage-mapping' };
 
 export function readBundle(cursor: Cursor): Container {
-  cursor.needs(2);
+  cursor.requireArguments(2);
   const id = readId(cursor);
-  const container = cursor.takes(...containers);
+  const container = cursor.takeKeyword(...containers);
   if (container === undefined) cursor.fail('Expected docker, podman or rkt');
   const attributesOf = () =>
     Object.fromEntries(
@@ -20,20 +20,20 @@ export function readBundle(cursor: Cursor): Container {
     );
   const children: RawElement[] = [element(container!, attributesOf())];
   const members: string[] = [];
-  const nextPart = () => cursor.takes('network', 'storage', 'primitive', 'meta');
+  const nextPart = () => cursor.takeKeyword('network', 'storage', 'primitive', 'meta');
   for (let part = nextPart(); part !== undefined; part = nextPart()) {
     if (part === 'meta') children.push(readSet(cursor, 'meta_attributes', '<meta attribute>='));
     else if (part === 'primitive') {
       const reference = cursor.take('primitive reference', '<primitive>');
-      if (!cursor.isAtEnd && !/^meta$/i.test(cursor.ahead))
-        cursor.refuse(`Expected primitive reference, got ${reference}=, ${cursor.ahead}=`, '<primitive>');
-      if (!isId(reference)) cursor.refuse('Expected primitive reference', '<primitive>');
+      if (!cursor.isAtEnd && !/^meta$/i.test(cursor.nextWord))
+        cursor.failAtPrevious(`Expected primitive reference, got ${reference}=, ${cursor.nextWord}=`, '<primitive>');
+      if (!isId(reference)) cursor.failAtPrevious('Expected primitive reference', '<primitive>');
       members.push(reference);
     } else {
       const mapping = mappings[part]!;
       const attributes = attributesOf();
       const mapped: RawElement[] = [];
-      while (cursor.takes(mapping) !== undefined) mapped.push(element(mapping, attributesOf()));
+      while (cursor.takeKeyword(mapping) !== undefined) mapped.push(element(mapping, attributesOf()));
       children.push(element(part, attributes, mapped));
     }
   }
@@ -41,14 +41,14 @@ export function readBundle(cursor: Cursor): Container {
   return { element: element('bundle', { id }, children), members };
 }
 
-export function bundleText({ attributes, children }: RawElement, style: Style): string {
+export function bundleText({ attributes, children }: RawElement, printOptions: PrintOptions): string {
   const parts = children.map((child) => {
-    if (child.name === 'primitive') return `${next}primitive ${idOf(child)}`;
-    if (containers.includes(child.name)) return `${next}${child.name} ${pairs(child.attributes)}`;
+    if (child.name === 'primitive') return `${lineBreak}primitive ${idOf(child)}`;
+    if (containers.includes(child.name)) return `${lineBreak}${child.name} ${pairs(child.attributes)}`;
     const mapping = mappings[child.name];
-    if (mapping === undefined) return setsText([child], style);
-    const mapped = child.children.map((each) => ` ${mapping} ${pairs(each.attributes)}`);
-    return `${next}${`${child.name} ${pairs(child.attributes)}`.trim()}${mapped.join('')}`;
+    if (mapping === undefined) return setsText([child], printOptions);
+    const mapped = child.children.map((item) => ` ${mapping} ${pairs(item.attributes)}`);
+    return `${lineBreak}${`${child.name} ${pairs(child.attributes)}`.trim()}${mapped.join('')}`;
   });
   return `${attributes['id']}${descriptionText(attributes)}${parts.join('')}`;
 }

@@ -1,6 +1,7 @@
 /** Location, colocation, order, tickets: read, and written out. */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
+import { lineBreak, optionText, type PrintOptions } from './attribute-sets.ts';
 import type { Cursor } from './cursor.ts';
 import { element, isId, scoreOf, shortScore } from './elements.ts';
 import {
@@ -9,25 +10,24 @@ import {
   pairText,
   readSets,
   resourceSetsText,
-  severalText,
+  setConstraintText,
   takesSetMark,
-  withDetail,
+  withQualifier,
 } from './resource-sets.ts';
 import { readId } from './resources.ts';
 import { readRule, ruleText } from './rules.ts';
-import { next, optionText, type Style } from './sets.ts';
 
 const kinds = ['Mandatory', 'Optional', 'Serialize'];
 const discoveries = ['always', 'never', 'exclusive'];
 const lossPolicies = ['stop', 'demote', 'fence', 'freeze'];
 
 export function readLocation(cursor: Cursor): RawElement {
-  cursor.needs(2);
+  cursor.requireArguments(2);
   const id = readId(cursor);
   const pattern = cursor.match(/^\/(.+)\/$/)?.[1];
-  const isSet = pattern === undefined && cursor.takes('{') !== undefined;
+  const isSet = pattern === undefined && cursor.takeKeyword('{') !== undefined;
   const sets = isSet ? readSets(cursor, 'role') : [];
-  if (isSet && cursor.takes('}') === undefined) cursor.fail('Expected }');
+  if (isSet && cursor.takeKeyword('}') === undefined) cursor.fail('Expected }');
   const rsc = pattern === undefined && !isSet ? readResource(cursor) : undefined;
   const attributes: Record<string, string | undefined> = { id, rsc, 'rsc-pattern': pattern };
   const option = () =>
@@ -38,7 +38,7 @@ export function readLocation(cursor: Cursor): RawElement {
     );
   for (let match = option(); match !== undefined; match = option()) attributes[match[1]!] = match[2];
   const rules: RawElement[] = [];
-  while (cursor.takes('rule') !== undefined) rules.push(readRule(cursor));
+  while (cursor.takeKeyword('rule') !== undefined) rules.push(readRule(cursor));
   if (rules.length === 0) {
     attributes['score'] = readScore(cursor, 'expected <score>: <node> or <rule> [<rule> ...]');
     attributes['node'] = cursor.take('identifier', '<node>');
@@ -47,7 +47,7 @@ export function readLocation(cursor: Cursor): RawElement {
   return element('rsc_location', attributes, [...sets, ...rules]);
 }
 
-export function locationText({ attributes, children }: RawElement, { references }: Style): string {
+export function locationText({ attributes, children }: RawElement, { references }: PrintOptions): string {
   const pattern = attributes['rsc-pattern'];
   const ofSets = children.filter(({ name }) => name === 'resource_set');
   const what =
@@ -58,26 +58,26 @@ export function locationText({ attributes, children }: RawElement, { references 
         : `/${pattern}/`;
   const head = `${attributes['id']} ${what}${optionText(attributes, 'role')}${optionText(attributes, 'resource-discovery')}`;
   const rules = children.filter(({ name }) => name === 'rule');
-  if (rules.length > 0) return head + rules.map((rule) => next + ruleText(rule, references)).join('');
+  if (rules.length > 0) return head + rules.map((rule) => lineBreak + ruleText(rule, references)).join('');
   return `${head} ${shortScore(attributes['score'] ?? 'INFINITY')}: ${attributes['node']}`;
 }
 
 function readResource(cursor: Cursor): string {
   cursor.expect('<resource>');
-  if (!isId(cursor.ahead)) cursor.fail('Expected resource');
+  if (!isId(cursor.nextWord)) cursor.fail('Expected resource');
   return cursor.take('resource');
 }
 
 function readScore(cursor: Cursor, otherwise = 'Expected <score>:'): string {
   cursor.expect('<score>:');
-  const score = scoreOf(/^(.+):$/.exec(cursor.ahead)?.[1] ?? '');
+  const score = scoreOf(/^(.+):$/.exec(cursor.nextWord)?.[1] ?? '');
   if (score === undefined) cursor.fail(otherwise);
   cursor.take('score');
   return score!;
 }
 
 export function readColocation(cursor: Cursor): RawElement {
-  cursor.needs(2);
+  cursor.requireArguments(2);
   const id = readId(cursor);
   const score = readScore(cursor);
   const isSet = takesSetMark(cursor);
@@ -99,20 +99,21 @@ export function readColocation(cursor: Cursor): RawElement {
 
 export function colocationText({ attributes, children }: RawElement): string | undefined {
   const { id, score = 'INFINITY', rsc } = attributes;
-  const items = rsc === undefined ? severalText(children, 'role') : pairText(attributes, ['rsc', 'with-rsc'], 'role');
+  const items =
+    rsc === undefined ? setConstraintText(children, 'role') : pairText(attributes, ['rsc', 'with-rsc'], 'role');
   if (items === undefined) return undefined;
   return `${id} ${shortScore(score)}: ${items}${optionText(attributes, 'node-attribute')}`;
 }
 
 export function readOrder(cursor: Cursor): RawElement {
-  cursor.needs(2);
+  cursor.requireArguments(2);
   const id = readId(cursor);
   const given = cursor.match(/^([^:]+):$/, ...kinds.map((kind) => `${kind}:`), '<score>:')?.[1];
   const kind = given === undefined ? undefined : kindOf(cursor, given);
   const isSet = takesSetMark(cursor);
   const sets = readSets(cursor, 'action');
   cursor.expect('symmetrical=true', 'symmetrical=false');
-  const isSymmetrical = parseBoolean(/^symmetrical=(.+)$/.exec(cursor.ahead)?.[1]);
+  const isSymmetrical = parseBoolean(/^symmetrical=(.+)$/.exec(cursor.nextWord)?.[1]);
   if (isSymmetrical !== undefined) cursor.take('symmetrical');
   const symmetrical = isSymmetrical === undefined ? undefined : String(isSymmetrical);
   endSets(cursor);
@@ -129,24 +130,24 @@ export function readOrder(cursor: Cursor): RawElement {
   });
 }
 
-function kindOf(cursor: Cursor, written: string): string {
-  const kind = kinds.find((each) => each.toLowerCase() === written.toLowerCase());
+function kindOf(cursor: Cursor, typed: string): string {
+  const kind = kinds.find((item) => item.toLowerCase() === typed.toLowerCase());
   if (kind !== undefined) return kind;
-  const score = scoreOf(written);
-  if (score === undefined) cursor.refuse(`Invalid kind: ${written}`, ...kinds, '<score>');
+  const score = scoreOf(typed);
+  if (score === undefined) cursor.failAtPrevious(`Invalid kind: ${typed}`, ...kinds, '<score>');
   return Number(score) === 0 ? 'Optional' : 'Mandatory';
 }
 
 export function orderText({ attributes, children }: RawElement): string | undefined {
   const { id, kind, first } = attributes;
   const items =
-    first === undefined ? severalText(children, 'action') : pairText(attributes, ['first', 'then'], 'action');
+    first === undefined ? setConstraintText(children, 'action') : pairText(attributes, ['first', 'then'], 'action');
   if (items === undefined) return undefined;
   return `${id}${kind === undefined ? '' : ` ${kind}:`} ${items}${optionText(attributes, 'symmetrical')}`;
 }
 
 export function readTicket(cursor: Cursor): RawElement {
-  cursor.needs(2);
+  cursor.requireArguments(2);
   const id = readId(cursor);
   const ticket = cursor.match(/^(.+):$/, '<ticket>:')?.[1];
   if (ticket === undefined) cursor.fail('Expected <ticket-id>:');
@@ -162,6 +163,6 @@ export function readTicket(cursor: Cursor): RawElement {
 
 export function ticketText({ attributes, children }: RawElement): string {
   const { id, ticket = '', rsc } = attributes;
-  const items = rsc === undefined ? resourceSetsText(children, 'role') : withDetail(rsc, attributes['rsc-role']);
+  const items = rsc === undefined ? resourceSetsText(children, 'role') : withQualifier(rsc, attributes['rsc-role']);
   return `${id} ${ticket}: ${items}${optionText(attributes, 'loss-policy')}`;
 }

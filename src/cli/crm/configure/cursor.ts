@@ -3,7 +3,7 @@
  * remembers what could have stood at the place it has come to: that is what a message names and what completion offers, so
  * both follow from the readers themselves.
  */
-import type { Word } from './words.ts';
+import type { Word } from './tokenize.ts';
 
 /** What may stand at a place: a word as it is written, or a kind of name in angle brackets (`<node>`). */
 export type Expected = string;
@@ -15,7 +15,7 @@ export interface Remark {
 }
 
 /** Thrown by the readers of statements, and caught where a line is read. */
-export class Misread extends Error {
+export class StatementError extends Error {
   /** The word in question; undefined: the end of the line, or the line as a whole. */
   readonly word: Word | undefined;
   readonly expected: readonly Expected[];
@@ -33,18 +33,18 @@ export class Cursor {
   #next = 1;
   #expected: Expected[] = [];
 
-  readonly #isOpen: boolean;
+  readonly #isCompleting: boolean;
 
   /** @param words - the keyword first. @param isOpen - more words are to come: none is missing yet. */
-  constructor(keyword: string, words: readonly Word[], isOpen = false) {
+  constructor(keyword: string, words: readonly Word[], isCompleting = false) {
     this.keyword = keyword;
     this.#words = words;
-    this.#isOpen = isOpen;
+    this.#isCompleting = isCompleting;
   }
 
   /** More words are to come. */
-  get isOpen(): boolean {
-    return this.#isOpen;
+  get isCompleting(): boolean {
+    return this.#isCompleting;
   }
 
   get isAtEnd(): boolean {
@@ -52,7 +52,7 @@ export class Cursor {
   }
 
   /** The next word, without taking it; empty at the end. */
-  get ahead(): string {
+  get nextWord(): string {
     return this.#words[this.#next]?.text ?? '';
   }
 
@@ -73,10 +73,10 @@ export class Cursor {
   }
 
   /** Takes the next word if it is one of these keywords, in capitals too. */
-  takes(...keywords: readonly string[]): string | undefined {
+  takeKeyword(...keywords: readonly string[]): string | undefined {
     this.expect(...keywords);
     if (this.isAtEnd) return undefined;
-    const found = keywords.find((keyword) => keyword === this.ahead.toLowerCase());
+    const found = keywords.find((keyword) => keyword === this.nextWord.toLowerCase());
     if (found !== undefined) this.#advance();
     return found;
   }
@@ -84,15 +84,15 @@ export class Cursor {
   /** Takes the next word if it matches. */
   match(pattern: RegExp, ...expected: readonly Expected[]): RegExpExecArray | undefined {
     this.expect(...expected);
-    const match = this.isAtEnd ? null : pattern.exec(this.ahead);
+    const match = this.isAtEnd ? null : pattern.exec(this.nextWord);
     if (match === null) return undefined;
     this.#advance();
     return match;
   }
 
-  needs(count: number): void {
-    if (!this.#isOpen && this.#words.length - 1 < count)
-      throw new Misread(
+  requireArguments(count: number): void {
+    if (!this.#isCompleting && this.#words.length - 1 < count)
+      throw new StatementError(
         `syntax in ${this.keyword}: Expected at least ${count} arguments near <${this.keyword}>`,
         this.#words[0],
         this.expected,
@@ -107,18 +107,18 @@ export class Cursor {
 
   /** The next word is wrong, or missing. */
   fail(message: string): never {
-    throw this.#misread(message, this.#words[this.#next], this.expected);
+    throw this.#syntaxError(message, this.#words[this.#next], this.expected);
   }
 
   /** The word that was taken last is wrong. crmsh names the one behind it. */
-  refuse(message: string, ...expected: readonly Expected[]): never {
-    throw this.#misread(message, this.#words[this.#next - 1], expected);
+  failAtPrevious(message: string, ...expected: readonly Expected[]): never {
+    throw this.#syntaxError(message, this.#words[this.#next - 1], expected);
   }
 
-  #misread(message: string, word: Word | undefined, expected: readonly Expected[]): Misread {
+  #syntaxError(message: string, word: Word | undefined, expected: readonly Expected[]): StatementError {
     const next = this.#words[this.#next];
     const near = next === undefined ? '' : ` near <${next.text}>`;
-    return new Misread(`syntax in ${this.keyword}: ${message}${near}`, word, expected);
+    return new StatementError(`syntax in ${this.keyword}: ${message}${near}`, word, expected);
   }
 
   #advance(): string {

@@ -47,18 +47,18 @@ export const isResource = ({ name }: RawElement): boolean => resourceNames.has(n
 
 export class Draft {
   #root: RawElement;
-  readonly #former: Draft | undefined;
+  readonly #previous: Draft | undefined;
 
   /** @param former - what the configuration was: what comes again gets its ids and hidden passwords from there. */
-  constructor(configuration: RawElement, former?: RawElement) {
+  constructor(configuration: RawElement, previous?: RawElement) {
     this.#root = configuration;
-    this.#former = former === undefined ? undefined : new Draft(former);
+    this.#previous = previous === undefined ? undefined : new Draft(previous);
   }
 
-  asBefore(made: RawElement): RawElement {
-    const known = [...(this.#former?.settings() ?? []), ...(this.#former?.objects() ?? [])];
-    const former = known.find((each) => each.name === made.name && idOf(each) === idOf(made));
-    return former === undefined ? made : keepIds(former, made);
+  withPreviousIds(created: RawElement): RawElement {
+    const known = [...(this.#previous?.settings() ?? []), ...(this.#previous?.objects() ?? [])];
+    const previous = known.find((item) => item.name === created.name && idOf(item) === idOf(created));
+    return previous === undefined ? created : keepIds(previous, created);
   }
 
   get root(): RawElement {
@@ -70,11 +70,11 @@ export class Draft {
     this.#root = configuration;
   }
 
-  in(section: Section): readonly RawElement[] {
+  childrenOf(section: Section): readonly RawElement[] {
     return this.#root.children.find(({ name }) => name === section)?.children ?? [];
   }
 
-  change(section: Section, children: readonly RawElement[]): void {
+  setChildren(section: Section, children: readonly RawElement[]): void {
     const changed = element(section, {}, children);
     const before = this.#root.children;
     const at = before.findIndex(({ name }) => name === section);
@@ -94,68 +94,71 @@ export class Draft {
   objects(): readonly RawElement[] {
     const found: RawElement[] = [];
     const add = (list: readonly RawElement[]): void => {
-      for (const each of list) {
-        if (each.name === '#comment') continue;
-        found.push(each);
-        add(each.children.filter(isResource));
+      for (const item of list) {
+        if (item.name === '#comment') continue;
+        found.push(item);
+        add(item.children.filter(isResource));
       }
     };
     for (const section of ['nodes', 'resources', 'constraints', 'tags', 'acls', 'alerts'] as const)
-      add(this.in(section));
+      add(this.childrenOf(section));
     return found;
   }
 
   /** Sets of options of the whole cluster. */
   settings(): readonly RawElement[] {
-    return [...this.in('crm_config'), ...this.in('rsc_defaults'), ...this.in('op_defaults')];
+    return [...this.childrenOf('crm_config'), ...this.childrenOf('rsc_defaults'), ...this.childrenOf('op_defaults')];
   }
 
   find(id: string): RawElement | undefined {
     const objects = this.objects();
-    const named = objects.find((each) => idOf(each) === id);
-    return named ?? objects.find((each) => each.name === 'node' && each.attributes['uname'] === id);
+    const named = objects.find((item) => idOf(item) === id);
+    return named ?? objects.find((item) => item.name === 'node' && item.attributes['uname'] === id);
   }
 
   /** The group, clone or bundle that a resource is in. */
-  around(id: string): RawElement | undefined {
-    return this.objects().find((each) => each.children.some((child) => isResource(child) && idOf(child) === id));
+  parentOf(id: string): RawElement | undefined {
+    return this.objects().find((item) => item.children.some((child) => isResource(child) && idOf(child) === id));
   }
 
   add(object: RawElement): void {
     const section = sectionOf(object.name);
-    this.change(section, [...this.in(section), object]);
+    this.setChildren(section, [...this.childrenOf(section), object]);
   }
 
   /** Objects that stand in no other one. */
-  tops(): readonly RawElement[] {
+  topLevelObjects(): readonly RawElement[] {
     const named = ['nodes', 'resources', 'constraints', 'tags', 'acls', 'alerts'] as const;
-    return named.flatMap((section) => this.in(section));
+    return named.flatMap((section) => this.childrenOf(section));
   }
 
   /** In the place of what has its id, or as something new. */
   put(object: RawElement): void {
     const section = sectionOf(object.name);
-    const at = this.in(section).findIndex((each) => idOf(each) === idOf(object));
-    this.change(section, at < 0 ? [...this.in(section), object] : this.in(section).with(at, object));
+    const at = this.childrenOf(section).findIndex((item) => idOf(item) === idOf(object));
+    this.setChildren(
+      section,
+      at < 0 ? [...this.childrenOf(section), object] : this.childrenOf(section).with(at, object),
+    );
   }
 
   /** Each object may become another one, or go. */
   map(section: Section, change: (object: RawElement) => RawElement | undefined): void {
     const visit = (list: readonly RawElement[]): RawElement[] =>
-      list.flatMap((each) => {
-        const changed = change(each);
+      list.flatMap((item) => {
+        const changed = change(item);
         if (changed === undefined) return [];
         return section === 'resources' && isResource(changed)
           ? { ...changed, children: visit(changed.children) }
           : changed;
       });
-    this.change(section, visit(this.in(section)));
+    this.setChildren(section, visit(this.childrenOf(section)));
   }
 
   replace(id: string, replacement: RawElement): void {
     for (const section of sections.slice(1))
-      if (this.objects().some((each) => idOf(each) === id))
-        this.map(section, (each) => (idOf(each) === id && each.name !== 'resource_ref' ? replacement : each));
+      if (this.objects().some((item) => idOf(item) === id))
+        this.map(section, (item) => (idOf(item) === id && item.name !== 'resource_ref' ? replacement : item));
   }
 
   /** Out of wherever it stands. A group without members, and a clone without its child, go with it. */
@@ -163,14 +166,14 @@ export class Draft {
     const found = this.find(id);
     if (found === undefined) return undefined;
     const visit = (list: readonly RawElement[]): RawElement[] =>
-      list.flatMap((each) => {
-        if (isResource(each) && idOf(each) === id) return [];
-        if (!/^(group|clone|master|bundle)$/.test(each.name)) return each;
-        const children = visit(each.children);
-        const isEmpty = each.children.some(isResource) && !children.some(isResource);
-        return isEmpty ? [] : { ...each, children };
+      list.flatMap((item) => {
+        if (isResource(item) && idOf(item) === id) return [];
+        if (!/^(group|clone|master|bundle)$/.test(item.name)) return item;
+        const children = visit(item.children);
+        const isEmpty = item.children.some(isResource) && !children.some(isResource);
+        return isEmpty ? [] : { ...item, children };
       });
-    this.change('resources', visit(this.in('resources')));
+    this.setChildren('resources', visit(this.childrenOf('resources')));
     return found;
   }
 }

@@ -1,25 +1,25 @@
 /** Commands that change what is there, and those that look at it. */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { parseRole } from '../../../core/cib/values.ts';
-import { type Cursor, Misread, type Remark } from './cursor.ts';
+import { type Cursor, type Remark, StatementError } from './cursor.ts';
 import { type Draft, isResource, sectionOf } from './draft.ts';
 import { element, idOf, isId } from './elements.ts';
 import { propertyValue } from './properties.ts';
 import { dropReferences, rename } from './references.ts';
 import { isOperationAttribute } from './resources.ts';
 import { showText } from './show.ts';
-import type { Described } from './statements.ts';
+import type { CommandHelp } from './statements.ts';
 
-interface Subject {
+interface SessionState {
   readonly draft: Draft;
   /** As it was committed last. */
   readonly committed: RawElement;
   readonly isSorted: boolean;
 }
 
-export interface Edit extends Described {
+export interface Edit extends CommandHelp {
   /** @returns what is to be printed. */
-  readonly run: (subject: Subject, cursor: Cursor, remarks: Remark[]) => string | undefined;
+  readonly run: (subject: SessionState, cursor: Cursor, remarks: Remark[]) => string | undefined;
 }
 
 export const edits: readonly Edit[] = [
@@ -37,8 +37,8 @@ export const edits: readonly Edit[] = [
     summary: 'takes objects out, with the constraints that mean nothing without them',
     examples: ['delete web'],
     run: ({ draft }, cursor, remarks) => {
-      cursor.takes('--force', 'force');
-      cursor.needs(1);
+      cursor.takeKeyword('--force', 'force');
+      cursor.requireArguments(1);
       for (cursor.expect('<object>'); !cursor.isAtEnd; cursor.expect('<object>'))
         deleteObject(draft, cursor.take('id'), remarks);
       return undefined;
@@ -50,15 +50,15 @@ export const edits: readonly Edit[] = [
     summary: 'another name for an object, also in everything that refers to it',
     examples: ['rename web website'],
     run: ({ draft }, cursor, remarks) => {
-      cursor.needs(2);
+      cursor.requireArguments(2);
       const from = cursor.take('id', '<object>');
       const to = cursor.take('new id', '<new id>');
       const isSettings = draft.settings().some((set) => idOf(set) === from);
-      if (!isSettings && existing(draft, from).name === 'node') throw new Misread('cannot rename nodes');
-      if (!isId(to)) cursor.refuse(`Invalid id "${to}"`, '<new id>');
-      if (draft.find(to) !== undefined) throw new Misread(`${to}: id is already in use`);
-      for (const each of rename(draft, from, to))
-        remarks.push({ level: 'INFO', text: `modified ${each} from ${from} to ${to}` });
+      if (!isSettings && existing(draft, from).name === 'node') throw new StatementError('cannot rename nodes');
+      if (!isId(to)) cursor.failAtPrevious(`Invalid id "${to}"`, '<new id>');
+      if (draft.find(to) !== undefined) throw new StatementError(`${to}: id is already in use`);
+      for (const item of rename(draft, from, to))
+        remarks.push({ level: 'INFO', text: `modified ${item} from ${from} to ${to}` });
       return undefined;
     },
   },
@@ -90,7 +90,7 @@ export const edits: readonly Edit[] = [
     summary: 'one option of the cluster',
     examples: ['get_property stonith-enabled'],
     run: ({ draft }, cursor) => {
-      cursor.takes('-t', '--true');
+      cursor.takeKeyword('-t', '--true');
       return `${propertyValue(draft, cursor.take('property', '<property>'))}\n`;
     },
   },
@@ -100,11 +100,11 @@ export const edits: readonly Edit[] = [
     summary: 'takes everything out; the nodes too if that is said',
     examples: ['erase'],
     run: ({ draft }, cursor) => {
-      const nodes = cursor.takes('nodes') === undefined ? draft.in('nodes') : [];
+      const nodes = cursor.takeKeyword('nodes') === undefined ? draft.childrenOf('nodes') : [];
       for (const section of ['crm_config', 'resources', 'constraints', 'rsc_defaults', 'op_defaults'] as const)
-        draft.change(section, []);
-      for (const section of ['fencing-topology', 'tags', 'acls', 'alerts'] as const) draft.change(section, []);
-      draft.change('nodes', nodes);
+        draft.setChildren(section, []);
+      for (const section of ['fencing-topology', 'tags', 'acls', 'alerts'] as const) draft.setChildren(section, []);
+      draft.setChildren('nodes', nodes);
       return undefined;
     },
   },
@@ -112,57 +112,57 @@ export const edits: readonly Edit[] = [
 
 function existing(draft: Draft, id: string): RawElement {
   const found = draft.find(id);
-  if (found === undefined) throw new Misread(`object ${id} does not exist`);
+  if (found === undefined) throw new StatementError(`object ${id} does not exist`);
   return found;
 }
 
 function deleteObject(draft: Draft, id: string, remarks: Remark[]): void {
   const settings = (['crm_config', 'rsc_defaults', 'op_defaults'] as const).find((section) =>
-    draft.in(section).some((set) => idOf(set) === id),
+    draft.childrenOf(section).some((set) => idOf(set) === id),
   );
   if (settings !== undefined) {
-    const left = draft.in(settings).filter((set) => idOf(set) !== id);
-    return draft.change(settings, left);
+    const left = draft.childrenOf(settings).filter((set) => idOf(set) !== id);
+    return draft.setChildren(settings, left);
   }
-  if (id === 'fencing_topology') return draft.change('fencing-topology', []);
+  if (id === 'fencing_topology') return draft.setChildren('fencing-topology', []);
   const found = existing(draft, id);
   if (!isResource(found)) {
     const section = sectionOf(found.name);
-    return draft.change(
+    return draft.setChildren(
       section,
-      draft.in(section).filter((object) => object !== found),
+      draft.childrenOf(section).filter((object) => object !== found),
     );
   }
   if (found.name === 'template')
-    for (const made of draft.objects().filter(({ attributes }) => attributes['template'] === id)) {
-      remarks.push({ level: 'INFO', text: `hanging primitive:${idOf(made)} deleted` });
-      deleteObject(draft, idOf(made), remarks);
+    for (const created of draft.objects().filter(({ attributes }) => attributes['template'] === id)) {
+      remarks.push({ level: 'INFO', text: `hanging primitive:${idOf(created)} deleted` });
+      deleteObject(draft, idOf(created), remarks);
     }
-  const freed = found.name === 'bundle' ? [] : found.children.filter(isResource);
+  const formerMembers = found.name === 'bundle' ? [] : found.children.filter(isResource);
   // A clone of a deleted group, and what else holds nothing any more, goes too.
   const before = draft.objects().map(idOf);
   draft.detach(id);
-  for (const each of freed) draft.add(each);
+  for (const item of formerMembers) draft.add(item);
   const left = new Set(draft.objects().map(idOf));
-  const heir = freed[0] === undefined ? undefined : idOf(freed[0]);
-  for (const gone of before.filter((each) => !left.has(each)))
-    for (const text of dropReferences(draft, gone, heir)) remarks.push({ level: 'INFO', text });
+  const successor = formerMembers[0] === undefined ? undefined : idOf(formerMembers[0]);
+  for (const gone of before.filter((item) => !left.has(item)))
+    for (const text of dropReferences(draft, gone, successor)) remarks.push({ level: 'INFO', text });
 }
 
 /** `modgroup GROUP add RESOURCE [before|after MEMBER]`, `modgroup GROUP remove RESOURCE` */
 function changeGroup(draft: Draft, cursor: Cursor): undefined {
-  cursor.needs(3);
+  cursor.requireArguments(3);
   const id = cursor.take('group', '<group>');
   const group = draft.find(id);
-  if (group?.name !== 'group') throw new Misread(`configure.modgroup: group ${id} does not exist`);
-  const verb = cursor.takes('add', 'remove');
+  if (group?.name !== 'group') throw new StatementError(`configure.modgroup: group ${id} does not exist`);
+  const verb = cursor.takeKeyword('add', 'remove');
   if (verb === undefined) cursor.fail('Expected add or remove');
   const resource = cursor.take('resource', '<primitive>');
   const isMember = group.children.some((child) => idOf(child) === resource);
   if (verb === 'remove') {
-    if (!isMember) throw new Misread(`configure.modgroup: ${resource} is not member of ${id}`);
+    if (!isMember) throw new StatementError(`configure.modgroup: ${resource} is not member of ${id}`);
     if (group.children.filter(isResource).length === 1)
-      throw new Misread(
+      throw new StatementError(
         `configure.modgroup: ${resource} is the last member of ${id}; "delete ${id}" takes the group away`,
       );
     const member = draft.detach(resource)!;
@@ -170,17 +170,17 @@ function changeGroup(draft: Draft, cursor: Cursor): undefined {
     return undefined;
   }
   const found = draft.find(resource);
-  if (found === undefined) throw new Misread(`${id} refers to missing object ${resource}`);
-  if (isMember) throw new Misread(`configure.modgroup: ${resource} is already member of ${id}`);
-  const owner = draft.around(resource);
+  if (found === undefined) throw new StatementError(`${id} refers to missing object ${resource}`);
+  if (isMember) throw new StatementError(`configure.modgroup: ${resource} is already member of ${id}`);
+  const owner = draft.parentOf(resource);
   if (owner !== undefined)
-    throw new Misread(
+    throw new StatementError(
       `Cannot create group:${id}: Child ${found.name}:${resource} already in ${owner.name}:${idOf(owner)}`,
     );
-  const side = cursor.takes('before', 'after');
+  const side = cursor.takeKeyword('before', 'after');
   const neighbour = side === undefined ? undefined : cursor.take('member', '<primitive>');
   const at = group.children.findIndex((child) => idOf(child) === neighbour);
-  if (side !== undefined && at < 0) throw new Misread(`configure.modgroup: ${neighbour} is not member of ${id}`);
+  if (side !== undefined && at < 0) throw new StatementError(`configure.modgroup: ${neighbour} is not member of ${id}`);
   const place = side === undefined ? group.children.length : at + Number(side === 'after');
   const member = draft.detach(resource)!;
   draft.replace(id, { ...group, children: group.children.toSpliced(place, 0, member) });
@@ -189,20 +189,22 @@ function changeGroup(draft: Draft, cursor: Cursor): undefined {
 
 /** `monitor RESOURCE[:ROLE] INTERVAL[:TIMEOUT]` */
 function addMonitor(draft: Draft, cursor: Cursor): undefined {
-  cursor.needs(2);
+  cursor.requireArguments(2);
   const [id = '', role] = cursor.take('resource', '<resource>').split(':');
   if (role !== undefined && parseRole(role) === undefined)
-    cursor.refuse(`Invalid role '${role}' for resource '${id}'`, 'Started', 'Promoted', 'Unpromoted');
+    cursor.failAtPrevious(`Invalid role '${role}' for resource '${id}'`, 'Started', 'Promoted', 'Unpromoted');
   const [interval, timeout] = cursor.take('interval', '<interval>').split(':');
   cursor.end();
   const resource = existing(draft, id);
-  if (resource.name !== 'primitive' && resource.name !== 'template') throw new Misread(`${id} is not a primitive`);
+  if (resource.name !== 'primitive' && resource.name !== 'template')
+    throw new StatementError(`${id} is not a primitive`);
   const operation = element('op', { name: 'monitor', role, interval, timeout });
   const at = resource.children.findIndex(({ name }) => name === 'operations');
   const operations = resource.children[at];
   const isSame = ({ attributes }: RawElement): boolean =>
     attributes['name'] === 'monitor' && attributes['interval'] === interval && attributes['role'] === role;
-  if (operations?.children.some(isSame)) throw new Misread(`${id} already has a monitor op with interval ${interval}`);
+  if (operations?.children.some(isSame))
+    throw new StatementError(`${id} already has a monitor op with interval ${interval}`);
   const children =
     operations === undefined
       ? [...resource.children, element('operations', {}, [operation])]
@@ -213,23 +215,23 @@ function addMonitor(draft: Draft, cursor: Cursor): undefined {
 
 /** `set ID.NAME VALUE`, `set ID.OPERATION[.INTERVAL].NAME VALUE` */
 function setValue(draft: Draft, cursor: Cursor): undefined {
-  cursor.needs(2);
+  cursor.requireArguments(2);
   const path = cursor.take('path', '<object>.');
   const value = cursor.take('value', '<value>');
   const [id = '', ...rest] = path.split('.');
   const name = rest.pop() ?? '';
   for (const section of ['crm_config', 'rsc_defaults', 'op_defaults'] as const) {
-    const at = draft.in(section).findIndex((set) => idOf(set) === id);
+    const at = draft.childrenOf(section).findIndex((set) => idOf(set) === id);
     if (at < 0) continue;
-    const set = withValue(draft.in(section)[at]!, name, value);
-    if (set === undefined) throw new Misread(`configure.set: Attribute not found: ${path}`);
-    draft.change(section, draft.in(section).with(at, set));
+    const set = withValue(draft.childrenOf(section)[at]!, name, value);
+    if (set === undefined) throw new StatementError(`configure.set: Attribute not found: ${path}`);
+    draft.setChildren(section, draft.childrenOf(section).with(at, set));
     return undefined;
   }
   const found = draft.find(id);
-  if (found === undefined) throw new Misread(`configure.set: Object ${id} not found`);
+  if (found === undefined) throw new StatementError(`configure.set: Object ${id} not found`);
   const changed = rest.length === 0 ? withPair(found, name, value) : withOperation(found, rest, name, value);
-  if (changed === undefined) throw new Misread(`configure.set: Attribute not found: ${path}`);
+  if (changed === undefined) throw new StatementError(`configure.set: Attribute not found: ${path}`);
   draft.replace(idOf(found), changed);
   return undefined;
 }
@@ -267,10 +269,10 @@ function withOperation(
   const isOneOfSeveral =
     interval === undefined &&
     (operations?.children ?? []).filter(({ attributes }) => attributes['name'] === operation).length > 1;
-  if (isOneOfSeveral) throw new Misread(`configure.set: Should specify interval of ${operation}`);
+  if (isOneOfSeveral) throw new StatementError(`configure.set: Should specify interval of ${operation}`);
   if (operations === undefined || found === undefined || place === undefined) {
     const which = interval === undefined ? '' : ` interval "${interval}"`;
-    throw new Misread(`configure.set: Operation "${operation}"${which} not found for resource ${idOf(object)}`);
+    throw new StatementError(`configure.set: Operation "${operation}"${which} not found for resource ${idOf(object)}`);
   }
   const changed = isOperationAttribute(name)
     ? { ...found, attributes: { ...found.attributes, [name]: value } }

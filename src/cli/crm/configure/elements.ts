@@ -28,7 +28,7 @@ export const shortScore = (score: string): string => score.replace(/^([+-]?)INFI
 export const isId = (text: string): boolean => /^[\p{L}_][\p{L}\p{N}\p{M}_.-]*$/u.test(text);
 
 /** The same for elements that say the same, in whichever order their attributes stand; that of a child is a part of its parent's. */
-export function essenceText({ name, attributes, children }: RawElement): string {
-  const sorted = Object.entries(attributes).sort(([one], [other]) => (one < other ? -1 : 1));
-  return `<${name} ${JSON.stringify(sorted)}${children.map(essenceText).join('')}>`;
+export function comparableText({ name, attributes, children }: RawElement): string {
+  const sorted = Object.entries(attributes).sort(([left], [other]) => (left < other ? -1 : 1));
+  return `<${name} ${JSON.stringify(sorted)}${children.map(comparableText).join('')}>`;
 }

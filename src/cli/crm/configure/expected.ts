@@ -3,23 +3,23 @@ import { nearestWord } from '../../../core/config/nearest.ts';
 import type { Expected } from './cursor.ts';
 
 /** More than that and nobody reads them. */
-const mostNamed = 8;
+const listedMax = 8;
 
 /** Empty where there is nothing to say. @param written - the word that stands there. */
-export function expectedText(expected: readonly Expected[], written = '', keyword?: string): string {
-  const named = expected.map(wordsFor).slice(0, mostNamed);
+export function expectedText(expected: readonly Expected[], typed = '', keyword?: string): string {
+  const named = expected.map(describeExpected).slice(0, listedMax);
   // Brackets are near to every short word.
-  const words = expected.filter((each) => /^\w/.test(each));
-  const nearest = nearestWord(written.replace(/:$/, ''), words);
+  const words = expected.filter((item) => /^\w/.test(item));
+  const nearest = nearestWord(typed.replace(/:$/, ''), words);
   const help = keyword === undefined ? '' : `  (help: crm help ${keyword})`;
-  const list = named.length === 0 ? '' : `expected ${joined(named)}${expected.length > mostNamed ? ', ...' : ''}`;
-  const guess = nearest === undefined || nearest === written ? '' : `did you mean "${nearest}"?`;
+  const list = named.length === 0 ? '' : `expected ${joined(named)}${expected.length > listedMax ? ', ...' : ''}`;
+  const guess = nearest === undefined || nearest === typed ? '' : `did you mean "${nearest}"?`;
   const text = [list, guess].filter((part) => part !== '').join('; ');
   return text === '' ? '' : `${text}${help}`;
 }
 
 /** `<node>` is a node; a word is itself. */
-const wordsFor = (expected: Expected): string => {
+const describeExpected = (expected: Expected): string => {
   const kind = /^<(.+)>([:=]?)$/.exec(expected);
   if (kind === null) return expected;
   const article = /^[aeiou]/.test(kind[1]!) ? 'an' : 'a';

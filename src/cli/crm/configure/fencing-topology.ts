@@ -1,14 +1,14 @@
 /** `fencing_topology`: which devices switch a node off, one level after the other. */
 import type { Attributes, RawElement } from '../../../core/cib/model.ts';
+import { lineBreak, type PrintOptions } from './attribute-sets.ts';
 import type { Cursor, Remark } from './cursor.ts';
 import type { Draft } from './draft.ts';
 import { element } from './elements.ts';
-import { next, type Style } from './sets.ts';
 
 export function changeFencingTopology(draft: Draft, cursor: Cursor, remarks: Remark[]): void {
-  const nodes = draft.in('nodes').map(({ attributes }) => attributes['uname'] ?? '');
+  const nodes = draft.childrenOf('nodes').map(({ attributes }) => attributes['uname'] ?? '');
   const levels = readFencingTopology(cursor, nodes);
-  draft.change('fencing-topology', levels);
+  draft.setChildren('fencing-topology', levels);
   for (const device of new Set(levels.flatMap(({ attributes }) => (attributes['devices'] ?? '').split(',')))) {
     const found = draft.find(device);
     if (found === undefined) remarks.push({ level: 'WARNING', text: `fencing_topology: ${device} does not exist` });
@@ -19,7 +19,7 @@ export function changeFencingTopology(draft: Draft, cursor: Cursor, remarks: Rem
 
 /** Devices without a target are for every node. */
 function readFencingTopology(cursor: Cursor, nodes: readonly string[]): RawElement[] {
-  cursor.needs(1);
+  cursor.requireArguments(1);
   const levels: RawElement[] = [];
   let target: Record<string, string> | undefined;
   /** Devices so far by target; those of one attribute count on, whatever its value. */
@@ -55,10 +55,10 @@ function targetOf(word: string): Record<string, string> | undefined {
 
 export function fencingTopologyText(
   draft: Draft,
-  { nodes }: Style,
+  { nodes }: PrintOptions,
   { selected }: { readonly selected?: readonly RawElement[] | undefined },
 ): readonly string[] {
-  const levels = draft.in('fencing-topology').filter(({ name }) => name === 'fencing-level');
+  const levels = draft.childrenOf('fencing-topology').filter(({ name }) => name === 'fencing-level');
   if (levels.length === 0 || (selected !== undefined && !levels.some((level) => selected.includes(level)))) return [];
   const byTarget = new Map<string, string[]>();
   for (const { attributes } of levels) {
@@ -72,7 +72,7 @@ export function fencingTopologyText(
     nodes.every((node) => byTarget.has(`${node}:`)) &&
     new Set(lines).size === 1;
   if (isForAll) return [`fencing_topology ${lines[0]}`];
-  return [`fencing_topology${[...byTarget.keys()].map((target, at) => `${next}${target} ${lines[at]}`).join('')}`];
+  return [`fencing_topology${[...byTarget.keys()].map((target, at) => `${lineBreak}${target} ${lines[at]}`).join('')}`];
 }
 
 function targetText(attributes: Attributes): string {

@@ -34,16 +34,18 @@ function boxOf(resource: ResourceDefinition): readonly string[] {
 }
 
 function arrowsOf(constraint: Constraint): readonly string[] {
-  const arrow = (from: string, to: string, label: string, style: string): string =>
-    `${quoted(from)} -> ${quoted(to)} [label=${quoted(label)}, style=${style}];`;
+  const arrow = (from: string, to: string, label: string, printOptions: string): string =>
+    `${quoted(from)} -> ${quoted(to)} [label=${quoted(label)}, style=${printOptions}];`;
   const members = constraint.sets.flatMap((set) => set.members);
   const pairs = members.slice(1).map((to, at) => [members[at]!, to] as const);
   const { id } = constraint;
   switch (constraint.kind) {
     case 'location': {
       const { resource, node, score = 'INFINITY' } = constraint;
-      const who = [...(resource === undefined ? [] : [resource]), ...members];
-      return node === undefined ? [] : who.map((each) => arrow(each, node, `${id} ${shortScore(score)}`, 'dotted'));
+      const resourceIds = [...(resource === undefined ? [] : [resource]), ...members];
+      return node === undefined
+        ? []
+        : resourceIds.map((item) => arrow(item, node, `${id} ${shortScore(score)}`, 'dotted'));
     }
     case 'order': {
       const { first, then } = constraint;

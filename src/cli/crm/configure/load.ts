@@ -8,37 +8,40 @@ import { describe } from '../../../messages/catalogue.ts';
 import type { Remark } from './cursor.ts';
 import { Draft } from './draft.ts';
 import { idOf } from './elements.ts';
-import { type Fault, Session } from './session.ts';
-import { joinedLines, type Line, wordsOf } from './words.ts';
-import { configurationIn, emptyConfiguration } from './workbench.ts';
+import { ConfigureSession, type LineError } from './session.ts';
+import { type Line, logicalLines, splitWords } from './tokenize.ts';
+import { configurationIn, emptyConfiguration } from './working-copy.ts';
 
 export type LoadMethod = 'update' | 'replace' | 'push';
 export const isLoadMethod = (word: string): word is LoadMethod => /^(update|replace|push)$/.test(word);
 
-export interface LineFault {
+export interface FileError {
   readonly line: Line;
-  readonly fault: Fault;
+  readonly fault: LineError;
 }
 
 /** Changes the draft of the session, unless there are faults. */
 export function load(
-  session: Session,
+  session: ConfigureSession,
   method: LoadMethod,
   text: string,
-): { readonly faults: readonly LineFault[]; readonly remarks: readonly Remark[] } {
+): { readonly faults: readonly FileError[]; readonly remarks: readonly Remark[] } {
   if (text.trimStart().startsWith('<')) return { faults: loadXml(session, method, text), remarks: [] };
   const before = session.draft.root;
-  const reader = new Session(method === 'update' ? before : emptyConfiguration(), { updates: true, former: before });
+  const reader = new ConfigureSession(method === 'update' ? before : emptyConfiguration(), {
+    replacesExisting: true,
+    previous: before,
+  });
   const remarks: Remark[] = [];
-  let waiting = withComments(joinedLines(text));
-  let faults: LineFault[] = [];
+  let waiting = withComments(logicalLines(text));
+  let faults: FileError[] = [];
   for (let last = -1; waiting.length > 0 && waiting.length !== last; ) {
     last = waiting.length;
     faults = [];
     waiting = waiting.filter(({ line, comments }) => {
       const answer = reader.run(line.text);
-      if (answer.fault !== undefined) {
-        faults.push({ line, fault: answer.fault });
+      if (answer.error !== undefined) {
+        faults.push({ line, fault: answer.error });
         return true;
       }
       remarks.push(...answer.remarks);
@@ -46,8 +49,8 @@ export function load(
       return false;
     });
   }
-  if (faults.length > 0) return { faults: independent(faults), remarks: [] };
-  session.draft.restore(method === 'update' ? reader.draft.root : asBefore(reader.draft.root, before));
+  if (faults.length > 0) return { faults: withoutFollowUpErrors(faults), remarks: [] };
+  session.draft.restore(method === 'update' ? reader.draft.root : inPreviousOrder(reader.draft.root, before));
   return { faults, remarks };
 }
 
@@ -55,7 +58,7 @@ export function load(
  * `show` sorts by name, and of two equal choices the first in the document wins: what comes again stands where it stood. So does a
  * section with nothing in it.
  */
-function asBefore(configuration: RawElement, before: RawElement): RawElement {
+function inPreviousOrder(configuration: RawElement, before: RawElement): RawElement {
   const empty = before.children.filter(
     ({ name, children }) => children.length === 0 && !configuration.children.some((section) => section.name === name),
   );
@@ -65,15 +68,15 @@ function asBefore(configuration: RawElement, before: RawElement): RawElement {
       const place = former.indexOf(idOf(object));
       return place < 0 ? former.length : place;
     };
-    const children = [...section.children].sort((one, other) => placeOf(one) - placeOf(other));
+    const children = [...section.children].sort((left, other) => placeOf(left) - placeOf(other));
     return section.name === 'fencing-topology' ? section : { ...section, children };
   });
   return { ...configuration, children: [...sections, ...empty] };
 }
 
 /** Who only misses something that another wrong line would have made is not to blame. */
-function independent(faults: readonly LineFault[]): readonly LineFault[] {
-  const failed = new Set(faults.map(({ line }) => wordsOf(line.text)?.[1]?.text));
+function withoutFollowUpErrors(faults: readonly FileError[]): readonly FileError[] {
+  const failed = new Set(faults.map(({ line }) => splitWords(line.text)?.[1]?.text));
   const own = faults.filter(({ fault }) => {
     const missing = / refers to missing object (\S+)$/.exec(fault.message)?.[1];
     return missing === undefined || !failed.has(missing);
@@ -81,13 +84,13 @@ function independent(faults: readonly LineFault[]): readonly LineFault[] {
   return own.length === 0 ? faults : own;
 }
 
-function loadXml(session: Session, method: LoadMethod, text: string): readonly LineFault[] {
+function loadXml(session: ConfigureSession, method: LoadMethod, text: string): readonly FileError[] {
   const line: Line = { text: '', parts: [] };
   const parsed = parseCib(text);
   if (!parsed.ok) return [{ line, fault: { message: describe(parsed.problem).what } }];
   const configuration = configurationIn(parsed.value.positions.root);
   if (configuration === undefined) return [{ line, fault: { message: 'It has no configuration element' } }];
-  if (method === 'update') for (const object of new Draft(configuration).tops()) session.draft.put(object);
+  if (method === 'update') for (const object of new Draft(configuration).topLevelObjects()) session.draft.put(object);
   else session.draft.restore(withSections(configuration));
   return [];
 }

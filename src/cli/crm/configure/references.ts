@@ -3,22 +3,22 @@ import type { RawElement } from '../../../core/cib/model.ts';
 import type { Draft } from './draft.ts';
 import { element, idOf } from './elements.ts';
 
-const single = ['rsc', 'with-rsc', 'first', 'then', 'template', 'reference', 'target'] as const;
+const referenceAttributes = ['rsc', 'with-rsc', 'first', 'then', 'template', 'reference', 'target'] as const;
 
 /** @returns the constraints that name it, as `order:o1`. */
 export function rename(draft: Draft, from: string, to: string): string[] {
-  const before = draft.in('constraints');
-  const renamed = (each: RawElement): RawElement => {
-    const attributes = { ...each.attributes };
+  const before = draft.childrenOf('constraints');
+  const renamed = (item: RawElement): RawElement => {
+    const attributes = { ...item.attributes };
     if (attributes['id'] === from) attributes['id'] = to;
-    for (const name of single) if (attributes[name] === from) attributes[name] = to;
+    for (const name of referenceAttributes) if (attributes[name] === from) attributes[name] = to;
     const { devices } = attributes;
     if (devices !== undefined)
       attributes['devices'] = devices
         .split(',')
         .map((device) => (device === from ? to : device))
         .join(',');
-    return { ...each, attributes, children: each.children.map(renamed) };
+    return { ...item, attributes, children: item.children.map(renamed) };
   };
   for (const section of [
     'crm_config',
@@ -30,47 +30,52 @@ export function rename(draft: Draft, from: string, to: string): string[] {
     'tags',
     'acls',
   ] as const)
-    draft.change(section, draft.in(section).map(renamed));
-  return before.filter((each) => JSON.stringify(renamed(each)) !== JSON.stringify(each)).map(titleOf);
+    draft.setChildren(section, draft.childrenOf(section).map(renamed));
+  return before.filter((item) => JSON.stringify(renamed(item)) !== JSON.stringify(item)).map(titleOf);
 }
 
 /** `order:o1` */
 const titleOf = (constraint: RawElement): string => `${constraint.name.replace(/^rsc_/, '')}:${idOf(constraint)}`;
 
 /** @param heir - takes its place where one can. @returns what became of the constraints that named it. */
-export function dropReferences(draft: Draft, id: string, heir: string | undefined): string[] {
-  const news: string[] = [];
-  const constraints = draft.in('constraints').flatMap((constraint) => {
-    const changed = heir === undefined ? without(constraint, id) : withHeir(constraint, id, heir);
-    if (changed === undefined) news.push(`hanging ${titleOf(constraint)} deleted`);
+export function dropReferences(draft: Draft, id: string, successor: string | undefined): string[] {
+  const changes: string[] = [];
+  const constraints = draft.childrenOf('constraints').flatMap((constraint) => {
+    const changed =
+      successor === undefined ? withoutResource(constraint, id) : withSuccessor(constraint, id, successor);
+    if (changed === undefined) changes.push(`hanging ${titleOf(constraint)} deleted`);
     else if (JSON.stringify(changed) !== JSON.stringify(constraint))
-      news.push(
-        heir === undefined
+      changes.push(
+        successor === undefined
           ? `constraint ${titleOf(constraint)} updated`
-          : `modified ${titleOf(constraint)} from ${id} to ${heir}`,
+          : `modified ${titleOf(constraint)} from ${id} to ${successor}`,
       );
     return changed ?? [];
   });
-  draft.change('constraints', constraints);
-  const tags = draft.in('tags').flatMap((tag) => {
+  draft.setChildren('constraints', constraints);
+  const tags = draft.childrenOf('tags').flatMap((tag) => {
     const children = tag.children.filter((reference) => idOf(reference) !== id);
     return children.length === 0 ? [] : { ...tag, children };
   });
-  draft.change('tags', tags);
-  return news;
+  draft.setChildren('tags', tags);
+  return changes;
 }
 
-function withHeir(constraint: RawElement, id: string, heir: string): RawElement {
+function withSuccessor(constraint: RawElement, id: string, successor: string): RawElement {
   const attributes = { ...constraint.attributes };
-  for (const name of single) if (attributes[name] === id) attributes[name] = heir;
-  if (constraint.name === 'resource_ref' && attributes['id'] === id) attributes['id'] = heir;
-  return { ...constraint, attributes, children: constraint.children.map((child) => withHeir(child, id, heir)) };
+  for (const name of referenceAttributes) if (attributes[name] === id) attributes[name] = successor;
+  if (constraint.name === 'resource_ref' && attributes['id'] === id) attributes['id'] = successor;
+  return {
+    ...constraint,
+    attributes,
+    children: constraint.children.map((child) => withSuccessor(child, id, successor)),
+  };
 }
 
-function without(constraint: RawElement, id: string): RawElement | undefined {
+function withoutResource(constraint: RawElement, id: string): RawElement | undefined {
   const { attributes, children, name } = constraint;
-  if (single.some((each) => attributes[each] === id)) return undefined;
-  if (!children.some((set) => set.name === 'resource_set' && set.children.some((each) => idOf(each) === id)))
+  if (referenceAttributes.some((item) => attributes[item] === id)) return undefined;
+  if (!children.some((set) => set.name === 'resource_set' && set.children.some((item) => idOf(item) === id)))
     return constraint;
   const left = children.flatMap((set) => {
     const references = set.children.filter((reference) => idOf(reference) !== id);

@@ -4,9 +4,9 @@ import type { Cursor } from './cursor.ts';
 import { element, idOf, isId } from './elements.ts';
 
 /** How a resource can be meant in a constraint: the word behind its colon. */
-type Detail = 'role' | 'action';
+type Qualifier = 'role' | 'action';
 
-const words: Readonly<Record<Detail, readonly string[]>> = {
+const qualifierValues: Readonly<Record<Qualifier, readonly string[]>> = {
   role: ['Started', 'Stopped', 'Master', 'Slave', 'Promoted', 'Unpromoted'],
   action: ['start', 'stop', 'promote', 'demote'],
 };
@@ -23,19 +23,19 @@ interface OpenSet {
 }
 
 /** Plain resources, `( )` in any order, `[ ]` one of them is enough. Another role or action begins another set. */
-export function readSets(cursor: Cursor, detail: Detail): RawElement[] {
+export function readSets(cursor: Cursor, qualifier: Qualifier): RawElement[] {
   const sets: RawElement[] = [];
   let open: OpenSet | undefined;
   const close = (): void => {
     if (open === undefined) return;
     if (open.items.length === 0) cursor.fail('Empty resource set');
-    sets.push(...setsFrom(open, detail));
+    sets.push(...setsFrom(open, qualifier));
     open = undefined;
   };
   for (;;) {
     cursor.expect('<resource>', ...(open === undefined || open.bracket === '' ? ['(', '['] : []));
-    if (cursor.isAtEnd || cursor.ahead === '}') break;
-    const word = cursor.ahead;
+    if (cursor.isAtEnd || cursor.nextWord === '}') break;
+    const word = cursor.nextWord;
     if (word === '(' || word === '[') {
       if (open !== undefined && open.bracket !== '') cursor.fail('Cannot nest resource sets');
       close();
@@ -61,14 +61,14 @@ export function readSets(cursor: Cursor, detail: Detail): RawElement[] {
       } else if (word.includes('=') || (hasSome(sets, open) && !isItem(word))) break;
       else {
         open ??= { attributes: {}, items: [], bracket: '' };
-        open.items.push(readItem(cursor, detail));
+        open.items.push(readItem(cursor, qualifier));
       }
     }
   }
   if (open !== undefined && open.bracket !== '')
-    cursor.refuse('Unmatched opening bracket', open.bracket === '(' ? ')' : ']');
+    cursor.failAtPrevious('Unmatched opening bracket', open.bracket === '(' ? ')' : ']');
   close();
-  if (sets.length === 0) cursor.fail(`Expected <rsc>[:<${detail}>] <rsc>[:<${detail}>] | resource_sets`);
+  if (sets.length === 0) cursor.fail(`Expected <rsc>[:<${qualifier}>] <rsc>[:<${qualifier}>] | resource_sets`);
   return sets;
 }
 
@@ -78,11 +78,11 @@ const hasSome = (sets: readonly RawElement[], open: OpenSet | undefined): boolea
 
 /** What may stand behind the resources has been taken. */
 export function endSets(cursor: Cursor): void {
-  if (cursor.ahead.includes('=')) cursor.fail('Unknown attribute');
+  if (cursor.nextWord.includes('=')) cursor.fail('Unknown attribute');
   cursor.end();
 }
 
-function setsFrom({ attributes, items }: OpenSet, detail: Detail): RawElement[] {
+function setsFrom({ attributes, items }: OpenSet, qualifier: Qualifier): RawElement[] {
   const runs: Item[][] = [];
   for (const item of items) {
     const run = runs.at(-1);
@@ -92,19 +92,22 @@ function setsFrom({ attributes, items }: OpenSet, detail: Detail): RawElement[] 
   return runs.map((run) =>
     element(
       'resource_set',
-      { ...attributes, [detail]: run[0]!.detail },
+      { ...attributes, [qualifier]: run[0]!.detail },
       run.map(({ id }) => element('resource_ref', { id })),
     ),
   );
 }
 
-function readItem(cursor: Cursor, detail: Detail): Item {
+function readItem(cursor: Cursor, qualifier: Qualifier): Item {
   const [, id, word] = /^([^:]+)(?::(.+))?$/.exec(cursor.take('resource', '<resource>')) ?? [];
-  if (id === undefined || !isId(id)) cursor.refuse('Expected resource', '<resource>');
+  if (id === undefined || !isId(id)) cursor.failAtPrevious('Expected resource', '<resource>');
   if (word === undefined) return { id: id!, detail: undefined };
-  const known = words[detail].find((each) => each.toLowerCase() === word.toLowerCase());
+  const known = qualifierValues[qualifier].find((item) => item.toLowerCase() === word.toLowerCase());
   if (known === undefined)
-    cursor.refuse(`Invalid ${detail} '${word}' for '${id}'`, ...words[detail].map((each) => `${id}:${each}`));
+    cursor.failAtPrevious(
+      `Invalid ${qualifier} '${word}' for '${id}'`,
+      ...qualifierValues[qualifier].map((item) => `${id}:${item}`),
+    );
   return { id: id!, detail: known };
 }
 
@@ -118,16 +121,17 @@ export function pairIn(sets: readonly RawElement[]): readonly [Item, Item] | und
   return isPlain && items.length === 2 ? [items[0]!, items[1]!] : undefined;
 }
 
-export const withDetail = (id = '', detail?: string): string => (detail === undefined ? id : `${id}:${detail}`);
+export const withQualifier = (id = '', qualifier?: string): string =>
+  qualifier === undefined ? id : `${id}:${qualifier}`;
 
-export const pairText = (attributes: Attributes, names: readonly string[], detail: Detail): string =>
-  names.map((name) => withDetail(attributes[name], attributes[`${name}-${detail}`])).join(' ');
+export const pairText = (attributes: Attributes, names: readonly string[], qualifier: Qualifier): string =>
+  names.map((name) => withQualifier(attributes[name], attributes[`${name}-${qualifier}`])).join(' ');
 
-export function resourceSetsText(children: readonly RawElement[], detail: Detail): string {
+export function resourceSetsText(children: readonly RawElement[], qualifier: Qualifier): string {
   return children
     .filter(({ name }) => name === 'resource_set')
     .map(({ attributes, children: references }) => {
-      const items = references.map((reference) => withDetail(idOf(reference), attributes[detail])).join(' ');
+      const items = references.map((reference) => withQualifier(idOf(reference), attributes[qualifier])).join(' ');
       const isUnordered = attributes['sequential'] === 'false';
       if (attributes['require-all'] === 'false') return `[ ${items}${isUnordered ? '' : ' sequential=true'} ]`;
       return isUnordered ? `( ${items} )` : items;
@@ -140,17 +144,20 @@ const setMark = '_rsc_set_';
 export const takesSetMark = (cursor: Cursor): boolean => cursor.match(/^_rsc_set_$/i) !== undefined;
 
 /** Undefined for what would be read back as something else: one resource alone, and plain sets that would become one. */
-export function severalText(children: readonly RawElement[], detail: Detail): string | undefined {
+export function setConstraintText(children: readonly RawElement[], qualifier: Qualifier): string | undefined {
   const sets = children.filter(({ name }) => name === 'resource_set');
   const isPlain = ({ attributes }: RawElement): boolean => !('sequential' in attributes || 'require-all' in attributes);
   const merge = sets.some((set, at) => {
     const before = sets[at - 1];
     return (
-      before !== undefined && isPlain(set) && isPlain(before) && set.attributes[detail] === before.attributes[detail]
+      before !== undefined &&
+      isPlain(set) &&
+      isPlain(before) &&
+      set.attributes[qualifier] === before.attributes[qualifier]
     );
   });
   const count = sets.flatMap((set) => set.children).length;
   if (merge || count < 2) return undefined;
   const looksLikePair = count === 2 && (sets.length === 2 || isPlain(sets[0]!));
-  return `${looksLikePair ? `${setMark} ` : ''}${resourceSetsText(sets, detail)}`;
+  return `${looksLikePair ? `${setMark} ` : ''}${resourceSetsText(sets, qualifier)}`;
 }

@@ -1,9 +1,17 @@
 /** Nodes, primitives, templates, groups, clones: read, and written out. */
 import type { Attributes, RawElement } from '../../../core/cib/model.ts';
+import {
+  descriptionText,
+  lineBreak,
+  type PrintOptions,
+  readPairs,
+  readSet,
+  setsText,
+  setText,
+} from './attribute-sets.ts';
 import type { Cursor } from './cursor.ts';
 import { element, idOf, isId } from './elements.ts';
-import { descriptionText, next, readPairs, readSet, type Style, setsText, setText } from './sets.ts';
-import { quoted } from './words.ts';
+import { quoted } from './tokenize.ts';
 
 const operationAttributes = [
   'interval',
@@ -21,12 +29,12 @@ export const isOperationAttribute = (name: string): boolean => operationAttribut
 
 export function readId(cursor: Cursor, what = 'identifier', expected = '<new id>'): string {
   const id = cursor.take(what, expected);
-  if (!isId(id)) cursor.refuse(`Invalid id "${id}"`, expected);
+  if (!isId(id)) cursor.failAtPrevious(`Invalid id "${id}"`, expected);
   return id;
 }
 
 export function readNode(cursor: Cursor): RawElement {
-  cursor.needs(1);
+  cursor.requireArguments(1);
   const id = cursor.match(/^\$id=(.+)$/)?.[1] ?? cursor.match(/^([^:]+):$/)?.[1];
   const named = cursor.match(/^([^:]+)(?::(normal|member|ping|remote))?$/, '<node>');
   if (named === undefined) cursor.fail('Expected uname[:type]');
@@ -36,27 +44,27 @@ export function readNode(cursor: Cursor): RawElement {
   // Attributes may stand without their keyword.
   const bare = readPairs(cursor, '<node attribute>=');
   if (bare.length > 0) sets.push(element('instance_attributes', {}, bare));
-  for (let part = cursor.takes('attributes', 'utilization'); part !== undefined; ) {
+  for (let part = cursor.takeKeyword('attributes', 'utilization'); part !== undefined; ) {
     sets.push(
       part === 'attributes'
         ? readSet(cursor, 'instance_attributes', '<node attribute>=')
         : readSet(cursor, 'utilization', '<capacity>='),
     );
-    part = cursor.takes('attributes', 'utilization');
+    part = cursor.takeKeyword('attributes', 'utilization');
   }
   cursor.end();
   return element('node', { id: id ?? uname, uname, type, description }, sets);
 }
 
-export function nodeText({ attributes, children }: RawElement, style: Style): string {
+export function nodeText({ attributes, children }: RawElement, printOptions: PrintOptions): string {
   const { id, uname = '', type } = attributes;
   const name = `${uname}${type === undefined ? '' : `:${type}`}`;
   const names = { instance_attributes: 'attributes', utilization: 'utilization' };
-  return `${id === undefined || id === uname ? name : `${id}: ${name}`}${descriptionText(attributes)}${setsText(children, style, names)}`;
+  return `${id === undefined || id === uname ? name : `${id}: ${name}`}${descriptionText(attributes)}${setsText(children, printOptions, names)}`;
 }
 
 export function readPrimitive(cursor: Cursor): RawElement {
-  cursor.needs(2);
+  cursor.requireArguments(2);
   const id = readId(cursor);
   const isTemplate = cursor.keyword === 'rsc_template';
   const template = isTemplate ? undefined : cursor.match(/^@(.+)$/, '@<template>')?.[1];
@@ -65,19 +73,19 @@ export function readPrimitive(cursor: Cursor): RawElement {
   return element(isTemplate ? 'template' : 'primitive', { id, ...agent, ...attributes }, children);
 }
 
-export function primitiveText({ attributes, children }: RawElement, style: Style): string {
+export function primitiveText({ attributes, children }: RawElement, printOptions: PrintOptions): string {
   const agent = attributes['template'] === undefined ? agentText(attributes) : `@${attributes['template']}`;
-  return `${attributes['id']} ${agent}${descriptionText(attributes)}${partsText(children, style)}`;
+  return `${attributes['id']} ${agent}${descriptionText(attributes)}${partsText(children, printOptions)}`;
 }
 
-function readAgent(cursor: Cursor): ReturnType<typeof agentOf> {
+function readAgent(cursor: Cursor): ReturnType<typeof parseAgentName> {
   const text = cursor.take('resource agent', '<agent>');
-  if (!/^[^:]+(:[^:]+){0,2}$/.test(text)) cursor.refuse('Unknown resource type', '<agent>');
-  return agentOf(text);
+  if (!/^[^:]+(:[^:]+){0,2}$/.test(text)) cursor.failAtPrevious('Unknown resource type', '<agent>');
+  return parseAgentName(text);
 }
 
 /** `ocf:heartbeat` may be left out. */
-export function agentOf(text: string): Readonly<Record<string, string | undefined>> {
+export function parseAgentName(text: string): Readonly<Record<string, string | undefined>> {
   const [first = '', second, ...rest] = text.split(':');
   if (second === undefined) return { class: 'ocf', provider: 'heartbeat', type: first };
   if (rest.length === 0)
@@ -85,9 +93,9 @@ export function agentOf(text: string): Readonly<Record<string, string | undefine
   return { class: first, provider: second, type: rest.join(':') };
 }
 
-export function agentText({ class: standard = '', provider, type = '' }: Attributes): string {
-  if (standard === 'ocf' && provider === 'heartbeat') return type;
-  return [standard, provider, type].filter((part) => part !== undefined).join(':');
+export function agentText({ class: agentClass = '', provider, type = '' }: Attributes): string {
+  if (agentClass === 'ocf' && provider === 'heartbeat') return type;
+  return [agentClass, provider, type].filter((part) => part !== undefined).join(':');
 }
 
 /** Members and children are named, and moved into the element when it takes effect. */
@@ -97,14 +105,14 @@ export interface Container {
 }
 
 export function readGroup(cursor: Cursor): Container {
-  cursor.needs(2);
+  cursor.requireArguments(2);
   const id = readId(cursor);
   const members: string[] = [];
   for (;;) {
     cursor.expect('<primitive>');
-    if (cursor.isAtEnd || !isId(cursor.ahead) || /^(params|meta|utilization)$/i.test(cursor.ahead)) break;
+    if (cursor.isAtEnd || !isId(cursor.nextWord) || /^(params|meta|utilization)$/i.test(cursor.nextWord)) break;
     const member = cursor.take('resource');
-    if (members.includes(member)) cursor.refuse(`child ${member} listed more than once in group ${id}`);
+    if (members.includes(member)) cursor.failAtPrevious(`child ${member} listed more than once in group ${id}`);
     members.push(member);
   }
   if (members.length === 0) cursor.fail('Expected resource');
@@ -113,7 +121,7 @@ export function readGroup(cursor: Cursor): Container {
 }
 
 export function readClone(cursor: Cursor): Container {
-  cursor.needs(2);
+  cursor.requireArguments(2);
   const id = readId(cursor);
   const member = readId(cursor, 'resource', '<resource>');
   const { attributes, children } = readParts(cursor, false);
@@ -121,9 +129,9 @@ export function readClone(cursor: Cursor): Container {
   return { element: element(name, { id, ...attributes }, children), members: [member] };
 }
 
-export function containerText({ attributes, children }: RawElement, style: Style): string {
+export function containerText({ attributes, children }: RawElement, printOptions: PrintOptions): string {
   const members = children.filter(({ name }) => name === 'primitive' || name === 'group').map(idOf);
-  return `${attributes['id']} ${members.join(' ')}${descriptionText(attributes)}${partsText(children, style)}`;
+  return `${attributes['id']} ${members.join(' ')}${descriptionText(attributes)}${partsText(children, printOptions)}`;
 }
 
 interface Parts {
@@ -136,21 +144,22 @@ function readParts(cursor: Cursor, hasOperations: boolean): Parts {
   const children: RawElement[] = [];
   const operations: RawElement[] = [];
   let idRef: Record<string, string> = {};
-  let place = -1;
+  let operationsIndex = -1;
   let description: string | undefined;
   const readPart = (): boolean => {
-    const said = cursor.match(/^description=([\s\S]*)$/i, 'description=');
-    if (said !== undefined) description = said[1];
-    else if (cursor.takes('params') !== undefined)
+    const descriptionMatch = cursor.match(/^description=([\s\S]*)$/i, 'description=');
+    if (descriptionMatch !== undefined) description = descriptionMatch[1];
+    else if (cursor.takeKeyword('params') !== undefined)
       children.push(readSet(cursor, 'instance_attributes', '<parameter>='));
-    else if (cursor.takes('meta') !== undefined) children.push(readSet(cursor, 'meta_attributes', '<meta attribute>='));
-    else if (hasOperations && cursor.takes('utilization') !== undefined)
+    else if (cursor.takeKeyword('meta') !== undefined)
+      children.push(readSet(cursor, 'meta_attributes', '<meta attribute>='));
+    else if (hasOperations && cursor.takeKeyword('utilization') !== undefined)
       children.push(readSet(cursor, 'utilization', '<capacity>='));
-    else if (hasOperations && cursor.takes('op') !== undefined) {
-      if (place < 0) place = children.length;
+    else if (hasOperations && cursor.takeKeyword('op') !== undefined) {
+      if (operationsIndex < 0) operationsIndex = children.length;
       operations.push(readOperation(cursor));
-    } else if (hasOperations && cursor.takes('operations') !== undefined) {
-      if (place < 0) place = children.length;
+    } else if (hasOperations && cursor.takeKeyword('operations') !== undefined) {
+      if (operationsIndex < 0) operationsIndex = children.length;
       const match = cursor.match(/^\$(id|id-ref)=(.+)$/, '$id=', '$id-ref=');
       if (match === undefined) cursor.fail('Expected $id-ref=<id> or $id=<id>');
       idRef = { [match![1]!]: match![2]! };
@@ -164,20 +173,22 @@ function readParts(cursor: Cursor, hasOperations: boolean): Parts {
     return true;
   };
   while (readPart());
-  if (place >= 0) children.splice(place, 0, element('operations', idRef, operations));
+  if (operationsIndex >= 0) children.splice(operationsIndex, 0, element('operations', idRef, operations));
   return { attributes: description === undefined ? {} : { description }, children };
 }
 
-function partsText(children: readonly RawElement[], style: Style): string {
+function partsText(children: readonly RawElement[], printOptions: PrintOptions): string {
   return children
-    .map((child) => (child.name === 'operations' ? operationsText(child, style) : setsText([child], style)))
+    .map((child) =>
+      child.name === 'operations' ? operationsText(child, printOptions) : setsText([child], printOptions),
+    )
     .join('');
 }
 
 function readOperation(cursor: Cursor): RawElement {
   cursor.expect('<operation>');
   // "op interval=10s" lacks the name, and would become an operation that no agent has.
-  if (cursor.ahead.includes('=')) cursor.fail('Expected identifier');
+  if (cursor.nextWord.includes('=')) cursor.fail('Expected identifier');
   const name = cursor.take('identifier');
   const id = cursor.match(/^\$id=(.+)$/)?.[1];
   const attributes: Record<string, string> = { name, ...(id === undefined ? {} : { id }) };
@@ -186,14 +197,18 @@ function readOperation(cursor: Cursor): RawElement {
     const { name: key = '', value = '' } = pair.attributes;
     if (!isOperationAttribute(key) && key !== 'id') params.push(pair);
     else if (params.length > 0)
-      cursor.refuse(`Attribute order error: ${key} must appear before any instance attribute`);
+      cursor.failAtPrevious(`Attribute order error: ${key} must appear before any instance attribute`);
     else attributes[key] = value;
   }
   if (/\s/.test(attributes['interval'] ?? ''))
-    cursor.refuse(`Invalid interval "${attributes['interval']}"`, '<interval>');
+    cursor.failAtPrevious(`Invalid interval "${attributes['interval']}"`, '<interval>');
   attributes['interval'] ??= '0';
   const children = params.length === 0 ? [] : [element('instance_attributes', {}, params)];
-  for (let part = cursor.takes('op_params', 'op_meta'); part !== undefined; part = cursor.takes('op_params', 'op_meta'))
+  for (
+    let part = cursor.takeKeyword('op_params', 'op_meta');
+    part !== undefined;
+    part = cursor.takeKeyword('op_params', 'op_meta')
+  )
     children.push(
       part === 'op_params'
         ? readSet(cursor, 'instance_attributes', '<parameter>=')
@@ -202,18 +217,18 @@ function readOperation(cursor: Cursor): RawElement {
   return element('op', attributes, children);
 }
 
-function operationsText({ attributes, children }: RawElement, style: Style): string {
+function operationsText({ attributes, children }: RawElement, printOptions: PrintOptions): string {
   const { id, 'id-ref': idRef } = attributes;
   // The second blank is crmsh's.
-  const reference = `${id === undefined ? '' : `${next}operations $id=${id}`}${idRef === undefined ? '' : `${next}operations  $id-ref=${idRef}`}`;
+  const reference = `${id === undefined ? '' : `${lineBreak}operations $id=${id}`}${idRef === undefined ? '' : `${lineBreak}operations  $id-ref=${idRef}`}`;
   const operations = children.map((operation) => {
     const { name = '', id: _, ...settings } = operation.attributes;
     const words = Object.entries(settings).map(([key, value]) => `${key}=${quoted(value)}`);
     const inner = operation.children.map((set) => {
       const keyword = set.name === 'meta_attributes' ? 'op_meta' : 'op_params';
-      return `${next}${keyword} ${setText(set, style)}`;
+      return `${lineBreak}${keyword} ${setText(set, printOptions)}`;
     });
-    return `${next}${['op', name, ...words].join(' ')}${inner.join('')}`;
+    return `${lineBreak}${['op', name, ...words].join(' ')}${inner.join('')}`;
   });
   return reference + operations.join('');
 }

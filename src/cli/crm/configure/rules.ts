@@ -2,7 +2,7 @@
 import type { RawElement } from '../../../core/cib/model.ts';
 import type { Cursor } from './cursor.ts';
 import { element, scoreOf, shortScore } from './elements.ts';
-import { quoted } from './words.ts';
+import { quoted } from './tokenize.ts';
 
 const comparisons = ['lt', 'gt', 'lte', 'gte', 'eq', 'ne'] as const;
 const valueTypes = ['string', 'integer', 'number', 'version'] as const;
@@ -31,12 +31,13 @@ export function readRule(cursor: Cursor): RawElement {
   if (reference !== undefined) return element('rule', { 'id-ref': reference });
   const id = cursor.match(/^\$id=(.+)$/, '$id=')?.[1];
   const role = cursor.match(/^\$?role=(.+)$/, '$role=')?.[1];
-  const written = cursor.match(/^([+-]?[\w.#-]+):$/, '<score>:')?.[1];
-  const score = written === undefined ? 'INFINITY' : scoreOf(written);
+  const typed = cursor.match(/^([+-]?[\w.#-]+):$/, '<score>:')?.[1];
+  const score = typed === undefined ? 'INFINITY' : scoreOf(typed);
   const expressions = [readExpression(cursor)];
   let operator: string | undefined;
-  for (let next = cursor.takes('and', 'or'); next !== undefined; next = cursor.takes('and', 'or')) {
-    if (operator !== undefined && operator !== next) cursor.refuse('Cannot mix "and" and "or" in one rule', operator);
+  for (let next = cursor.takeKeyword('and', 'or'); next !== undefined; next = cursor.takeKeyword('and', 'or')) {
+    if (operator !== undefined && operator !== next)
+      cursor.failAtPrevious('Cannot mix "and" and "or" in one rule', operator);
     operator = next;
     expressions.push(readExpression(cursor));
   }
@@ -46,7 +47,7 @@ export function readRule(cursor: Cursor): RawElement {
       id,
       role,
       score,
-      ...(score === undefined ? { 'score-attribute': written } : {}),
+      ...(score === undefined ? { 'score-attribute': typed } : {}),
       'boolean-op': operator === 'or' ? operator : undefined,
     },
     expressions,
@@ -54,8 +55,8 @@ export function readRule(cursor: Cursor): RawElement {
 }
 
 function readExpression(cursor: Cursor): RawElement {
-  if (cursor.takes('date') !== undefined) return readDate(cursor);
-  const unary = cursor.takes('defined', 'not_defined');
+  if (cursor.takeKeyword('date') !== undefined) return readDate(cursor);
+  const unary = cursor.takeKeyword('defined', 'not_defined');
   if (unary !== undefined)
     return element('expression', { operation: unary, attribute: cursor.take('identifier', '<node attribute>') });
   const attribute = cursor.take('identifier', '<node attribute>', '#uname');
@@ -71,7 +72,7 @@ function readExpression(cursor: Cursor): RawElement {
 }
 
 function readDate(cursor: Cursor): RawElement {
-  const operation = cursor.takes('in_range', 'in', 'gt', 'lt', 'date_spec', 'spec');
+  const operation = cursor.takeKeyword('in_range', 'in', 'gt', 'lt', 'date_spec', 'spec');
   if (operation === undefined) cursor.fail('Expected (in_range|gt|lt|date_spec|spec|in)$');
   if (operation === 'lt') return element('date_expression', { operation, end: cursor.take('date', '<date>') });
   if (operation === 'gt') return element('date_expression', { operation, start: cursor.take('date', '<date>') });

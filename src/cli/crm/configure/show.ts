@@ -1,26 +1,26 @@
 /** `show`: the configuration as the statements that make it, in the order in which people read it. */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
-import { type Cursor, Misread } from './cursor.ts';
+import type { PrintOptions } from './attribute-sets.ts';
+import { type Cursor, StatementError } from './cursor.ts';
 import type { Draft } from './draft.ts';
-import { essenceText, idOf } from './elements.ts';
+import { comparableText, idOf } from './elements.ts';
 import { settingsOf } from './properties.ts';
-import { isSaidBy } from './sayable.ts';
-import type { Style } from './sets.ts';
+import { survivesRoundTrip } from './round-trip.ts';
 import { type Statement, statementNamed, statements } from './statements.ts';
 import { xmlText } from './xml-statement.ts';
 
-interface Subject {
+interface SessionState {
   readonly draft: Draft;
   readonly committed: RawElement;
   readonly isSorted: boolean;
 }
 
-export function showText({ draft, committed, isSorted }: Subject, cursor: Cursor): string {
-  const isXml = cursor.takes('xml') !== undefined;
-  const reveal = cursor.takes('--reveal') !== undefined;
+export function showText({ draft, committed, isSorted }: SessionState, cursor: Cursor): string {
+  const isXml = cursor.takeKeyword('xml') !== undefined;
+  const reveal = cursor.takeKeyword('--reveal') !== undefined;
   if (isXml && cursor.isAtEnd) return writeXml(draft.root);
-  if (cursor.isAtEnd && !cursor.isOpen) return configurationText(draft, { reveal, isSorted });
+  if (cursor.isAtEnd && !cursor.isCompleting) return configurationText(draft, { reveal, isSorted });
   const { selected, hides } = selection(draft, committed, cursor);
   if (isXml) return (selected ?? []).map((object) => writeXml(object)).join('');
   return configurationText(draft, { selected, reveal, hides, isSorted });
@@ -43,10 +43,10 @@ const filters: Readonly<Record<string, (draft: Draft, wanted: string) => readonl
     const statement = statementNamed(wanted);
     const names = statement !== undefined && 'elements' in statement ? statement.elements : [wanted];
     const place = wanted === topology ? 'fencing-topology' : settingsOf(wanted);
-    return place === undefined ? draft.objects().filter(({ name }) => names.includes(name)) : draft.in(place);
+    return place === undefined ? draft.objects().filter(({ name }) => names.includes(name)) : draft.childrenOf(place);
   },
   tag: (draft, wanted) => {
-    const tagged = draft.in('tags').find((tag) => idOf(tag) === wanted)?.children ?? [];
+    const tagged = draft.childrenOf('tags').find((tag) => idOf(tag) === wanted)?.children ?? [];
     return tagged.flatMap((reference) => draft.find(idOf(reference)) ?? []);
   },
   related: (draft, wanted) => draft.objects().filter((object) => idOf(object) === wanted || refersTo(object, wanted)),
@@ -64,8 +64,8 @@ function selection(draft: Draft, committed: RawElement, cursor: Cursor): Pick<Sh
       hides.push(globOf(obscured));
       continue;
     }
-    const isNarrowed = cursor.takes('and') !== undefined;
-    const chosen = chosenBy(draft, committed, cursor.take('id', ...words));
+    const isNarrowed = cursor.takeKeyword('and') !== undefined;
+    const chosen = objectsMatching(draft, committed, cursor.take('id', ...words));
     found =
       isNarrowed && found !== undefined
         ? found.filter((object) => chosen.includes(object))
@@ -74,27 +74,27 @@ function selection(draft: Draft, committed: RawElement, cursor: Cursor): Pick<Sh
   return { selected: found, hides };
 }
 
-function chosenBy(draft: Draft, committed: RawElement, word: string): readonly RawElement[] {
+function objectsMatching(draft: Draft, committed: RawElement, word: string): readonly RawElement[] {
   if (word === 'changed') return changedObjects(draft, committed);
   const [kind = '', ...rest] = word.split(':');
   const filter = rest.length === 0 ? undefined : filters[kind];
   if (filter !== undefined) return filter(draft, rest.join(':'));
-  if (word === topology) return draft.in('fencing-topology');
+  if (word === topology) return draft.childrenOf('fencing-topology');
   if (/[*?]/.test(word)) {
     const pattern = globOf(word);
-    const found = [...draft.objects(), ...draft.settings()].filter((each) =>
-      [idOf(each), each.attributes['uname'] ?? ''].some((name) => pattern.test(name)),
+    const found = [...draft.objects(), ...draft.settings()].filter((item) =>
+      [idOf(item), item.attributes['uname'] ?? ''].some((name) => pattern.test(name)),
     );
     if (found.length > 0) return found;
   }
   const object = draft.find(word) ?? draft.settings().find((set) => idOf(set) === word);
-  if (object === undefined) throw new Misread(`object ${word} does not exist`);
+  if (object === undefined) throw new StatementError(`object ${word} does not exist`);
   return [object];
 }
 
 function changedObjects(draft: Draft, committed: RawElement): readonly RawElement[] {
-  const before = essenceText(committed);
-  return draft.objects().filter((object) => !before.includes(essenceText(object)));
+  const before = comparableText(committed);
+  return draft.objects().filter((object) => !before.includes(comparableText(object)));
 }
 
 const refersTo = ({ attributes, children }: RawElement, id: string): boolean =>
@@ -117,37 +117,37 @@ export function configurationText(
   draft: Draft,
   { selected, reveal = false, hides = [], isWhole = false, isSorted = true }: ShowOptions = {},
 ): string {
-  const style: Style = {
+  const printOptions: PrintOptions = {
     reveal,
     hides,
     references: referencesIn(draft.root, isWhole),
-    nodes: draft.in('nodes').map(({ attributes }) => attributes['uname'] ?? ''),
+    nodes: draft.childrenOf('nodes').map(({ attributes }) => attributes['uname'] ?? ''),
   };
   const objects = selected ?? draft.objects();
   const texts = statements.flatMap((statement) => {
-    if ('change' in statement) return statement.texts(draft, style, { keyword: statement.keyword, selected });
+    if ('change' in statement) return statement.texts(draft, printOptions, { keyword: statement.keyword, selected });
     const own = objects.filter(({ name }) => statement.elements.includes(name));
-    return (isSorted ? own.sort((one, other) => compare(sortKey(one), sortKey(other))) : own).map((object) =>
-      objectText(statement, object, style),
+    return (isSorted ? own.sort((left, other) => compare(sortKey(left), sortKey(other))) : own).map((object) =>
+      objectText(statement, object, printOptions),
     );
   });
   return texts.map((text) => `${text}\n`).join('');
 }
 
 /** Comments are above what they belong to. */
-function objectText(statement: Statement, object: RawElement, style: Style): string {
+function objectText(statement: Statement, object: RawElement, printOptions: PrintOptions): string {
   const comments = object.children.filter(({ name }) => name === '#comment').map(({ text = '' }) => `${text}\n`);
   const children = object.children.filter(({ name }) => name !== '#comment');
   const bare = { ...object, children };
-  const whole = statement.text(bare, { ...style, reveal: true, hides: [] });
-  const isSaid = whole !== undefined && isSaidBy(statement, bare, whole);
-  const said = isSaid ? `${statement.keyword} ${statement.text(bare, style)}` : xmlText(bare);
-  return `${comments.join('')}${said}`;
+  const whole = statement.text(bare, { ...printOptions, reveal: true, hides: [] });
+  const hasStatementSyntax = whole !== undefined && survivesRoundTrip(statement, bare, whole);
+  const text = hasStatementSyntax ? `${statement.keyword} ${statement.text(bare, printOptions)}` : xmlText(bare);
+  return `${comments.join('')}${text}`;
 }
 
 const sortKey = ({ name, attributes }: RawElement): string =>
   (name === 'node' ? attributes['uname'] : attributes['id']) ?? '';
-const compare = (one: string, other: string): number => (one < other ? -1 : Number(one > other));
+const compare = (left: string, other: string): number => (left < other ? -1 : Number(left > other));
 
 /** Ids of parts that others stand for; those of rules alone unless all are wanted. */
 function referencesIn({ name, attributes, children }: RawElement, all: boolean): ReadonlySet<string> {

@@ -3,8 +3,9 @@
  * follow from this table: what could stand somewhere is what the readers ask for there.
  */
 import type { RawElement } from '../../../core/cib/model.ts';
-import { aclTargetText, readAclTarget, readRole, roleText } from './access.ts';
+import { aclTargetText, readAclTarget, readRole, roleText } from './acls.ts';
 import { alertText, readAlert } from './alerts.ts';
+import type { PrintOptions } from './attribute-sets.ts';
 import { bundleText, readBundle } from './bundles.ts';
 import {
   colocationText,
@@ -30,10 +31,9 @@ import {
   readNode,
   readPrimitive,
 } from './resources.ts';
-import type { Style } from './sets.ts';
 import { readTag, tagText } from './tags.ts';
 
-export interface Described {
+export interface CommandHelp {
   readonly keyword: string;
   /** Other words for it, in use or of the past. */
   readonly aliases?: readonly string[];
@@ -44,32 +44,32 @@ export interface Described {
   readonly examples: readonly string[];
 }
 
-export interface Statement extends Described {
+export interface Statement extends CommandHelp {
   /** Names of the elements that it makes. */
   readonly elements: readonly string[];
   readonly read: (cursor: Cursor) => RawElement | Container;
   /** What stands behind the keyword; undefined where no statement can say it. */
-  readonly text: (object: RawElement, style: Style) => string | undefined;
+  readonly text: (object: RawElement, printOptions: PrintOptions) => string | undefined;
 }
 
-export interface Asked {
+export interface ShowRequest {
   readonly keyword: string;
   /** All of them without it. */
   readonly selected?: readonly RawElement[] | undefined;
 }
 
 /** Settings of the whole cluster: there is one section of them, which a statement changes. */
-export interface Settings extends Described {
+export interface SettingsStatement extends CommandHelp {
   readonly change: (draft: Draft, cursor: Cursor, remarks: Remark[]) => void;
   /** All of them, a statement each. */
-  readonly texts: (draft: Draft, style: Style, asked: Asked) => readonly string[];
+  readonly texts: (draft: Draft, printOptions: PrintOptions, asked: ShowRequest) => readonly string[];
 }
 
 const parts = '[description=TEXT] [params NAME=VALUE ...] [meta NAME=VALUE ...]';
 const partsOfPrimitive = `${parts} [utilization NAME=VALUE ...]`;
 const sets = 'RESOURCE[:WORD] ... | ( RESOURCE ... ) | [ RESOURCE ... ]';
 
-export const statements: readonly (Statement | Settings)[] = [
+export const statements: readonly (Statement | SettingsStatement)[] = [
   {
     keyword: 'node',
     elements: ['node'],
@@ -261,7 +261,7 @@ export const statements: readonly (Statement | Settings)[] = [
 ];
 
 const byKeyword = new Map(
-  statements.flatMap((each) => [each.keyword, ...(each.aliases ?? [])].map((word) => [word, each])),
+  statements.flatMap((item) => [item.keyword, ...(item.aliases ?? [])].map((word) => [word, item])),
 );
 
-export const statementNamed = (word: string): Statement | Settings | undefined => byKeyword.get(word);
+export const statementNamed = (word: string): Statement | SettingsStatement | undefined => byKeyword.get(word);

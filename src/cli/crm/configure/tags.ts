@@ -4,7 +4,7 @@ import type { Cursor } from './cursor.ts';
 import { element, idOf } from './elements.ts';
 
 export function readTag(cursor: Cursor): RawElement {
-  cursor.needs(2);
+  cursor.requireArguments(2);
   const id = cursor.match(/^([\p{L}_][\p{L}\p{N}\p{M}_.-]*):?$/u, '<new id>:')?.[1];
   if (id === undefined) cursor.fail('Expected tag name');
   const references: RawElement[] = [];

@@ -3,9 +3,9 @@ import type { RawElement } from '../../../core/cib/model.ts';
 import { validateCib } from '../../../core/cib/validate.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import { describe } from '../../../messages/catalogue.ts';
-import { Misread } from './cursor.ts';
+import { StatementError } from './cursor.ts';
 import { isSection, sectionOf } from './draft.ts';
-import { essenceText } from './elements.ts';
+import { comparableText } from './elements.ts';
 
 /** @param former - what was in force already is taken as it is. */
 export function readXmlStatement(line: string, former?: RawElement): RawElement {
@@ -20,21 +20,21 @@ export function readXmlStatement(line: string, former?: RawElement): RawElement 
   const parsed = parseCib(`<cib><configuration>${inside.join('')}</configuration></cib>`);
   const word = { text, at: line.indexOf(text), length: text.length };
   if (!parsed.ok)
-    throw new Misread(`syntax in xml: ${String(parsed.problem.fields['fault'] ?? 'this is no element')}`, word);
+    throw new StatementError(`syntax in xml: ${String(parsed.problem.fields['fault'] ?? 'this is no element')}`, word);
   const configuration = parsed.value.positions.root.children[0];
-  const section = configuration?.children.find((each) => each.name === wanted);
+  const section = configuration?.children.find((item) => item.name === wanted);
   const object = isWhole ? section : section?.children[0];
-  if (object === undefined) throw new Misread('syntax in xml: Expected an element', word);
-  if (former !== undefined && essenceText(former).includes(essenceText(object))) return object;
+  if (object === undefined) throw new StatementError('syntax in xml: Expected an element', word);
+  if (former !== undefined && comparableText(former).includes(comparableText(object))) return object;
   const fault = validateCib(parsed.value.cib).find(
-    ({ code, severity }) => severity === 'error' && !isAboutOthers.test(code),
+    ({ code, severity }) => severity === 'error' && !referenceFindingCode.test(code),
   );
-  if (fault !== undefined) throw new Misread(`syntax in xml: ${describe(fault).what}`, word);
+  if (fault !== undefined) throw new StatementError(`syntax in xml: ${describe(fault).what}`, word);
   return object;
 }
 
 /** What an object refers to is somewhere else. */
-const isAboutOthers = /reference|no-such/;
+const referenceFindingCode = /reference|no-such/;
 
 /** Written over several lines, as `show` prints it. */
 export function xmlText(element: RawElement): string {

@@ -1,9 +1,9 @@
 /** What a level of the shell consists of, and what a command is given when it runs. */
 import type { Problem } from '../../../core/base/result.ts';
-import type { Described } from '../configure/statements.ts';
+import type { CommandHelp } from '../configure/statements.ts';
 import type { ShellContext } from './shell-context.ts';
 
-export interface Command extends Described {
+export interface Command extends CommandHelp {
   /** @returns the exit code. */
   readonly run: (call: Call) => number | Promise<number>;
   /** It works with words of its own, and completes them itself. */

@@ -1,6 +1,6 @@
 /** What is wrong with a line, with the place in it: the words of crmsh first, then what to do about it. */
-import type { Fault } from '../configure/session.ts';
-import type { Line } from '../configure/words.ts';
+import type { LineError } from '../configure/session.ts';
+import type { Line } from '../configure/tokenize.ts';
 
 export interface LineSource {
   /** The file that is read. */
@@ -11,7 +11,7 @@ export interface LineSource {
 /** Wider than that, and a terminal breaks the line under which the caret stands. */
 const maxColumns = 160;
 
-export function faultText({ message, at, length = 1, hint }: Fault, { file, line }: LineSource): string {
+export function faultText({ message, at, length = 1, hint }: LineError, { file, line }: LineSource): string {
   const part = at === undefined ? undefined : line.parts.findLast((each) => each.at <= at);
   const first = line.parts[0]?.line;
   const head = `ERROR: ${file === undefined || first === undefined ? '' : `${first}: `}${message}\n`;
@@ -33,7 +33,7 @@ export function faultText({ message, at, length = 1, hint }: Fault, { file, line
 }
 
 /** The same for programs. */
-export function faultData({ message, at, length, hint }: Fault, { file, line }: LineSource): object {
+export function faultData({ message, at, length, hint }: LineError, { file, line }: LineSource): object {
   const part = at === undefined ? line.parts[0] : line.parts.findLast((each) => each.at <= at);
   return {
     ...(file === undefined ? {} : { file }),

@@ -2,14 +2,16 @@
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { paint, type Tone, wrap } from '../../common/text.ts';
 import type { Remark } from '../configure/cursor.ts';
-import type { Fault } from '../configure/session.ts';
-import { joinedLines } from '../configure/words.ts';
+import type { LineError } from '../configure/session.ts';
+import { logicalLines } from '../configure/tokenize.ts';
 import { faultData, faultText, type LineSource } from './fault-text.ts';
 import type { ShellContext } from './shell-context.ts';
 
-export const sourceOfLine = (line: string): LineSource => ({ line: joinedLines(line)[0] ?? { text: line, parts: [] } });
+export const sourceOfLine = (line: string): LineSource => ({
+  line: logicalLines(line)[0] ?? { text: line, parts: [] },
+});
 
-export function reportFault(context: ShellContext, fault: Fault, source: LineSource): number {
+export function reportFault(context: ShellContext, fault: LineError, source: LineSource): number {
   if (context.options.json) context.system.terminal.out(`${JSON.stringify(envelopeOf(fault, source))}\n`);
   else printError(context, faultText(fault, source));
   return exitCodes.error;
@@ -43,7 +45,7 @@ export async function printPaged({ system, options, prompt: question }: ShellCon
   else await system.runProgram(program, argv, text);
 }
 
-const envelopeOf = (fault: Fault, source: LineSource): object => ({
+const envelopeOf = (fault: LineError, source: LineSource): object => ({
   apiVersion: '1',
   request: 'crm configure',
   error: faultData(fault, source),

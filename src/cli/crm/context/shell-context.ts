@@ -10,9 +10,9 @@ import { writeXml } from '../../../core/cib/xml/write.ts';
 import { cibToTree, parseCib } from '../../../core/cib/xml.ts';
 import { nearestWord } from '../../../core/config/nearest.ts';
 import { pause } from '../../common/pause.ts';
+import { withAttributeOrderOf } from '../configure/attribute-order.ts';
 import type { Remark } from '../configure/cursor.ts';
-import { inOrderOf } from '../configure/in-order-of.ts';
-import { Workbench } from '../configure/workbench.ts';
+import { WorkingCopy } from '../configure/working-copy.ts';
 import { namesOf, writeCompletionNames } from './completion-names.ts';
 import type { Preferences } from './preferences.ts';
 import type { SystemAccess } from './system-access.ts';
@@ -68,7 +68,7 @@ export class ShellContext {
   /** The name of the shadow in use. */
   shadow: string | undefined;
   /** The draft of "configure", from its first line to the next commit or refresh. */
-  editing: { readonly reading: CibSnapshot; readonly bench: Workbench } | undefined;
+  editing: { readonly reading: CibSnapshot; readonly bench: WorkingCopy } | undefined;
   /** Undefined where nobody is there who could answer. */
   prompt: ((text: string) => Promise<string>) | undefined;
   /** Present while one statement is a whole session: the commit behind it gives the one answer that a program reads. */
@@ -140,13 +140,13 @@ export class ShellContext {
     return parsed.ok ? success({ cib: parsed.value.cib, root: parsed.value.positions.root, text, base }) : parsed;
   }
 
-  async workbench(): Promise<Result<Workbench>> {
+  async workbench(): Promise<Result<WorkingCopy>> {
     // Somebody at the prompt may have opened it long ago: until he changes something it is as things are now.
     const isIdle = this.prompt !== undefined && this.editing?.bench.session.isChanged === false;
     if (this.editing !== undefined && !isIdle) return success(this.editing.bench);
     const reading = await this.read();
     if (!reading.ok) return reading;
-    this.editing = { reading: reading.value, bench: new Workbench(reading.value.root) };
+    this.editing = { reading: reading.value, bench: new WorkingCopy(reading.value.root) };
     return success(this.editing.bench);
   }
 
@@ -162,7 +162,7 @@ export class ShellContext {
     const difference = differenceLines(configurationDifferences(before.cib, after), 40);
     const { epoch = '0' } = before.cib.attributes;
     if (this.options.dryRun) return success({ version: `${epoch} (nothing committed)`, difference });
-    const tree = root ?? inOrderOf(before.root, cibToTree(after));
+    const tree = root ?? withAttributeOrderOf(before.root, cibToTree(after));
     const text = writeXml({ ...tree, attributes: { ...tree.attributes, epoch: String(Number(epoch) + 1) } });
     const wish = confirmWithinMs === undefined ? undefined : { confirmWithinMs };
     const done = await source.value.commit(text, before.base, tool, wish);

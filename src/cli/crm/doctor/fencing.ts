@@ -1,64 +1,73 @@
 /** Mistakes that end with a service on both nodes, or on none. */
 import { parseBoolean, parseDurationMs } from '../../../core/cib/values.ts';
-import { type Finding, holdsData, isFenceDevice, type Organ, type Patient, type Rule } from './patient.ts';
+import {
+  type CheckedConfiguration,
+  type CheckedPrimitive,
+  type DoctorRule,
+  type Finding,
+  holdsData,
+  isFenceDevice,
+} from './checked-configuration.ts';
 
-const hasFencing = ({ option }: Patient): boolean => parseBoolean(option('stonith-enabled')) !== false;
-const devicesIn = ({ primitives }: Patient): readonly Organ[] => primitives.filter(isFenceDevice);
+const hasFencing = ({ option }: CheckedConfiguration): boolean => parseBoolean(option('stonith-enabled')) !== false;
+const devicesIn = ({ primitives }: CheckedConfiguration): readonly CheckedPrimitive[] =>
+  primitives.filter(isFenceDevice);
 const configureDevice =
   'crm configure primitive fence-NODE stonith:fence_ipmilan params ip=ADDRESS username=USER password=PASSWORD pcmk_host_list=NODE';
 
 /** Switched on without a device nothing starts any more. */
-const withDevice = (patient: Patient): string => {
-  const switchOn = 'crm configure property stonith-enabled=true';
-  return devicesIn(patient).length > 0 ? switchOn : `${configureDevice}; then ${switchOn}`;
+const enableFencingFix = (checked: CheckedConfiguration): string => {
+  const enableFencing = 'crm configure property stonith-enabled=true';
+  return devicesIn(checked).length > 0 ? enableFencing : `${configureDevice}; then ${enableFencing}`;
 };
 
 /** Taken back where the running pair has devices of ha.cf. */
-export const withoutDevice = 'fencing-without-device';
+export const noFenceDeviceId = 'fencing-without-device';
 
-const noDevice: Rule = (patient) => {
-  const { primitives } = patient;
-  if (!hasFencing(patient) || devicesIn(patient).length > 0 || primitives.length === 0) return [];
-  const switchOff = '; or, if no data suffers when both nodes run it, crm configure property stonith-enabled=false';
+const noDevice: DoctorRule = (checked) => {
+  const { primitives } = checked;
+  if (!hasFencing(checked) || devicesIn(checked).length > 0 || primitives.length === 0) return [];
+  const disableFencing =
+    '; or, if no data suffers when both nodes run it, crm configure property stonith-enabled=false';
   return [
     {
-      id: withoutDevice,
+      id: noFenceDeviceId,
       severity: 'error',
       about: 'stonith-enabled',
       reason: 'Fencing is on and there is no fence device: nothing starts, unless ha.cf names one.',
-      fix: `${configureDevice}${primitives.some(holdsData) ? '' : switchOff}`,
+      fix: `${configureDevice}${primitives.some(holdsData) ? '' : disableFencing}`,
     },
   ];
 };
 
-const fencingOff: Rule = (patient) => {
-  const inDanger = patient.primitives.filter(holdsData).map(({ id }) => id);
-  if (hasFencing(patient) || inDanger.length === 0) return [];
+const fencingOff: DoctorRule = (checked) => {
+  const atRisk = checked.primitives.filter(holdsData).map(({ id }) => id);
+  if (hasFencing(checked) || atRisk.length === 0) return [];
   return [
     {
       id: 'fencing-off-with-data',
       severity: 'error',
-      about: inDanger.join(', '),
+      about: atRisk.join(', '),
       reason: 'Fencing is off. When the links fail both nodes write to the same data.',
-      fix: withDevice(patient),
+      fix: enableFencingFix(checked),
     },
   ];
 };
 
-const quorumIgnored: Rule = (patient) =>
-  hasFencing(patient) || patient.option('no-quorum-policy') !== 'ignore' || patient.primitives.length === 0
+const quorumIgnored: DoctorRule = (checked) =>
+  hasFencing(checked) || checked.option('no-quorum-policy') !== 'ignore' || checked.primitives.length === 0
     ? []
     : [
         {
           id: 'quorum-ignored-without-fencing',
-          severity: patient.primitives.some(holdsData) ? 'error' : 'warning',
-          about: patient.primitives.map(({ id }) => id).join(', '),
+          severity: checked.primitives.some(holdsData) ? 'error' : 'warning',
+          about: checked.primitives.map(({ id }) => id).join(', '),
           reason: 'Neither quorum nor fencing decides who goes on alone: after a cut it runs on both nodes.',
-          fix: withDevice(patient),
+          fix: enableFencingFix(checked),
         },
       ];
 
-const frozen: Rule = ({ option }) =>
+const noTakeoverWithoutQuorum: DoctorRule = ({ option }) =>
   /^(freeze|suicide)$/.test(option('no-quorum-policy'))
     ? [
         {
@@ -72,20 +81,20 @@ const frozen: Rule = ({ option }) =>
     : [];
 
 /** `pcmk_host_map` is `alpha:1;beta:2`. Without either a device is asked whom it can fence. */
-function targetsOf({ params }: Organ): readonly string[] | undefined {
+function targetsOf({ params }: CheckedPrimitive): readonly string[] | undefined {
   const list = params['pcmk_host_list'] ?? params['hostlist'] ?? params['hostname'];
   const map = params['pcmk_host_map'];
   if (list !== undefined) return list.split(/[\s,;]+/).filter((name) => name !== '');
   return map?.split(/[\s,;]+/).flatMap((pair) => pair.split(/[:=]/)[0] || []);
 }
 
-const uncovered: Rule = (patient) => {
-  const devices = devicesIn(patient);
-  if (!hasFencing(patient) || devices.length === 0) return [];
+const nodeWithoutDevice: DoctorRule = (checked) => {
+  const devices = devicesIn(checked);
+  if (!hasFencing(checked) || devices.length === 0) return [];
   const targets = devices.map(targetsOf);
   if (targets.includes(undefined)) return [];
-  return patient.nodes
-    .filter((node) => !targets.some((each) => each?.includes(node)))
+  return checked.nodes
+    .filter((node) => !targets.some((item) => item?.includes(node)))
     .map((node) => ({
       id: 'node-without-fence-device',
       severity: 'error',
@@ -95,29 +104,29 @@ const uncovered: Rule = (patient) => {
     }));
 };
 
-const strangers: Rule = (patient) =>
-  devicesIn(patient).flatMap((device) =>
+const unknownFenceTarget: DoctorRule = (checked) =>
+  devicesIn(checked).flatMap((device) =>
     (targetsOf(device) ?? [])
-      .filter((name) => !patient.nodes.includes(name))
+      .filter((name) => !checked.nodes.includes(name))
       .map((name) => ({
         id: 'fence-target-unknown',
         severity: 'error',
         about: device.id,
         reason: `It is to fence ${name}, and no node is called that.`,
-        fix: `crm resource param ${device.id} set pcmk_host_list "${patient.nodes.join(' ')}"`,
+        fix: `crm resource param ${device.id} set pcmk_host_list "${checked.nodes.join(' ')}"`,
       })),
   );
 
 /** Two devices that shoot at the same time leave no node. */
-const race: Rule = (patient) => {
-  const devices = devicesIn(patient);
+const fenceRace: DoctorRule = (checked) => {
+  const devices = devicesIn(checked);
   const single = devices.filter((device) => targetsOf(device)?.length === 1);
-  if (!hasFencing(patient) || single.length < 2) return [];
+  if (!hasFencing(checked) || single.length < 2) return [];
   const isRandom = single.some(({ params }) => params['pcmk_delay_max'] !== undefined);
   const delays = new Set(
     single.map(({ params }) => parseDurationMs(params['pcmk_delay_base'] ?? params['delay'] ?? '0')),
   );
-  const hasPriority = (parseDurationMs(patient.option('priority-fencing-delay')) ?? 0) > 0;
+  const hasPriority = (parseDurationMs(checked.option('priority-fencing-delay')) ?? 0) > 0;
   if (isRandom || delays.size > 1 || hasPriority) return [];
   return [
     {
@@ -130,12 +139,12 @@ const race: Rule = (patient) => {
   ];
 };
 
-const onOwnTarget: Rule = (patient) =>
-  devicesIn(patient).flatMap((device): Finding[] => {
+const onOwnTarget: DoctorRule = (checked) =>
+  devicesIn(checked).flatMap((device): Finding[] => {
     const [target, ...others] = targetsOf(device) ?? [];
     if (target === undefined || others.length > 0) return [];
-    const forbidden = patient.locationsOf(device).filter(({ score = '' }) => /^-inf/i.test(score));
-    const left = patient.nodes.filter((node) => !forbidden.some((location) => location.node === node));
+    const forbidden = checked.locationsOf(device).filter(({ score = '' }) => /^-inf/i.test(score));
+    const left = checked.nodes.filter((node) => !forbidden.some((location) => location.node === node));
     if (left.length !== 1 || left[0] !== target) return [];
     return [
       {
@@ -148,10 +157,10 @@ const onOwnTarget: Rule = (patient) =>
     ];
   });
 
-const failureNeedsFencing: Rule = (patient) =>
-  hasFencing(patient)
+const failureNeedsFencing: DoctorRule = (checked) =>
+  hasFencing(checked)
     ? []
-    : patient.primitives.flatMap(({ id, operations }) =>
+    : checked.primitives.flatMap(({ id, operations }) =>
         operations
           .filter(({ attributes }) => attributes['on-fail'] === 'fence')
           .map(({ name }) => ({
@@ -159,11 +168,11 @@ const failureNeedsFencing: Rule = (patient) =>
             severity: 'error',
             about: id,
             reason: `A failed ${name} is to fence the node, and fencing is off.`,
-            fix: withDevice(patient),
+            fix: enableFencingFix(checked),
           })),
       );
 
-const startup: Rule = ({ option, primitives }) => [
+const startup: DoctorRule = ({ option, primitives }) => [
   ...(parseBoolean(option('startup-fencing')) === false && primitives.some(holdsData)
     ? [
         {
@@ -188,14 +197,14 @@ const startup: Rule = ({ option, primitives }) => [
     : []),
 ];
 
-export const fencingRules: readonly Rule[] = [
+export const fencingRules: readonly DoctorRule[] = [
   noDevice,
   fencingOff,
   quorumIgnored,
-  frozen,
-  uncovered,
-  strangers,
-  race,
+  noTakeoverWithoutQuorum,
+  nodeWithoutDevice,
+  unknownFenceTarget,
+  fenceRace,
   onOwnTarget,
   failureNeedsFencing,
   startup,

@@ -1,12 +1,12 @@
 /** What somebody did once and forgot, and words that mean nothing. */
 
 import { formerNodesOf } from '../../../admin/former-node.ts';
+import { isValidValue, namesOf, optionNamed, optionsByScope } from '../../../core/cib/options.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
-import { isValidValue, namesOf, optionNamed, vocabulary } from '../../../core/cib/vocabulary.ts';
 import { nearestWord } from '../../../core/config/nearest.ts';
-import { isFenceDevice, type Rule } from './patient.ts';
+import { type DoctorRule, isFenceDevice } from './checked-configuration.ts';
 
-const forgottenMoves: Rule = ({ cib }) =>
+const leftoverMoveConstraints: DoctorRule = ({ cib }) =>
   cib.configuration.constraints
     .filter(({ id }) => /^cli-(prefer|ban|standby)-/.test(id))
     .map((constraint) => ({
@@ -17,7 +17,7 @@ const forgottenMoves: Rule = ({ cib }) =>
       fix: `crm resource clear ${constraint.kind === 'location' ? (constraint.resource ?? '') : ''}`.trimEnd(),
     }));
 
-const handsOff: Rule = ({ cib, option, primitives }) => [
+const unmanagedOrStandby: DoctorRule = ({ cib, option, primitives }) => [
   ...(parseBoolean(option('maintenance-mode')) === true
     ? [
         {
@@ -70,8 +70,8 @@ const handsOff: Rule = ({ cib, option, primitives }) => [
   ),
 ];
 
-const unknownOptions: Rule = ({ cib, primitives }) => {
-  const known = vocabulary.cluster.flatMap(namesOf);
+const unknownOptions: DoctorRule = ({ cib, primitives }) => {
+  const known = optionsByScope.cluster.flatMap(namesOf);
   const pairs = cib.configuration.properties
     .filter(({ id }) => id === undefined || id === 'cib-bootstrap-options')
     .flatMap((set) => set.pairs);
@@ -101,13 +101,13 @@ const unknownOptions: Rule = ({ cib, primitives }) => {
       ];
     }),
     ...primitives
-      .filter((organ) => !isFenceDevice(organ))
+      .filter((primitive) => !isFenceDevice(primitive))
       .flatMap(({ id, meta }) =>
         Object.keys(meta).flatMap((name) => {
           const isKnown = (['resource', 'group', 'clone'] as const).some(
             (scope) => optionNamed(scope, name) !== undefined,
           );
-          const nearest = isKnown ? undefined : nearestWord(name, vocabulary.clone.flatMap(namesOf));
+          const nearest = isKnown ? undefined : nearestWord(name, optionsByScope.clone.flatMap(namesOf));
           if (nearest === undefined) return [];
           return [
             {
@@ -124,7 +124,7 @@ const unknownOptions: Rule = ({ cib, primitives }) => {
 };
 
 /** Of Pacemaker's cibsecret: the value is in a file beside the configuration. */
-const secretsElsewhere: Rule = ({ primitives }) =>
+const externalSecrets: DoctorRule = ({ primitives }) =>
   primitives.flatMap(({ id, params }) =>
     Object.entries(params)
       .filter(([, value]) => value === 'lrm://')
@@ -137,7 +137,7 @@ const secretsElsewhere: Rule = ({ primitives }) =>
       })),
   );
 
-const formerNodes: Rule = ({ cib }) =>
+const formerNodes: DoctorRule = ({ cib }) =>
   formerNodesOf(cib).map((node) => ({
     id: 'former-node',
     severity: 'warning',
@@ -147,7 +147,7 @@ const formerNodes: Rule = ({ cib }) =>
   }));
 
 /** Without a status section or a running cluster no node may be known yet. */
-const threeNodes: Rule = ({ nodes }) =>
+const wrongNodeCount: DoctorRule = ({ nodes }) =>
   nodes.length === 2 || nodes.length === 0
     ? []
     : [
@@ -166,11 +166,11 @@ const threeNodes: Rule = ({ nodes }) =>
         },
       ];
 
-export const leftoverRules: readonly Rule[] = [
-  forgottenMoves,
-  handsOff,
+export const leftoverRules: readonly DoctorRule[] = [
+  leftoverMoveConstraints,
+  unmanagedOrStandby,
   unknownOptions,
-  secretsElsewhere,
+  externalSecrets,
   formerNodes,
-  threeNodes,
+  wrongNodeCount,
 ];

@@ -1,16 +1,17 @@
 /** Mistakes with addresses and with the ping nodes that tell a node whether it is cut off. */
 import type { AttributeExpression, Rule as CibRule } from '../../../core/cib/model.ts';
 import { parseScore } from '../../../core/cib/values.ts';
-import type { Organ, Patient, Rule } from './patient.ts';
+import type { CheckedConfiguration, CheckedPrimitive, DoctorRule } from './checked-configuration.ts';
 
-const addressesIn = ({ primitives }: Patient): readonly Organ[] =>
+const addressesIn = ({ primitives }: CheckedConfiguration): readonly CheckedPrimitive[] =>
   primitives.filter(({ type, params }) => /^IPaddr2?$/.test(type) && params['ip'] !== undefined);
-const pingsIn = ({ primitives }: Patient): readonly Organ[] => primitives.filter(({ type }) => /^pingd?$/.test(type));
-const targetsOf = ({ params }: Organ): readonly string[] =>
-  (params['host_list'] ?? '').split(/\s+/).filter((each) => each !== '');
+const pingsIn = ({ primitives }: CheckedConfiguration): readonly CheckedPrimitive[] =>
+  primitives.filter(({ type }) => /^pingd?$/.test(type));
+const targetsOf = ({ params }: CheckedPrimitive): readonly string[] =>
+  (params['host_list'] ?? '').split(/\s+/).filter((item) => item !== '');
 
-const ambiguousSubnet: Rule = (patient) =>
-  addressesIn(patient)
+const ambiguousSubnet: DoctorRule = (checked) =>
+  addressesIn(checked)
     .filter(({ params }) => params['cidr_netmask'] === undefined && params['nic'] === undefined)
     .map(({ id }) => ({
       id: 'address-without-network',
@@ -20,9 +21,9 @@ const ambiguousSubnet: Rule = (patient) =>
       fix: `crm resource param ${id} set cidr_netmask 24`,
     }));
 
-const sameAddress: Rule = (patient) => {
+const sameAddress: DoctorRule = (checked) => {
   const seen = new Map<string, string>();
-  return addressesIn(patient).flatMap(({ id, params }) => {
+  return addressesIn(checked).flatMap(({ id, params }) => {
     const ip = params['ip']!;
     const first = seen.get(ip);
     seen.set(ip, first ?? id);
@@ -39,14 +40,14 @@ const sameAddress: Rule = (patient) => {
   });
 };
 
-const pingsItself: Rule = (patient) => {
-  const own = new Map(addressesIn(patient).map(({ id, params }) => [params['ip']!, id]));
-  return pingsIn(patient).flatMap((ping) =>
+const pingsItself: DoctorRule = (checked) => {
+  const own = new Map(addressesIn(checked).map(({ id, params }) => [params['ip']!, id]));
+  return pingsIn(checked).flatMap((ping) =>
     targetsOf(ping).flatMap((target) => {
       const address = own.get(target);
       const what =
         address === undefined
-          ? patient.nodes.includes(target)
+          ? checked.nodes.includes(target)
             ? 'a node of the cluster'
             : undefined
           : `the address ${address}`;
@@ -64,8 +65,8 @@ const pingsItself: Rule = (patient) => {
   );
 };
 
-const onePingTarget: Rule = (patient) =>
-  pingsIn(patient)
+const onePingTarget: DoctorRule = (checked) =>
+  pingsIn(checked)
     .filter((ping) => targetsOf(ping).length === 1)
     .map((ping) => ({
       id: 'ping-target-single',
@@ -75,8 +76,8 @@ const onePingTarget: Rule = (patient) =>
       fix: `crm resource param ${ping.id} set host_list "${targetsOf(ping)[0]} SECOND"`,
     }));
 
-const pingNotCloned: Rule = (patient) =>
-  pingsIn(patient)
+const pingNotCloned: DoctorRule = (checked) =>
+  pingsIn(checked)
     .filter(({ clone }) => clone === undefined)
     .map(({ id }) => ({
       id: 'ping-not-cloned',
@@ -86,17 +87,17 @@ const pingNotCloned: Rule = (patient) =>
       fix: `crm configure clone cl-${id} ${id}`,
     }));
 
-const attributesOf = (patient: Patient): ReadonlyMap<string, Organ> =>
-  new Map(pingsIn(patient).map((ping) => [ping.params['name'] ?? 'pingd', ping]));
+const attributesOf = (checked: CheckedConfiguration): ReadonlyMap<string, CheckedPrimitive> =>
+  new Map(pingsIn(checked).map((ping) => [ping.params['name'] ?? 'pingd', ping]));
 
 /** A node that has just joined has no value yet: a rule about the value alone lets everything start there. */
-const pingRuleForgets: Rule = (patient) => {
-  const attributes = attributesOf(patient);
-  return patient.cib.configuration.constraints.flatMap((constraint) =>
+const pingRuleWithoutNotDefined: DoctorRule = (checked) => {
+  const attributes = attributesOf(checked);
+  return checked.cib.configuration.constraints.flatMap((constraint) =>
     constraint.kind !== 'location'
       ? []
       : constraint.rules
-          .filter((rule) => /^-inf/i.test(rule.score ?? '') && forgets(rule, attributes))
+          .filter((rule) => /^-inf/i.test(rule.score ?? '') && ignoresUndefinedAttribute(rule, attributes))
           .map(() => ({
             id: 'ping-rule-without-not-defined',
             severity: 'error' as const,
@@ -107,9 +108,9 @@ const pingRuleForgets: Rule = (patient) => {
   );
 };
 
-function forgets({ expressions }: CibRule, attributes: ReadonlyMap<string, unknown>): boolean {
+function ignoresUndefinedAttribute({ expressions }: CibRule, attributes: ReadonlyMap<string, unknown>): boolean {
   const about = expressions.filter(
-    (each): each is AttributeExpression => each.kind === 'attribute' && attributes.has(each.attribute),
+    (item): item is AttributeExpression => item.kind === 'attribute' && attributes.has(item.attribute),
   );
   return (
     about.length > 0 && about.every(({ operation }) => operation === 'lt' || operation === 'lte' || operation === 'eq')
@@ -117,17 +118,17 @@ function forgets({ expressions }: CibRule, attributes: ReadonlyMap<string, unkno
 }
 
 /** `rule pingd: defined pingd`: what a node reaches counts as its score, and has to outweigh staying. */
-const pingTooLight: Rule = (patient) => {
-  const attributes = attributesOf(patient);
-  return patient.cib.configuration.constraints.flatMap((constraint) => {
+const pingOutweighedByStickiness: DoctorRule = (checked) => {
+  const attributes = attributesOf(checked);
+  return checked.cib.configuration.constraints.flatMap((constraint) => {
     if (constraint.kind !== 'location') return [];
     const ping = constraint.rules.flatMap((rule) => attributes.get(rule.scoreAttribute ?? '') ?? [])[0];
-    const organ = patient.primitives.find(({ id, group, clone }) =>
+    const primitive = checked.primitives.find(({ id, group, clone }) =>
       [id, group?.id, clone?.id].includes(constraint.resource ?? ''),
     );
-    if (ping === undefined || organ === undefined) return [];
+    if (ping === undefined || primitive === undefined) return [];
     const weight = Number(ping.params['multiplier'] ?? 1);
-    const stickiness = parseScore(organ.meta['resource-stickiness'] ?? '0') ?? 0;
+    const stickiness = parseScore(primitive.meta['resource-stickiness'] ?? '0') ?? 0;
     if (weight > stickiness) return [];
     return [
       {
@@ -141,12 +142,12 @@ const pingTooLight: Rule = (patient) => {
   });
 };
 
-export const networkRules: readonly Rule[] = [
+export const networkRules: readonly DoctorRule[] = [
   ambiguousSubnet,
   sameAddress,
   pingsItself,
   onePingTarget,
   pingNotCloned,
-  pingRuleForgets,
-  pingTooLight,
+  pingRuleWithoutNotDefined,
+  pingOutweighedByStickiness,
 ];

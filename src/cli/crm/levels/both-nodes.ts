@@ -6,7 +6,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { quote } from '../../pairbeat/push/push.ts';
-import { wordsOf } from '../configure/words.ts';
+import { splitWords } from '../configure/tokenize.ts';
 import type { Call, Command } from '../context/command.ts';
 import { localNodeOf, nodesOfPair, runOverSsh } from './pair-nodes.ts';
 
@@ -39,7 +39,7 @@ export const bothNodes: readonly Command[] = [
 async function runOnNodes(call: Call): Promise<number> {
   const [command = '', ...others] = call.words;
   const named = others.map((name) => name.toLowerCase());
-  const words = wordsOf(command)?.map(({ text }) => text) ?? [];
+  const words = splitWords(command)?.map(({ text }) => text) ?? [];
   const [program, ...argv] = words;
   if (program === undefined) return call.misuse('A command is missing');
   const pair = await nodesOfPair(call);

@@ -27,10 +27,10 @@ export async function commit(call: Call): Promise<number> {
   if (confirmMs !== undefined && !(confirmMs >= 1000 && confirmMs <= dayMs))
     return call.misuse('--confirm takes a time such as 60s, up to a day');
   if (work === undefined || !work.bench.session.isChanged) return exitCodes.ok;
-  const { reading, bench } = work;
+  const { reading, bench: workingCopy } = work;
   const isForced = options.force || words.includes('force') || words.includes('--force');
-  const { errors, remarks } = bench.verdict(system);
-  const after = bench.document();
+  const { errors, remarks } = workingCopy.validate(system);
+  const after = workingCopy.document();
   const warnings = [...(context.deferredRemarks ?? []), ...remarks].map(({ text }) => text);
   if (!options.json) printRemarks(context, remarks, errors);
   if (after !== undefined && errors.length > 0 && !isForced && !options.json)
@@ -98,19 +98,19 @@ export function previewOf({ cib }: Pick<CibSnapshot, 'cib'>, after: Cib): Commit
     actions: actions.map(actionText),
     stops: actions.filter(({ action }) => action === 'stop').map(actionText),
     outages: outagesOf(cib, actions).map(outageText),
-    idle: idleIn(cib, after, next.value),
+    idle: notStartedIn(cib, after, next.value),
   };
 }
 
 /** Somebody who configures his first service is told here that nothing starts without a fence device. */
-function idleIn({ configuration }: Cib, after: Cib, next: Preview): readonly string[] {
+function notStartedIn({ configuration }: Cib, after: Cib, next: Preview): readonly string[] {
   const known = new Set(configuration.resources.map(({ id }) => id));
   const fresh = after.configuration.resources.filter(({ id }) => !known.has(id));
-  const whys = fresh
+  const explanations = fresh
     .filter(({ id }) => locationsOf(next.simulation.after, id).length === 0)
     .flatMap(({ id }) => explainPlacement(next, id) ?? []);
-  const advice = new Set(whys.flatMap((why) => (why.advice === undefined ? [] : [`-> ${why.advice}`])));
-  return [...whys.map(({ sentence }) => sentence), ...advice];
+  const advice = new Set(explanations.flatMap((why) => (why.advice === undefined ? [] : [`-> ${why.advice}`])));
+  return [...explanations.map(({ sentence }) => sentence), ...advice];
 }
 
 export function previewText({ difference, actions, outages, idle }: CommitPreview): string {

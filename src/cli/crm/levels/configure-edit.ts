@@ -6,8 +6,8 @@ import { readText } from '../../../core/config/decode-text.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { load } from '../configure/load.ts';
 import { configurationText } from '../configure/show.ts';
-import { wordsOf } from '../configure/words.ts';
-import type { Workbench } from '../configure/workbench.ts';
+import { splitWords } from '../configure/tokenize.ts';
+import type { WorkingCopy } from '../configure/working-copy.ts';
 import type { Call } from '../context/command.ts';
 import { printRemarks, reportFault } from '../context/output.ts';
 import type { ShellContext } from '../context/shell-context.ts';
@@ -17,14 +17,14 @@ export const editorOf = ({ options, system }: ShellContext): readonly string[] =
   (options.preferences.editor || system.terminal.environment['EDITOR'] || 'vi').trim().split(/\s+/);
 
 /** All of it where nothing is named. A number: refused, with this exit code. */
-export function selection(call: Call, { draft }: Workbench['session'], ids: readonly string[]) {
+export function selection(call: Call, { draft }: WorkingCopy['session'], ids: readonly string[]) {
   const missing = ids.find((id) => draft.find(id) === undefined);
   if (missing !== undefined)
     return call.refuse({ code: 'crm-no-such-object', fields: { id: missing, kind: 'object' } });
   return { selected: ids.length === 0 ? undefined : ids.flatMap((id) => draft.find(id) ?? []) };
 }
 
-export async function editDraft(call: Call, { session }: Workbench): Promise<number> {
+export async function editDraft(call: Call, { session }: WorkingCopy): Promise<number> {
   const { context, words } = call;
   const { system } = context;
   const { draft } = session;
@@ -55,10 +55,10 @@ export async function editDraft(call: Call, { session }: Workbench): Promise<num
 }
 
 /** `filter "sed s/10s/30s/"`: the program gets its words as they are; no shell reads them. */
-export async function filterDraft(call: Call, { session }: Workbench): Promise<number> {
+export async function filterDraft(call: Call, { session }: WorkingCopy): Promise<number> {
   const { context } = call;
   const [command = '', ...ids] = call.words;
-  const [program, ...argv] = wordsOf(command)?.map(({ text }) => text) ?? [];
+  const [program, ...argv] = splitWords(command)?.map(({ text }) => text) ?? [];
   if (program === undefined) return call.misuse('A program is missing');
   const chosen = selection(call, session, ids);
   if (typeof chosen === 'number') return chosen;

@@ -7,7 +7,7 @@ import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { graphText } from '../configure/graph.ts';
 import { isLoadMethod, load } from '../configure/load.ts';
 import { configurationText } from '../configure/show.ts';
-import type { Workbench } from '../configure/workbench.ts';
+import type { WorkingCopy } from '../configure/working-copy.ts';
 import type { Call, Level } from '../context/command.ts';
 import { printPaged, printRemarks, reportFault, sourceOfLine } from '../context/output.ts';
 import type { ShellContext } from '../context/shell-context.ts';
@@ -39,8 +39,8 @@ export const configure: Level = {
       usage: '',
       summary: 'what schema and agents have against the draft',
       examples: ['verify'],
-      run: withBench((call, bench) => {
-        const { errors, remarks } = bench.verdict(call.context.system, true);
+      run: withWorkingCopy((call, workingCopy) => {
+        const { errors, remarks } = workingCopy.validate(call.context.system, true);
         if (!call.context.options.json) printRemarks(call.context, remarks, errors);
         const warnings = remarks.map(({ text }) => text);
         const code = errors.length === 0 ? exitCodes.ok : exitCodes.error;
@@ -53,8 +53,8 @@ export const configure: Level = {
       usage: '',
       summary: 'what the draft would bring about if it were committed',
       examples: ['simulate'],
-      run: withBench((call, bench) => {
-        const document = bench.document();
+      run: withWorkingCopy((call, workingCopy) => {
+        const document = workingCopy.document();
         const reading = call.context.editing?.reading;
         if (document === undefined || reading === undefined) return call.misuse('The draft is not valid: see "verify"');
         const preview = previewOf(reading, document.cib);
@@ -66,11 +66,11 @@ export const configure: Level = {
       usage: 'RESOURCE',
       summary: 'what its agent has against a resource',
       examples: ['validate-all vip'],
-      run: withBench((call, bench) => {
+      run: withWorkingCopy((call, workingCopy) => {
         const [id = ''] = call.words;
-        if (bench.session.draft.find(id) === undefined)
+        if (workingCopy.session.draft.find(id) === undefined)
           return call.refuse({ code: 'crm-no-such-object', fields: { id, kind: 'resource' } });
-        const { errors, remarks } = bench.verdict(call.context.system, true);
+        const { errors, remarks } = workingCopy.validate(call.context.system, true);
         const own = [...errors, ...remarks.map(({ text }) => text)].filter((text) => text.startsWith(`${id}:`));
         const code = errors.some((text) => text.startsWith(`${id}:`)) ? exitCodes.error : exitCodes.ok;
         return call.answer({ objections: own }, own.map((text) => `${text}\n`).join(''), code);
@@ -81,7 +81,7 @@ export const configure: Level = {
       usage: '',
       summary: 'the version of the schema that the configuration names',
       examples: ['schema'],
-      run: withBench((call) => {
+      run: withWorkingCopy((call) => {
         const schema = call.context.editing?.reading.cib.attributes['validate-with'] ?? 'none';
         return call.answer({ schema }, `${schema}\n`);
       }),
@@ -91,36 +91,36 @@ export const configure: Level = {
       usage: '[xml] update|replace|push FILE',
       summary: 'takes statements from a file, in any order: all of them or, if one is wrong, none',
       examples: ['load update web.crm', 'load replace whole.crm'],
-      run: withBench(loadFile),
+      run: withWorkingCopy(loadFile),
     },
     {
       keyword: 'save',
       usage: '[xml] [ID ...] FILE|-',
       summary: 'writes the draft, or some of it, into a file, passwords included',
       examples: ['save whole.crm', 'save web vip web.crm'],
-      run: withBench(saveFile),
+      run: withWorkingCopy(saveFile),
     },
     {
       keyword: 'edit',
       usage: '[ID ...]',
       summary: 'opens the draft, or some of it, in your editor',
       examples: ['edit', 'edit web'],
-      run: withBench(editDraft),
+      run: withWorkingCopy(editDraft),
     },
     {
       keyword: 'filter',
       usage: '"PROGRAM" [ID ...]',
       summary: 'sends the draft, or some of it, through a program, and takes what comes out',
       examples: [`filter "sed s/10s/30s/" web`],
-      run: withBench(filterDraft),
+      run: withWorkingCopy(filterDraft),
     },
     {
       keyword: 'graph',
       usage: '[FILE]',
       summary: 'what belongs together, as a drawing for Graphviz',
       examples: ['graph', 'graph pair.dot'],
-      run: withBench((call, bench) => {
-        const document = bench.document();
+      run: withWorkingCopy((call, workingCopy) => {
+        const document = workingCopy.document();
         if (document === undefined) return call.misuse('The draft is not valid: see "verify"');
         const text = graphText(document.cib);
         const file = call.words.find((word) => word !== 'dot');
@@ -145,11 +145,11 @@ export const configure: Level = {
       usage: 'RESOURCE ...',
       summary: 'writes down the timeouts that the agents advise',
       examples: ['default-timeouts fs'],
-      run: withBench((call, bench) => {
-        const objection = bench.adviseTimeouts(call.words, call.context.system.askAgent);
-        return objection === undefined
+      run: withWorkingCopy((call, workingCopy) => {
+        const error = workingCopy.applyAdvisedTimeouts(call.words, call.context.system.askAgent);
+        return error === undefined
           ? exitCodes.ok
-          : reportFault(call.context, { message: objection }, sourceOfLine(call.line));
+          : reportFault(call.context, { message: error }, sourceOfLine(call.line));
       }),
     },
   ],
@@ -157,11 +157,11 @@ export const configure: Level = {
 
 /** A line that is none of the commands above. */
 export async function runConfigureLine(context: ShellContext, line: string): Promise<number> {
-  const bench = await context.workbench();
-  if (!bench.ok) return reportFault(context, { message: describe(bench.problem).what }, sourceOfLine(line));
-  const { session } = bench.value;
+  const workingCopy = await context.workbench();
+  if (!workingCopy.ok) return reportFault(context, { message: describe(workingCopy.problem).what }, sourceOfLine(line));
+  const { session } = workingCopy.value;
   session.isSorted = context.options.preferences['sort-elements'] === 'yes';
-  const { output, fault, remarks } = session.run(line);
+  const { output, error: fault, remarks } = session.run(line);
   if (fault !== undefined) return reportFault(context, fault, sourceOfLine(line));
   if (context.deferredRemarks !== undefined && session.isChanged) {
     context.deferredRemarks.push(...remarks);
@@ -183,14 +183,14 @@ export async function runConfigureLine(context: ShellContext, line: string): Pro
   return exitCodes.ok;
 }
 
-function withBench(run: (call: Call, bench: Workbench) => number | Promise<number>) {
+function withWorkingCopy(run: (call: Call, workingCopy: WorkingCopy) => number | Promise<number>) {
   return async (call: Call): Promise<number> => {
-    const bench = await call.context.workbench();
-    return bench.ok ? run(call, bench.value) : call.refuse(bench.problem);
+    const workingCopy = await call.context.workbench();
+    return workingCopy.ok ? run(call, workingCopy.value) : call.refuse(workingCopy.problem);
   };
 }
 
-function loadFile(call: Call, bench: Workbench): number {
+function loadFile(call: Call, workingCopy: WorkingCopy): number {
   const { context, words } = call;
   const [method = '', file = ''] = words[0] === 'xml' ? words.slice(1) : words;
   if (!isLoadMethod(method)) return call.misuse('It takes update, replace or push');
@@ -202,25 +202,25 @@ function loadFile(call: Call, bench: Workbench): number {
     const reason = (error as Error).message.replace(/, \w+( '.*')?$/, '');
     return reportFault(context, { message: `could not open ${file}: ${reason}` }, sourceOfLine(call.line));
   }
-  const { faults, remarks } = load(bench.session, method, text);
+  const { faults, remarks } = load(workingCopy.session, method, text);
   printRemarks(context, remarks, []);
   for (const { fault, line } of faults) reportFault(context, fault, { file, line });
   return faults.length === 0 ? exitCodes.ok : exitCodes.error;
 }
 
-function saveFile(call: Call, bench: Workbench): number {
+function saveFile(call: Call, workingCopy: WorkingCopy): number {
   const { context, words } = call;
   const isXml = words[0] === 'xml';
   const ids = isXml ? words.slice(1) : [...words];
   const file = ids.pop();
   if (file === undefined) return call.misuse('A file is missing');
-  const { draft } = bench.session;
-  const chosen = selection(call, bench.session, ids);
+  const { draft } = workingCopy.session;
+  const chosen = selection(call, workingCopy.session, ids);
   if (typeof chosen === 'number') return chosen;
   const { selected } = chosen;
   const text = isXml
     ? (selected ?? [draft.root]).map((object) => writeXml(object)).join('')
-    : configurationText(draft, { selected, reveal: true, isWhole: true, isSorted: bench.session.isSorted });
+    : configurationText(draft, { selected, reveal: true, isWhole: true, isSorted: workingCopy.session.isSorted });
   if (file === '-') {
     context.system.terminal.out(text);
     return exitCodes.ok;

@@ -1,6 +1,6 @@
 /** `ra`: the resource agents that are installed here, and what they say of themselves. */
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { agentOf } from '../configure/resources.ts';
+import { parseAgentName } from '../configure/resources.ts';
 import type { Call, Level } from '../context/command.ts';
 import { manualOf } from './agent-manual.ts';
 
@@ -70,7 +70,7 @@ export const ra: Level = {
       examples: ['validate IPaddr2 ip=192.0.2.10'],
       run: (call) => {
         const [agent = '', ...pairs] = call.words;
-        const { class: standard = '', provider = '', type = '' } = agentOf(agent);
+        const { class: standard = '', provider = '', type = '' } = parseAgentName(agent);
         const facts = call.context.system.askAgent(standard, provider, type);
         if (facts === undefined)
           return call.refuse({ code: 'crm-no-such-object', fields: { id: agent, kind: 'agent' } });
@@ -92,7 +92,7 @@ export const ra: Level = {
 function metadataOf(call: Call): string | number {
   const [agent] = call.words;
   if (agent === undefined) return call.misuse('An agent is missing');
-  const { class: standard = '', provider = '', type = '' } = agentOf(agent);
+  const { class: standard = '', provider = '', type = '' } = parseAgentName(agent);
   const text = call.context.system.agents.metadata(standard, provider, type);
   return text ?? call.refuse({ code: 'crm-no-such-object', fields: { id: agent, kind: 'agent' } });
 }

@@ -6,9 +6,9 @@ import { validateCib } from '../../../core/cib/validate.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call, Level } from '../context/command.ts';
-import { diagnose } from '../doctor/doctor.ts';
-import { withPair } from '../doctor/pair.ts';
-import { examine, type Finding } from '../doctor/patient.ts';
+import { type Finding, prepareCheck } from '../doctor/checked-configuration.ts';
+import { runDoctorRules } from '../doctor/doctor.ts';
+import { withClusterFindings } from '../doctor/running-cluster.ts';
 import { absentPeer } from '../preview/absent-peer.ts';
 import { explainPlacement, explanationText } from '../preview/explanation.ts';
 import { confirm, rollBackUnlessConfirmed, undoCommits } from './confirm.ts';
@@ -117,12 +117,12 @@ async function doctor(call: Call): Promise<number> {
   const { context } = call;
   const reading = await context.read();
   if (!reading.ok) return call.refuse(reading.problem);
-  let found = diagnose(examine(reading.value.cib, context.system.askAgent));
+  let found = runDoctorRules(prepareCheck(reading.value.cib, context.system.askAgent));
   const source = await context.source();
   if (source.ok && source.value.isStored) found = [...found, notRunning];
   if (source.ok && source.value.isLive) {
     const pair = await ask(context.system.directories.runDir, 'status', {});
-    if (pair.ok) found = withPair(found, pair.value);
+    if (pair.ok) found = withClusterFindings(found, pair.value);
   }
   const code = found.some(({ severity }) => severity === 'error') ? exitCodes.error : exitCodes.ok;
   const blocks = found.map(

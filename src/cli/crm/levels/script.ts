@@ -3,7 +3,7 @@
 import { pairNodesOf } from '../../../admin/former-node.ts';
 import { nearestWord } from '../../../core/config/nearest.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { type Recipe, recipes } from '../configure/recipes.ts';
+import { type ClusterScript, clusterScripts } from '../configure/cluster-scripts.ts';
 import type { Call, Level } from '../context/command.ts';
 import { reportFault, sourceOfLine } from '../context/output.ts';
 import { commit } from './configure-commit.ts';
@@ -19,7 +19,7 @@ export const script: Level = {
       summary: 'which there are',
       examples: ['list'],
       run: (call) => {
-        const found = recipes.map(({ name, summary }) => ({ name, summary }));
+        const found = clusterScripts.map(({ name, summary }) => ({ name, summary }));
         return call.answer(
           { scripts: found },
           found.map((each) => `${each.name.padEnd(12)} ${each.summary}\n`).join(''),
@@ -38,17 +38,17 @@ export const script: Level = {
       keyword: 'run',
       usage: 'SCRIPT NAME=VALUE ...',
       summary: 'writes the configuration and commits it; with --dry-run only shows it',
-      examples: recipes.map(({ example }) => `run ${example}`),
+      examples: clusterScripts.map(({ example }) => `run ${example}`),
       run,
     },
   ],
 };
 
-function recipeNamed(call: Call): Recipe | number {
+function recipeNamed(call: Call): ClusterScript | number {
   const [name = ''] = call.words;
-  const found = recipes.find((each) => each.name === name);
+  const found = clusterScripts.find((each) => each.name === name);
   if (found !== undefined) return found;
-  const names = recipes.map((each) => each.name);
+  const names = clusterScripts.map((each) => each.name);
   const nearest = nearestWord(name, names);
   const fields = { id: name, kind: 'script', ...(nearest === undefined ? {} : { nearest }) };
   return name === ''
@@ -100,7 +100,7 @@ async function run(call: Call): Promise<number> {
   const before = session.draft.root;
   const hasDraft = session.isChanged;
   for (const line of recipe.lines(values, nodes)) {
-    const { fault } = session.run(line);
+    const { error: fault } = session.run(line);
     if (fault === undefined) continue;
     session.draft.restore(before);
     return reportFault(call.context, fault, sourceOfLine(line));

@@ -8,7 +8,7 @@ import { readText } from '../../../core/config/decode-text.ts';
 import type { Injection } from '../../../core/scheduler/inject/inject.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { load } from '../configure/load.ts';
-import { Workbench } from '../configure/workbench.ts';
+import { WorkingCopy } from '../configure/working-copy.ts';
 import type { Call, Command } from '../context/command.ts';
 import { faultText } from '../context/fault-text.ts';
 import type { CibSnapshot } from '../context/shell-context.ts';
@@ -137,7 +137,7 @@ function applied(call: Call, file: string, { status }: Cib, root: RawElement): R
   } catch (error) {
     return call.refuse({ code: 'file-not-readable', fields: { path: file, error: (error as Error).message } });
   }
-  const bench = new Workbench(root);
+  const bench = new WorkingCopy(root);
   const { faults } = load(bench.session, 'update', text);
   for (const { fault, line } of faults) call.context.system.terminal.error(faultText(fault, { file, line }));
   const document = faults.length === 0 ? bench.document() : undefined;

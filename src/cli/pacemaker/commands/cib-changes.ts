@@ -1,6 +1,6 @@
 /** What `cibadmin -C -M -R -D` do to a configuration, on its tree. */
 import { countOn } from '../../../core/base/count-on.ts';
-import { type Branch, childOf, sectionOf, walk } from './cib-tree.ts';
+import { ensureChild, ensureSection, type MutableElement, walk } from './cib-tree.ts';
 
 export type Refusal = 'exists' | 'missing' | 'old';
 
@@ -27,16 +27,21 @@ const homes: Readonly<Record<string, string>> = {
 const sectionNames = new Set([...Object.values(homes), 'rsc_defaults', 'op_defaults', 'acls', 'configuration']);
 
 /** `<resources>...</resources>` for the section of that name is its content. */
-function contentOf(wanted: Branch): readonly Branch[] {
+function contentOf(wanted: MutableElement): readonly MutableElement[] {
   return sectionNames.has(wanted.name) ? wanted.children : [wanted];
 }
 
-function sectionFor(root: Branch, section: string | undefined, element: Branch, wanted: Branch): Branch | undefined {
+function sectionFor(
+  root: MutableElement,
+  section: string | undefined,
+  element: MutableElement,
+  wanted: MutableElement,
+): MutableElement | undefined {
   const name = section ?? (wanted === element ? homes[element.name] : wanted.name);
-  return name === undefined ? undefined : sectionOf(root, name);
+  return name === undefined ? undefined : ensureSection(root, name);
 }
 
-export function create(root: Branch, section: string | undefined, wanted: Branch): Refusal | undefined {
+export function create(root: MutableElement, section: string | undefined, wanted: MutableElement): Refusal | undefined {
   for (const element of contentOf(wanted)) {
     const place = sectionFor(root, section, element, wanted);
     if (place === undefined) return 'missing';
@@ -47,9 +52,9 @@ export function create(root: Branch, section: string | undefined, wanted: Branch
 }
 
 export function modify(
-  root: Branch,
+  root: MutableElement,
   section: string | undefined,
-  wanted: Branch,
+  wanted: MutableElement,
   mayCreate: boolean,
 ): Refusal | undefined {
   if (wanted.name === 'cib') {
@@ -57,7 +62,7 @@ export function modify(
     return undefined;
   }
   for (const element of contentOf(wanted)) {
-    const known = find(section === undefined ? root : sectionOf(root, section), element);
+    const known = find(section === undefined ? root : ensureSection(root, section), element);
     if (known !== undefined) merge(known, element);
     else if (!mayCreate) return 'missing';
     else if (create(root, section, element) !== undefined) return 'missing';
@@ -65,26 +70,30 @@ export function modify(
   return undefined;
 }
 
-export function replace(root: Branch, section: string | undefined, wanted: Branch): Refusal | undefined {
+export function replace(
+  root: MutableElement,
+  section: string | undefined,
+  wanted: MutableElement,
+): Refusal | undefined {
   if (wanted.name === 'cib') {
     if (isOlder(wanted, root)) return 'old';
     Object.assign(root, { attributes: { ...root.attributes, ...wanted.attributes }, children: wanted.children });
     return undefined;
   }
   if (wanted.name === section || (section === undefined && sectionNames.has(wanted.name))) {
-    const place = sectionOf(root, wanted.name);
+    const place = ensureSection(root, wanted.name);
     Object.assign(place, { attributes: wanted.attributes, children: wanted.children });
     return undefined;
   }
-  const known = find(section === undefined ? root : sectionOf(root, section), wanted);
+  const known = find(section === undefined ? root : ensureSection(root, section), wanted);
   if (known === undefined) return 'missing';
   Object.assign(known, { attributes: wanted.attributes, children: wanted.children });
   return undefined;
 }
 
 /** The first one whose name and attributes are these; that there is none is as good. */
-export function remove(root: Branch, section: string | undefined, wanted: Branch): void {
-  const place = section === undefined ? root : sectionOf(root, section);
+export function remove(root: MutableElement, section: string | undefined, wanted: MutableElement): void {
+  const place = section === undefined ? root : ensureSection(root, section);
   for (const element of contentOf(wanted))
     for (const { at, parent } of walk(place)) {
       const isAsked = Object.entries(element.attributes).every(([name, value]) => at.attributes[name] === value);
@@ -94,28 +103,28 @@ export function remove(root: Branch, section: string | undefined, wanted: Branch
     }
 }
 
-function find(place: Branch, wanted: Branch): Branch | undefined {
+function find(place: MutableElement, wanted: MutableElement): MutableElement | undefined {
   for (const { at } of walk(place)) if (isSame(at, wanted)) return at;
   return undefined;
 }
 
-const isSame = (one: Branch, other: Branch): boolean =>
+const isSame = (one: MutableElement, other: MutableElement): boolean =>
   one.name === other.name && one.attributes['id'] === other.attributes['id'];
 
 /** Attributes of `wanted` win; children of the same name and id are merged, others added. */
-function merge(known: Branch, wanted: Branch): void {
+function merge(known: MutableElement, wanted: MutableElement): void {
   for (const [name, value] of Object.entries(wanted.attributes))
     known.attributes[name] = countOn(name, value, known.attributes[name]);
   for (const child of wanted.children) {
     const same = known.children.find((each) => isSame(each, child));
     if (same !== undefined) merge(same, child);
-    else if (sectionNames.has(child.name)) merge(childOf(known, child.name), child);
+    else if (sectionNames.has(child.name)) merge(ensureChild(known, child.name), child);
     else known.children.push(child);
   }
 }
 
 /** An earlier configuration must not win by accident. */
-function isOlder(one: Branch, other: Branch): boolean {
+function isOlder(one: MutableElement, other: MutableElement): boolean {
   for (const name of ['admin_epoch', 'epoch', 'num_updates']) {
     const difference = Number(one.attributes[name] ?? '0') - Number(other.attributes[name] ?? '0');
     if (difference !== 0) return difference < 0;

@@ -3,13 +3,13 @@ import { createHash } from 'node:crypto';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import type { Refusal } from './cib-changes.ts';
-import type { Branch } from './cib-tree.ts';
+import type { MutableElement } from './cib-tree.ts';
 import { findByXpath, type Match } from './xpath.ts';
 
 const versionNames = ['admin_epoch', 'epoch'] as const;
 
 /** All of it, or `root` is of no use any more. `old`: it was made from another version. */
-export function applyPatch(root: Branch, patch: Branch): Refusal | undefined {
+export function applyPatch(root: MutableElement, patch: MutableElement): Refusal | undefined {
   const source = patch.children.find(({ name }) => name === 'version')?.children.find(({ name }) => name === 'source');
   // num_updates counts changes of the status, which no patch is about.
   const isOfThis = versionNames.every((name) => source?.attributes[name] === (root.attributes[name] ?? '0'));
@@ -19,7 +19,7 @@ export function applyPatch(root: Branch, patch: Branch): Refusal | undefined {
   return undefined;
 }
 
-function applyChange(root: Branch, { attributes, children }: Branch): boolean {
+function applyChange(root: MutableElement, { attributes, children }: MutableElement): boolean {
   const { operation, path = '', position = '' } = attributes;
   const match = only(root, path);
   if (match === undefined) return false;
@@ -47,12 +47,12 @@ function applyChange(root: Branch, { attributes, children }: Branch): boolean {
   }
 }
 
-function only(root: Branch, path: string): Match | undefined {
+function only(root: MutableElement, path: string): Match | undefined {
   const found = findByXpath(root, path);
   return found.ok ? found.value[0] : undefined;
 }
 
-const placeIn = (siblings: readonly Branch[], position: string): number =>
+const placeIn = (siblings: readonly MutableElement[], position: string): number =>
   /^\d+$/.test(position) ? Math.min(Number(position), siblings.length) : siblings.length;
 
 const md5 = (text: string): string => createHash('md5').update(text).digest('hex');

@@ -1,17 +1,24 @@
 /** A configuration as a tree that a command changes in place, and how it goes back to where it came from. */
 import type { CibCommitted, CibSource } from '../../../client/cib-source.ts';
 import { type Result, success } from '../../../core/base/result.ts';
-import { asBranch, type Branch, childOf, findId, sectionOf, walk } from '../../../core/cib/branch.ts';
 import type { Cib } from '../../../core/cib/model.ts';
+import {
+  ensureChild,
+  ensureSection,
+  findId,
+  type MutableElement,
+  toMutableTree,
+  walk,
+} from '../../../core/cib/mutable-tree.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import type { Terminal } from '../../common/terminal.ts';
 
-export { asBranch, type Branch, childOf, findId, sectionOf, walk };
+export { ensureChild, ensureSection, findId, type MutableElement, toMutableTree, walk };
 
 export interface OpenTree {
   readonly cib: Cib;
-  readonly root: Branch;
+  readonly root: MutableElement;
   readonly base: string;
   readonly source: CibSource;
 }
@@ -23,7 +30,7 @@ export async function readTree(source: CibSource): Promise<Result<OpenTree>> {
   if (!parsed.ok) return parsed;
   const { cib, positions } = parsed.value;
   // As it was written, down to the order of attributes.
-  return success({ cib, root: asBranch(positions.root), base: reading.value.base, source });
+  return success({ cib, root: toMutableTree(positions.root), base: reading.value.base, source });
 }
 
 /**

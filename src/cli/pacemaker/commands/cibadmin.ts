@@ -10,7 +10,7 @@ import { readText } from '../../../core/config/decode-text.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { create, modify, type Refusal, remove, replace } from './cib-changes.ts';
 import { applyPatch, diskDigest, wireDigest } from './cib-patch.ts';
-import { asBranch, type Branch, commitTree, type OpenTree, readTree, sectionOf } from './cib-tree.ts';
+import { commitTree, ensureSection, type MutableElement, type OpenTree, readTree, toMutableTree } from './cib-tree.ts';
 import { type Call, type CrmCommand, featureSet } from './command.ts';
 import { wordsOfExit } from './exit-words.ts';
 import type { Grammar } from './options.ts';
@@ -113,13 +113,18 @@ function printEmpty(call: Call): number {
   return exitCodes.ok;
 }
 
-const branch = (name: string, attributes: Record<string, string> = {}, children: Branch[] = []): Branch => ({
+const branch = (
+  name: string,
+  attributes: Record<string, string> = {},
+  children: MutableElement[] = [],
+): MutableElement => ({
   name,
   attributes,
   children,
 });
 
-const emptySections = (): Branch[] => ['crm_config', 'nodes', 'resources', 'constraints'].map((name) => branch(name));
+const emptySections = (): MutableElement[] =>
+  ['crm_config', 'nodes', 'resources', 'constraints'].map((name) => branch(name));
 
 const print = (call: Call, element: RawElement): void => call.terminal.out(writeXml(element));
 
@@ -129,8 +134,9 @@ const sections =
 function query(call: Call, { root }: OpenTree): number {
   const { given } = call;
   const scope = given.get('scope');
-  const place = scope !== undefined && sections.test(scope) ? sectionOf(root, scope) : root;
-  const shown = (element: Branch): Branch => (given.has('no-children') ? { ...element, children: [] } : element);
+  const place = scope !== undefined && sections.test(scope) ? ensureSection(root, scope) : root;
+  const shown = (element: MutableElement): MutableElement =>
+    given.has('no-children') ? { ...element, children: [] } : element;
   const xpath = given.get('xpath');
   if (xpath === undefined) {
     print(call, shown(place));
@@ -166,8 +172,8 @@ async function change(call: Call, tree: OpenTree): Promise<number> {
   const scope = given.get('scope');
   const xpath = given.get('xpath');
   if (given.has('erase')) {
-    sectionOf(root, 'configuration').children = emptySections();
-    sectionOf(root, 'status').children = [];
+    ensureSection(root, 'configuration').children = emptySections();
+    ensureSection(root, 'status').children = [];
   } else if (xpath !== undefined) {
     const done = changeMatches(call, root, xpath, wanted.value);
     if (done !== undefined) return done;
@@ -203,7 +209,12 @@ async function commit(call: Call, tree: OpenTree): Promise<number> {
 }
 
 /** The exit code where it ends; undefined: to be committed. */
-function changeMatches(call: Call, root: Branch, xpath: string, wanted: Branch | undefined): number | undefined {
+function changeMatches(
+  call: Call,
+  root: MutableElement,
+  xpath: string,
+  wanted: MutableElement | undefined,
+): number | undefined {
   const { given } = call;
   const matches = findByXpath(root, xpath);
   if (!matches.ok) return call.refuse(matches.problem);
@@ -221,7 +232,7 @@ function changeMatches(call: Call, root: Branch, xpath: string, wanted: Branch |
   return undefined;
 }
 
-function refuse(call: Call, refusal: Refusal, element: Branch): number {
+function refuse(call: Call, refusal: Refusal, element: MutableElement): number {
   if (refusal === 'old') return failed(call, exitCodes.old);
   if (refusal === 'missing') return failed(call, exitCodes['no-such-object'], 'No such device or address');
   const reason = 'File exists';
@@ -230,7 +241,7 @@ function refuse(call: Call, refusal: Refusal, element: Branch): number {
   return failed(call, exitCodes.exists, reason);
 }
 
-async function wantedElement({ given }: Call): Promise<Result<Branch | undefined>> {
+async function wantedElement({ given }: Call): Promise<Result<MutableElement | undefined>> {
   const file = given.get('xml-file');
   const text =
     given.get('xml-text') ??
@@ -241,7 +252,7 @@ async function wantedElement({ given }: Call): Promise<Result<Branch | undefined
         : fileText(file));
   if (text === undefined) return success(undefined);
   const document = readXml(text);
-  return document.ok ? success(asBranch(document.value.root)) : document;
+  return document.ok ? success(toMutableTree(document.value.root)) : document;
 }
 
 const fileText = (file: string): string => {

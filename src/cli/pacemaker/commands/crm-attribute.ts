@@ -4,12 +4,12 @@ import type { Cib } from '../../../core/cib/model.ts';
 import {
   type FoundPair,
   nodeIdOf,
-  type Place,
+  type PairLocation,
   pairsIn,
   removePair,
   type Scope,
   setPair,
-} from '../../../core/cib/pairs.ts';
+} from '../../../core/cib/nvpairs.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { element } from '../crm-simulate/element.ts';
 import { commitTree, type OpenTree, readTree } from './cib-tree.ts';
@@ -132,7 +132,7 @@ export async function runAttributeRequest(call: Call, request: AttributeRequest)
   return tell(call, request, found);
 }
 
-export async function placeOf(call: Call, request: AttributeRequest, cib: Cib): Promise<Place | number> {
+export async function placeOf(call: Call, request: AttributeRequest, cib: Cib): Promise<PairLocation | number> {
   const { scope, set, isUtilization = false } = request;
   if (!isOfNode(scope)) return { scope, set };
   const name = request.node ?? (await localNode(call));
@@ -150,7 +150,7 @@ function isAsked(attributes: Readonly<Record<string, string>>, { name, pattern, 
 
 interface Found {
   readonly tree: OpenTree;
-  readonly place: Place;
+  readonly place: PairLocation;
   readonly found: readonly FoundPair[];
 }
 
@@ -200,12 +200,12 @@ async function change(call: Call, request: AttributeRequest, { tree, place, foun
 const nameOfPair = ({ pair }: FoundPair): string => pair.attributes['name'] ?? '';
 
 /** Of a running cluster: each node writes its own. */
-const isLiveStatus = ({ source }: OpenTree, { scope }: Place): boolean => source.isLive && scope === 'status';
+const isLiveStatus = ({ source }: OpenTree, { scope }: PairLocation): boolean => source.isLive && scope === 'status';
 
 async function tellDaemon(
   call: Call,
   { cib }: OpenTree,
-  { nodeId }: Place,
+  { nodeId }: PairLocation,
   names: readonly string[],
   value: string | undefined,
 ): Promise<number> {

@@ -5,7 +5,7 @@ import { writeXml } from '../../../core/cib/xml/write.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import { simulate } from '../../../core/scheduler/simulate.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { commitTree, sectionOf, walk } from './cib-tree.ts';
+import { commitTree, ensureSection, walk } from './cib-tree.ts';
 import { isRefused } from './cibadmin.ts';
 import { type ClusterView, findResource, readCluster } from './cluster-view.ts';
 import { type Call, type CrmCommand, millisecondsIn } from './command.ts';
@@ -171,7 +171,7 @@ async function setProperty(call: Call, cluster: ClusterView, id: string, name: s
 }
 
 async function deleteResource(call: Call, { tree }: ClusterView, id: string): Promise<number> {
-  for (const { at, parent } of walk(sectionOf(tree.root, 'resources')))
+  for (const { at, parent } of walk(ensureSection(tree.root, 'resources')))
     if (at.attributes['id'] === id) parent?.children.splice(parent.children.indexOf(at), 1);
   // Whatever still names it would make the configuration invalid.
   const parsed = parseCib(writeXml(tree.root));

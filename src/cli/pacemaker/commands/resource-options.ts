@@ -1,13 +1,13 @@
 /** `crm_resource -g -p -d`: parameters, meta attributes and utilization of a resource. */
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { element } from '../crm-simulate/element.ts';
-import { type Branch, commitTree, findId, walk } from './cib-tree.ts';
+import { commitTree, findId, type MutableElement, walk } from './cib-tree.ts';
 import type { ClusterView } from './cluster-view.ts';
 import type { Call } from './command.ts';
 
 const resourceNames = ['primitive', 'group', 'clone', 'master', 'bundle', 'template'];
 
-export function resourceElement({ tree }: ClusterView, id: string): Branch | undefined {
+export function resourceElement({ tree }: ClusterView, id: string): MutableElement | undefined {
   return findId(tree.root, id.replace(/:\d+$/, ''), resourceNames);
 }
 
@@ -30,12 +30,12 @@ export function printOption(call: Call, cluster: ClusterView, id: string, name: 
   return exitCodes.ok;
 }
 
-function templateOf(cluster: ClusterView, id: string): Branch | undefined {
+function templateOf(cluster: ClusterView, id: string): MutableElement | undefined {
   const template = resourceElement(cluster, id)?.attributes['template'];
   return template === undefined ? undefined : resourceElement(cluster, template);
 }
 
-function pairOf(resource: Branch | undefined, setName: string, name: string) {
+function pairOf(resource: MutableElement | undefined, setName: string, name: string) {
   for (const set of resource?.children ?? []) {
     if (set.name !== setName) continue;
     const pair = set.children.find((each) => each.name === 'nvpair' && each.attributes['name'] === name);
@@ -81,7 +81,7 @@ export async function deleteOption(call: Call, cluster: ClusterView, id: string,
 }
 
 /** What is wanted of an instance is wanted of its clone, unless the resource itself says something. */
-function holderOf(call: Call, cluster: ClusterView, id: string): Branch {
+function holderOf(call: Call, cluster: ClusterView, id: string): MutableElement {
   const resource = resourceElement(cluster, id)!;
   const name = call.given.get('set-parameter') ?? call.given.get('delete-parameter') ?? '';
   if (!call.given.has('meta') || pairOf(resource, 'meta_attributes', name) !== undefined) return resource;
@@ -94,7 +94,7 @@ function holderOf(call: Call, cluster: ClusterView, id: string): Branch {
   return resource;
 }
 
-function addTo(parent: Branch, child: Branch): Branch {
+function addTo(parent: MutableElement, child: MutableElement): MutableElement {
   parent.children.push(child);
   return child;
 }

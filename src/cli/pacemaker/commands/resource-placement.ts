@@ -3,7 +3,7 @@
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { NodeView } from '../crm-simulate/status-view.ts';
 import { primitivesIn } from '../crm-simulate/status-view.ts';
-import { type Branch, commitTree, sectionOf } from './cib-tree.ts';
+import { commitTree, ensureSection, type MutableElement } from './cib-tree.ts';
 import { type ClusterView, findResource } from './cluster-view.ts';
 import type { Call } from './command.ts';
 
@@ -122,8 +122,12 @@ function addConstraint(
   until: string | undefined,
   ids: RuleIds,
 ): void {
-  const constraints = sectionOf(tree.root, 'constraints').children;
-  const leaf = (name: string, attributes: Record<string, string>): Branch => ({ name, attributes, children: [] });
+  const constraints = ensureSection(tree.root, 'constraints').children;
+  const leaf = (name: string, attributes: Record<string, string>): MutableElement => ({
+    name,
+    attributes,
+    children: [],
+  });
   if (until === undefined) {
     constraints.push(leaf('rsc_location', { id, ...where, node, score }));
     return;
@@ -139,8 +143,8 @@ function addConstraint(
 
 /** Those that these commands have made, of one node or of all. */
 function removeConstraints({ tree }: ClusterView, resource: string, node: string | undefined): string[] {
-  const constraints = sectionOf(tree.root, 'constraints');
-  const isMeant = ({ attributes, children }: Branch): boolean => {
+  const constraints = ensureSection(tree.root, 'constraints');
+  const isMeant = ({ attributes, children }: MutableElement): boolean => {
     const { id = '', node: to = children[0]?.children[0]?.attributes['value'] } = attributes;
     const isOurs =
       id === `cli-prefer-${resource}` || id === `cli-standby-${resource}` || id === `cli-ban-${resource}-on-${to}`;

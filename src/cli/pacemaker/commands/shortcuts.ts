@@ -1,6 +1,6 @@
 /** `crm_standby`, `crm_failcount` and `crm_master`: single attributes under names of their own. */
 import { ask } from '../../../client/connection.ts';
-import { pairsIn } from '../../../core/cib/pairs.ts';
+import { pairsIn } from '../../../core/cib/nvpairs.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { element } from '../crm-simulate/element.ts';
 import { readTree } from './cib-tree.ts';

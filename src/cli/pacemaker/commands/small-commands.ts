@@ -8,7 +8,7 @@ import { directoriesFrom } from '../../../protocol/directories.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { element } from '../crm-simulate/element.ts';
-import { asBranch, commitTree, readTree } from './cib-tree.ts';
+import { commitTree, readTree, toMutableTree } from './cib-tree.ts';
 import { type Call, type CrmCommand, featureSet, pacemakerVersion } from './command.ts';
 import { exitWords } from './exit-words.ts';
 
@@ -152,7 +152,7 @@ async function removeNode(call: Call): Promise<number> {
   if (!tree.ok) return call.refuse(tree.problem);
   const removed = removeFormerNode(tree.value.cib, name, named);
   if (!removed.ok) return call.refuse(removed.problem);
-  const committed = await commitTree({ ...tree.value, root: asBranch(cibToTree(removed.value.cib)) }, call);
+  const committed = await commitTree({ ...tree.value, root: toMutableTree(cibToTree(removed.value.cib)) }, call);
   return committed.ok ? exitCodes.ok : call.refuse(committed.problem);
 }
 

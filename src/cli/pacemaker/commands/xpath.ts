@@ -4,12 +4,12 @@
  * `/@name` at the end, which means the element that has it.
  */
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import type { Branch } from './cib-tree.ts';
+import type { MutableElement } from './cib-tree.ts';
 
 export interface Match {
-  readonly at: Branch;
+  readonly at: MutableElement;
   /** From the root to the one around it. */
-  readonly around: readonly Branch[];
+  readonly around: readonly MutableElement[];
 }
 
 interface Step {
@@ -19,8 +19,8 @@ interface Step {
 }
 
 /** Problem code `usage`: an expression that is not understood. */
-export function findByXpath(root: Branch, expression: string): Result<readonly Match[]> {
-  const found = new Set<Branch>();
+export function findByXpath(root: MutableElement, expression: string): Result<readonly Match[]> {
+  const found = new Set<MutableElement>();
   const matches: Match[] = [];
   for (const path of splitOutside(expression, '|')) {
     const steps = stepsOf(path.trim());
@@ -101,7 +101,7 @@ function follow(from: readonly Match[], { isDeep, name, conditions }: Step): rea
   return next;
 }
 
-function* candidates(parent: Branch, around: readonly Branch[], isDeep: boolean): Generator<Match> {
+function* candidates(parent: MutableElement, around: readonly MutableElement[], isDeep: boolean): Generator<Match> {
   for (const child of parent.children) {
     if (child.name.startsWith('#')) continue;
     yield { at: child, around };
@@ -110,7 +110,7 @@ function* candidates(parent: Branch, around: readonly Branch[], isDeep: boolean)
 }
 
 /** undefined: not understood. */
-function holds(element: Branch, condition: string): boolean | undefined {
+function holds(element: MutableElement, condition: string): boolean | undefined {
   const text = condition.trim();
   const alternatives = splitOutside(text, ' or ');
   if (alternatives.length > 1) return joined(alternatives, element, (verdicts) => verdicts.some(Boolean));
@@ -137,7 +137,7 @@ function holds(element: Branch, condition: string): boolean | undefined {
 
 function joined(
   parts: readonly string[],
-  element: Branch,
+  element: MutableElement,
   join: (verdicts: readonly (boolean | undefined)[]) => boolean,
 ): boolean | undefined {
   const verdicts = parts.map((part) => holds(element, part));

@@ -4,15 +4,15 @@
  * either node can go back to it.
  */
 import { pauseAfter } from '../../base/back-off.ts';
-import type { Entry, VersionFile } from './entry.ts';
-import type { Current } from './load.ts';
-import { activeVersion, currentDigest, type Incoming, type Step, send } from './state.ts';
+import { fileOfVersion } from './history.ts';
+import type { LoadedVersion } from './load.ts';
+import { activeVersion, currentDigest, type Incoming, type StoreStep, send } from './state.ts';
 import { sendHead } from './synchronize.ts';
-import { askPauses } from './transfer.ts';
+import { requestBackOff } from './transfer.ts';
 import { verifiedVersion } from './verify.ts';
 import { isAbove } from './version.ts';
-import { fileOfVersion } from './versions.ts';
-import { beginWork } from './work.ts';
+import type { VersionEntry, VersionFile } from './version-file.ts';
+import { beginWriteJob } from './write-job.ts';
 
 /**
  * A peer that cannot find the copy does not hold up the version. It answers each question with its head; one that it has not
@@ -21,36 +21,40 @@ import { beginWork } from './work.ts';
 const copyAsksMax = 20;
 
 /** Begins the work, or asks for what it needs, or gives the version up. The caller has seen that nothing else is under way. */
-export function acceptIfWhole(step: Step): void {
+export function acceptIfComplete(step: StoreStep): void {
   const { state } = step;
   const incoming = state.incoming.version;
-  if (incoming?.whole === undefined) return;
-  const file = verifiedVersion(incoming.whole, state.options.sha256);
+  if (incoming?.completeFile === undefined) return;
+  const file = verifiedVersion(incoming.completeFile, state.options.sha256);
   if (file === undefined) delete state.incoming.version;
   else if (!follows(step, incoming, file)) {
     delete state.incoming.version;
     sendHead(step, true);
   } else {
-    const aside = neededVersion(step, incoming, file.entry);
-    if (aside === 'awaited') return;
+    const versionsToKeep = neededVersion(step, incoming, file.entry);
+    if (versionsToKeep === 'awaited') return;
     delete state.incoming.version;
-    beginWork(step, { kind: 'accept' }, { ...file, bytes: incoming.whole }, aside);
+    beginWriteJob(step, { kind: 'accept' }, { ...file, bytes: incoming.completeFile }, versionsToKeep);
   }
 }
 
-function follows({ state }: Step, { base }: Incoming, { entry }: VersionFile): boolean {
+function follows({ state }: StoreStep, { base }: Incoming, { entry }: VersionFile): boolean {
   return base === currentDigest(state) && isAbove(entry.version, activeVersion(state)?.entry.version);
 }
 
 /** What must be put aside before this version is taken: what lost, or what comes back if nobody confirms it. */
-function neededVersion(step: Step, incoming: Incoming, { settled, trial }: Entry): readonly Current[] | 'awaited' {
+function neededVersion(
+  step: StoreStep,
+  incoming: Incoming,
+  { settled, trial }: VersionEntry,
+): readonly LoadedVersion[] | 'awaited' {
   const { state, nowUs } = step;
   const { current, options } = state;
   const needed = settled?.lost ?? trial?.before;
   if (needed === undefined) return [];
   if (current?.entry.digest === settled?.lost && current !== undefined) return [current];
   if (fileOfVersion(state, needed) !== undefined) return [];
-  const copy = state.incoming.copy?.whole;
+  const copy = state.incoming.copy?.completeFile;
   const file = copy === undefined ? undefined : verifiedVersion(copy, options.sha256);
   if (copy !== undefined && file?.entry.digest === needed) {
     delete state.incoming.copy;
@@ -62,7 +66,7 @@ function neededVersion(step: Step, incoming: Incoming, { settled, trial }: Entry
     if (state.peer.head !== incoming.headWhenAsked && !isArriving) incoming.asked += 1;
     incoming.copyRequests = state.peer.head === incoming.headWhenAsked ? (incoming.copyRequests ?? 0) + 1 : 1;
     incoming.headWhenAsked = state.peer.head;
-    incoming.askAtUs = nowUs + pauseAfter(incoming.copyRequests, askPauses);
+    incoming.askAtUs = nowUs + pauseAfter(incoming.copyRequests, requestBackOff);
     state.wanted = needed;
     send(step, { kind: 'want', digest: needed });
   }

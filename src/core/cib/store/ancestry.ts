@@ -3,10 +3,11 @@
  * lost against them. If one node's current version is among what the other knows, that node is merely behind. If neither is, both
  * have committed without the other, and one of them must give way.
  */
-import type { Digest, Entry, Settlement, Standing } from './entry.ts';
+
+import { entriesOf, isRingFile, type StoredFiles } from './file-layout.ts';
 import type { ChainLink, Head } from './messages.ts';
-import { entriesOf, isRingFile, type Shelf } from './shelf.ts';
 import type { StoreState } from './state.ts';
+import type { Digest, PrecedenceFacts, Settlement, VersionEntry } from './version-file.ts';
 
 /** `same`: nothing to do. `ahead`: the peer is behind us. `behind`: we are. `apart`: each has what the other has not. */
 export type Relation = 'same' | 'ahead' | 'behind' | 'apart';
@@ -18,32 +19,32 @@ export function headOf(state: StoreState): Head {
   const { current } = state;
   return {
     current: current === undefined ? undefined : { version: current.entry.version, digest: current.entry.digest },
-    chain: current === undefined ? [] : chainOf(state.shelf, current.entry),
-    apart: state.apart,
+    chain: current === undefined ? [] : chainOf(state.files, current.entry),
+    apart: state.precedenceSinceSync,
   };
 }
 
 export function relationTo(state: StoreState, head: Head): Relation {
   const own = headOf(state);
-  const mine = own.current?.digest;
-  const theirs = head.current?.digest;
-  if (mine === theirs) return 'same';
-  if (theirs === undefined || knows(own, theirs)) return 'ahead';
-  if (mine === undefined || knows(head, mine)) return 'behind';
+  const ownSide = own.current?.digest;
+  const peerSide = head.current?.digest;
+  if (ownSide === peerSide) return 'same';
+  if (peerSide === undefined || hasInChain(own, peerSide)) return 'ahead';
+  if (ownSide === undefined || hasInChain(head, ownSide)) return 'behind';
   return 'apart';
 }
 
-function knows(head: Head, digest: Digest): boolean {
+function hasInChain(head: Head, digest: Digest): boolean {
   return head.chain.some((link) => link.digest === digest);
 }
 
-function chainOf(shelf: Shelf, current: Entry): readonly ChainLink[] {
+function chainOf(files: StoredFiles, current: VersionEntry): readonly ChainLink[] {
   const links = new Map<Digest, ChainLink>();
-  const add = (digest: Digest, alone?: Standing): void => {
+  const add = (digest: Digest, alone?: PrecedenceFacts): void => {
     if (digest !== '' && links.get(digest)?.alone === undefined)
       links.set(digest, alone === undefined ? { digest } : { digest, alone });
   };
-  const entries = [current, ...entriesOf(shelf, isRingFile)];
+  const entries = [current, ...entriesOf(files, isRingFile)];
   for (const { digest, parent, alone } of entries) {
     add(digest, alone);
     add(parent);
@@ -62,25 +63,25 @@ export interface Decision {
  * The coordinator decides, for both. Whoever fenced knows that the other one was off; who had quorum was meant to go on; who held
  * the resources ran by its configuration. The number of commits says nothing: a script on a cut-off node can make a hundred.
  */
-export function decide(state: StoreState, peer: Head): Decision {
+export function decideWinner(state: StoreState, peer: Head): Decision {
   const own = headOf(state);
-  const mine = standingSince(own, peer);
-  const theirs = standingSince(peer, own);
-  if (mine.fenced !== theirs.fenced) return { winner: mine.fenced ? 'own' : 'peer', reason: 'fenced' };
-  if (mine.quorum !== theirs.quorum) return { winner: mine.quorum ? 'own' : 'peer', reason: 'quorum' };
-  if (mine.held !== theirs.held) return { winner: mine.held > theirs.held ? 'own' : 'peer', reason: 'held' };
-  return { winner: state.peer.leads ? 'own' : 'peer', reason: 'leads' };
+  const ownSide = precedenceSince(own, peer);
+  const peerSide = precedenceSince(peer, own);
+  if (ownSide.fenced !== peerSide.fenced) return { winner: ownSide.fenced ? 'own' : 'peer', reason: 'fenced' };
+  if (ownSide.quorum !== peerSide.quorum) return { winner: ownSide.quorum ? 'own' : 'peer', reason: 'quorum' };
+  if (ownSide.held !== peerSide.held) return { winner: ownSide.held > peerSide.held ? 'own' : 'peer', reason: 'held' };
+  return { winner: state.peer.isLocalCoordinator ? 'own' : 'peer', reason: 'leads' };
 }
 
 /** Everything that spoke for a side since the last version that both know. What lies before that was settled with it. */
-function standingSince(side: Head, other: Head): Standing {
-  const common = side.chain.findIndex(({ digest }) => knows(other, digest));
+function precedenceSince(side: Head, other: Head): PrecedenceFacts {
+  const common = side.chain.findIndex(({ digest }) => hasInChain(other, digest));
   return side.chain
     .slice(0, common < 0 ? side.chain.length : common)
-    .reduce((sum, { alone }) => (alone === undefined ? sum : bestOf(sum, alone)), side.apart);
+    .reduce((sum, { alone }) => (alone === undefined ? sum : mergePrecedence(sum, alone)), side.apart);
 }
 
-export function bestOf(left: Standing, right: Standing): Standing {
+export function mergePrecedence(left: PrecedenceFacts, right: PrecedenceFacts): PrecedenceFacts {
   return {
     fenced: left.fenced || right.fenced,
     quorum: left.quorum || right.quorum,

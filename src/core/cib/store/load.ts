@@ -5,9 +5,9 @@
  * so that no number ever stands for two configurations.
  */
 import type { Problem } from '../../base/result.ts';
-import { decodeVersionFile, type Sha256, type VersionFile } from './entry.ts';
-import { currentFile, isRingFile, type Shelf } from './shelf.ts';
+import { currentFile, isRingFile, type StoredFiles } from './file-layout.ts';
 import { isAbove, versionText } from './version.ts';
+import { decodeVersionFile, type Sha256, type VersionFile } from './version-file.ts';
 
 /** What reading one file gave. `unreadable`: the disk failed. */
 export type FileContent = Uint8Array | 'missing' | 'unreadable';
@@ -18,15 +18,15 @@ export type FileContent = Uint8Array | 'missing' | 'unreadable';
  */
 export type Condition = 'loaded' | 'empty' | 'foreign' | 'unreadable';
 
-export interface Current extends VersionFile {
+export interface LoadedVersion extends VersionFile {
   /** Of the file: the same on both nodes. */
   readonly bytes: Uint8Array;
 }
 
 export interface Loaded {
   readonly condition: Condition;
-  readonly shelf: Shelf;
-  readonly current: Current | undefined;
+  readonly files: StoredFiles;
+  readonly current: LoadedVersion | undefined;
   /** A cib.xml that does not verify. */
   readonly rejected: Uint8Array | undefined;
   /** cib.xml is not the current version. */
@@ -42,9 +42,9 @@ export interface Loader {
 }
 
 export function createLoader(sha256: Sha256): Loader {
-  const shelf: Shelf = new Map();
+  const files: StoredFiles = new Map();
   const damaged: string[] = [];
-  let newest: Current | undefined;
+  let newest: LoadedVersion | undefined;
   let published: FileContent | VersionFile = 'missing';
 
   const consider = (file: VersionFile, bytes: Uint8Array): void => {
@@ -58,14 +58,14 @@ export function createLoader(sha256: Sha256): Loader {
         published = file ?? content;
         if (file !== undefined) consider(file, content as Uint8Array);
       } else if (file !== undefined) {
-        shelf.set(name, { entry: file.entry, bytes: (content as Uint8Array).length });
+        files.set(name, { entry: file.entry, bytes: (content as Uint8Array).length });
         if (isRingFile(name)) consider(file, content as Uint8Array);
       } else if (content !== 'missing') damaged.push(name);
     },
     finish() {
       const isVerified = typeof published === 'object' && !(published instanceof Uint8Array);
       const isDamaged = !isVerified && published !== 'missing';
-      const isForeignOnly = published instanceof Uint8Array && shelf.size === 0 && damaged.length === 0;
+      const isForeignOnly = published instanceof Uint8Array && files.size === 0 && damaged.length === 0;
       const condition =
         newest !== undefined ? 'loaded' : conditionWithout(isForeignOnly, isDamaged || damaged.length > 0);
       const used = newest === undefined ? '' : versionText(newest.entry.version);
@@ -73,7 +73,7 @@ export function createLoader(sha256: Sha256): Loader {
       if (isDamaged && condition === 'loaded') problems.push(rejectedCurrent(used));
       return {
         condition,
-        shelf,
+        files,
         current: newest,
         rejected: published instanceof Uint8Array ? published : undefined,
         isCurrentFileStale: !isVerified || (published as VersionFile).entry.digest !== newest?.entry.digest,

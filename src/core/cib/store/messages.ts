@@ -2,13 +2,14 @@
  * What two stores say to each other. Every message carries all that it needs to be understood alone: nothing depends on the
  * order in which they come, and each may be lost or come twice. wire.ts gives them the form of a Heartbeat message.
  */
-import type { Digest, Standing } from './entry.ts';
+
 import type { Version } from './version.ts';
+import type { Digest, PrecedenceFacts } from './version-file.ts';
 
 /** One version that a node knows, with what spoke for the node when it made it alone. */
 export interface ChainLink {
   readonly digest: Digest;
-  readonly alone?: Standing;
+  readonly alone?: PrecedenceFacts;
 }
 
 /** Where a node stands. */
@@ -18,7 +19,7 @@ export interface Head {
   /** The current version and all that it knows to lie before it, newest first. */
   readonly chain: readonly ChainLink[];
   /** What spoke for it since it last agreed with its peer. */
-  readonly apart: Standing;
+  readonly apart: PrecedenceFacts;
 }
 
 /** Why a file is sent: as the new version; as the request for one; as a copy that was asked for. */

@@ -2,7 +2,7 @@
  * A version file on its way to the other node: cut into numbered parts, each with a digest of its own, so that one that was
  * spoilt or left out is asked for alone. Parts may come in any order and more than once. What is not whole has no effect.
  */
-import { type Digest, entryBytesMax, type Sha256 } from './entry.ts';
+import { type Digest, entryBytesMax, type Sha256 } from './version-file.ts';
 
 /** Together with field names, base64 (the classic form) and the transport's own fields well below 60,000 bytes. */
 export const partBytes = 32 * 1024;

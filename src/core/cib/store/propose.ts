@@ -5,53 +5,53 @@
  */
 import { pauseAfterWaiting } from '../../base/back-off.ts';
 import { failure, success } from '../../base/result.ts';
-import { answer, currentFrom, enqueue, objection } from './commit.ts';
-import { type Digest, decodeVersionFile, type Entry, tidyName } from './entry.ts';
+import { answer, buildVersionFile, enqueue, rejectionReason } from './commit.ts';
+import { entriesOf, isRingFile } from './file-layout.ts';
 import type { Outcome } from './messages.ts';
 import { readRootVersion } from './root-element.ts';
-import { entriesOf, isRingFile } from './shelf.ts';
 import {
   activeDigest,
   activeVersion,
   type Committed,
   commitTimeUs,
   currentDigest,
-  type Step,
+  type QueuedCommit,
   type StoreState,
+  type StoreStep,
   send,
-  type Waiting,
 } from './state.ts';
 import { offer, resendOffer } from './transfer.ts';
 import { isDiskProblem } from './unwritten.ts';
 import { decodeDocument } from './verify.ts';
 import type { Version } from './version.ts';
+import { type Digest, decodeVersionFile, sanitizeName, type VersionEntry } from './version-file.ts';
 
 const offerAgainUs = 1_000_000;
 
-export function propose(step: Step, { candidate, asker, answerByUs }: Waiting): void {
+export function propose(step: StoreStep, { candidate, requester, answerByUs }: QueuedCommit): void {
   const { state, nowUs } = step;
-  if (asker.from !== 'here') return;
-  const problem = objection(state, candidate);
-  if (problem !== undefined) return answer(step, asker, { ok: false, problem });
+  if (requester.from !== 'here') return;
+  const problem = rejectionReason(state, candidate);
+  if (problem !== undefined) return answer(step, requester, { ok: false, problem });
   const { node, sha256 } = state.options;
-  const entry: Omit<Entry, 'digest'> = {
+  const entry: Omit<VersionEntry, 'digest'> = {
     version: readRootVersion(candidate.document)!,
     parent: candidate.parent,
-    who: tidyName(candidate.who),
-    when: tidyName(candidate.when),
-    tool: tidyName(candidate.tool),
-    node: tidyName(node),
+    who: sanitizeName(candidate.who),
+    when: sanitizeName(candidate.when),
+    tool: sanitizeName(candidate.tool),
+    node: sanitizeName(node),
     // Makes each request another one, also where somebody asks for the same again.
-    difference: [`${asker.id} ${nowUs}`],
-    ...wishOf(state, candidate),
+    difference: [`${requester.id} ${nowUs}`],
+    ...requestedConfirmation(state, candidate),
   };
-  const file = currentFrom(candidate.document, entry, sha256);
+  const file = buildVersionFile(candidate.document, entry, sha256);
   const request = offer(step, 'proposal', file, currentDigest(state));
-  state.proposal = { id: asker.id, candidate, request, answerByUs, offerAtUs: nowUs + offerAgainUs };
+  state.proposal = { id: requester.id, candidate, request, answerByUs, offerAtUs: nowUs + offerAgainUs };
 }
 
 /** The offer may have been lost, and the outcome too. */
-export function proposeAgain(step: Step): void {
+export function proposeAgain(step: StoreStep): void {
   const { state, nowUs } = step;
   const { proposal } = state;
   if (proposal === undefined || nowUs < proposal.offerAtUs) return;
@@ -60,15 +60,15 @@ export function proposeAgain(step: Step): void {
 }
 
 /** When the coordinator has the whole request of its peer. */
-export function proposeIfWhole(step: Step): void {
+export function handleProposalIfComplete(step: StoreStep): void {
   const { incoming } = step.state;
   const { proposal } = incoming;
-  if (proposal?.whole === undefined) return;
+  if (proposal?.completeFile === undefined) return;
   delete incoming.proposal;
-  onProposal(step, proposal.reassembly.file, proposal.whole);
+  onProposal(step, proposal.reassembly.file, proposal.completeFile);
 }
 
-function onProposal(step: Step, request: Digest, bytes: Uint8Array): void {
+function onProposal(step: StoreStep, request: Digest, bytes: Uint8Array): void {
   const { state } = step;
   const outcome = state.outcomes.get(request) ?? writtenOutcome(state, request);
   if (outcome !== undefined) return send(step, { kind: 'outcome', request, outcome });
@@ -77,24 +77,27 @@ function onProposal(step: Step, request: Digest, bytes: Uint8Array): void {
   const document = file === undefined ? undefined : decodeDocument(file.document);
   if (file === undefined || document === undefined) return;
   const { parent, who, when, tool, node, trial, endsTrial } = file.entry;
-  const wish = {
-    ...(trial === undefined ? {} : { trialMs: trial.withinMs }),
+  const confirmation = {
+    ...(trial === undefined ? {} : { confirmWithinMs: trial.withinMs }),
     ...(endsTrial === undefined ? {} : { endsTrial }),
   };
-  enqueue(step, { document, parent, who, when, tool, ...wish }, { from: 'peer', request, node });
+  enqueue(step, { document, parent, who, when, tool, ...confirmation }, { from: 'peer', request, node });
 }
 
 /** The coordinator makes the trial itself; of this one it takes the time. */
-function wishOf(state: StoreState, { trialMs, endsTrial, who }: Waiting['candidate']): Partial<Entry> {
+function requestedConfirmation(
+  state: StoreState,
+  { confirmWithinMs: trialMs, endsTrial, who }: QueuedCommit['candidate'],
+): Partial<VersionEntry> {
   const current = activeVersion(state);
   if (endsTrial === true) return { endsTrial };
   if (trialMs === undefined || current === undefined) return {};
   const { digest, version } = current.entry;
-  return { trial: { before: digest, beforeVersion: version, version, withinMs: trialMs, who: tidyName(who) } };
+  return { trial: { before: digest, beforeVersion: version, version, withinMs: trialMs, who: sanitizeName(who) } };
 }
 
 /** The coordinator made the version durable before it sent it, and it is active here now. */
-export function onOwnRequestAccepted(step: Step, { request, version, digest }: Entry): void {
+export function onOwnRequestAccepted(step: StoreStep, { request, version, digest }: VersionEntry): void {
   const { proposal } = step.state;
   if (proposal === undefined || proposal.request !== request) return;
   endProposal(step.state);
@@ -107,31 +110,31 @@ function committed({ unwritten, options }: StoreState, version: Version, digest:
   return { version, digest, where: 'peer', notice: { code: 'configuration-committed-at-peer', fields } };
 }
 
-export function onOutcome(step: Step, request: Digest, outcome: Outcome): void {
+export function onOutcome(step: StoreStep, request: Digest, outcome: Outcome): void {
   const { state } = step;
   const { proposal } = state;
   if (proposal === undefined || proposal.request !== request) return;
-  const asker = { from: 'here', id: proposal.id } as const;
+  const requester = { from: 'here', id: proposal.id } as const;
   if (!outcome.ok && isDiskProblem(outcome.code) && state.unwritten === undefined) {
     endProposal(state);
     state.waiting.unshift({
       candidate: proposal.candidate,
-      asker,
+      requester,
       answerByUs: proposal.answerByUs,
       isHandedBack: true,
     });
   } else if (!outcome.ok) {
     endProposal(state);
-    answer(step, asker, { ok: false, problem: { code: outcome.code, fields: outcome.fields } });
+    answer(step, requester, { ok: false, problem: { code: outcome.code, fields: outcome.fields } });
   } else if (outcome.digest === activeDigest(state)) {
     endProposal(state);
-    answer(step, asker, success(committed(state, outcome.version, outcome.digest)));
+    answer(step, requester, success(committed(state, outcome.version, outcome.digest)));
   }
   // Else the version itself is still on its way.
 }
 
 /** Nobody here can say what became of it. */
-export function giveUpProposal(step: Step): void {
+export function giveUpProposal(step: StoreStep): void {
   const { state } = step;
   const { proposal } = state;
   if (proposal === undefined) return;
@@ -145,17 +148,17 @@ function endProposal(state: StoreState): void {
 }
 
 /** Made before this process began. */
-function writtenOutcome({ shelf }: StoreState, request: Digest): Outcome | undefined {
-  const entry = entriesOf(shelf, isRingFile).find((each) => each.request === request);
+function writtenOutcome({ files }: StoreState, request: Digest): Outcome | undefined {
+  const entry = entriesOf(files, isRingFile).find((item) => item.request === request);
   return entry === undefined ? undefined : { ok: true, version: entry.version, digest: entry.digest };
 }
 
-function isUnderWay({ waiting, work, unconfirmed }: StoreState, request: Digest): boolean {
+function isUnderWay({ waiting, job: work, unacknowledged: unconfirmed }: StoreState, request: Digest): boolean {
   const purpose = work?.purpose;
   const askers = [
-    ...waiting.map(({ asker }) => asker),
-    ...(purpose?.kind === 'commit' ? [purpose.asker] : []),
-    unconfirmed?.asker,
+    ...waiting.map(({ requester }) => requester),
+    ...(purpose?.kind === 'commit' ? [purpose.requester] : []),
+    unconfirmed?.requester,
   ];
-  return askers.some((asker) => asker?.from === 'peer' && asker.request === request);
+  return askers.some((requester) => requester?.from === 'peer' && requester.request === request);
 }

@@ -84,10 +84,10 @@ function findRoot(document: string): RootElement | undefined {
 function startOfRoot(document: string): number {
   let at = document.charCodeAt(0) === 0xfeff ? 1 : 0;
   for (;;) {
-    const blank = /\s*/y;
-    blank.lastIndex = at;
-    blank.test(document);
-    at = blank.lastIndex;
+    const whitespace = /\s*/y;
+    whitespace.lastIndex = at;
+    whitespace.test(document);
+    at = whitespace.lastIndex;
     const end = document.startsWith('<!--', at)
       ? endOf(document, '-->', at + 4)
       : document.startsWith('<?', at)

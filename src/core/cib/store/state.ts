@@ -4,17 +4,17 @@
  *
  * A commit goes the same way on every path: the file is written to the ring, then as cib.xml (one `Work`), and only then sent.
  * While both nodes are members one of them, the coordinator, makes all versions; the other one proposes. So a version has one
- * parent and one successor as long as the nodes see each other; what they do apart is settled when they meet (settle.ts).
+ * parent and one successor as long as the nodes see each other; what they do apart is settled when they meet (divergence.ts).
  * While the coordinator cannot write, its peer makes the versions (unwritten.ts).
  */
 import type { Problem, Result } from '../../base/result.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
-import { type Digest, type Entry, nobody, type Sha256, type Standing } from './entry.ts';
-import type { Condition, Current, Loaded } from './load.ts';
+import type { StoredFiles } from './file-layout.ts';
+import type { Condition, Loaded, LoadedVersion } from './load.ts';
 import type { Head, Outcome, Purpose, StoreMessage } from './messages.ts';
 import type { Reassembly } from './parts.ts';
-import type { Shelf } from './shelf.ts';
 import type { Numbering, Version } from './version.ts';
+import { type Digest, noPrecedence, type PrecedenceFacts, type Sha256, type VersionEntry } from './version-file.ts';
 
 /** What somebody wants to become the configuration. */
 export interface Candidate {
@@ -31,7 +31,7 @@ export interface Candidate {
   /** As the first version it has the number that it says itself: of the same file, both nodes make the same version. */
   readonly keepsVersion?: boolean;
   /** For now: taken back after so long unless somebody confirms it. */
-  readonly trialMs?: number;
+  readonly confirmWithinMs?: number;
   /** Confirms what is on trial, or takes it back. */
   readonly endsTrial?: true;
 }
@@ -51,7 +51,7 @@ export type StoreEvent =
   /** The peer became a member, perhaps again and as another incarnation, or is none any more. `leads`: this node coordinates. */
   | { readonly type: 'peer'; readonly isMember: boolean; readonly leads: boolean }
   /** What speaks for this node now. */
-  | { readonly type: 'standing'; readonly standing: Standing }
+  | { readonly type: 'standing'; readonly standing: PrecedenceFacts }
   | { readonly type: 'message'; readonly message: StoreMessage }
   /** What a `read` gave; `undefined`: nothing, or not to be read. */
   | { readonly type: 'read'; readonly digest: Digest; readonly bytes: Uint8Array | undefined }
@@ -80,21 +80,21 @@ export interface StoreOptions {
 }
 
 /** Who waits for a commit: somebody here, or the peer that proposed it. */
-export type Asker =
+export type Requester =
   | { readonly from: 'here'; readonly id: number }
   | { readonly from: 'peer'; readonly request: Digest; readonly node: string };
 
-export interface Waiting {
+export interface QueuedCommit {
   readonly candidate: Candidate;
-  readonly asker: Asker;
+  readonly requester: Requester;
   readonly answerByUs: Microseconds;
   /** The coordinator could not write this commit, so this node makes the version. */
   readonly isHandedBack?: true;
 }
 
 /** A commit that is durable here and waits for the peer. */
-export interface Unconfirmed {
-  readonly asker: Asker | undefined;
+export interface UnacknowledgedCommit {
+  readonly requester: Requester | undefined;
   readonly version: Version;
   readonly digest: Digest;
   readonly answerByUs: Microseconds;
@@ -105,25 +105,25 @@ export interface Write {
   /** `undefined`: the file is removed. */
   readonly bytes: Uint8Array | undefined;
   /** What is in it then, for the files that the shelf knows. */
-  readonly entry: Entry | undefined;
+  readonly entry: VersionEntry | undefined;
   /** Without it the work fails; else its failure is only reported. */
-  readonly isVital: boolean;
+  readonly isRequired: boolean;
 }
 
-export type WorkPurpose =
-  | { readonly kind: 'commit'; asker: Asker | undefined; readonly answerByUs: Microseconds }
+export type JobPurpose =
+  | { readonly kind: 'commit'; requester: Requester | undefined; readonly answerByUs: Microseconds }
   | { readonly kind: 'accept' }
   | { readonly kind: 'catch-up' }
   | { readonly kind: 'settle' }
   | { readonly kind: 'repair' };
 
 /** Files that are written one after the other; nothing else is begun meanwhile. */
-export interface Work {
-  readonly purpose: WorkPurpose;
+export interface WriteJob {
+  readonly purpose: JobPurpose;
   /** What the current version is afterwards. */
-  readonly next: Current;
+  readonly next: LoadedVersion;
   /** Versions that are kept to go back to. */
-  readonly aside: readonly Current[];
+  readonly versionsToKeep: readonly LoadedVersion[];
   readonly writes: Write[];
   at: number;
   /** Of the effect that is under way. */
@@ -134,8 +134,8 @@ export interface Work {
 
 /** A version of the peer that is active here although it could not be written. */
 export interface Unwritten {
-  readonly version: Current;
-  readonly aside: readonly Current[];
+  readonly version: LoadedVersion;
+  readonly versionsToKeep: readonly LoadedVersion[];
   /** Why the last write failed. */
   readonly problem: Problem;
   readonly delayUs: Microseconds;
@@ -158,7 +158,7 @@ export interface Incoming {
   windowEnd: number;
   askAtUs: Microseconds;
   /** Once it is whole, while something else is waited for. */
-  whole: Uint8Array | undefined;
+  completeFile: Uint8Array | undefined;
   /** The peer's last head when a copy was asked for; each that arrives is another object. */
   headWhenAsked?: Head | undefined;
   /** Requests for the copy since the peer last answered one. */
@@ -177,7 +177,7 @@ export interface Proposal {
 export interface Peer {
   isMember: boolean;
   /** This node is the coordinator: it makes the versions while both are members. */
-  leads: boolean;
+  isLocalCoordinator: boolean;
   head: Head | undefined;
   /** The last refusal, until it accepts. */
   refusal: Problem | undefined;
@@ -187,9 +187,9 @@ export interface StoreState {
   readonly options: StoreOptions;
   condition: Condition;
   /** The newest version that is durable here. */
-  current: Current | undefined;
+  current: LoadedVersion | undefined;
   unwritten?: Unwritten | undefined;
-  readonly shelf: Shelf;
+  readonly files: StoredFiles;
   /** Versions above the current one that may have existed. */
   skipped: number;
   rejected: Uint8Array | undefined;
@@ -198,11 +198,11 @@ export interface StoreState {
   peer: Peer;
   /** The version that the peer was last known to have on its disk; it outlasts the membership. */
   lastAtPeer: Digest;
-  live: Standing;
-  apart: Standing;
-  waiting: Waiting[];
-  work: Work | undefined;
-  unconfirmed: Unconfirmed | undefined;
+  currentPrecedence: PrecedenceFacts;
+  precedenceSinceSync: PrecedenceFacts;
+  waiting: QueuedCommit[];
+  job: WriteJob | undefined;
+  unacknowledged: UnacknowledgedCommit | undefined;
   proposal: Proposal | undefined;
   /** Of the peer's last requests: one that comes again is answered, not carried out. */
   readonly outcomes: Map<Digest, Outcome>;
@@ -219,7 +219,7 @@ export interface StoreState {
 }
 
 /** One event being handled. */
-export interface Step {
+export interface StoreStep {
   readonly state: StoreState;
   readonly nowUs: Microseconds;
   readonly effects: StoreEffect[];
@@ -228,7 +228,7 @@ export interface Step {
 /** For a commit to become durable, or to be refused. */
 export const commitTimeUs = 30 * usPerSecond;
 /** For the peer to confirm what is durable here. */
-export const confirmTimeUs = 5 * usPerSecond;
+export const acknowledgeTimeUs = 5 * usPerSecond;
 export const waitingMax = 8;
 export const outcomesMax = 32;
 export const quickRetryUs = 500 * usPerMs;
@@ -241,17 +241,17 @@ export function createState(options: StoreOptions, loaded: Loaded): StoreState {
     options,
     condition: loaded.condition,
     current: loaded.current,
-    shelf: new Map(loaded.shelf),
+    files: new Map(loaded.files),
     skipped: loaded.skipped,
     rejected: loaded.rejected,
     statusUpdates: 0,
-    peer: { isMember: false, leads: false, head: undefined, refusal: undefined },
+    peer: { isMember: false, isLocalCoordinator: false, head: undefined, refusal: undefined },
     lastAtPeer: '',
-    live: nobody,
-    apart: nobody,
+    currentPrecedence: noPrecedence,
+    precedenceSinceSync: noPrecedence,
     waiting: [],
-    work: undefined,
-    unconfirmed: undefined,
+    job: undefined,
+    unacknowledged: undefined,
     proposal: undefined,
     outcomes: new Map(),
     outgoing: {},
@@ -269,7 +269,10 @@ export function currentDigest(state: StoreState): Digest {
 }
 
 /** The version by which this node runs, and which tools read and change. */
-export function activeVersion({ current, unwritten }: Pick<StoreState, 'current' | 'unwritten'>): Current | undefined {
+export function activeVersion({
+  current,
+  unwritten,
+}: Pick<StoreState, 'current' | 'unwritten'>): LoadedVersion | undefined {
   return unwritten?.version ?? current;
 }
 
@@ -279,7 +282,7 @@ export function activeDigest(state: StoreState): Digest {
 
 /** Whether this node makes the versions that bring the nodes together: as the coordinator, or for one that cannot write. */
 export function coordinates({ peer, unwritten }: StoreState): boolean {
-  return unwritten === undefined && (peer.leads || peer.refusal !== undefined);
+  return unwritten === undefined && (peer.isLocalCoordinator || peer.refusal !== undefined);
 }
 
 export function numberingOf({ options, skipped }: StoreState): Numbering {
@@ -287,10 +290,10 @@ export function numberingOf({ options, skipped }: StoreState): Numbering {
 }
 
 /** To a member only. */
-export function send({ state, effects }: Step, message: StoreMessage): void {
+export function send({ state, effects }: StoreStep, message: StoreMessage): void {
   if (state.peer.isMember) effects.push({ type: 'send', message });
 }
 
-export function report({ effects }: Step, problem: Problem): void {
+export function report({ effects }: StoreStep, problem: Problem): void {
   effects.push({ type: 'report', problem });
 }

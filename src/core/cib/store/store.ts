@@ -5,35 +5,42 @@
  */
 import { failure, type Problem } from '../../base/result.ts';
 import type { Microseconds } from '../../base/types.ts';
-import { acceptIfWhole } from './accept.ts';
+import { acceptIfComplete } from './accept.ts';
 import { headOf } from './ancestry.ts';
-import { answer, beginCommit, enqueue, hereOnly, isForPeer, mayCommit } from './commit.ts';
-import type { Entry } from './entry.ts';
+import { answer, beginCommit, enqueue, isForPeer, localOnlyNotice, mayCommit } from './commit.ts';
+import { reportSettlement, settleIfComplete } from './divergence.ts';
+import { fileOf, isRingFile } from './file-layout.ts';
 import type { Loaded } from './load.ts';
 import type { StoreMessage } from './messages.ts';
-import { giveUpProposal, onOutcome, onOwnRequestAccepted, propose, proposeAgain, proposeIfWhole } from './propose.ts';
-import { reportSettlement, settleIfWhole } from './settle.ts';
-import { fileOf, isRingFile } from './shelf.ts';
 import {
+  giveUpProposal,
+  handleProposalIfComplete,
+  onOutcome,
+  onOwnRequestAccepted,
+  propose,
+  proposeAgain,
+} from './propose.ts';
+import {
+  acknowledgeTimeUs,
   activeVersion,
-  confirmTimeUs,
   createState,
   currentDigest,
   never,
   report,
-  type Step,
   type StoreEffect,
   type StoreEvent,
   type StoreOptions,
   type StoreState,
+  type StoreStep,
   send,
-  type Work,
+  type WriteJob,
 } from './state.ts';
-import { onAccepted, onHead, onPeer, onRefused, onStanding, sendHead, synchronize } from './synchronize.ts';
-import { askAgain, onAsk, onOffer, onPart, onRead, onWant, purposes } from './transfer.ts';
+import { onAccepted, onHead, onPeer, onPrecedenceFacts, onRefused, sendHead, synchronize } from './synchronize.ts';
+import { onAsk, onOffer, onPart, onRead, onWant, purposes, requestMissingParts } from './transfer.ts';
 import { catchUpIfDue, catchUpNow, keepUnwritten, refuse } from './unwritten.ts';
 import { type Version, versionText } from './version.ts';
-import { beginRepair, onWritten, type WorkResult } from './work.ts';
+import type { VersionEntry } from './version-file.ts';
+import { beginRepair, type JobResult, onWritten } from './write-job.ts';
 
 export interface StoreStart {
   readonly state: StoreState;
@@ -42,7 +49,7 @@ export interface StoreStart {
 
 export function createStore(options: StoreOptions, loaded: Loaded): StoreStart {
   const state = createState(options, loaded);
-  const step: Step = { state, nowUs: 0, effects: [] };
+  const step: StoreStep = { state, nowUs: 0, effects: [] };
   for (const problem of loaded.problems) report(step, problem);
   if (loaded.condition === 'unreadable') report(step, { code: 'configuration-unreadable', fields: {} });
   if (loaded.condition === 'foreign') report(step, { code: 'configuration-foreign', fields: {} });
@@ -52,29 +59,29 @@ export function createStore(options: StoreOptions, loaded: Loaded): StoreStart {
 }
 
 export function stepStore(state: StoreState, event: StoreEvent, nowUs: Microseconds): readonly StoreEffect[] {
-  const step: Step = { state, nowUs, effects: [] };
-  take(step, event);
-  advance(step);
+  const step: StoreStep = { state, nowUs, effects: [] };
+  handleEvent(step, event);
+  startNextJob(step);
   return step.effects;
 }
 
 /** When the next `tick` is due; infinity: never. */
 export function dueUs(state: StoreState): Microseconds {
-  const { peer, retryAtUs, unconfirmed, unwritten, proposal, incoming, waiting, work } = state;
+  const { peer, retryAtUs, unacknowledged: unconfirmed, unwritten, proposal, incoming, waiting, job: work } = state;
   return Math.min(
     work === undefined ? (unwritten?.retryAtUs ?? never) : never,
     peer.isMember ? retryAtUs : never,
     unconfirmed?.answerByUs ?? never,
     proposal?.answerByUs ?? never,
     proposal?.offerAtUs ?? never,
-    work?.purpose.kind === 'commit' && work.purpose.asker !== undefined ? work.purpose.answerByUs : never,
+    work?.purpose.kind === 'commit' && work.purpose.requester !== undefined ? work.purpose.answerByUs : never,
     ...waiting.map(({ answerByUs }) => answerByUs),
     ...purposes.map((purpose) => {
-      const each = incoming[purpose];
-      if (each === undefined) return never;
+      const item = incoming[purpose];
+      if (item === undefined) return never;
       // A whole version may wait for the copy of another one; all others wait for work to end.
-      const isAsking = each.whole === undefined || (purpose === 'version' && work === undefined);
-      return isAsking ? each.askAtUs : never;
+      const isAsking = item.completeFile === undefined || (purpose === 'version' && work === undefined);
+      return isAsking ? item.askAtUs : never;
     }),
   );
 }
@@ -90,23 +97,23 @@ export function countStatusUpdate(state: StoreState): void {
   state.statusUpdates += 1;
 }
 
-function needsRepair({ shelf, current, isCurrentFileStale }: Loaded): boolean {
-  return isCurrentFileStale || ![...shelf.values()].some(({ entry }) => entry.digest === current?.entry.digest);
+function needsRepair({ files, current, isCurrentFileStale }: Loaded): boolean {
+  return isCurrentFileStale || ![...files.values()].some(({ entry }) => entry.digest === current?.entry.digest);
 }
 
-function take(step: Step, event: StoreEvent): void {
+function handleEvent(step: StoreStep, event: StoreEvent): void {
   switch (event.type) {
     case 'commit':
       return enqueue(step, event.candidate, { from: 'here', id: event.id });
     case 'written': {
       const ended = onWritten(step, event.id, event.result.ok ? undefined : event.result.problem);
-      if (ended !== undefined) onWorkEnded(step, ...ended);
+      if (ended !== undefined) onJobEnded(step, ...ended);
       return;
     }
     case 'peer':
       return onPeer(step, event);
     case 'standing':
-      return onStanding(step, event);
+      return onPrecedenceFacts(step, event);
     case 'message':
       if (step.state.peer.isMember) onMessage(step, event.message);
       return;
@@ -117,7 +124,7 @@ function take(step: Step, event: StoreEvent): void {
   }
 }
 
-function onMessage(step: Step, message: StoreMessage): void {
+function onMessage(step: StoreStep, message: StoreMessage): void {
   switch (message.kind) {
     case 'head':
       return onHead(step, message.head, message.wantsAnswer);
@@ -141,48 +148,51 @@ function onMessage(step: Step, message: StoreMessage): void {
   }
 }
 
-function considerOffer(step: Step, message: StoreMessage & { readonly kind: 'offer' }): void {
+function considerOffer(step: StoreStep, message: StoreMessage & { readonly kind: 'offer' }): void {
   const { state } = step;
   const { purpose, digest, base } = message;
   if (purpose === 'version') {
     // Not what is only known to have come before, or to have lost: of that, no file need be here.
-    if (fileOf(state.shelf, digest, isRingFile) !== undefined) return send(step, { kind: 'accepted', digest });
+    if (fileOf(state.files, digest, isRingFile) !== undefined) return send(step, { kind: 'accepted', digest });
     if (digest === state.unwritten?.version.entry.digest) return catchUpNow(step);
     if (base !== currentDigest(state)) return sendHead(step, true);
   }
-  if (purpose === 'proposal' && !state.peer.leads) return;
+  if (purpose === 'proposal' && !state.peer.isLocalCoordinator) return;
   if (purpose === 'copy' && digest !== state.wanted) return;
   onOffer(step, message);
 }
 
-function onTick(step: Step): void {
+function onTick(step: StoreStep): void {
   const { state, nowUs } = step;
-  const { unconfirmed, proposal, work } = state;
+  const { unacknowledged: unconfirmed, proposal, job: work } = state;
   if (work?.purpose.kind === 'commit' && nowUs >= work.purpose.answerByUs) {
-    answer(step, work.purpose.asker, failure('configuration-outcome-unknown'));
-    work.purpose.asker = undefined;
+    answer(step, work.purpose.requester, failure('configuration-outcome-unknown'));
+    work.purpose.requester = undefined;
   }
-  for (const { asker } of state.waiting.filter(({ answerByUs }) => nowUs >= answerByUs))
-    answer(step, asker, failure('configuration-not-in-sync'));
+  for (const { requester } of state.waiting.filter(({ answerByUs }) => nowUs >= answerByUs))
+    answer(step, requester, failure('configuration-not-in-sync'));
   state.waiting = state.waiting.filter(({ answerByUs }) => nowUs < answerByUs);
   if (unconfirmed !== undefined && nowUs >= unconfirmed.answerByUs) {
-    state.unconfirmed = undefined;
-    const { asker, version, digest } = unconfirmed;
-    answer(step, asker, { ok: true, value: { version, digest, where: 'here', notice: hereOnly('slow', '') } });
+    state.unacknowledged = undefined;
+    const { requester, version, digest } = unconfirmed;
+    answer(step, requester, {
+      ok: true,
+      value: { version, digest, where: 'here', notice: localOnlyNotice('slow', '') },
+    });
   }
   if (proposal !== undefined && nowUs >= proposal.answerByUs) giveUpProposal(step);
   proposeAgain(step);
-  askAgain(step);
+  requestMissingParts(step);
   if (nowUs >= state.retryAtUs) synchronize(step, true);
 }
 
 /** Begins what can be begun: one thing at a time, the peer's version before anything of our own. */
-function advance(step: Step): void {
+function startNextJob(step: StoreStep): void {
   const { state } = step;
-  proposeIfWhole(step);
-  if (state.work === undefined) acceptIfWhole(step);
-  if (state.work === undefined) settleIfWhole(step);
-  if (state.work === undefined) catchUpIfDue(step, state.waiting.length > 0 && !mayCommit(state));
+  handleProposalIfComplete(step);
+  if (state.job === undefined) acceptIfComplete(step);
+  if (state.job === undefined) settleIfComplete(step);
+  if (state.job === undefined) catchUpIfDue(step, state.waiting.length > 0 && !mayCommit(state));
   while (isIdle(state) && mayCommit(state)) {
     const waiting = state.waiting.shift();
     if (waiting === undefined) return;
@@ -191,16 +201,16 @@ function advance(step: Step): void {
   }
 }
 
-function isIdle({ work, unconfirmed, proposal }: StoreState): boolean {
+function isIdle({ job: work, unacknowledged: unconfirmed, proposal }: StoreState): boolean {
   return work === undefined && unconfirmed === undefined && proposal === undefined;
 }
 
-function onWorkEnded(step: Step, work: Work, result: WorkResult): void {
-  if (result.ok) onWorkDone(step, work);
-  else onWorkFailed(step, work, result.problem, result.isUncertain);
+function onJobEnded(step: StoreStep, work: WriteJob, result: JobResult): void {
+  if (result.ok) onJobDone(step, work);
+  else onJobFailed(step, work, result.problem, result.isUncertain);
 }
 
-function onWorkDone(step: Step, { purpose, next }: Work): void {
+function onJobDone(step: StoreStep, { purpose, next }: WriteJob): void {
   const { state } = step;
   const { entry } = next;
   state.rejected = undefined;
@@ -215,7 +225,7 @@ function onWorkDone(step: Step, { purpose, next }: Work): void {
   state.statusUpdates = 0;
   step.effects.push({ type: 'changed', version: entry.version, digest: entry.digest, document: next.document });
   reportSettlement(step, entry);
-  endUnconfirmed(step, entry);
+  endUnacknowledged(step, entry);
   if (purpose.kind === 'accept') return onAcceptDone(step, entry);
   if (purpose.kind === 'catch-up') return onCaughtUp(step);
   state.skipped = 0;
@@ -224,33 +234,37 @@ function onWorkDone(step: Step, { purpose, next }: Work): void {
 }
 
 function onCommitDone(
-  step: Step,
-  { asker }: Work['purpose'] & { readonly kind: 'commit' },
-  { version, digest, alone }: Entry,
+  step: StoreStep,
+  { requester }: WriteJob['purpose'] & { readonly kind: 'commit' },
+  { version, digest, alone }: VersionEntry,
 ): void {
   const { state, nowUs } = step;
   if (state.peer.isMember) {
-    state.unconfirmed = { asker, version, digest, answerByUs: nowUs + confirmTimeUs };
+    state.unacknowledged = { requester, version, digest, answerByUs: nowUs + acknowledgeTimeUs };
     return;
   }
-  const notice = hereOnly(alone === undefined ? 'gone' : 'alone', '');
-  answer(step, asker, { ok: true, value: { version, digest, where: 'here', notice } });
+  const notice = localOnlyNotice(alone === undefined ? 'gone' : 'alone', '');
+  answer(step, requester, { ok: true, value: { version, digest, where: 'here', notice } });
 }
 
 /** Another version became current before the peer had confirmed this one: it follows it, or went before it in a settlement. */
-function endUnconfirmed(step: Step, { parent, settled }: Entry): void {
+function endUnacknowledged(step: StoreStep, { parent, settled }: VersionEntry): void {
   const { state } = step;
-  const { unconfirmed } = state;
+  const { unacknowledged: unconfirmed } = state;
   if (unconfirmed === undefined) return;
-  state.unconfirmed = undefined;
-  const { asker, version, digest } = unconfirmed;
+  state.unacknowledged = undefined;
+  const { requester, version, digest } = unconfirmed;
   if (parent === digest && settled === undefined)
-    answer(step, asker, { ok: true, value: { version, digest, where: 'both' } });
-  else if (settled?.lost === digest) answer(step, asker, failure('configuration-superseded', { digest }));
-  else answer(step, asker, { ok: true, value: { version, digest, where: 'here', notice: hereOnly('slow', '') } });
+    answer(step, requester, { ok: true, value: { version, digest, where: 'both' } });
+  else if (settled?.lost === digest) answer(step, requester, failure('configuration-superseded', { digest }));
+  else
+    answer(step, requester, {
+      ok: true,
+      value: { version, digest, where: 'here', notice: localOnlyNotice('slow', '') },
+    });
 }
 
-function onAcceptDone(step: Step, entry: Entry): void {
+function onAcceptDone(step: StoreStep, entry: VersionEntry): void {
   const { state } = step;
   send(step, { kind: 'accepted', digest: entry.digest });
   onOwnRequestAccepted(step, entry);
@@ -259,23 +273,29 @@ function onAcceptDone(step: Step, entry: Entry): void {
 }
 
 /** The peer may have made further versions meanwhile, so nothing is committed here before it has said where it stands. */
-function onCaughtUp(step: Step): void {
+function onCaughtUp(step: StoreStep): void {
   step.state.peer.head = undefined;
   synchronize(step, true);
 }
 
-function onWorkFailed(step: Step, { purpose, next, aside }: Work, problem: Problem, isUncertain: boolean): void {
+function onJobFailed(
+  step: StoreStep,
+  { purpose, next, versionsToKeep }: WriteJob,
+  problem: Problem,
+  isUncertain: boolean,
+): void {
   const { state } = step;
   if (purpose.kind === 'accept' || purpose.kind === 'catch-up') {
-    keepUnwritten(step, next, aside, problem);
+    keepUnwritten(step, next, versionsToKeep, problem);
     onOwnRequestAccepted(step, next.entry);
-    if (!mayCommit(state)) for (const { asker } of state.waiting.splice(0)) answer(step, asker, { ok: false, problem });
+    if (!mayCommit(state))
+      for (const { requester } of state.waiting.splice(0)) answer(step, requester, { ok: false, problem });
     return;
   }
   report(step, problem);
   if (purpose.kind === 'commit')
-    answer(step, purpose.asker, isUncertain ? failure('configuration-outcome-unknown') : { ok: false, problem });
+    answer(step, purpose.requester, isUncertain ? failure('configuration-outcome-unknown') : { ok: false, problem });
   // The peer settles instead.
-  const theirs = state.peer.head?.current?.digest;
-  if (purpose.kind === 'settle' && theirs !== undefined) refuse(step, theirs, problem);
+  const peerSide = state.peer.head?.current?.digest;
+  if (purpose.kind === 'settle' && peerSide !== undefined) refuse(step, peerSide, problem);
 }

@@ -3,9 +3,8 @@
  * ahead offers its current version, and it is offered again until it is confirmed, quickly at first, then every ten seconds: a peer
  * with a full disk must not be flooded.
  */
-import { bestOf, headOf, relationTo } from './ancestry.ts';
-import { answer, hereOnly } from './commit.ts';
-import { type Digest, nobody } from './entry.ts';
+import { headOf, mergePrecedence, relationTo } from './ancestry.ts';
+import { answer, localOnlyNotice } from './commit.ts';
 import type { Head } from './messages.ts';
 import { giveUpProposal } from './propose.ts';
 import {
@@ -14,17 +13,18 @@ import {
   never,
   quickRetryUs,
   quickTries,
-  type Step,
   type StoreEvent,
   type StoreState,
+  type StoreStep,
   send,
   slowRetryUs,
 } from './state.ts';
 import { forgetTransfers, offer, resendOffer } from './transfer.ts';
+import { type Digest, noPrecedence } from './version-file.ts';
 
-export function onPeer(step: Step, { isMember, leads }: StoreEvent & { readonly type: 'peer' }): void {
+export function onPeer(step: StoreStep, { isMember, leads }: StoreEvent & { readonly type: 'peer' }): void {
   const { state } = step;
-  state.peer = { isMember, leads, head: undefined, refusal: undefined };
+  state.peer = { isMember, isLocalCoordinator: leads, head: undefined, refusal: undefined };
   state.wanted = undefined;
   state.tries = 0;
   forgetTransfers(step);
@@ -32,7 +32,7 @@ export function onPeer(step: Step, { isMember, leads }: StoreEvent & { readonly 
   else onPeerGone(step);
 }
 
-export function onHead(step: Step, head: Head, wantsAnswer: boolean): void {
+export function onHead(step: StoreStep, head: Head, wantsAnswer: boolean): void {
   const { state } = step;
   if (!state.peer.isMember) return;
   // A peer with another version has written it: its disk works again.
@@ -45,31 +45,31 @@ export function onHead(step: Step, head: Head, wantsAnswer: boolean): void {
 }
 
 /** What the peer needs to be told now. `isRetry`: also what it was told before. */
-export function synchronize(step: Step, isRetry: boolean): void {
+export function synchronize(step: StoreStep, isRetry: boolean): void {
   const { state } = step;
   const { isMember, head } = state.peer;
   if (!isMember) return;
   const relation = head === undefined ? undefined : relationTo(state, head);
-  if (relation === 'same') return agree(state);
+  if (relation === 'same') return markInSync(state);
   if (isRetry || state.retryAtUs === never) retryLater(step);
   if (relation === 'ahead') offerCurrent(step, head!.current?.digest ?? '', isRetry);
-  else if (relation === 'apart' && coordinates(state)) wantTheirs(step, head!.current!.digest, isRetry);
+  else if (relation === 'apart' && coordinates(state)) requestPeerVersion(step, head!.current!.digest, isRetry);
   else if (isRetry) sendHead(step, true);
 }
 
-export function sendHead(step: Step, wantsAnswer: boolean): void {
+export function sendHead(step: StoreStep, wantsAnswer: boolean): void {
   send(step, { kind: 'head', head: headOf(step.state), wantsAnswer });
 }
 
 /** The peer has this version durable; every version that this node knows lies before its own or is its own. */
-export function onAccepted(step: Step, digest: Digest): void {
+export function onAccepted(step: StoreStep, digest: Digest): void {
   const { state } = step;
-  const { unconfirmed, peer } = state;
+  const { unacknowledged: unconfirmed, peer } = state;
   if (!peer.isMember) return;
   if (unconfirmed?.digest === digest) {
-    state.unconfirmed = undefined;
-    const { asker, version } = unconfirmed;
-    answer(step, asker, { ok: true, value: { version, digest, where: 'both' } });
+    state.unacknowledged = undefined;
+    const { requester, version } = unconfirmed;
+    answer(step, requester, { ok: true, value: { version, digest, where: 'both' } });
   }
   if (digest !== currentDigest(state)) return;
   peer.head = headOf(state);
@@ -77,9 +77,9 @@ export function onAccepted(step: Step, digest: Digest): void {
   synchronize(step, false);
 }
 
-export function onRefused(step: Step, digest: Digest, code: string, reason: string): void {
+export function onRefused(step: StoreStep, digest: Digest, code: string, reason: string): void {
   const { state } = step;
-  const { unconfirmed, peer } = state;
+  const { unacknowledged: unconfirmed, peer } = state;
   if (!peer.isMember || digest !== currentDigest(state)) return;
   if (peer.refusal === undefined) {
     peer.refusal = { code: 'configuration-peer-refuses', fields: { reason: `${code} ${reason}`.trim() } };
@@ -87,39 +87,42 @@ export function onRefused(step: Step, digest: Digest, code: string, reason: stri
     synchronize(step, false);
   }
   if (unconfirmed?.digest !== digest) return;
-  state.unconfirmed = undefined;
-  const { asker, version } = unconfirmed;
-  const notice = hereOnly('refused', `${code} ${reason}`.trim());
-  answer(step, asker, { ok: true, value: { version, digest, where: 'here', notice } });
+  state.unacknowledged = undefined;
+  const { requester, version } = unconfirmed;
+  const notice = localOnlyNotice('refused', `${code} ${reason}`.trim());
+  answer(step, requester, { ok: true, value: { version, digest, where: 'here', notice } });
 }
 
 /** What spoke for this node counts from the moment in which the nodes no longer agree. */
-export function onStanding(step: Step, { standing }: StoreEvent & { readonly type: 'standing' }): void {
+export function onPrecedenceFacts(step: StoreStep, { standing }: StoreEvent & { readonly type: 'standing' }): void {
   const { state } = step;
-  state.live = standing;
+  state.currentPrecedence = standing;
   const { isMember, head } = state.peer;
   const isAgreed = isMember && head !== undefined && relationTo(state, head) === 'same';
-  if (!isAgreed) state.apart = bestOf(state.apart, standing);
+  if (!isAgreed) state.precedenceSinceSync = mergePrecedence(state.precedenceSinceSync, standing);
 }
 
-function onPeerGone(step: Step): void {
+function onPeerGone(step: StoreStep): void {
   const { state } = step;
-  const { unconfirmed } = state;
-  state.apart = bestOf(state.apart, state.live);
+  const { unacknowledged: unconfirmed } = state;
+  state.precedenceSinceSync = mergePrecedence(state.precedenceSinceSync, state.currentPrecedence);
   state.retryAtUs = never;
-  state.waiting = state.waiting.filter(({ asker }) => asker.from === 'here');
+  state.waiting = state.waiting.filter(({ requester }) => requester.from === 'here');
   if (unconfirmed !== undefined) {
-    state.unconfirmed = undefined;
-    const { asker, version, digest } = unconfirmed;
-    answer(step, asker, { ok: true, value: { version, digest, where: 'here', notice: hereOnly('gone', '') } });
+    state.unacknowledged = undefined;
+    const { requester, version, digest } = unconfirmed;
+    answer(step, requester, {
+      ok: true,
+      value: { version, digest, where: 'here', notice: localOnlyNotice('gone', '') },
+    });
   }
   giveUpProposal(step);
 }
 
-function agree(state: StoreState): void {
+function markInSync(state: StoreState): void {
   state.retryAtUs = never;
   state.tries = 0;
-  state.apart = nobody;
+  state.precedenceSinceSync = noPrecedence;
   state.lastAtPeer = currentDigest(state);
   state.wanted = undefined;
   state.peer.refusal = undefined;
@@ -128,12 +131,12 @@ function agree(state: StoreState): void {
   delete state.incoming.copy;
 }
 
-function retryLater({ state, nowUs }: Step): void {
+function retryLater({ state, nowUs }: StoreStep): void {
   state.tries += 1;
   state.retryAtUs = nowUs + (state.tries <= quickTries ? quickRetryUs : slowRetryUs);
 }
 
-function offerCurrent(step: Step, base: Digest, isRetry: boolean): void {
+function offerCurrent(step: StoreStep, base: Digest, isRetry: boolean): void {
   const { current, outgoing } = step.state;
   if (current === undefined) return;
   const { version } = outgoing;
@@ -145,7 +148,7 @@ function offerCurrent(step: Step, base: Digest, isRetry: boolean): void {
   }
 }
 
-function wantTheirs(step: Step, digest: Digest, isRetry: boolean): void {
+function requestPeerVersion(step: StoreStep, digest: Digest, isRetry: boolean): void {
   const { state } = step;
   if (state.wanted === digest && !isRetry) return;
   state.wanted = digest;

@@ -6,8 +6,8 @@
 
 import { type BackOff, pauseAfter } from '../../base/back-off.ts';
 import { usPerMs, usPerSecond } from '../../base/types.ts';
-import type { Digest } from './entry.ts';
-import type { Current } from './load.ts';
+import { fileOfVersion, readVersion } from './history.ts';
+import type { LoadedVersion } from './load.ts';
 import type { Purpose, StoreMessage } from './messages.ts';
 import {
   addPart,
@@ -19,21 +19,21 @@ import {
   partsOf,
   windowParts,
 } from './parts.ts';
-import { type Incoming, type Outgoing, type Step, send } from './state.ts';
-import { fileOfVersion, readVersion } from './versions.ts';
+import { type Incoming, type Outgoing, type StoreStep, send } from './state.ts';
+import type { Digest } from './version-file.ts';
 
 type Offer = StoreMessage & { readonly kind: 'offer' };
 
 export const purposes: readonly Purpose[] = ['version', 'proposal', 'copy'];
 const askAgainUs = 150 * usPerMs;
-export const askPauses: BackOff = { firstUs: askAgainUs, longestUs: 4 * askAgainUs, doublesEvery: 10 };
+export const requestBackOff: BackOff = { firstUs: askAgainUs, longestUs: 4 * askAgainUs, doublesEvery: 10 };
 /** Without a new part in between. */
 const asksMax = 40;
 /** 32 MiB a second. */
 const partsPerSecond = 1024;
 
 /** Of the current version at once; of an older one when it has been read. */
-export function onWant(step: Step, digest: Digest): void {
+export function onWant(step: StoreStep, digest: Digest): void {
   const { state, effects } = step;
   const name = fileOfVersion(state, digest);
   if (state.current?.entry.digest === digest) offer(step, 'copy', state.current, '');
@@ -41,20 +41,20 @@ export function onWant(step: Step, digest: Digest): void {
   else if (name !== undefined) effects.push({ type: 'read', name, digest });
 }
 
-export function onRead(step: Step, digest: Digest, bytes: Uint8Array | undefined): void {
+export function onRead(step: StoreStep, digest: Digest, bytes: Uint8Array | undefined): void {
   const file = bytes === undefined ? undefined : readVersion(bytes, digest, step.state.options.sha256);
   if (bytes !== undefined && file !== undefined) offer(step, 'copy', { ...file, bytes }, '');
 }
 
 /** Answers the digest of the file. */
-export function offer(step: Step, purpose: Purpose, { bytes, entry }: Current, base: Digest): Digest {
+export function offer(step: StoreStep, purpose: Purpose, { bytes, entry }: LoadedVersion, base: Digest): Digest {
   const file = step.state.options.sha256(bytes);
   step.state.outgoing[purpose] = { file, bytes, digest: entry.digest, base };
   resendOffer(step, purpose);
   return file;
 }
 
-export function resendOffer(step: Step, purpose: Purpose): void {
+export function resendOffer(step: StoreStep, purpose: Purpose): void {
   const outgoing = step.state.outgoing[purpose];
   if (outgoing === undefined) return;
   const { file, bytes, digest, base } = outgoing;
@@ -63,18 +63,18 @@ export function resendOffer(step: Step, purpose: Purpose): void {
   sendParts(step, outgoing, 2, windowParts);
 }
 
-export function onAsk(step: Step, file: Digest, from: number, to: number): void {
-  const outgoing = purposes.map((purpose) => step.state.outgoing[purpose]).find((each) => each?.file === file);
+export function onAsk(step: StoreStep, file: Digest, from: number, to: number): void {
+  const outgoing = purposes.map((purpose) => step.state.outgoing[purpose]).find((item) => item?.file === file);
   if (outgoing !== undefined && from >= 1) sendParts(step, outgoing, from, Math.min(to, from + windowParts - 1));
 }
 
 /** The caller has seen that the file is wanted. */
-export function onOffer(step: Step, message: Offer): void {
-  expect(step, message);
+export function onOffer(step: StoreStep, message: Offer): void {
+  prepareIncoming(step, message);
   onPart(step, message.file, { number: 1, sum: message.sum, bytes: message.data });
 }
 
-function expect({ state, nowUs }: Step, { purpose, file, bytes, digest, base }: Offer): void {
+function prepareIncoming({ state, nowUs }: StoreStep, { purpose, file, bytes, digest, base }: Offer): void {
   const known = state.incoming[purpose];
   if (known?.reassembly.file === file) {
     known.base = base;
@@ -84,50 +84,50 @@ function expect({ state, nowUs }: Step, { purpose, file, bytes, digest, base }: 
   if (reassembly === undefined) return;
   const windowEnd = Math.min(windowParts, reassembly.parts.length);
   const askAtUs = nowUs + askAgainUs;
-  state.incoming[purpose] = { reassembly, digest, base, asked: 0, windowEnd, askAtUs, whole: undefined };
+  state.incoming[purpose] = { reassembly, digest, base, asked: 0, windowEnd, askAtUs, completeFile: undefined };
 }
 
-export function onPart(step: Step, file: Digest, part: Part): void {
+export function onPart(step: StoreStep, file: Digest, part: Part): void {
   const { state, nowUs } = step;
   const { sha256 } = state.options;
-  const purpose = purposes.find((each) => state.incoming[each]?.reassembly.file === file);
+  const purpose = purposes.find((item) => state.incoming[item]?.reassembly.file === file);
   const incoming = purpose === undefined ? undefined : state.incoming[purpose];
   if (purpose === undefined || incoming === undefined || !addPart(incoming.reassembly, part, sha256)) return;
   incoming.askAtUs = nowUs + askAgainUs;
   incoming.asked = 0;
   const window = missingWindow(incoming.reassembly);
   if (window === undefined) {
-    incoming.whole = assemble(incoming.reassembly, sha256);
-    if (incoming.whole === undefined) delete state.incoming[purpose];
-  } else if (window.from > incoming.windowEnd) ask(step, incoming);
+    incoming.completeFile = assemble(incoming.reassembly, sha256);
+    if (incoming.completeFile === undefined) delete state.incoming[purpose];
+  } else if (window.from > incoming.windowEnd) requestNextWindow(step, incoming);
 }
 
 /** What did not come is asked for again. */
-export function askAgain(step: Step): void {
+export function requestMissingParts(step: StoreStep): void {
   const { state, nowUs } = step;
   for (const purpose of purposes) {
     const incoming = state.incoming[purpose];
-    if (incoming === undefined || incoming.whole !== undefined || nowUs < incoming.askAtUs) continue;
+    if (incoming === undefined || incoming.completeFile !== undefined || nowUs < incoming.askAtUs) continue;
     incoming.asked += 1;
     if (incoming.asked > asksMax) delete state.incoming[purpose];
-    else ask(step, incoming);
+    else requestNextWindow(step, incoming);
   }
 }
 
-export function forgetTransfers(step: Step): void {
+export function forgetTransfers(step: StoreStep): void {
   step.state.outgoing = {};
   step.state.incoming = {};
 }
 
-function ask(step: Step, incoming: Incoming): void {
+function requestNextWindow(step: StoreStep, incoming: Incoming): void {
   const window = missingWindow(incoming.reassembly);
   if (window === undefined) return;
   incoming.windowEnd = window.to;
-  incoming.askAtUs = step.nowUs + pauseAfter(incoming.asked, askPauses);
+  incoming.askAtUs = step.nowUs + pauseAfter(incoming.asked, requestBackOff);
   send(step, { kind: 'ask', file: incoming.reassembly.file, ...window });
 }
 
-function sendParts(step: Step, { file, bytes }: Outgoing, from: number, to: number): void {
+function sendParts(step: StoreStep, { file, bytes }: Outgoing, from: number, to: number): void {
   const { state, nowUs } = step;
   const { sent } = state;
   if (nowUs - sent.sinceUs >= usPerSecond) state.sent = { sinceUs: nowUs, parts: 0 };

@@ -1,9 +1,9 @@
 /** What a version file must be before it is written down, whoever sent it. */
 import { decodeText } from '../../transport/bytes.ts';
-import { decodeVersionFile, type Sha256, type VersionFile } from './entry.ts';
 import { documentBytesMax } from './parts.ts';
 import { readRootVersion } from './root-element.ts';
 import { versionText } from './version.ts';
+import { decodeVersionFile, type Sha256, type VersionFile } from './version-file.ts';
 
 /** `undefined`: no UTF-8. */
 export function decodeDocument(document: Uint8Array): string | undefined {

@@ -50,11 +50,15 @@ export interface Numbering {
 }
 
 /** The version of a new commit, above everything in `below`. `wished`: what the document says of itself. `undefined`: no number is left. */
-export function nextVersion(below: readonly Version[], wished: Version, numbering: Numbering): Version | undefined {
+export function nextVersion(
+  below: readonly Version[],
+  requestedVersion: Version,
+  numbering: Numbering,
+): Version | undefined {
   const highest = below.reduce((high, version) => (compareVersions(version, high) > 0 ? version : high), noVersion);
-  const isRaised = wished.adminEpoch > highest.adminEpoch;
-  const epoch = ofParity(isRaised ? wished.epoch : highest.epoch + 1, numbering);
-  const adminEpoch = isRaised ? wished.adminEpoch : highest.adminEpoch;
+  const isRaised = requestedVersion.adminEpoch > highest.adminEpoch;
+  const epoch = ofParity(isRaised ? requestedVersion.epoch : highest.epoch + 1, numbering);
+  const adminEpoch = isRaised ? requestedVersion.adminEpoch : highest.adminEpoch;
   if (epoch <= partMax) return { adminEpoch, epoch, numUpdates: 0 };
   return adminEpoch < partMax
     ? { adminEpoch: adminEpoch + 1, epoch: ofParity(1, numbering), numUpdates: 0 }

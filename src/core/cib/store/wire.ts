@@ -5,10 +5,10 @@
 import { parseDecimalNumber } from '../../transport/bytes.ts';
 import { bytesOf, type Field, type Message, textOf } from '../../transport/message.ts';
 import { chainMax } from './ancestry.ts';
-import { type Digest, isDigest, isDigestOrNone, type Standing, tidyText } from './entry.ts';
 import type { ChainLink, Head, Outcome, Purpose, StoreMessage } from './messages.ts';
 import { fileBytesMax, partBytes, partsOf } from './parts.ts';
 import { parseVersion, type Version, versionText } from './version.ts';
+import { type Digest, isDigest, isDigestOrNone, type PrecedenceFacts, sanitizeText } from './version-file.ts';
 
 const partsMax = partsOf(fileBytesMax);
 const reasonLength = 2000;
@@ -37,7 +37,7 @@ export function toMessage(message: StoreMessage): Message {
       return withFields('pbcibrefuse', {
         digest: message.digest,
         code: message.code,
-        reason: tidyText(message.reason, reasonLength),
+        reason: sanitizeText(message.reason, reasonLength),
       });
     case 'outcome':
       return withFields('pbcibdone', { request: message.request, ...outcomeFields(message.outcome) });
@@ -87,7 +87,7 @@ export function fromMessage(message: Message): StoreMessage | undefined {
       return isDigest(digest) ? { kind: 'accepted', digest } : undefined;
     case 'pbcibrefuse':
       if (!isDigest(digest) || !isCode(text('code'))) return undefined;
-      return { kind: 'refused', digest, code: text('code'), reason: tidyText(text('reason'), reasonLength) };
+      return { kind: 'refused', digest, code: text('code'), reason: sanitizeText(text('reason'), reasonLength) };
     case 'pbcibdone': {
       const request = text('request');
       const outcome = outcomeFrom(text);
@@ -118,14 +118,14 @@ function headFields({ current, chain, apart }: Head): Readonly<Record<string, st
     version: current === undefined ? '' : versionText(current.version),
     digest: current?.digest ?? '',
     chain: chain
-      .map((link) => (link.alone === undefined ? link.digest : `${link.digest}:${standingText(link.alone)}`))
+      .map((link) => (link.alone === undefined ? link.digest : `${link.digest}:${precedenceText(link.alone)}`))
       .join(' '),
-    apart: standingText(apart),
+    apart: precedenceText(apart),
   };
 }
 
 function headFrom(text: (name: string) => string): Head | undefined {
-  const apart = standingFrom(text('apart'));
+  const apart = precedenceFrom(text('apart'));
   const chain = chainFrom(text('chain'));
   if (apart === undefined || chain === undefined) return undefined;
   if (text('digest') === '' && text('version') === '') return { current: undefined, chain, apart };
@@ -138,7 +138,7 @@ function chainFrom(text: string): readonly ChainLink[] | undefined {
   const links = text === '' ? [] : text.split(' ').slice(0, chainMax);
   const read = links.map((link): ChainLink | undefined => {
     const [digest = '', standing] = link.split(':');
-    const alone = standing === undefined ? undefined : standingFrom(standing);
+    const alone = standing === undefined ? undefined : precedenceFrom(standing);
     if (!isDigest(digest) || (standing !== undefined && alone === undefined)) return undefined;
     return alone === undefined ? { digest } : { digest, alone };
   });
@@ -146,11 +146,11 @@ function chainFrom(text: string): readonly ChainLink[] | undefined {
 }
 
 /** `f1q0h3`: fenced the other one, no quorum, three resources. */
-function standingText({ fenced, quorum, held }: Standing): string {
+function precedenceText({ fenced, quorum, held }: PrecedenceFacts): string {
   return `f${fenced ? 1 : 0}q${quorum ? 1 : 0}h${held}`;
 }
 
-function standingFrom(text: string): Standing | undefined {
+function precedenceFrom(text: string): PrecedenceFacts | undefined {
   const match = /^f([01])q([01])h(\d{1,9})$/.exec(text);
   return match === null ? undefined : { fenced: match[1] === '1', quorum: match[2] === '1', held: Number(match[3]) };
 }
@@ -160,7 +160,7 @@ function outcomeFields(outcome: Outcome): Readonly<Record<string, string>> {
   const facts = Object.entries(outcome.fields).slice(0, outcomeFieldsMax);
   return {
     code: outcome.code,
-    ...Object.fromEntries(facts.map(([name, value]) => [`fact-${name}`, tidyText(value, reasonLength)])),
+    ...Object.fromEntries(facts.map(([name, value]) => [`fact-${name}`, sanitizeText(value, reasonLength)])),
     facts: facts.map(([name]) => name).join(' '),
   };
 }
@@ -180,7 +180,7 @@ function outcomeFrom(text: (name: string) => string): Outcome | undefined {
   return {
     ok: false,
     code,
-    fields: Object.fromEntries(names.map((name) => [name, tidyText(text(`fact-${name}`), reasonLength)])),
+    fields: Object.fromEntries(names.map((name) => [name, sanitizeText(text(`fact-${name}`), reasonLength)])),
   };
 }
 

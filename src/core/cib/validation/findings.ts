@@ -21,7 +21,7 @@ export interface CibFinding extends Problem {
 /** A damaged file of thousands of lines must not drown the first, telling findings. */
 export const maxCibFindings = 200;
 
-export interface Spot {
+export interface FindingTarget {
   readonly element: RawElement;
   readonly attribute?: string;
   /** For what has no id of its own. */
@@ -38,19 +38,25 @@ export class Findings {
     this.lines = lines;
   }
 
-  error(code: string, spot: Spot, fields: Fields, againstSchema = true): void {
-    this.add('error', code, spot, fields, againstSchema);
+  error(code: string, subject: FindingTarget, fields: Fields, againstSchema = true): void {
+    this.add('error', code, subject, fields, againstSchema);
   }
 
-  warning(code: string, spot: Spot, fields: Fields, againstSchema = false): void {
-    this.add('warning', code, spot, fields, againstSchema);
+  warning(code: string, subject: FindingTarget, fields: Fields, againstSchema = false): void {
+    this.add('warning', code, subject, fields, againstSchema);
   }
 
   get full(): boolean {
     return this.list.length > maxCibFindings;
   }
 
-  private add(severity: 'error' | 'warning', code: string, spot: Spot, fields: Fields, againstSchema: boolean): void {
+  private add(
+    severity: 'error' | 'warning',
+    code: string,
+    subject: FindingTarget,
+    fields: Fields,
+    againstSchema: boolean,
+  ): void {
     if (this.full) return;
     if (this.list.length === maxCibFindings) {
       this.list.push({
@@ -61,12 +67,12 @@ export class Findings {
       });
       return;
     }
-    const place = this.placeOf(spot);
-    const id = spot.element.attributes['id'] ?? spot.owner;
+    const place = this.placeOf(subject);
+    const id = subject.element.attributes['id'] ?? subject.owner;
     this.list.push({
       severity,
       code,
-      fields: { element: shownElement(spot), ...fields, ...place },
+      fields: { element: shownElement(subject), ...fields, ...place },
       againstSchema,
       ...place,
       ...(id === undefined ? {} : { id }),
@@ -78,7 +84,7 @@ export class Findings {
     return this.placeOf({ element })?.line;
   }
 
-  private placeOf({ element, attribute }: Spot): { line: number; column: number } | undefined {
+  private placeOf({ element, attribute }: FindingTarget): { line: number; column: number } | undefined {
     const { offset } = element as Partial<XmlElement>;
     if (this.lines === undefined || offset === undefined || offset < 0) return undefined;
     const index = this.lines();
@@ -87,7 +93,7 @@ export class Findings {
 }
 
 /** `<primitive id="vip">`, or with the id of what is around it where it has none of its own. */
-function shownElement({ element, owner }: Spot): string {
+function shownElement({ element, owner }: FindingTarget): string {
   const { id, name } = { id: element.attributes['id'], name: element.name };
   if (name === commentName) return 'a comment';
   if (id !== undefined) return `<${name} id="${id}">`;

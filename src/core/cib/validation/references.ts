@@ -2,46 +2,46 @@
 import { nearestWord } from '../../config/nearest.ts';
 import type { RawElement } from '../model.ts';
 import type { Findings } from './findings.ts';
-import type { Found, Survey } from './structure.ts';
+import type { IdOccurrence, IdUsage } from './structure.ts';
 
-export function checkReferences(root: RawElement, survey: Survey, findings: Findings): void {
-  const given = new Map<string, Found>();
-  for (const found of survey.ids) {
-    const first = given.get(found.id);
-    if (first === undefined) given.set(found.id, found);
+export function checkReferences(root: RawElement, idUsage: IdUsage, findings: Findings): void {
+  const definitions = new Map<string, IdOccurrence>();
+  for (const found of idUsage.ids) {
+    const first = definitions.get(found.id);
+    if (first === undefined) definitions.set(found.id, found);
     else reportRepeated(found, first.element, findings);
   }
-  for (const reference of survey.references) {
+  for (const reference of idUsage.references) {
     // Looking for the nearest of thousands of ids is only worth it for a finding that will be shown.
     if (findings.full) return;
-    checkReference(reference, given, findings);
+    checkReference(reference, definitions, findings);
   }
   checkNodes(root, findings);
 }
 
-function reportRepeated(found: Found, first: RawElement, findings: Findings): void {
+function reportRepeated(found: IdOccurrence, first: RawElement, findings: Findings): void {
   const otherLine = findings.lineOf(first);
   const fields = { repeated: found.id, other: `<${first.name}>`, ...(otherLine === undefined ? {} : { otherLine }) };
   findings.error('cib-id-repeated', found, fields);
 }
 
 /** Kinds of elements that a reference may mean, by element and attribute; what is not listed may be anything. */
-const wanted: Readonly<Record<string, { readonly kinds: readonly string[]; readonly word: string }>> = {
-  'primitive template': { kinds: ['template'], word: 'a template' },
-  'role id': { kinds: ['acl_role'], word: 'an ACL role' },
-  'nvpair id-ref': { kinds: ['nvpair'], word: 'a name-value pair' },
-  'operations id-ref': { kinds: ['operations', 'primitive', 'template'], word: 'operations' },
-  'rule id-ref': { kinds: ['rule'], word: 'a rule' },
-  'resource_set id-ref': { kinds: ['resource_set'], word: 'a resource set' },
-  'instance_attributes id-ref': { kinds: ['instance_attributes'], word: 'a set of that kind' },
-  'meta_attributes id-ref': { kinds: ['meta_attributes'], word: 'a set of that kind' },
-  'utilization id-ref': { kinds: ['utilization'], word: 'a set of that kind' },
-  'cluster_property_set id-ref': { kinds: ['cluster_property_set'], word: 'a set of that kind' },
+const allowedTargets: Readonly<Record<string, { readonly kinds: readonly string[]; readonly description: string }>> = {
+  'primitive template': { kinds: ['template'], description: 'a template' },
+  'role id': { kinds: ['acl_role'], description: 'an ACL role' },
+  'nvpair id-ref': { kinds: ['nvpair'], description: 'a name-value pair' },
+  'operations id-ref': { kinds: ['operations', 'primitive', 'template'], description: 'operations' },
+  'rule id-ref': { kinds: ['rule'], description: 'a rule' },
+  'resource_set id-ref': { kinds: ['resource_set'], description: 'a resource set' },
+  'instance_attributes id-ref': { kinds: ['instance_attributes'], description: 'a set of that kind' },
+  'meta_attributes id-ref': { kinds: ['meta_attributes'], description: 'a set of that kind' },
+  'utilization id-ref': { kinds: ['utilization'], description: 'a set of that kind' },
+  'cluster_property_set id-ref': { kinds: ['cluster_property_set'], description: 'a set of that kind' },
 };
 
 const resources = {
   kinds: ['primitive', 'group', 'clone', 'master', 'bundle', 'template', 'tag'],
-  word: 'a resource, template or tag',
+  description: 'a resource, template or tag',
 };
 
 const resourceReferences = new Set([
@@ -54,19 +54,23 @@ const resourceReferences = new Set([
   'resource_ref id',
 ]);
 
-function checkReference(reference: Found, given: ReadonlyMap<string, Found>, findings: Findings): void {
+function checkReference(
+  reference: IdOccurrence,
+  definitions: ReadonlyMap<string, IdOccurrence>,
+  findings: Findings,
+): void {
   const { element, attribute, id } = reference;
   const place = `${element.name} ${attribute}`;
-  const want = resourceReferences.has(place) ? resources : wanted[place];
-  const target = given.get(id)?.element;
-  if (target !== undefined && (want === undefined || want.kinds.includes(target.name))) return;
-  const fields = { attribute, target: id, wanted: want?.word ?? 'an element' };
+  const allowed = resourceReferences.has(place) ? resources : allowedTargets[place];
+  const target = definitions.get(id)?.element;
+  if (target !== undefined && (allowed === undefined || allowed.kinds.includes(target.name))) return;
+  const fields = { attribute, target: id, wanted: allowed?.description ?? 'an element' };
   if (target !== undefined) {
     findings.error('cib-reference-to-other', reference, { ...fields, found: `<${target.name}>` }, false);
     return;
   }
-  const candidates = [...given.values()].filter(
-    (found) => want === undefined || want.kinds.includes(found.element.name),
+  const candidates = [...definitions.values()].filter(
+    (found) => allowed === undefined || allowed.kinds.includes(found.element.name),
   );
   const nearest = nearestWord(
     id,
@@ -79,9 +83,9 @@ function checkReference(reference: Found, given: ReadonlyMap<string, Found>, fin
 }
 
 /** The rest cannot be near; keeps a misspelt id among thousands cheap. */
-function similarLength(word: string, known: readonly string[]): readonly string[] {
-  const limit = Math.max(1, Math.floor(word.length / 3));
-  return known.filter((candidate) => Math.abs(candidate.length - word.length) <= limit);
+function similarLength(text: string, known: readonly string[]): readonly string[] {
+  const limit = Math.max(1, Math.floor(text.length / 3));
+  return known.filter((candidate) => Math.abs(candidate.length - text.length) <= limit);
 }
 
 /** Nodes are called by name; a name that no node has is allowed, and mostly a mistake. */

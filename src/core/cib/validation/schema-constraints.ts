@@ -1,9 +1,9 @@
 /** Schema of `<constraints>`. */
 import type { ElementType, ValueType } from './schema.ts';
-import { roleWords } from './schema-sections.ts';
+import { roleType } from './schema-sections.ts';
 
-const actionWords: ValueType = { words: ['start', 'promote', 'demote', 'stop'] };
-const kindWords: ValueType = { words: ['Optional', 'Mandatory', 'Serialize'] };
+const actionType: ValueType = { choices: ['start', 'promote', 'demote', 'stop'] };
+const orderKindType: ValueType = { choices: ['Optional', 'Mandatory', 'Serialize'] };
 
 export const constraintTypes: Readonly<Record<string, ElementType>> = {
   constraints: {
@@ -20,10 +20,10 @@ export const constraintTypes: Readonly<Record<string, ElementType>> = {
       id: 'id',
       rsc: 'idref',
       'rsc-pattern': 'text',
-      role: roleWords,
+      role: roleType,
       score: 'score',
       node: 'text',
-      'resource-discovery': { words: ['always', 'never', 'exclusive'] },
+      'resource-discovery': { choices: ['always', 'never', 'exclusive'] },
     },
     required: ['id'],
     exactlyOne: [
@@ -41,8 +41,8 @@ export const constraintTypes: Readonly<Record<string, ElementType>> = {
       rsc: 'idref',
       'with-rsc': 'idref',
       'node-attribute': 'text',
-      'rsc-role': roleWords,
-      'with-rsc-role': roleWords,
+      'rsc-role': roleType,
+      'with-rsc-role': roleType,
     },
     required: ['id'],
     exactlyOne: [[['rsc', 'with-rsc'], ['<resource_set>']]],
@@ -55,11 +55,11 @@ export const constraintTypes: Readonly<Record<string, ElementType>> = {
       symmetrical: 'boolean',
       'require-all': 'boolean',
       score: 'score',
-      kind: kindWords,
+      kind: orderKindType,
       first: 'idref',
       then: 'idref',
-      'first-action': actionWords,
-      'then-action': actionWords,
+      'first-action': actionType,
+      'then-action': actionType,
     },
     required: ['id'],
     exactlyOne: [[['first', 'then'], ['<resource_set>']]],
@@ -71,9 +71,9 @@ export const constraintTypes: Readonly<Record<string, ElementType>> = {
     attributes: {
       id: 'id',
       rsc: 'idref',
-      'rsc-role': roleWords,
+      'rsc-role': roleType,
       ticket: 'text',
-      'loss-policy': { words: ['stop', 'demote', 'fence', 'freeze'] },
+      'loss-policy': { choices: ['stop', 'demote', 'fence', 'freeze'] },
     },
     required: ['id', 'ticket'],
     exactlyOne: [[['rsc'], ['<resource_set>']]],
@@ -86,11 +86,11 @@ export const constraintTypes: Readonly<Record<string, ElementType>> = {
       'id-ref': 'idref',
       sequential: 'boolean',
       'require-all': 'boolean',
-      ordering: { words: ['group', 'listed'] },
-      action: actionWords,
-      role: roleWords,
+      ordering: { choices: ['group', 'listed'] },
+      action: actionType,
+      role: roleType,
       score: 'score',
-      kind: kindWords,
+      kind: orderKindType,
     },
     required: ['id'],
     byReference: [],

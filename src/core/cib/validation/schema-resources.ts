@@ -1,19 +1,19 @@
 /** Schema of `<resources>`. */
 import type { RawElement } from '../model.ts';
-import type { ElementType, Special } from './schema.ts';
-import { roleWords } from './schema-sections.ts';
+import type { CustomViolation, ElementType } from './schema.ts';
+import { roleType } from './schema-sections.ts';
 
 const described = { id: 'id', description: 'text' } as const;
 const sets = { meta_attributes: ['nvset', 'any'], instance_attributes: ['nvset', 'any'] } as const;
 const agent = {
-  class: { words: ['ocf', 'stonith', 'systemd', 'lsb', 'service', 'heartbeat', 'upstart', 'nagios'] },
+  class: { choices: ['ocf', 'stonith', 'systemd', 'lsb', 'service', 'heartbeat', 'upstart', 'nagios'] },
   provider: 'text',
   type: 'text',
 } as const;
 const agentParts = { ...sets, utilization: ['nvset', 'any'], operations: ['operations', 'optional'] } as const;
 
 /** A provider belongs to class ocf, and to no other. */
-function provider({ attributes }: RawElement): readonly Special[] {
+function provider({ attributes }: RawElement): readonly CustomViolation[] {
   const { class: agentClass } = attributes;
   const given = attributes['provider'] !== undefined;
   const where = `class ${agentClass ?? 'is not given'}`;
@@ -61,13 +61,13 @@ export const resourceTypes: Readonly<Record<string, ElementType>> = {
     required: ['id'],
     exactlyOne: [[['class', 'type'], ['template']]],
     children: agentParts,
-    special: provider,
+    customCheck: provider,
   },
   template: {
     attributes: { ...described, ...agent },
     required: ['id', 'class', 'type'],
     children: agentParts,
-    special: provider,
+    customCheck: provider,
   },
   group: { attributes: described, required: ['id'], children: { ...sets, primitive: ['primitive', 'some'] } },
   clone: cloneType,
@@ -82,8 +82,8 @@ export const resourceTypes: Readonly<Record<string, ElementType>> = {
       'interval-origin': 'text',
       enabled: 'boolean',
       'record-pending': 'boolean',
-      role: roleWords,
-      'on-fail': { words: ['ignore', 'block', 'demote', 'stop', 'restart', 'standby', 'fence', 'restart-container'] },
+      role: roleType,
+      'on-fail': { choices: ['ignore', 'block', 'demote', 'stop', 'restart', 'standby', 'fence', 'restart-container'] },
     },
     required: ['id', 'name', 'interval'],
     atMostOne: [['start-delay', 'interval-origin']],

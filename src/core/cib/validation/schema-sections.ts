@@ -1,8 +1,8 @@
 /** Schema of everything but resources and constraints: sections, nodes, sets of pairs, rules, fencing, tags, ACLs, alerts. */
 import type { RawElement } from '../model.ts';
-import type { ElementType, Special, ValueType } from './schema.ts';
+import type { CustomViolation, ElementType, ValueType } from './schema.ts';
 
-export const roleWords: ValueType = { words: ['Stopped', 'Started', 'Promoted', 'Unpromoted', 'Master', 'Slave'] };
+export const roleType: ValueType = { choices: ['Stopped', 'Started', 'Promoted', 'Unpromoted', 'Master', 'Slave'] };
 
 const described = { id: 'id', description: 'text' } as const;
 
@@ -22,7 +22,7 @@ const rule: ElementType = {
     'id-ref': 'idref',
     score: 'score',
     'score-attribute': 'text',
-    'boolean-op': { words: ['or', 'and'] },
+    'boolean-op': { choices: ['or', 'and'] },
     role: 'text',
   },
   required: ['id'],
@@ -54,9 +54,9 @@ const dateParts = {
 } as const;
 
 /** Which attributes and child go with which operation of a date expression. */
-function dateExpression(element: RawElement): readonly Special[] {
+function dateExpression(element: RawElement): readonly CustomViolation[] {
   const { operation, start, end } = element.attributes;
-  const found: Special[] = [];
+  const found: CustomViolation[] = [];
   const has = (name: string) => element.children.some((child) => child.name === name);
   const where = `operation ${operation ?? ''}`;
   const forbid = (condition: boolean, name: string) => {
@@ -128,7 +128,7 @@ export const sectionTypes: Readonly<Record<string, ElementType>> = {
     attributes: {
       id: 'text',
       uname: 'text',
-      type: { words: ['member', 'ping', 'remote'] },
+      type: { choices: ['member', 'ping', 'remote'] },
       description: 'text',
       score: 'score',
     },
@@ -146,23 +146,23 @@ export const sectionTypes: Readonly<Record<string, ElementType>> = {
     attributes: {
       id: 'id',
       attribute: 'text',
-      operation: { words: ['lt', 'gt', 'lte', 'gte', 'eq', 'ne', 'defined', 'not_defined'] },
+      operation: { choices: ['lt', 'gt', 'lte', 'gte', 'eq', 'ne', 'defined', 'not_defined'] },
       value: 'text',
-      type: { words: ['string', 'integer', 'number', 'version'] },
-      'value-source': { words: ['literal', 'param', 'meta'] },
+      type: { choices: ['string', 'integer', 'number', 'version'] },
+      'value-source': { choices: ['literal', 'param', 'meta'] },
     },
     required: ['id', 'attribute', 'operation'],
   },
   date_expression: {
     attributes: {
       id: 'id',
-      operation: { words: ['in_range', 'gt', 'lt', 'date_spec'] },
+      operation: { choices: ['in_range', 'gt', 'lt', 'date_spec'] },
       start: 'text',
       end: 'text',
     },
     required: ['id', 'operation'],
     children: { duration: ['duration', 'optional'], date_spec: ['date_spec', 'optional'] },
-    special: dateExpression,
+    customCheck: dateExpression,
   },
   duration: { attributes: { ...dateParts, days: 'text' }, required: ['id'] },
   date_spec: { attributes: { ...dateParts, yeardays: 'text' }, required: ['id'] },
@@ -196,7 +196,7 @@ export const sectionTypes: Readonly<Record<string, ElementType>> = {
   acl_permission: {
     attributes: {
       ...described,
-      kind: { words: ['read', 'write', 'deny'] },
+      kind: { choices: ['read', 'write', 'deny'] },
       xpath: 'text',
       reference: 'idref',
       'object-type': 'text',

@@ -18,7 +18,7 @@ export type ValueType =
   | 'natural'
   | 'positive'
   | 'score'
-  | { readonly words: readonly string[] }
+  | { readonly choices: readonly string[] }
   | { readonly pattern: RegExp; readonly expected: string };
 
 export type Count = 'any' | 'some' | 'one' | 'optional';
@@ -41,10 +41,10 @@ export interface ElementType {
   /** Names of children of which at least one must be there. */
   readonly someOf?: readonly string[];
   /** What tables cannot say. */
-  readonly special?: (element: RawElement) => readonly Special[];
+  readonly customCheck?: (element: RawElement) => readonly CustomViolation[];
 }
 
-export interface Special {
+export interface CustomViolation {
   readonly code: 'cib-attribute-missing' | 'cib-attribute-misplaced' | 'cib-element-missing' | 'cib-element-misplaced';
   /** The attribute or child in question. */
   readonly name: string;

@@ -5,32 +5,32 @@ import type { ValueType } from './schema.ts';
 /** White space around numbers and words is allowed there. */
 export function isOfType(type: ValueType, value: string): boolean {
   if (type === 'text') return true;
-  const word = value.trim();
-  if (typeof type === 'object') return 'words' in type ? type.words.includes(word) : type.pattern.test(value);
+  const text = value.trim();
+  if (typeof type === 'object') return 'choices' in type ? type.choices.includes(text) : type.pattern.test(value);
   switch (type) {
     case 'id':
     case 'idref':
-      return isWellFormedId(word);
+      return isWellFormedId(text);
     case 'boolean':
-      return /^(true|false|0|1)$/.test(word);
+      return /^(true|false|0|1)$/.test(text);
     case 'integer':
-      return /^[+-]?\d+$/.test(word);
+      return /^[+-]?\d+$/.test(text);
     case 'natural':
-      return /^(\+?\d+|-0+)$/.test(word);
+      return /^(\+?\d+|-0+)$/.test(text);
     case 'positive':
-      return /^\+?0*[1-9]\d*$/.test(word);
+      return /^\+?0*[1-9]\d*$/.test(text);
     case 'score':
-      return /^([+-]?\d+|[+-]?INFINITY)$/.test(word);
+      return /^([+-]?\d+|[+-]?INFINITY)$/.test(text);
   }
 }
 
 export function expectedOf(type: ValueType): string {
-  if (typeof type === 'object') return 'words' in type ? `one of ${type.words.join(', ')}` : type.expected;
+  if (typeof type === 'object') return 'choices' in type ? `one of ${type.choices.join(', ')}` : type.expected;
   return expected[type];
 }
 
-export function wordsOf(type: ValueType): readonly string[] {
-  if (typeof type === 'object') return 'words' in type ? type.words : [];
+export function choicesOf(type: ValueType): readonly string[] {
+  if (typeof type === 'object') return 'choices' in type ? type.choices : [];
   if (type === 'boolean') return ['true', 'false'];
   return type === 'score' ? ['INFINITY', '-INFINITY'] : [];
 }

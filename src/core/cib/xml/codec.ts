@@ -22,9 +22,9 @@ export interface Slot {
   /** Fields that exist even where no child is there, and what is in them then. */
   readonly initial?: Readonly<Fields>;
   /** @returns whether the child is now in the fields. */
-  take(child: RawElement, fields: Fields): boolean;
+  decodeChild(child: RawElement, fields: Fields): boolean;
   /** @param rest - that of the element whose child this is. */
-  give(fields: Fields, rest: Rest | undefined): readonly RawElement[];
+  encodeChildren(fields: Fields, rest: Rest | undefined): readonly RawElement[];
   /** An element that stands once and holds others: written when there is something in it, or where it stood though empty. */
   readonly wrapper?: boolean;
   /** A wrapper that a new document has even when there is nothing in it. */
@@ -131,36 +131,43 @@ function decodeChildren(
 ): Pick<Rest, 'children' | 'order'> | undefined {
   const { slots, slotOf } = layout;
   const { children } = element;
-  let kept: { readonly index: number; readonly element: RawElement }[] | undefined;
-  let usual = true;
+  let unknownChildren: { readonly index: number; readonly element: RawElement }[] | undefined;
+  let isDefaultOrder = true;
   let last = -1;
   let always = 0;
   // One bit for each wrapper that has been met.
   let wrappers = 0;
   for (let index = 0; index < children.length; index += 1) {
     const child = children[index]!;
-    const place = slotOf.get(child.name) ?? -1;
-    const slot = slots[place];
-    if (slot === undefined || (wrappers & (1 << place)) !== 0 || !slot.take(child, fields)) {
-      kept ??= [];
-      kept.push({ index, element: child });
+    const slotIndex = slotOf.get(child.name) ?? -1;
+    const slot = slots[slotIndex];
+    if (slot === undefined || (wrappers & (1 << slotIndex)) !== 0 || !slot.decodeChild(child, fields)) {
+      unknownChildren ??= [];
+      unknownChildren.push({ index, element: child });
       continue;
     }
-    if (place < last) usual = false;
-    last = place;
+    if (slotIndex < last) isDefaultOrder = false;
+    last = slotIndex;
     if (slot.wrapper !== true) continue;
-    wrappers |= 1 << place;
+    wrappers |= 1 << slotIndex;
     if (slot.always === true) always += 1;
-    else if (isEmpty(child)) usual = false;
+    else if (isEmpty(child)) isDefaultOrder = false;
   }
-  const order = usual && always === layout.always ? undefined : namesBesides(children, kept ?? []);
-  if (kept === undefined && order === undefined) return undefined;
-  return { ...(kept === undefined ? {} : { children: kept }), ...(order === undefined ? {} : { order }) };
+  const order =
+    isDefaultOrder && always === layout.always ? undefined : knownChildNames(children, unknownChildren ?? []);
+  if (unknownChildren === undefined && order === undefined) return undefined;
+  return {
+    ...(unknownChildren === undefined ? {} : { children: unknownChildren }),
+    ...(order === undefined ? {} : { order }),
+  };
 }
 
-function namesBesides(children: readonly RawElement[], kept: readonly { readonly index: number }[]): readonly string[] {
-  const strangers = new Set(kept.map(({ index }) => index));
-  return children.filter((_child, index) => !strangers.has(index)).map(({ name }) => name);
+function knownChildNames(
+  children: readonly RawElement[],
+  unknownChildren: readonly { readonly index: number }[],
+): readonly string[] {
+  const unknownIndexes = new Set(unknownChildren.map(({ index }) => index));
+  return children.filter((_child, index) => !unknownIndexes.has(index)).map(({ name }) => name);
 }
 
 function isEmpty(element: RawElement): boolean {
@@ -202,26 +209,30 @@ function encodeChildren(fields: Fields, rest: Rest | undefined, layout: Layout):
   const { slots } = layout;
   if (slots.length === 0 && rest === undefined) return noChildren;
   const children =
-    rest?.order === undefined ? inUsualOrder(fields, rest, slots) : inOrder(fields, rest, rest.order, layout);
-  return rest?.children === undefined ? children : withKept(children, rest.children);
+    rest?.order === undefined ? inDefaultOrder(fields, rest, slots) : inRecordedOrder(fields, rest, rest.order, layout);
+  return rest?.children === undefined ? children : withUnknownChildren(children, rest.children);
 }
 
 /** Kept children stand at their index among all, or at the end when there are no longer as many before them. */
-function withKept(known: readonly RawElement[], kept: NonNullable<Rest['children']>): RawElement[] {
+function withUnknownChildren(
+  known: readonly RawElement[],
+  unknownChildren: NonNullable<Rest['children']>,
+): RawElement[] {
   const children: RawElement[] = [];
   let next = 0;
   for (const element of known) {
-    while (next < kept.length && kept[next]!.index <= children.length) children.push(kept[next++]!.element);
+    while (next < unknownChildren.length && unknownChildren[next]!.index <= children.length)
+      children.push(unknownChildren[next++]!.element);
     children.push(element);
   }
-  for (const { element } of kept.slice(next)) children.push(element);
+  for (const { element } of unknownChildren.slice(next)) children.push(element);
   return children;
 }
 
-function inUsualOrder(fields: Fields, rest: Rest | undefined, slots: readonly Slot[]): RawElement[] {
+function inDefaultOrder(fields: Fields, rest: Rest | undefined, slots: readonly Slot[]): RawElement[] {
   const children: RawElement[] = [];
   for (const slot of slots) {
-    for (const element of slot.give(fields, rest)) {
+    for (const element of slot.encodeChildren(fields, rest)) {
       if (slot.wrapper !== true || slot.always === true || !isEmpty(element)) children.push(element);
     }
   }
@@ -229,20 +240,20 @@ function inUsualOrder(fields: Fields, rest: Rest | undefined, slots: readonly Sl
 }
 
 /** Children as they once stood; what has come since goes to the end, what has gone leaves no gap. */
-function inOrder(fields: Fields, rest: Rest, order: readonly string[], layout: Layout): RawElement[] {
-  const given = layout.slots.map((slot) => slot.give(fields, rest));
+function inRecordedOrder(fields: Fields, rest: Rest, order: readonly string[], layout: Layout): RawElement[] {
+  const given = layout.slots.map((slot) => slot.encodeChildren(fields, rest));
   const taken = given.map(() => 0);
   const children: RawElement[] = [];
   for (const name of order) {
-    const place = layout.slotOf.get(name);
-    const next = place === undefined ? undefined : given[place]![taken[place]!];
+    const slotIndex = layout.slotOf.get(name);
+    const next = slotIndex === undefined ? undefined : given[slotIndex]![taken[slotIndex]!];
     if (next === undefined) continue;
     children.push(next);
-    taken[place!]! += 1;
+    taken[slotIndex!]! += 1;
   }
-  given.forEach((elements, place) => {
-    const { wrapper } = layout.slots[place]!;
-    for (const element of elements.slice(taken[place]))
+  given.forEach((elements, slotIndex) => {
+    const { wrapper } = layout.slots[slotIndex]!;
+    for (const element of elements.slice(taken[slotIndex]))
       if (wrapper !== true || !isEmpty(element)) children.push(element);
   });
   return children;

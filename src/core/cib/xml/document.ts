@@ -34,21 +34,21 @@ const tag = codec<Tag>('tag', {
   slots: [references('obj_ref', 'references')],
 });
 
-function holding(name: string, slots: readonly Slot[], always = false): Slot {
+function sectionSlot(name: string, slots: readonly Slot[], always = false): Slot {
   return wrapper(name, { attributes: {}, slots }, always);
 }
 
 const configuration = codec<Configuration>('configuration', {
   attributes: {},
   slots: [
-    holding('crm_config', [nvSets('cluster_property_set', 'properties')], true),
-    holding('nodes', [many('node', 'nodes', node)], true),
-    holding('resources', resourceSlots, true),
-    holding('constraints', constraintSlots, true),
-    holding('fencing-topology', [many('fencing-level', 'fencingTopology', fencingLevel)]),
-    holding('tags', [many('tag', 'tags', tag)]),
-    holding('rsc_defaults', [nvSets('meta_attributes', 'resourceDefaults')]),
-    holding('op_defaults', [nvSets('meta_attributes', 'operationDefaults')]),
+    sectionSlot('crm_config', [nvSets('cluster_property_set', 'properties')], true),
+    sectionSlot('nodes', [many('node', 'nodes', node)], true),
+    sectionSlot('resources', resourceSlots, true),
+    sectionSlot('constraints', constraintSlots, true),
+    sectionSlot('fencing-topology', [many('fencing-level', 'fencingTopology', fencingLevel)]),
+    sectionSlot('tags', [many('tag', 'tags', tag)]),
+    sectionSlot('rsc_defaults', [nvSets('meta_attributes', 'resourceDefaults')]),
+    sectionSlot('op_defaults', [nvSets('meta_attributes', 'operationDefaults')]),
     whole('acls', 'acls'),
     whole('alerts', 'alerts'),
   ],

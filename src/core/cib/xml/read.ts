@@ -28,7 +28,7 @@ export function readXml(text: string): Result<XmlDocument> {
   return failure('cib-xml-malformed', { line, column, fault: reader.fault });
 }
 
-interface Open {
+interface OpenElement {
   readonly name: string;
   readonly attributes: Record<string, string>;
   readonly offset: number;
@@ -36,7 +36,7 @@ interface Open {
 }
 
 /** What files are decoded from before they come here (config/decode-text.ts). */
-const decoded = /^(utf-?8|utf-?16(le|be)?|us-ascii|iso-8859-1|latin-?1|windows-1252)$/i;
+const supportedEncodings = /^(utf-?8|utf-?16(le|be)?|us-ascii|iso-8859-1|latin-?1|windows-1252)$/i;
 
 const tab = 9;
 const lineFeed = 10;
@@ -87,7 +87,7 @@ class Reader {
     const end = this.text.indexOf('?>', this.position);
     if (end < 0) return this.failed('the XML declaration has no ?>');
     const declared = /encoding\s*=\s*["']([^"']*)["']/.exec(this.text.slice(this.position, end))?.[1];
-    if (declared !== undefined && !decoded.test(declared)) {
+    if (declared !== undefined && !supportedEncodings.test(declared)) {
       return this.failed(`the encoding is ${declared}; save the file as UTF-8`);
     }
     this.position = end + 2;
@@ -109,7 +109,7 @@ class Reader {
   /** One element with everything in it. An explicit stack, so that depth costs no call stack. */
   private tree(): XmlElement | undefined {
     const { text } = this;
-    const stack: Open[] = [];
+    const stack: OpenElement[] = [];
     for (;;) {
       this.skipSpace();
       const at = this.position;
@@ -132,7 +132,7 @@ class Reader {
     }
   }
 
-  private closingTag(stack: Open[]): XmlElement | undefined {
+  private closingTag(stack: OpenElement[]): XmlElement | undefined {
     const at = this.position;
     this.position += 2;
     const name = this.name();
@@ -147,7 +147,7 @@ class Reader {
   }
 
   /** @returns `open` when children follow, the element when it closed itself. */
-  private openingTag(stack: Open[]): XmlElement | undefined {
+  private openingTag(stack: OpenElement[]): XmlElement | undefined {
     const offset = this.position;
     this.position += 1;
     const name = this.name();
@@ -157,7 +157,7 @@ class Reader {
     if (stack.length >= xmlLimits.depth) return this.fail(`elements nested deeper than ${xmlLimits.depth}`, offset);
     const attributes = this.attributes(name);
     if (attributes === undefined) return undefined;
-    const element: Open = { name, attributes, offset, children: undefined };
+    const element: OpenElement = { name, attributes, offset, children: undefined };
     if (this.text.charCodeAt(this.position) === slash) {
       if (this.text.charCodeAt(this.position + 1) !== greaterThan) return this.fail('/ is not followed by >');
       this.position += 2;
@@ -232,7 +232,7 @@ class Reader {
     const start = this.position + 1;
     const end = text.indexOf(quote === doubleQuote ? '"' : "'", start);
     const raw = text.slice(start, end < 0 ? text.length : end);
-    const isPlain = !special.test(raw);
+    const isPlain = !needsUnescaping.test(raw);
     if (!isPlain && raw.includes('<'))
       return this.fail(`the value of ${name} holds <, which is written &lt;`, start + raw.indexOf('<'));
     if (end < 0) return this.fail(`the value of ${name} has no closing quote`, start - 1);
@@ -247,7 +247,7 @@ class Reader {
       const code = raw.charCodeAt(at);
       if (code === ampersand) {
         const end = raw.indexOf(';', at);
-        const character = end < 0 ? undefined : referenced(raw.slice(at + 1, end));
+        const character = end < 0 ? undefined : resolveReference(raw.slice(at + 1, end));
         if (character === undefined)
           return this.fail('& begins no entity that is known; write &amp; for &', start + at);
         value += character;
@@ -266,10 +266,10 @@ class Reader {
     return value;
   }
 
-  private commentInto(stack: Open[]): boolean {
+  private commentInto(stack: OpenElement[]): boolean {
     const offset = this.position;
     const parent = stack.at(-1);
-    if (!this.text.startsWith('<!--', offset)) return this.failed(refusal(this.text, offset));
+    if (!this.text.startsWith('<!--', offset)) return this.failed(unsupportedMarkupText(this.text, offset));
     const text = this.comment();
     if (text === undefined) return false;
     if (parent === undefined) return this.failed('a comment out of place', offset);
@@ -324,7 +324,7 @@ class Reader {
 /** What `openingTag` returns for an element whose children follow. */
 const open: XmlElement = { name: '', attributes: noAttributes, children: noChildren, offset: -1 };
 
-function finish(element: Open, stack: readonly Open[]): XmlElement {
+function finish(element: OpenElement, stack: readonly OpenElement[]): XmlElement {
   const { name, attributes, offset, children = noChildren } = element;
   const finished: XmlElement = { name, attributes, children, offset };
   const parent = stack.at(-1);
@@ -335,7 +335,7 @@ function finish(element: Open, stack: readonly Open[]): XmlElement {
   return finished;
 }
 
-function refusal(text: string, offset: number): string {
+function unsupportedMarkupText(text: string, offset: number): string {
   if (text.startsWith('<!DOCTYPE', offset)) return 'a DOCTYPE, which is never read';
   if (text.startsWith('<![CDATA[', offset)) return 'CDATA, which a CIB does not have';
   return text.charCodeAt(offset + 1) === question ? 'a processing instruction' : '<! begins no comment';
@@ -345,12 +345,12 @@ function refusal(text: string, offset: number): string {
 const illegal = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/;
 
 /** What an attribute's value does not simply mean itself by. */
-const special = /[&<\u0000-\u001f]/;
+const needsUnescaping = /[&<\u0000-\u001f]/;
 
-const named: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
+const namedEntities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
 
-function referenced(reference: string): string | undefined {
-  if (Object.hasOwn(named, reference)) return named[reference];
+function resolveReference(reference: string): string | undefined {
+  if (Object.hasOwn(namedEntities, reference)) return namedEntities[reference];
   const digits = /^#(?:x([0-9a-fA-F]{1,6})|([0-9]{1,7}))$/.exec(reference);
   if (digits === null) return undefined;
   const code = digits[1] === undefined ? Number(digits[2]) : Number.parseInt(digits[1], 16);

@@ -105,14 +105,14 @@ export function nvSets(name: string, field: string): Slot {
 /** `<lifetime>`: rules that say while a constraint holds. Absent is not the same as empty. */
 export const lifetime: Slot = {
   names: ['lifetime'],
-  take(child, fields) {
+  decodeChild(child, fields) {
     if (fields['lifetime'] !== undefined || Object.keys(child.attributes).length > 0) return false;
     const rules = child.children.map((element) => (element.name === 'rule' ? ruleCodec.decode(element) : undefined));
     if (rules.includes(undefined)) return false;
     fields['lifetime'] = rules;
     return true;
   },
-  give(fields) {
+  encodeChildren(fields) {
     const rules = fields['lifetime'] as readonly Rule[] | undefined;
     return rules === undefined ? noChildren : [newElement('lifetime', {}, rules.map(ruleCodec.encode))];
   },

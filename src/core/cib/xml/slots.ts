@@ -6,11 +6,11 @@ import { newElement, noChildren } from './tree.ts';
 type Codecs<Value> = Readonly<Record<string, Codec<Value>>>;
 
 /** In every object that has nothing in that list; never added to. */
-const nothing: readonly unknown[] = Object.freeze([]);
+const emptyList: readonly unknown[] = Object.freeze([]);
 
 function addTo(fields: Fields, field: string, value: unknown): void {
   const list = fields[field] as unknown[];
-  if (list === nothing) fields[field] = [value];
+  if (list === emptyList) fields[field] = [value];
   else list.push(value);
 }
 
@@ -23,14 +23,14 @@ export function many<Value>(name: string, field: string, codec: Codec<Value>): S
 export function manyOf<Value>(codecs: Codecs<Value>, field: string, nameOf: (value: Value) => string): Slot {
   return {
     names: Object.keys(codecs),
-    initial: { [field]: nothing },
-    take(child, fields) {
+    initial: { [field]: emptyList },
+    decodeChild(child, fields) {
       const value = codecs[child.name]!.decode(child);
       if (value === undefined) return false;
       addTo(fields, field, value);
       return true;
     },
-    give(fields) {
+    encodeChildren(fields) {
       const list = fields[field] as readonly Value[];
       return list.length === 0 ? noChildren : list.map((value) => codecs[nameOf(value)]!.encode(value));
     },
@@ -41,14 +41,14 @@ export function manyOf<Value>(codecs: Codecs<Value>, field: string, nameOf: (val
 export function oneOf<Value>(codecs: Codecs<Value>, field: string, nameOf: (value: Value) => string): Slot {
   return {
     names: Object.keys(codecs),
-    take(child, fields) {
+    decodeChild(child, fields) {
       if (fields[field] !== undefined) return false;
       const value = codecs[child.name]!.decode(child);
       if (value === undefined) return false;
       fields[field] = value;
       return true;
     },
-    give(fields) {
+    encodeChildren(fields) {
       const value = fields[field] as Value | undefined;
       return value === undefined ? noChildren : [codecs[nameOf(value)]!.encode(value)];
     },
@@ -59,14 +59,14 @@ export function oneOf<Value>(codecs: Codecs<Value>, field: string, nameOf: (valu
 export function references(name: string, field: string): Slot {
   return {
     names: [name],
-    initial: { [field]: nothing },
-    take(child, fields) {
+    initial: { [field]: emptyList },
+    decodeChild(child, fields) {
       const id = child.attributes['id'];
       if (id === undefined || Object.keys(child.attributes).length > 1 || child.children.length > 0) return false;
       addTo(fields, field, id);
       return true;
     },
-    give: (fields) => (fields[field] as readonly string[]).map((id) => newElement(name, { id })),
+    encodeChildren: (fields) => (fields[field] as readonly string[]).map((id) => newElement(name, { id })),
   };
 }
 
@@ -74,12 +74,12 @@ export function references(name: string, field: string): Slot {
 export function attributesOf(name: string, field: string): Slot {
   return {
     names: [name],
-    take(child, fields) {
+    decodeChild(child, fields) {
       if (fields[field] !== undefined || child.children.length > 0) return false;
       fields[field] = child.attributes;
       return true;
     },
-    give(fields) {
+    encodeChildren(fields) {
       const attributes = fields[field] as RawElement['attributes'] | undefined;
       return attributes === undefined ? noChildren : [newElement(name, attributes)];
     },
@@ -90,12 +90,12 @@ export function attributesOf(name: string, field: string): Slot {
 export function whole(name: string, field: string): Slot {
   return {
     names: [name],
-    take(child, fields) {
+    decodeChild(child, fields) {
       if (fields[field] !== undefined) return false;
       fields[field] = child;
       return true;
     },
-    give: (fields) => (fields[field] === undefined ? noChildren : [fields[field] as RawElement]),
+    encodeChildren: (fields) => (fields[field] === undefined ? noChildren : [fields[field] as RawElement]),
   };
 }
 
@@ -110,7 +110,7 @@ export function wrapper(name: string, shape: Shape, always = false): Slot {
     wrapper: true,
     always,
     initial: layout.initial,
-    take(child, fields) {
+    decodeChild(child, fields) {
       const outer = fields['rest'] as Rest | undefined;
       if (outer !== undefined) delete fields['rest'];
       decodeInto(fields, child, layout);
@@ -119,7 +119,7 @@ export function wrapper(name: string, shape: Shape, always = false): Slot {
       else if (outer !== undefined) fields['rest'] = outer;
       return true;
     },
-    give: (fields, rest) => [encodeFrom(fields, rest?.within?.[name], name, layout)],
+    encodeChildren: (fields, rest) => [encodeFrom(fields, rest?.within?.[name], name, layout)],
   };
 }
 
@@ -130,10 +130,10 @@ export function section<Value>(name: string, field: string, codec: Codec<Value>)
     wrapper: true,
     always: true,
     initial: { [field]: codec.decode(newElement(name)) },
-    take(child, fields) {
+    decodeChild(child, fields) {
       fields[field] = codec.decode(child);
       return true;
     },
-    give: (fields) => [codec.encode(fields[field] as Value)],
+    encodeChildren: (fields) => [codec.encode(fields[field] as Value)],
   };
 }

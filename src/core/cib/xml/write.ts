@@ -36,11 +36,11 @@ function writeElement(element: RawElement, indent: string, lines: string[]): voi
   lines.push(`${indent}</${element.name}>`);
 }
 
-const special = /[&<>"\u0000-\u001f\ud800-\udfff\ufffe\uffff]/;
+const needsEscaping = /[&<>"\u0000-\u001f\ud800-\udfff\ufffe\uffff]/;
 
 function escaped(value: string): string {
-  if (!special.test(value)) return value;
-  return legal(value).replace(/[&<>"\t\n\r]/g, (character) => references[character] ?? character);
+  if (!needsEscaping.test(value)) return value;
+  return replaceIllegalCharacters(value).replace(/[&<>"\t\n\r]/g, (character) => references[character] ?? character);
 }
 
 const references: Readonly<Record<string, string>> = {
@@ -55,9 +55,9 @@ const references: Readonly<Record<string, string>> = {
 
 /** `--` may not stand in a comment, nor `-` at its end. */
 function comment(text: string): string {
-  return `<!--${legal(text).replace(/\r\n?/g, '\n').replace(/--/g, '- -').replace(/--/g, '- -').replace(/-$/, '- ')}-->`;
+  return `<!--${replaceIllegalCharacters(text).replace(/\r\n?/g, '\n').replace(/--/g, '- -').replace(/--/g, '- -').replace(/-$/, '- ')}-->`;
 }
 
-function legal(text: string): string {
+function replaceIllegalCharacters(text: string): string {
   return text.replace(/[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff\p{Surrogate}]/gu, '\ufffd');
 }

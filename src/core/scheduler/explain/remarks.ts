@@ -1,7 +1,7 @@
 /** What somebody should be told about the situation as a whole, whatever was asked. */
-import { odditiesIn } from '../../cib/oddities.ts';
+import { ignoredSettingsIn } from '../../cib/ignored-settings.ts';
+import { optionNamed } from '../../cib/options.ts';
 import { parseBoolean, parseInteger } from '../../cib/values.ts';
-import { optionNamed } from '../../cib/vocabulary.ts';
 import type { Decision, Facts, Primitive, Resource, Warning } from '../model.ts';
 import { primitivesOf } from '../resource-queries.ts';
 import { causeOf } from './phrases.ts';
@@ -14,7 +14,7 @@ export function remarksOn(decision: Decision): Warning[] {
       ? [{ code: 'no-status-section', fields: { node: facts.nodes[0]?.name ?? 'NODE' } }]
       : []),
     ...withoutDevice(facts),
-    ...odditiesIn(cib),
+    ...ignoredSettingsIn(cib),
     ...warnings,
     ...fencings(decision),
     ...facts.resources.flatMap(limitsOf),

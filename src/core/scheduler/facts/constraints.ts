@@ -1,4 +1,6 @@
 /** Constraints with their sets, tags, patterns and rules worked out: rows about two resources, or one and the nodes. */
+
+import { primitivesIn } from '../../cib/ignored-settings.ts';
 import type {
   ColocationConstraint,
   Constraint,
@@ -8,7 +10,6 @@ import type {
   Rule,
   TicketConstraint,
 } from '../../cib/model.ts';
-import { primitivesIn } from '../../cib/oddities.ts';
 import { infinity, parseBoolean, parseRole, parseScore } from '../../cib/values.ts';
 import type {
   Colocation,

@@ -1,7 +1,7 @@
 /** The configured operations of a resource, and what their failures ask for. */
 import type { Operation } from '../../cib/model.ts';
+import { optionNamed } from '../../cib/options.ts';
 import { parseBoolean, parseDurationMs, parseRole } from '../../cib/values.ts';
-import { optionNamed } from '../../cib/vocabulary.ts';
 import { type OperationSetting, promoted, type Remedy, type Rung, started, stopped } from '../model.ts';
 import { OptionReader, type Reading } from './reading.ts';
 

@@ -1,7 +1,7 @@
 /** What every part of reading a configuration needs, and how an option is found under whichever of its names. */
 import type { Cib, NvSet, Rule } from '../../cib/model.ts';
+import { canonicalValue, namesOf, type OptionScope, optionNamed } from '../../cib/options.ts';
 import { parseBoolean, parseDurationMs, parseInteger, parseScore } from '../../cib/values.ts';
-import { canonicalValue, namesOf, type OptionScope, optionNamed } from '../../cib/vocabulary.ts';
 import type { ClusterOptions, Environment, Reason, Warning } from '../model.ts';
 import type { RuleContext } from './rules.ts';
 import { addPairs, References } from './sets.ts';

@@ -1,5 +1,6 @@
 /** The tree of resources: groups with their members, clones with their instances, and what runs without being configured. */
 
+import { primitivesIn } from '../../cib/ignored-settings.ts';
 import type {
   Clone as CloneDefinition,
   Group as GroupDefinition,
@@ -7,7 +8,6 @@ import type {
   Primitive as PrimitiveDefinition,
   Template,
 } from '../../cib/model.ts';
-import { primitivesIn } from '../../cib/oddities.ts';
 import { parseBoolean, parseInteger, parseRole, parseScore } from '../../cib/values.ts';
 import type { Clone, ClusterOptions, Facts, Group, Primitive, Reason, Resource, ResourceOptions } from '../model.ts';
 import { activitiesOf } from './activity.ts';

@@ -1,8 +1,8 @@
 /** What-if: the same CIB with something else having happened in the cluster. */
 
 import { failure, type Result, success } from '../../base/result.ts';
+import { primitivesIn } from '../../cib/ignored-settings.ts';
 import type { Attributes, Cib, ResourceDefinition } from '../../cib/model.ts';
-import { primitivesIn } from '../../cib/oddities.ts';
 import { parseBoolean } from '../../cib/values.ts';
 import type { OperationSpec } from './operation-spec.ts';
 import { type Outcome, StatusDraft } from './status-draft.ts';

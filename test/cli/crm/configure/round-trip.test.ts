@@ -2,9 +2,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { load } from '../../../../src/cli/crm/configure/load.ts';
-import { Session } from '../../../../src/cli/crm/configure/session.ts';
+import { ConfigureSession } from '../../../../src/cli/crm/configure/session.ts';
 import { configurationText } from '../../../../src/cli/crm/configure/show.ts';
-import { emptyConfiguration } from '../../../../src/cli/crm/configure/workbench.ts';
+import { emptyConfiguration } from '../../../../src/cli/crm/configure/working-copy.ts';
 import type { RawElement } from '../../../../src/core/cib/model.ts';
 import { parseCib } from '../../../../src/core/cib/xml.ts';
 
@@ -126,8 +126,8 @@ it('is read back as it was, and printed the same again', () => {
   let taken = 0;
   fc.assert(
     fc.property(lines, (drawn) => {
-      const session = new Session(emptyConfiguration());
-      for (const line of [...begun, ...drawn]) taken += Number(session.run(line).fault === undefined);
+      const session = new ConfigureSession(emptyConfiguration());
+      for (const line of [...begun, ...drawn]) taken += Number(session.run(line).error === undefined);
       const before = session.draft.root;
       const text = configurationText(session.draft);
       expect(load(session, 'replace', text).faults).toEqual([]);
@@ -141,14 +141,14 @@ it('is read back as it was, and printed the same again', () => {
 });
 
 it('is complete where nothing of it is known yet, with what others refer to', () => {
-  const session = new Session(emptyConfiguration());
+  const session = new ConfigureSession(emptyConfiguration());
   for (const line of [
     ...begun,
     'primitive s Dummy params $id=shared password=geheim',
     'primitive t Dummy params $id-ref=shared',
   ])
-    expect(session.run(line).fault).toBeUndefined();
-  const other = new Session(emptyConfiguration());
+    expect(session.run(line).error).toBeUndefined();
+  const other = new ConfigureSession(emptyConfiguration());
   const text = configurationText(session.draft, { reveal: true, isWhole: true });
   expect(load(other, 'replace', text).faults).toEqual([]);
   expect(canonical(other.draft.root)).toEqual(canonical(session.draft.root));
@@ -162,7 +162,7 @@ it('says as XML what no statement knows', () => {
     </configuration><status/></cib>`;
   const parsed = parseCib(written);
   const configuration = parsed.ok ? parsed.value.positions.root.children[0]! : emptyConfiguration();
-  const session = new Session(configuration);
+  const session = new ConfigureSession(configuration);
   const before = session.draft.root;
   const text = configurationText(session.draft);
   expect(text).toMatch(/^xml <primitive id="a"/m);

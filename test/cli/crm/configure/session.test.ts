@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { element } from '../../../../src/cli/crm/configure/elements.ts';
 import { load } from '../../../../src/cli/crm/configure/load.ts';
-import { Session } from '../../../../src/cli/crm/configure/session.ts';
+import { ConfigureSession } from '../../../../src/cli/crm/configure/session.ts';
 import { configurationText } from '../../../../src/cli/crm/configure/show.ts';
 import { statements } from '../../../../src/cli/crm/configure/statements.ts';
-import { joinedLines } from '../../../../src/cli/crm/configure/words.ts';
+import { logicalLines } from '../../../../src/cli/crm/configure/tokenize.ts';
 
 const empty = element(
   'configuration',
@@ -12,19 +12,19 @@ const empty = element(
   ['crm_config', 'nodes', 'resources', 'constraints'].map((name) => element(name, {})),
 );
 
-function sessionWith(...lines: readonly string[]): Session {
-  const session = new Session(empty);
+function sessionWith(...lines: readonly string[]): ConfigureSession {
+  const session = new ConfigureSession(empty);
   for (const line of [
     'node 1: alpha',
     'node 2: beta',
     ...['a', 'b', 'c'].map((id) => `primitive ${id} Dummy`),
     ...lines,
   ])
-    expect(session.run(line).fault, line).toBeUndefined();
+    expect(session.run(line).error, line).toBeUndefined();
   return session;
 }
 
-const shown = ({ draft }: Session, ...without: readonly string[]): string =>
+const shown = ({ draft }: ConfigureSession, ...without: readonly string[]): string =>
   configurationText(draft)
     .split('\n')
     .filter((line) => !/^(node \d|primitive [abc] Dummy$)/.test(line) && !without.includes(line))
@@ -68,7 +68,7 @@ describe('a statement', () => {
     'acl_target pete \\\n\tr1 \\\n\tr2',
     'alert al "/bin/true" \\\n\tselect attributes { pingd standby } \\\n\tto "ops@example.org" meta timeout=30s',
   ])('is shown as it can be written: %s', (statement) => {
-    const [line] = joinedLines(statement);
+    const [line] = logicalLines(statement);
     expect(shown(sessionWith(line!.text))).toBe(statement);
   });
 
@@ -175,14 +175,14 @@ describe('a statement', () => {
   ])('%s changes nothing, and says why', (line, message) => {
     const session = sessionWith();
     const before = session.draft.root;
-    expect(session.run(line).fault?.message).toBe(message);
+    expect(session.run(line).error?.message).toBe(message);
     expect(session.draft.root).toBe(before);
   });
 });
 
 it.each(statements.flatMap((statement) => statement.examples))('the example of the help is right: %s', (example) => {
   const session = sessionWith('rsc_template vm Dummy', 'group web c', 'clone ms-drbd b');
-  const { fault } = session.run(example);
+  const { error: fault } = session.run(example);
   // What the examples name is not all there.
   expect(fault?.message ?? '').toMatch(/^$|refers to missing object|Found existing/);
 });
@@ -233,7 +233,7 @@ describe('a change', () => {
 });
 
 describe('what refers to something else', () => {
-  const q = ({ draft }: Session) => JSON.stringify(draft.find('q'));
+  const q = ({ draft }: ConfigureSession) => JSON.stringify(draft.find('q'));
 
   it('may name the resource that has it', () => {
     const session = sessionWith('primitive p Dummy meta $id=pm priority=1', 'primitive q Dummy meta $id-ref=p');
@@ -252,10 +252,10 @@ describe('what refers to something else', () => {
 describe('the fencing topology', () => {
   it('is made once, and anew when it was deleted', () => {
     const session = sessionWith('fencing_topology a');
-    expect(session.run('fencing_topology b').fault?.message).toContain('Found existing fencing_topology');
+    expect(session.run('fencing_topology b').error?.message).toContain('Found existing fencing_topology');
     expect(session.run('show fencing_topology').output).toBe('fencing_topology a\n');
-    expect(session.run('delete fencing_topology').fault).toBeUndefined();
-    expect(session.run('fencing_topology b').fault).toBeUndefined();
+    expect(session.run('delete fencing_topology').error).toBeUndefined();
+    expect(session.run('fencing_topology b').error).toBeUndefined();
     expect(load(session, 'update', 'fencing_topology c\n').faults).toEqual([]);
     expect(shown(session)).toBe('fencing_topology c');
   });
@@ -264,9 +264,9 @@ describe('the fencing topology', () => {
 it('shows what a pattern names, and what holds where nothing is set', () => {
   const session = sessionWith('primitive web-1 Dummy', 'primitive web-2 Dummy');
   expect(session.run('show web-*').output).toBe('primitive web-1 Dummy\nprimitive web-2 Dummy\n');
-  expect(session.run('show x*').fault?.message).toBe('object x* does not exist');
+  expect(session.run('show x*').error?.message).toBe('object x* does not exist');
   expect(session.run('get_property stonith-timeout').output).toBe('60s\n');
-  expect(session.run('get_property nosuch').fault?.message).toContain('Property not set');
+  expect(session.run('get_property nosuch').error?.message).toContain('Property not set');
 });
 
 it('deletes with a template what is made of it', () => {

@@ -1,6 +1,6 @@
 /** Ready configurations: each of them can be committed as it is, and the doctor has nothing against it. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { recipes } from '../../../../src/cli/crm/configure/recipes.ts';
+import { clusterScripts } from '../../../../src/cli/crm/configure/cluster-scripts.ts';
 import { Room } from '../surroundings.ts';
 
 let room: Room;
@@ -10,7 +10,7 @@ beforeEach(async () => {
 });
 afterEach(() => room.leave());
 
-it.each(recipes.map(({ name, example }) => [name, example] as const))(
+it.each(clusterScripts.map(({ name, example }) => [name, example] as const))(
   '%s makes what it says',
   async (name, example) => {
     const before = (await room.crm(['configure', 'show'])).out;
@@ -19,7 +19,7 @@ it.each(recipes.map(({ name, example }) => [name, example] as const))(
     expect(await room.crm(['script', 'run', ...example.split(' ')])).toMatchObject({ code: 0, error: '' });
     expect((await room.crm(['configure', 'show'])).out).not.toBe(before);
     // With fencing, as everybody should have it.
-    const fencing = recipes.find((each) => each.name === 'fencing')!.example;
+    const fencing = clusterScripts.find((each) => each.name === 'fencing')!.example;
     if (name !== 'fencing') await room.crm(['script', 'run', ...fencing.split(' ')]);
     expect((await room.crm(['doctor'])).out).not.toMatch(/^error/m);
   },

@@ -83,7 +83,7 @@ describe('a commit on a node alone', () => {
     for (let number = 0; number < 70; number++) store.commit(cib(`<a n="${number}"/>`));
     expect(store.files.size).toBe(65);
     store.restart();
-    const epochs = [...store.state.shelf.values()].map(({ entry }) => entry.version.epoch);
+    const epochs = [...store.state.files.values()].map(({ entry }) => entry.version.epoch);
     expect(Math.min(...epochs)).toBe(14);
     expect(Math.max(...epochs)).toBe(140);
   });

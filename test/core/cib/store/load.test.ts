@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { allFiles } from '../../../../src/core/cib/store/file-layout.ts';
 import { createLoader, type FileContent } from '../../../../src/core/cib/store/load.ts';
-import { allFiles } from '../../../../src/core/cib/store/shelf.ts';
 import { nodeSha256 } from '../../../../src/io/files/configuration-store.ts';
 import { cib, OneStore, Pair } from './pair.ts';
 

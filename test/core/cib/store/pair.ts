@@ -1,10 +1,9 @@
 /** Two stores that hear each other at once, on disks that always work unless a test says otherwise. */
 
 import type { Problem, Result } from '../../../../src/core/base/result.ts';
-import type { Standing } from '../../../../src/core/cib/store/entry.ts';
+import { allFiles } from '../../../../src/core/cib/store/file-layout.ts';
 import { createLoader } from '../../../../src/core/cib/store/load.ts';
 import type { StoreMessage } from '../../../../src/core/cib/store/messages.ts';
-import { allFiles } from '../../../../src/core/cib/store/shelf.ts';
 import type {
   Candidate,
   Committed,
@@ -13,6 +12,7 @@ import type {
   StoreState,
 } from '../../../../src/core/cib/store/state.ts';
 import { createStore, dueUs, stepStore } from '../../../../src/core/cib/store/store.ts';
+import type { PrecedenceFacts } from '../../../../src/core/cib/store/version-file.ts';
 import { nodeSha256 } from '../../../../src/io/files/configuration-store.ts';
 
 export function cib(content: string, root = ''): string {
@@ -69,7 +69,7 @@ export class OneStore {
     return this.answers.get(this.#ids);
   }
 
-  stand(standing: Partial<Standing>): void {
+  stand(standing: Partial<PrecedenceFacts>): void {
     this.handle({ type: 'standing', standing: { fenced: false, quorum: false, held: 0, ...standing } });
   }
 

@@ -1,0 +1,100 @@
+/** Who may read and write what: `role`, `acl_target`, `acl_group`. */
+import type { RawElement } from '../../../core/cib/model.ts';
+import { descriptionText, lineBreak } from './attribute-sets.ts';
+import type { Cursor } from './cursor.ts';
+import { element, idOf } from './elements.ts';
+import { readId } from './resources.ts';
+import { quoted } from './tokenize.ts';
+
+/** Short words for paths that nobody wants to write. */
+const shortcuts: Readonly<Record<string, (a: string, b: string) => string>> = {
+  meta: (a, b) => `//primitive[@id='${a}']/meta_attributes${b === '' ? '' : `/nvpair[@name='${b}']`}`,
+  params: (a, b) => `//primitive[@id='${a}']/instance_attributes${b === '' ? '' : `/nvpair[@name='${b}']`}`,
+  utilization: (a) => `//primitive[@id='${a}']/utilization`,
+  location: (a) => `//rsc_location[@id='cli-prefer-${a}' and @rsc='${a}']`,
+  property: (a) => `//crm_config/cluster_property_set${a === '' ? '' : `/nvpair[@name='${a}']`}`,
+  node: (a) => `//nodes/node${a === '' ? '' : `[@uname='${a}']`}`,
+  nodeattr: (a) => `//nodes/node/instance_attributes${a === '' ? '' : `/nvpair[@name='${a}']`}`,
+  nodeutil: (a) => `//nodes/node${a === '' ? '' : `[@uname='${a}']`}/utilization`,
+  status: () => '/cib/status',
+  cib: () => '/cib',
+};
+
+export function readRole(cursor: Cursor): RawElement {
+  cursor.requireArguments(2);
+  const id = readId(cursor);
+  const description = cursor.match(/^description=([\s\S]*)$/, 'description=')?.[1];
+  const permissions: RawElement[] = [];
+  const next = () => cursor.takeKeyword('read', 'write', 'deny');
+  for (let kind = next(); kind !== undefined; kind = next()) permissions.push(...readPermissions(cursor, kind));
+  cursor.end();
+  if (permissions.length === 0) cursor.fail('Expected read, write or deny');
+  return element('acl_role', { id, description }, permissions);
+}
+
+/** One place, or two: what is named by its id and what by its type are permissions of their own. */
+function readPermissions(cursor: Cursor, kind: string): RawElement[] {
+  const description = cursor.match(/^description=([\s\S]*)$/)?.[1];
+  const before = readAttribute(cursor);
+  const prefixes = ['xpath:', 'ref:', 'type:', ...Object.keys(shortcuts)];
+  const word = cursor.take('xpath, ref, type or a short word', ...prefixes);
+  const [head = '', first = '', second = ''] = word.split(':');
+  const rest = word.slice(head.length + 1);
+  const permission = (attributes: Readonly<Record<string, string | undefined>>) =>
+    element('acl_permission', { kind, description, ...attributes });
+  if (before !== undefined && head !== 'type' && head !== 'tag')
+    cursor.failAtPrevious('attribute is only valid in combination with tag/object-type', 'type:');
+  if (head === 'xpath') return [permission({ xpath: rest })];
+  if (head === 'ref') return [permission({ reference: rest })];
+  if (head === 'type' || head === 'tag') {
+    const reference = cursor.match(/^ref:(.+)$/, 'ref:')?.[1];
+    const attribute = before ?? readAttribute(cursor);
+    return [
+      ...(reference === undefined ? [] : [permission({ reference })]),
+      permission({ 'object-type': rest, attribute }),
+    ];
+  }
+  const path = shortcuts[head];
+  if (path === undefined) cursor.failAtPrevious(`Unknown access "${word}"`, ...prefixes);
+  return [permission({ xpath: path!(first, second) })];
+}
+
+const readAttribute = (cursor: Cursor): string | undefined => cursor.match(/^attr(?:ibute)?:(.+)$/, 'attr:')?.[1];
+
+export const roleText = ({ attributes, children }: RawElement): string =>
+  `${attributes['id']}${descriptionText(attributes)}${children.map((child) => lineBreak + permissionText(child)).join('')}`;
+
+function permissionText({ attributes }: RawElement): string {
+  const { kind = '', description, xpath, reference, attribute, 'object-type': type } = attributes;
+  const parts = [
+    ...(description === undefined ? [] : [`description=${quoted(description)}`]),
+    ...(xpath === undefined ? [] : [shortcutOf(xpath) ?? `xpath:${quoted(xpath)}`]),
+    ...(reference === undefined ? [] : [`ref:${reference}`]),
+    ...(attribute === undefined ? [] : [`attr:${attribute}`]),
+    ...(type === undefined ? [] : [`type:${type}`]),
+  ];
+  return [kind, ...parts].join(' ');
+}
+
+/** The short word that makes this path: each is tried with the names that are quoted in it. */
+function shortcutOf(xpath: string): string | undefined {
+  const names = [...new Set([...xpath.matchAll(/'([^']+)'/g)].map((match) => match[1]!.replace(/^cli-prefer-/, '')))];
+  const [first = '', second = ''] = names;
+  const word = Object.entries(shortcuts).find(([, path]) => path(first, second) === xpath)?.[0];
+  return word === undefined ? undefined : [word, ...names].join(':');
+}
+
+export function readAclTarget(cursor: Cursor): RawElement {
+  cursor.requireArguments(2);
+  const id = readId(cursor);
+  const roles: RawElement[] = [];
+  for (;;) {
+    cursor.expect('<role>');
+    if (cursor.isAtEnd) break;
+    roles.push(element('role', { id: cursor.take('role').replace(/^role:/, '') }));
+  }
+  return element(cursor.keyword, { id }, roles);
+}
+
+export const aclTargetText = ({ attributes, children }: RawElement): string =>
+  `${attributes['id']}${children.map((child) => lineBreak + idOf(child)).join('')}`;

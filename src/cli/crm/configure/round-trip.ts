@@ -1,0 +1,54 @@
+/**
+ * Whether a statement says all that an object is: it is read back and compared. Configurations from elsewhere hold what no statement
+ * knows; that is shown as XML, so that nothing is lost on the way through `show` and `load replace`.
+ */
+import type { RawElement } from '../../../core/cib/model.ts';
+import { Cursor, StatementError } from './cursor.ts';
+import { defaultAttributes } from './default-attributes.ts';
+import { isResource } from './draft.ts';
+import type { Statement } from './statements.ts';
+import { logicalLines, splitWords } from './tokenize.ts';
+
+/** @param text - of the statement, with passwords. */
+export function survivesRoundTrip(statement: Statement, object: RawElement, text: string): boolean {
+  const [line, ...more] = logicalLines(`${statement.keyword} ${text}`);
+  const words = line === undefined || more.length > 0 ? undefined : splitWords(line.text);
+  if (words === undefined) return false;
+  try {
+    const created = statement.read(new Cursor(statement.keyword, words));
+    if (!('element' in created)) return comparableObject(created) === comparableObject(object);
+    const members = object.children.filter(isResource).map(({ attributes }) => attributes['id']);
+    const others = object.children.filter((child) => !isResource(child));
+    return (
+      created.members.join() === members.join() &&
+      comparableObject(created.element) === comparableObject({ ...object, children: others })
+    );
+  } catch (error) {
+    if (error instanceof StatementError) return false;
+    throw error;
+  }
+}
+
+/** Ids that are names, and not only handles. */
+const named = /^(resource_ref|obj_ref|role|port-mapping|storage-mapping)$/;
+
+function comparableObject(object: RawElement): string {
+  const { id, ...attributes } = object.attributes;
+  return JSON.stringify([
+    object.name,
+    id,
+    attributesOf(object.name, attributes),
+    object.children.flatMap(comparableChild),
+  ]);
+}
+
+function comparableChild(child: RawElement): unknown[] {
+  const { id, ...attributes } = child.attributes;
+  const children = child.children.flatMap(comparableChild);
+  // An empty one says nothing.
+  if (child.name === 'operations' && children.length === 0 && Object.keys(attributes).length === 0) return [];
+  return [[child.name, named.test(child.name) ? id : '', attributesOf(child.name, attributes), children]];
+}
+
+const attributesOf = (name: string, attributes: RawElement['attributes']): unknown =>
+  Object.entries({ ...defaultAttributes(name), ...attributes }).sort(([left], [other]) => (left < other ? -1 : 1));

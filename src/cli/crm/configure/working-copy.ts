@@ -1,0 +1,111 @@
+/**
+ * The draft of `crm configure` between two commits: lines go in, a configuration comes out that has been looked at by the schema
+ * and by the agents. It belongs to one reading of the configuration; whoever was quicker is found out by the commit.
+ */
+import type { Cib, RawElement } from '../../../core/cib/model.ts';
+import { type CibFinding, hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
+import { writeXml } from '../../../core/cib/xml/write.ts';
+import { parseCib } from '../../../core/cib/xml.ts';
+import { describe } from '../../../messages/catalogue.ts';
+import {
+  type AskAgent,
+  agentAttributesOf,
+  checkAgainstAgents,
+  type ListAgents,
+  withAdvisedTimeouts,
+} from './agents.ts';
+import type { Remark } from './cursor.ts';
+import { comparableText, element } from './elements.ts';
+import { ConfigureSession } from './session.ts';
+
+export interface ValidationResult {
+  readonly errors: readonly string[];
+  readonly remarks: readonly Remark[];
+}
+
+interface InstalledAgents {
+  readonly askAgent: AskAgent;
+  readonly agents: { readonly list: ListAgents };
+}
+
+const sections = ['crm_config', 'nodes', 'resources', 'constraints'] as const;
+
+export class WorkingCopy {
+  readonly session: ConfigureSession;
+  readonly #root: RawElement;
+
+  /** @param root - of the whole document. */
+  constructor(root: RawElement) {
+    this.#root = root;
+    this.session = new ConfigureSession(configurationIn(root) ?? emptyConfiguration());
+  }
+
+  /** The whole document as it would be committed. Undefined where the draft is no CIB; `verdict` says why. */
+  document(): { readonly cib: Cib; readonly root: RawElement } | undefined {
+    const others = this.#root.children.filter(({ name }) => name !== 'configuration');
+    const root = { ...this.#root, children: [this.session.draft.root, ...others] };
+    const parsed = parseCib(writeXml(root));
+    return parsed.ok ? { cib: parsed.value.cib, root } : undefined;
+  }
+
+  /** What schema, references and agents have against the draft. @param isWhole - also about what has not been changed. */
+  validate({ askAgent, agents }: InstalledAgents, isWhole = false): ValidationResult {
+    const { draft, committed } = this.session;
+    const before = isWhole ? '' : comparableText(committed);
+    const shouldCheck = (resource: RawElement): boolean => isWhole || !before.includes(comparableText(resource));
+    const parsed = parseCib(writeXml(element('cib', {}, [draft.root])));
+    if (!parsed.ok) return { errors: [describe(parsed.problem).what], remarks: [] };
+    const findings = validateCib(parsed.value.cib);
+    const known = isWhole ? [] : warningsIn(committed);
+    const errors = hasCibErrors(findings)
+      ? findings.filter(({ severity }) => severity === 'error').map((finding) => describe(finding).what)
+      : [];
+    const agentCheck = checkAgainstAgents(draft, askAgent, agents.list, shouldCheck);
+    const validationWarnings = warningsOf(findings, agentCheck.warnings).filter((text) => !known.includes(text));
+    return {
+      errors: [...new Set([...this.session.failedContainers, ...errors, ...agentCheck.errors])],
+      remarks: [...new Set([...agentCheck.warnings, ...validationWarnings])].map((text) => ({
+        level: 'WARNING',
+        text,
+      })),
+    };
+  }
+
+  /** `default-timeouts`. @returns what stands in the way. */
+  applyAdvisedTimeouts(ids: readonly string[], askAgent: AskAgent): string | undefined {
+    const { draft } = this.session;
+    for (const id of ids) {
+      const resource = draft.find(id);
+      if (resource === undefined) return `object ${id} does not exist`;
+      const { class: standard = '', provider = '', type = '' } = agentAttributesOf(draft, resource);
+      const facts = askAgent(standard, provider, type);
+      if (facts === undefined) return `${id}: its agent does not say which times it advises`;
+      draft.replace(id, withAdvisedTimeouts(resource, facts));
+    }
+    return undefined;
+  }
+}
+
+const warningsIn = (configuration: RawElement): readonly string[] => {
+  const parsed = parseCib(writeXml(element('cib', {}, [configuration])));
+  return parsed.ok ? warningsOf(validateCib(parsed.value.cib), []) : [];
+};
+
+/** What is taken and does nothing, such as a misspelt property. @param said - by the agents already, in the words of crmsh. */
+const warningsOf = (findings: readonly CibFinding[], agentWarnings: readonly string[]): readonly string[] =>
+  findings
+    .filter(({ severity, fields }) => {
+      const same = `${fields['owner']}: unknown attribute '${fields['option']}'`;
+      return severity === 'warning' && !agentWarnings.includes(same);
+    })
+    .map((finding) => [describe(finding).what, describe(finding).meaning].filter(Boolean).join(' '));
+
+export const configurationIn = (root: RawElement): RawElement | undefined =>
+  root.name === 'configuration' ? root : root.children.find(({ name }) => name === 'configuration');
+
+export const emptyConfiguration = (): RawElement =>
+  element(
+    'configuration',
+    {},
+    sections.map((name) => element(name, {})),
+  );

@@ -1,0 +1,130 @@
+/** A configuration as the rules of the doctor look at it: primitives with their values, and what they are in. */
+
+import { pairNodesOf } from '../../../admin/former-node.ts';
+import type {
+  Cib,
+  Clone,
+  Group,
+  LocationConstraint,
+  NvSet,
+  Operation,
+  Primitive,
+  ResourceDefinition,
+  Template,
+} from '../../../core/cib/model.ts';
+import { optionValue } from '../../../core/cib/options.ts';
+import type { AgentFacts } from '../configure/agents.ts';
+
+export type Values = Readonly<Record<string, string>>;
+
+export interface CheckedConfiguration {
+  readonly cib: Cib;
+  readonly nodes: readonly string[];
+  readonly primitives: readonly CheckedPrimitive[];
+  /** An option of the cluster, with its default. */
+  option(name: string): string;
+  /** Constraints of location that hold for a resource or what it is in. */
+  locationsOf(primitive: CheckedPrimitive): readonly LocationConstraint[];
+}
+
+export interface CheckedPrimitive {
+  readonly id: string;
+  readonly agent: string;
+  readonly class: string;
+  readonly type: string;
+  readonly params: Values;
+  /** Its own, then those of what it is in, then the defaults. */
+  readonly meta: Values;
+  readonly operations: readonly Operation[];
+  readonly group?: Group;
+  readonly clone?: Clone;
+  /** What the agent says of itself; absent where it is not installed. */
+  readonly facts?: AgentFacts;
+}
+
+export interface Finding {
+  /** Stable, for scripts that leave one out. */
+  readonly id: string;
+  readonly severity: 'error' | 'warning';
+  readonly about: string;
+  /** What is wrong and what comes of it. */
+  readonly reason: string;
+  /** A command, or what else to do. */
+  readonly fix: string;
+}
+
+export type DoctorRule = (checked: CheckedConfiguration) => readonly Finding[];
+
+type Ask = (agentClass: string, provider: string, type: string) => Partial<AgentFacts> | undefined;
+
+export function prepareCheck(cib: Cib, ask: Ask): CheckedConfiguration {
+  const { configuration } = cib;
+  const properties = valuesOf(configuration.properties);
+  const defaults = valuesOf(configuration.resourceDefaults);
+  const templates = new Map(configuration.templates.map((template) => [template.id, template]));
+  const checkedPrimitiveOf = (primitive: Primitive, group?: Group, clone?: Clone): CheckedPrimitive => {
+    const template = templates.get(primitive.template ?? '');
+    const { class: agentClass = '', provider = '', type = '' } = template ?? primitive;
+    const facts = ask(agentClass, provider, type);
+    const system = [clone, group].filter((item) => item !== undefined);
+    return {
+      id: primitive.id,
+      agent: [agentClass, provider, type].filter((part) => part !== '').join(':'),
+      class: agentClass,
+      type,
+      params: { ...valuesOf(template?.params ?? []), ...valuesOf(primitive.params) },
+      meta: Object.assign(
+        {},
+        defaults,
+        ...system.map(({ meta }) => valuesOf(meta)),
+        valuesOf(template?.meta ?? []),
+        valuesOf(primitive.meta),
+      ),
+      operations: operationsOf(primitive, template),
+      ...(group === undefined ? {} : { group }),
+      ...(clone === undefined ? {} : { clone }),
+      ...(facts?.parameters === undefined || facts.actions === undefined ? {} : { facts: facts as AgentFacts }),
+    };
+  };
+  const checkedPrimitivesIn = (resource: ResourceDefinition, clone?: Clone): CheckedPrimitive[] => {
+    if (resource.kind === 'primitive') return [checkedPrimitiveOf(resource, undefined, clone)];
+    if (resource.kind === 'group') return resource.members.map((member) => checkedPrimitiveOf(member, resource, clone));
+    return resource.kind === 'clone' ? checkedPrimitivesIn(resource.child, resource) : [];
+  };
+  const locations = configuration.constraints.filter((item) => item.kind === 'location');
+  return {
+    cib,
+    nodes: pairNodesOf(cib),
+    primitives: configuration.resources.flatMap((resource) => checkedPrimitivesIn(resource)),
+    option: (name) => optionValue('cluster', properties, name) ?? '',
+    locationsOf: ({ id, group, clone }) =>
+      locations.filter(({ resource }) => [id, group?.id, clone?.id].includes(resource ?? '')),
+  };
+}
+
+/** Values that hold under a rule are left out: nobody can say when. */
+export const valuesOf = (sets: readonly NvSet[]): Values =>
+  Object.fromEntries(
+    sets
+      .filter(({ rule }) => rule === undefined)
+      .flatMap(({ pairs }) => pairs.map(({ name = '', value = '' }) => [name, value])),
+  );
+
+/** Of the template those that the primitive does not name itself. */
+function operationsOf({ operations }: Primitive, template: Template | undefined): readonly Operation[] {
+  const own = new Set(operations.map(({ name, interval = '0' }) => `${name} ${interval}`));
+  const more = template?.operations.filter(({ name, interval = '0' }) => !own.has(`${name} ${interval}`)) ?? [];
+  return [...operations, ...more];
+}
+
+export const isFenceDevice = ({ class: agentClass }: CheckedPrimitive): boolean => agentClass === 'stonith';
+
+/** What would be damaged if it were written on both nodes. */
+export const holdsData = ({ type, params, clone }: CheckedPrimitive): boolean =>
+  /^(drbd|mysql|mariadb|pgsql|pgsqlms|galera|oracle|db2|lvm|lvm-activate|zfs|sybasease|raid1|mdraid|vdo-vol|virtualdomain|slapd)$/i.test(
+    type,
+  ) ||
+  (type === 'Filesystem' &&
+    clone === undefined &&
+    !/^(nfs4?|cifs|tmpfs|glusterfs|ceph|ocfs2|gfs2|bind|none)$/i.test(params['fstype'] ?? '') &&
+    !/(^|,)ro(,|$)/.test(params['options'] ?? ''));

@@ -1,0 +1,135 @@
+/** Somebody sits at a terminal: a prompt for each level, history, completion, and a Ctrl-C that loses nothing. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { createInterface, type Interface } from 'node:readline';
+import { exitCodes } from '../../protocol/exit-codes.ts';
+import { completionsFor } from './complete.ts';
+import type { SystemAccess } from './context/system-access.ts';
+import type { Shell } from './shell.ts';
+
+const historySizeMax = 1000;
+
+export async function runInteractive(shell: Shell): Promise<number> {
+  const { desk: context } = shell;
+  const { system } = context;
+  const historyFile = historyIn(system);
+  const lines = createInterface({
+    input: system.input,
+    output: system.output,
+    history: historyFrom(historyFile),
+    historySize: historySizeMax,
+    removeHistoryDuplicates: true,
+    completer: (line: string, done: (error: Error | null, result: [string[], string]) => void) => {
+      const partial = /(\S*)$/.exec(line)?.[1] ?? '';
+      // A single word is finished with a blank, unless its value is to come.
+      completionsFor(context, shell.level, line).then(
+        (words) =>
+          done(null, [words.length === 1 && !/[=:]$/.test(words[0]!) ? [`${words[0]} `] : [...words], partial]),
+        () => done(null, [[], partial]),
+      );
+    },
+  });
+  /** While a question is open: gives no answer, which changes nothing. */
+  let cancelQuestion: (() => void) | undefined;
+  context.prompt = (text) =>
+    new Promise((resolve) => {
+      const unanswered = new AbortController();
+      const finish = (answer: string): void => {
+        cancelQuestion = undefined;
+        resolve(answer);
+      };
+      cancelQuestion = () => {
+        unanswered.abort();
+        system.output.write('^C\n');
+        finish('');
+      };
+      lines.question(text, { signal: unanswered.signal }, finish);
+    });
+  let isBusy = false;
+  /** Lines that end with a backslash, until one does not. */
+  let continued = '';
+  const open = (): void => {
+    lines.setPrompt(shell.prompt);
+    lines.prompt();
+  };
+  lines.on('SIGINT', () => {
+    if (cancelQuestion !== undefined) cancelQuestion();
+    else if (isBusy) system.interrupt();
+    else {
+      // What was typed goes, the draft stays.
+      system.output.write('^C\n');
+      continued = '';
+      clearLine(lines);
+      open();
+    }
+  });
+  lines.on('history', (history) => saveHistory(historyFile, history));
+  open();
+  for await (const line of lines) {
+    if (/(^|[^\\])\\\s*$/.test(line)) {
+      continued += line.replace(/\\\s*$/, ' ');
+      lines.setPrompt('> ');
+      lines.prompt();
+      continue;
+    }
+    isBusy = true;
+    await shell.run(continued + line);
+    isBusy = false;
+    continued = '';
+    if (shell.hasQuit && (await mayLeave(shell))) break;
+    open();
+  }
+  if (!shell.hasQuit) system.output.write('\n');
+  lines.close();
+  if (context.editing?.bench.session.isChanged)
+    system.terminal.error('Nothing was committed since the last "commit": these changes are gone.\n');
+  return exitCodes.ok;
+}
+
+/** Leaves with the draft committed or given up, as the person says; anything else stays here. */
+async function mayLeave(shell: Shell): Promise<boolean> {
+  const { desk: context } = shell;
+  if (context.editing?.bench.session.isChanged !== true) return true;
+  const answer =
+    (await context.prompt?.('There are changes that are not committed. Commit them? [y]es, [n]o, [c]ancel: ')) ?? 'n';
+  if (/^n/i.test(answer)) {
+    context.editing = undefined;
+    return true;
+  }
+  if (/^y/i.test(answer) && (await shell.run('configure commit')) === exitCodes.ok) return true;
+  shell.hasQuit = false;
+  return false;
+}
+
+function clearLine(lines: Interface): void {
+  lines.write(null, { ctrl: true, name: 'e' });
+  lines.write(null, { ctrl: true, name: 'u' });
+}
+
+function historyIn({ terminal: { environment } }: SystemAccess): string {
+  const state = environment['XDG_STATE_HOME'] || join(environment['HOME'] || '/root', '.local', 'state');
+  return join(state, 'pairbeat', 'crm-history');
+}
+
+/** Newest first, as readline has it. */
+function historyFrom(file: string): string[] {
+  try {
+    return readFileSync(file, 'utf8')
+      .split('\n')
+      .filter((line) => line !== '');
+  } catch {
+    return [];
+  }
+}
+
+const secret = /passw|secret/i;
+
+/** Without lines that name a password. A home that cannot be written has no history. */
+function saveHistory(file: string, history: readonly string[]): void {
+  try {
+    mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
+    writeFileSync(file, history.filter((line) => !secret.test(line)).join('\n'), { mode: 0o600 });
+  } catch {
+    // It is a convenience.
+  }
+}

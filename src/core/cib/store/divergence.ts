@@ -1,0 +1,85 @@
+/**
+ * Both nodes committed while they did not see each other. Nothing is merged: two halves of different plans are a plan of nobody.
+ * The coordinator fetches the other's current version, decides by what spoke for each side (ancestry.ts), and makes a new version
+ * above both with the winner's content. The version that lost is kept on both nodes, reported, and can be committed again. (S13)
+ */
+import type { Problem } from '../../base/result.ts';
+import { decideWinner, relationTo } from './ancestry.ts';
+import { buildVersionFile, documentText } from './commit.ts';
+import { lineDifference } from './line-difference.ts';
+import type { LoadedVersion } from './load.ts';
+import { withRootVersion } from './root-element.ts';
+import { coordinates, numberingOf, report, type StoreState, type StoreStep } from './state.ts';
+import { verifiedVersion } from './verify.ts';
+import { nextVersion, noVersion, versionText } from './version.ts';
+import type { Settlement, VersionEntry } from './version-file.ts';
+import { beginWriteJob } from './write-job.ts';
+
+/** When the peer's version has come; the caller has seen that nothing else is under way. */
+export function settleIfComplete(step: StoreStep): void {
+  const { state } = step;
+  const bytes = state.incoming.copy?.completeFile;
+  const { head } = state.peer;
+  if (bytes === undefined || !coordinates(state) || head === undefined || relationTo(state, head) !== 'apart') return;
+  delete state.incoming.copy;
+  settle(step, bytes);
+}
+
+function settle(step: StoreStep, bytes: Uint8Array): void {
+  const { state } = step;
+  const { current, peer, options, wanted } = state;
+  const file = verifiedVersion(bytes, options.sha256);
+  state.wanted = undefined;
+  if (file === undefined || current === undefined || peer.head?.current === undefined) return;
+  if (file.entry.digest !== wanted || file.entry.digest !== peer.head.current.digest) return;
+  const peerSide: LoadedVersion = { ...file, bytes };
+  const { winner, reason } = decideWinner(state, peer.head);
+  const [won, lost] = winner === 'own' ? [current, peerSide] : [peerSide, current];
+  const next = buildSettlementVersion(state, won, lost, reason);
+  if (next !== undefined) beginWriteJob(step, { kind: 'settle' }, next, [lost]);
+}
+
+/** Both nodes say so, each once, when the settling version has become durable there. */
+export function reportSettlement(step: StoreStep, { settled: buildSettlementVersion }: VersionEntry): void {
+  if (buildSettlementVersion !== undefined) report(step, settlementProblem(buildSettlementVersion));
+}
+
+function settlementProblem({ winnerVersion, lostVersion, lost, reason }: Settlement): Problem {
+  return {
+    code: 'configuration-diverged',
+    fields: { winner: versionText(winnerVersion), lost: versionText(lostVersion), digest: lost, reason },
+  };
+}
+
+function buildSettlementVersion(
+  state: StoreState,
+  won: LoadedVersion,
+  lost: LoadedVersion,
+  reason: Settlement['reason'],
+): LoadedVersion | undefined {
+  const version = nextVersion([won.entry.version, lost.entry.version], noVersion, numberingOf(state));
+  if (version === undefined) return undefined;
+  const document = withRootVersion(documentText(won), version);
+  const settlement: Settlement = {
+    winner: won.entry.digest,
+    winnerVersion: won.entry.version,
+    lost: lost.entry.digest,
+    lostVersion: lost.entry.version,
+    reason,
+  };
+  return buildVersionFile(
+    document,
+    {
+      version,
+      parent: won.entry.digest,
+      who: won.entry.who,
+      when: won.entry.when,
+      tool: 'settlement',
+      node: state.options.node,
+      difference: lineDifference(documentText(lost), document),
+      settled: settlement,
+      ...(won.entry.trial === undefined ? {} : { trial: won.entry.trial }),
+    },
+    state.options.sha256,
+  );
+}

@@ -1,0 +1,207 @@
+/** What the schema allows and nobody means: unknown options, values that will not be understood, things said twice. */
+import { nearestWord } from '../../config/nearest.ts';
+import type { RawElement } from '../model.ts';
+import type { OptionDefinition } from '../options/option.ts';
+import { isValidValue, namesOf, type OptionScope, optionNamed, optionsByScope } from '../options.ts';
+import { parseDurationMs, parseRole } from '../values.ts';
+import type { Findings, FindingTarget } from './findings.ts';
+import { roleType } from './schema-sections.ts';
+import { choicesOf, expectedOf } from './values.ts';
+
+export function checkSemantics(root: RawElement, findings: Findings): void {
+  for (const section of root.children) if (section.name === 'configuration') visit(section, [], findings);
+}
+
+function visit(element: RawElement, ancestors: readonly RawElement[], findings: Findings): void {
+  const within = [...ancestors, element];
+  if (element.name === 'nvpair') checkPair(element, ancestors, findings);
+  if (element.name === 'op') checkOperation(element, ancestors, findings);
+  if (element.name === 'operations') checkDuplicateOperations(element, ancestors, findings);
+  if (element.name === 'rsc_order') checkSelfReference(element, 'first', 'then', findings);
+  if (element.name === 'rsc_colocation') checkSelfReference(element, 'rsc', 'with-rsc', findings);
+  if (element.name === 'rule') checkRole(element, findings);
+  if (element.name === 'bundle') findings.warning('cib-bundle-not-run', { element }, {});
+  for (const child of element.children) visit(child, within, findings);
+}
+
+/** Which options a pair can be, by the set it is in and what that belongs to. */
+function scopeOf(set: RawElement | undefined, owner: RawElement | undefined): OptionScope | undefined {
+  if (set?.name === 'cluster_property_set') return 'cluster';
+  if (set?.name !== 'meta_attributes') return undefined;
+  switch (owner?.name) {
+    case 'primitive':
+    case 'template':
+      return 'resource';
+    case 'group':
+      return 'group';
+    case 'clone':
+    case 'master':
+    case 'rsc_defaults':
+      return 'clone';
+    case 'op':
+    case 'op_defaults':
+      return 'operation';
+    default:
+      return undefined;
+  }
+}
+
+function checkPair(element: RawElement, ancestors: readonly RawElement[], findings: Findings): void {
+  const set = ancestors.at(-1);
+  const owner = ancestors.at(-2);
+  const scope = scopeOf(set, owner);
+  const { name, value } = element.attributes;
+  if (scope === undefined || name === undefined) return;
+  const subject: FindingTarget = { element, owner: owner?.attributes['id'] };
+  const option = optionNamed(scope, name);
+  const refused = isRejectedBySchema(scope, name, value);
+  if (option === undefined) {
+    // Other sets of properties are where agents keep what they need to know of the cluster.
+    if (scope === 'cluster' && set?.attributes['id'] !== 'cib-bootstrap-options' && !refused) return;
+    const nearest = nearestWord(name, knownNames[scope]);
+    const fields = { option: name, ...ownerIn(subject), ...(nearest === undefined ? {} : { nearest }) };
+    findings.warning('cib-option-unknown', { ...subject, attribute: 'name' }, fields, refused);
+  } else if (option.status === 'gone' || refused) {
+    const fields = { option: name, ...ownerIn(subject), meaning: option.description };
+    findings.warning('cib-option-gone', { ...subject, attribute: 'name' }, fields, refused);
+  } else if (value !== undefined && value !== '#default') {
+    checkValue(option, value, { ...subject, attribute: 'value' }, name, findings);
+  }
+}
+
+/** Whose option it is: without a line a name such as target-role says little. Sets of the cluster have no owner. */
+const ownerIn = ({ owner }: FindingTarget): { readonly owner?: string } => (owner === undefined ? {} : { owner });
+
+/** Names and values that the schema itself refuses: what Pacemaker 2 no longer reads. */
+function isRejectedBySchema(scope: OptionScope, name: string, value: string | undefined): boolean {
+  if (scope === 'operation') return name === 'requires';
+  if (scope === 'resource') return /^isolation(-host|-instance|-wrapper)?$/.test(name);
+  if (scope !== 'cluster') return false;
+  return rejectedProperties.has(name) || (name === 'cluster-infrastructure' && oldInfrastructures.has(value ?? 'cman'));
+}
+
+const rejectedProperties = new Set([
+  'cluster_recheck_interval',
+  'dc_deadtime',
+  'default-action-timeout',
+  'default_action_timeout',
+  'default-migration-threshold',
+  'default_migration_threshold',
+  'default-resource-failure-stickiness',
+  'default_resource_failure_stickiness',
+  'default-resource-stickiness',
+  'default_resource_stickiness',
+  'election_timeout',
+  'expected-quorum-votes',
+  'is-managed-default',
+  'is_managed_default',
+  'no_quorum_policy',
+  'notification-agent',
+  'notification-recipient',
+  'remove_after_stop',
+  'shutdown_escalation',
+  'startup_fencing',
+  'stonith_action',
+  'stonith_enabled',
+  'stop_orphan_actions',
+  'stop_orphan_resources',
+  'symmetric_cluster',
+  'transition_idle_timeout',
+]);
+
+const oldInfrastructures = new Set([
+  'heartbeat',
+  'openais',
+  'classic openais',
+  'classic openais (with plugin)',
+  'cman',
+]);
+
+function checkOperation(element: RawElement, ancestors: readonly RawElement[], findings: Findings): void {
+  const owner = ancestors.findLast((outer) => outer.attributes['id'] !== undefined)?.attributes['id'];
+  for (const attribute of ['interval', 'timeout', 'start-delay']) {
+    const value = element.attributes[attribute];
+    const option = optionNamed('operation', attribute);
+    if (value !== undefined && option !== undefined)
+      checkValue(option, value, { element, attribute, owner }, attribute, findings);
+  }
+}
+
+function checkValue(
+  option: OptionDefinition,
+  value: string,
+  subject: FindingTarget,
+  name: string,
+  findings: Findings,
+): void {
+  if (isValidValue(option, value)) return;
+  const choices =
+    option.type === 'boolean'
+      ? ['true', 'false']
+      : [...(option.values ?? []), ...Object.keys(option.valueAliases ?? {})];
+  const nearest = nearestWord(value, choices);
+  findings.warning('cib-option-value', subject, {
+    option: name,
+    ...ownerIn(subject),
+    value,
+    expected: expectedFor(option),
+    ...(nearest === undefined ? {} : { nearest }),
+    ...(option.default === undefined ? {} : { default: option.default }),
+  });
+}
+
+function expectedFor(option: OptionDefinition): string {
+  switch (option.type) {
+    case 'choice':
+      return expectedOf({ choices: (option.values ?? []).filter((text) => text !== '') });
+    case 'boolean':
+    case 'integer':
+    case 'score':
+    case 'text':
+      return expectedOf(option.type);
+    case 'duration':
+      return 'a time such as 30s, 2min or PT30S';
+    case 'percentage':
+      return 'a percentage such as 80%';
+  }
+}
+
+/** Two operations of one name, interval and role: which of them runs is nobody's choice. */
+function checkDuplicateOperations(operations: RawElement, ancestors: readonly RawElement[], findings: Findings): void {
+  const seen = new Set<string>();
+  for (const element of operations.children) {
+    const { name, interval, role } = element.attributes;
+    if (element.name !== 'op' || name === undefined) continue;
+    const key = `${name} ${parseDurationMs(interval) ?? interval ?? 0} ${parseRole(role) ?? 'Started'}`;
+    if (seen.has(key))
+      findings.warning(
+        'cib-operation-repeated',
+        { element },
+        { resource: ancestors.at(-1)?.attributes['id'] ?? '', operation: name, interval: interval ?? '0' },
+      );
+    seen.add(key);
+  }
+}
+
+/** The schema lets a rule have any role; one that does not exist makes the constraint void. */
+function checkRole(element: RawElement, findings: Findings): void {
+  const { role } = element.attributes;
+  if (role === undefined || parseRole(role) !== undefined) return;
+  const nearest = nearestWord(role, choicesOf(roleType));
+  const fields = { role, expected: expectedOf(roleType), ...(nearest === undefined ? {} : { nearest }) };
+  findings.error('cib-role-unknown', { element, attribute: 'role' }, fields, false);
+}
+
+function checkSelfReference(element: RawElement, left: string, right: string, findings: Findings): void {
+  const resource = element.attributes[left];
+  if (resource === undefined || resource !== element.attributes[right]) return;
+  findings.warning('cib-constraint-with-itself', { element, attribute: right }, { resource });
+}
+
+const knownNames: Readonly<Record<OptionScope, readonly string[]>> = {
+  cluster: optionsByScope.cluster.flatMap(namesOf),
+  resource: optionsByScope.resource.flatMap(namesOf),
+  group: optionsByScope.group.flatMap(namesOf),
+  clone: optionsByScope.clone.flatMap(namesOf),
+  operation: optionsByScope.operation.flatMap(namesOf),
+};

@@ -1,5 +1,0 @@
-/** What the administrator has to know of an import; the words are in the catalogue under the same code. */
-export interface Remark {
-  readonly code: string;
-  readonly fields: Readonly<Record<string, string | number>>;
-}

@@ -1,0 +1,70 @@
+/** A configuration that is there for now: what the store keeps of that, on both nodes, whatever follows it. */
+import { expect, it } from 'vitest';
+import { fileOfVersion } from '../../../../src/core/cib/store/history.ts';
+import { versionText } from '../../../../src/core/cib/store/version.ts';
+import { cib, OneStore, Pair } from './pair.ts';
+
+const trialOn = ({ state }: OneStore): string | undefined => {
+  const trial = state.current?.entry.trial;
+  return trial === undefined
+    ? undefined
+    : `${versionText(trial.version)} back to ${versionText(trial.beforeVersion)} after ${trial.withinMs}`;
+};
+
+it('a further commit is on trial with the one before it, and a further trial goes back as far', () => {
+  const store = new OneStore('alpha', 0);
+  store.commit(cib('<a/>'));
+  store.commit(cib('<b/>'), { confirmWithinMs: 60_000 });
+  expect(trialOn(store)).toBe('0.4.0 back to 0.2.0 after 60000');
+  store.commit(cib('<c/>'));
+  expect(trialOn(store)).toBe('0.4.0 back to 0.2.0 after 60000');
+  store.commit(cib('<d/>'), { confirmWithinMs: 5000 });
+  store.restart();
+  expect(trialOn(store)).toBe('0.8.0 back to 0.2.0 after 5000');
+});
+
+it('is confirmed by a version of its own, although nothing else changes', () => {
+  const store = new OneStore('alpha', 0);
+  store.commit(cib('<a/>'));
+  store.commit(cib('<b/>'), { confirmWithinMs: 60_000 });
+  store.commit(store.document, { endsTrial: true });
+  expect([trialOn(store), store.state.current?.entry.version.epoch]).toEqual([undefined, 6]);
+  store.commit(cib('<c/>'));
+  expect(trialOn(store)).toBeUndefined();
+});
+
+it('is known to both nodes, whichever was asked, and confirmed on either', () => {
+  const pair = new Pair();
+  pair.meet();
+  pair.alpha.commit(cib('<a/>'));
+  pair.run();
+  pair.beta.commit(cib('<b/>'), { confirmWithinMs: 60_000 });
+  pair.run();
+  expect([trialOn(pair.alpha), trialOn(pair.beta)]).toEqual(Array(2).fill('0.4.0 back to 0.2.0 after 60000'));
+  pair.alpha.commit(pair.alpha.document, { endsTrial: true });
+  pair.run();
+  expect([trialOn(pair.alpha), trialOn(pair.beta)]).toEqual([undefined, undefined]);
+});
+
+it('the version that may come back is kept, however many follow', () => {
+  const store = new OneStore('alpha', 0);
+  store.commit(cib('<a/>'));
+  store.commit(cib('<b/>'), { confirmWithinMs: 60_000 });
+  for (let number = 0; number < 100; number++) store.commit(cib(`<c${number}/>`));
+  const { before } = store.state.current!.entry.trial!;
+  expect([...store.state.files.values()].some(({ entry }) => entry.digest === before)).toBe(true);
+});
+
+it.each([
+  ['alpha', 'beta'],
+  ['beta', 'alpha'],
+] as const)('made on %s alone, it comes to %s with the version that may come back', (first, later) => {
+  const pair = new Pair();
+  pair[first].commit(cib('<a/>'));
+  pair[first].commit(cib('<b/>'), { confirmWithinMs: 60_000 });
+  pair.meet();
+  pair.run();
+  const { current } = pair[later].state;
+  expect(current?.entry.digest).toBe(pair[first].state.current?.entry.digest);
+  expect(fileOfVersion(pair[later].state, current!.entry.trial!.before)).toBeDefined();
+});
