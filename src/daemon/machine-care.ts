@@ -91,7 +91,7 @@ export function createMachineCare(parts: MachineCareParts): MachineCare {
 
 function statusLine({ node }: Engine): string {
   const { self, peer } = node.options;
-  const running = node.groups.filter((group) => group.letter === 'r').map((group) => group.configuration.key);
+  const running = node.groups.filter((group) => group.ownership === 'running').map((group) => group.configuration.key);
   const runs = node.options.unmanaged
     ? 'crm mode, manages no resources'
     : running.length === 0

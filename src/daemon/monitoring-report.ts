@@ -8,7 +8,7 @@ import type { NodeState } from '../core/node/state.ts';
 import type { GroupReport, MonitoringReport } from '../protocol/status.ts';
 
 export function monitoringReport(node: NodeState, group: GroupState, nowUs: number): Pick<GroupReport, 'monitoring'> {
-  if (group.letter !== 'r') return {};
+  if (group.ownership !== 'running') return {};
   const { watches, failures, restarts } = group.monitor;
   const { failuresMax, failureWindowMs } = node.options.monitoring;
   const recent = failures.filter((us) => nowUs - us < failureWindowMs * usPerMs);

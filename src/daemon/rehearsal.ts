@@ -99,7 +99,7 @@ async function play(pair: readonly [Actor, Actor], cues: readonly Cue[], pause: 
 
 /** Each knows the other, and nothing is on its way. */
 function isAtRest({ engine: { node } }: Actor): boolean {
-  const isSettled = node.groups.every(({ letter }) => letter === 'r' || letter === '-');
+  const isSettled = node.groups.every(({ ownership }) => ownership === 'running' || ownership === 'stopped');
   return stageOf(node) === 'member' && node.peer.presence === 'up' && node.handoverPhase.value === 'idle' && isSettled;
 }
 

@@ -9,7 +9,7 @@ import { whyIdle } from '../core/node/condition.ts';
 import type { GroupState } from '../core/node/groups/group-state.ts';
 import { runsUnconfirmed } from '../core/node/groups/maintenance.ts';
 import { statementOf } from '../core/node/holdings/facts.ts';
-import { letterMeaning } from '../core/node/holdings/letters.ts';
+import type { OwnershipState } from '../core/node/holdings/letters.ts';
 import { unmanagedAtPeer } from '../core/node/holdings/unmanaged-at-peer.ts';
 import { peerReach, reachReport } from '../core/node/ping/reach.ts';
 import { protectionOf } from '../core/node/protection.ts';
@@ -165,7 +165,7 @@ function groupReport(node: NodeState, group: GroupState, nowUs: number): GroupRe
     node.peer.presence === 'left' && !unmanagedAtPeer(node).includes(group.key)
       ? 'stopped'
       : current && statement !== undefined
-        ? letterMeaning[statement.letter]
+        ? statusNameOf(statement.ownership)
         : 'unknown';
   const { evidence } = group;
   const because =
@@ -184,7 +184,7 @@ function groupReport(node: NodeState, group: GroupState, nowUs: number): GroupRe
     ...(group.isShared ? { shared: true } : {}),
     ...(group.configuration.roleOf === undefined ? {} : { roleOf: group.configuration.roleOf }),
     holdings: {
-      [node.options.self]: letterMeaning[runsUnconfirmed(node, group) ? 'r' : group.letter],
+      [node.options.self]: statusNameOf(runsUnconfirmed(node, group) ? 'running' : group.ownership),
       [node.options.peer]: theirs,
     },
     ...(node.peer.reportUs === 0 ? {} : { peerStatementMs: ms(nowUs - node.peer.reportUs) }),
@@ -267,3 +267,9 @@ function differenceReport({ exchange }: NodeState): Pick<StatusReport, 'configur
 }
 
 const ms = (us: number): number => Math.round(us / usPerMs);
+
+/** Returns an ownership state as `status` and its JSON spell it. */
+function statusNameOf(ownership: OwnershipState): string {
+  if (ownership === 'startFailed') return 'start-failed';
+  return ownership === 'stopFailed' ? 'stop-failed' : ownership;
+}

@@ -68,7 +68,7 @@ export class StoreLink {
 
 function countHeld(groups: NodeState['groups']): number {
   let held = 0;
-  for (const { letter } of groups) if (letter === 'r') held += 1;
+  for (const { ownership } of groups) if (ownership === 'running') held += 1;
   return held;
 }
 

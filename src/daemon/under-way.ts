@@ -20,7 +20,8 @@ export function underWayReport(
   processGroupOf: ProcessGroupOf,
 ): Pick<GroupReport, 'underWay'> {
   const { inFlight, inFlightSinceUs } = group;
-  if (inFlight === undefined || inFlightSinceUs === undefined || !'sp'.includes(group.letter)) return {};
+  const isChanging = group.ownership === 'starting' || group.ownership === 'stopping';
+  if (inFlight === undefined || inFlightSinceUs === undefined || !isChanging) return {};
   const sinceMs = Math.round((nowUs - inFlightSinceUs) / usPerMs);
   const { action, resource, timeoutMs } = inFlight;
   if (sinceMs < worthAWordMs || (action !== 'start' && action !== 'stop')) return {};

@@ -11,7 +11,7 @@ import type { FaultName } from './faults/kinds.ts';
 import { type Phase, phaseOf } from './phase.ts';
 import type { Daemon } from './world/daemon.ts';
 import type { Machine } from './world/machine.ts';
-import { letterOf } from './world/versions.ts';
+import { ownershipOf } from './world/versions.ts';
 import type { World } from './world/world.ts';
 
 /** Strikes of a kind in a phase that are worth a name of their own. */
@@ -257,7 +257,7 @@ function booted(world: World, { machine }: Daemon): void {
 }
 
 function hasFailedStop({ daemon }: Machine): boolean {
-  return daemon?.engine.node.groups.some((group) => letterOf(group) === 'f') === true;
+  return daemon?.engine.node.groups.some((group) => ownershipOf(group) === 'stopFailed') === true;
 }
 
 function isSettling({ groups }: NodeState): boolean {

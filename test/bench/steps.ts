@@ -81,7 +81,7 @@ function measure({ groups, rounds }: Options): void {
 }
 
 function expectAllOn({ engine: { node } }: Daemon): void {
-  const missing = node.groups.filter(({ letter }) => letter !== 'r').length;
+  const missing = node.groups.filter(({ ownership }) => ownership !== 'running').length;
   if (missing > 0) throw new Error(`${missing} groups do not run on ${node.options.self}: nothing was measured`);
 }
 

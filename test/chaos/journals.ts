@@ -42,8 +42,8 @@ const changes: readonly Change[] = [
   {
     name: 'starts what the owner has merely not started',
     file: 'core/node/holdings/gate.js',
-    find: 'if (!isOwner && !isOffered(letter))',
-    replace: 'if (false && !isOwner && !isOffered(letter))',
+    find: 'if (!isOwner && !isOffered(ownership))',
+    replace: 'if (false && !isOwner && !isOffered(ownership))',
     onlyBy: 'haresources',
   },
   {

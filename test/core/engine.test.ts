@@ -10,7 +10,7 @@ const bothLinksDead = () => false;
 describe('two nodes', () => {
   it('that boot together start what each owns, without waiting for initdead', () => {
     const pair = new TwoNodes().boot('node1', 'node2').run(200);
-    expect(pair.letters).toBe('r- -r');
+    expect(pair.states).toBe('running stopped | stopped running');
     expect(pair.deeds.sort()).toEqual(['node1 start vip#0', 'node1 start vip#1', 'node2 start web#0']);
     expect(pair.run(10_000).deeds).toHaveLength(3);
   });
@@ -18,8 +18,8 @@ describe('two nodes', () => {
   it('of which one boots alone wait initdead; the one that comes later gets nothing back by itself', () => {
     const pair = new TwoNodes().boot('node1').run(599);
     expect(pair.deeds).toEqual([]);
-    expect(pair.run(100).letters).toBe('rr --');
-    expect(pair.boot('node2').run(3000).letters).toBe('rr --');
+    expect(pair.run(100).states).toBe('running running | stopped stopped');
+    expect(pair.boot('node2').run(3000).states).toBe('running running | stopped stopped');
     expect(pair.ranTwice.size).toBe(0);
   });
 
@@ -31,7 +31,7 @@ describe('two nodes', () => {
       if (!arrives) lost++;
       return arrives;
     };
-    expect(pair.run(60_000).letters).toBe('r- -r');
+    expect(pair.run(60_000).states).toBe('running stopped | stopped running');
     expect(pair.deeds).toEqual([]);
     expect(lost).toBeGreaterThan(300);
   });
@@ -41,14 +41,14 @@ describe('a handover', () => {
   it('moves groups on standby: stop there, then start here, and answers when it is done', () => {
     const pair = TwoNodes.settled().command('node1', standby).run(100);
     expect(pair.deeds).toEqual(['node1 stop vip#1', 'node1 stop vip#0', 'node2 start vip#0', 'node2 start vip#1']);
-    expect(pair.letters).toBe('-- rr');
+    expect(pair.states).toBe('stopped stopped | running running');
     expect(pair.members.node1.replies).toEqual(['1 ok', '1 ok final']);
-    expect(pair.run(10_000).letters).toBe('-- rr');
+    expect(pair.run(10_000).states).toBe('stopped stopped | running running');
   });
 
   it('moves groups on takeover, asked for on the other side', () => {
     const pair = TwoNodes.settled().command('node1', takeover).run(100);
-    expect(pair.letters).toBe('rr --');
+    expect(pair.states).toBe('running running | stopped stopped');
     expect(pair.members.node1.replies).toEqual(['1 ok', '1 ok final']);
     expect(pair.ranTwice.size).toBe(0);
   });
@@ -57,14 +57,14 @@ describe('a handover', () => {
     const pair = TwoNodes.settled();
     const sent = { node1: 0, node2: 0 };
     pair.network = (from) => sent[from]++ % 3 !== 0;
-    expect(pair.command('node1', standby).run(2000).letters).toBe('-- rr');
+    expect(pair.command('node1', standby).run(2000).states).toBe('stopped stopped | running running');
     expect(pair.ranTwice.size).toBe(0);
   });
 
   it('asked for on both nodes at once: the lower name’s goes on, the other is told', () => {
     const pair = TwoNodes.settled();
     pair.command('node1', standby, 1).command('node2', standby, 2).run(200);
-    expect(pair.letters).toBe('-- rr');
+    expect(pair.states).toBe('stopped stopped | running running');
     expect(pair.members.node1.replies).toEqual(['1 ok', '1 ok final']);
     expect(pair.members.node2.replies).toEqual(['2 ok', '2 peer-asked-first final']);
   });
@@ -73,7 +73,7 @@ describe('a handover', () => {
     const pair = TwoNodes.settled();
     pair.outcome = (name, { action }) => (name === 'node2' && action === 'start' ? 'failed' : 'done');
     pair.command('node1', standby).run(300);
-    expect(pair.letters).toBe('r- xr');
+    expect(pair.states).toBe('running stopped | startFailed running');
     expect(pair.members.node1.replies).toEqual(['1 ok', '1 peer-could-not-start final']);
     expect(pair.ranTwice.size).toBe(0);
   });
@@ -89,7 +89,7 @@ describe('a start that fails', () => {
           ? 'failed'
           : 'done';
     pair.boot('node1', 'node2').run(1000);
-    expect(pair.letters).toBe('x- rr');
+    expect(pair.states).toBe('startFailed stopped | running running');
     expect(pair.ranTwice.size).toBe(0);
   });
 
@@ -98,7 +98,7 @@ describe('a start that fails', () => {
     pair.outcome = (_, { action, group }) =>
       action === 'status' ? 'not-running' : action === 'start' && group === 'vip' ? 'failed' : 'done';
     pair.boot('node1', 'node2').run(1000);
-    expect(pair.letters).toBe('x- xr');
+    expect(pair.states).toBe('startFailed stopped | startFailed running');
     const { length } = pair.story;
     const logged = pair.members.node1.log.length + pair.members.node2.log.length;
     pair.run(60_000);
@@ -112,7 +112,7 @@ describe('a node that dies', () => {
     const pair = TwoNodes.settled();
     const beganMs = pair.nowUs / 1000;
     pair.crash('node1').run(1000);
-    expect(pair.letters.split(' ')[1]).toBe('rr');
+    expect(pair.states.split(' | ')[1]).toBe('running running');
     expect(pair.deeds).toEqual(['node2 start vip#0', 'node2 start vip#1']);
     const startedMs = Number(pair.story[0]!.split(' ')[0]) - beganMs;
     expect(startedMs).toBeGreaterThan(200);
@@ -123,7 +123,9 @@ describe('a node that dies', () => {
     for (const autoFailback of [true, false]) {
       const pair = TwoNodes.settled({ autoFailback }).crash('node1').run(1000);
       pair.restartDaemon('node1').run(2000);
-      expect(pair.letters).toBe(autoFailback ? 'r- -r' : '-- rr');
+      expect(pair.states).toBe(
+        autoFailback ? 'running stopped | stopped running' : 'stopped stopped | running running',
+      );
       expect(pair.ranTwice.size).toBe(0);
       pair.story.length = 0;
       expect(pair.run(30_000).deeds).toEqual([]);
@@ -135,7 +137,7 @@ describe('a node that dies', () => {
     pair.members.node1.alive = false;
     pair.run(150);
     pair.restartDaemon('node1').run(2000);
-    expect(pair.letters).toBe('r- -r');
+    expect(pair.states).toBe('running stopped | stopped running');
     expect(pair.deeds).toEqual([]);
   });
 });
@@ -163,7 +165,7 @@ describe('a graceful stop', () => {
     const pair = TwoNodes.settled();
     pair.outcome = (_, { action, group }) => (action === 'stop' && group === 'vip' ? 'failed' : 'done');
     pair.tell('node1', { type: 'stopRequested' }).run(60_000);
-    expect(pair.letters).toBe('fo -r');
+    expect(pair.states).toBe('stopFailed offered | stopped running');
     expect(pair.members.node1.alive).toBe(true);
     expect(pair.deeds.filter((words) => words.startsWith('node2'))).toEqual([]);
     pair.crash('node1').run(60_000);
@@ -190,11 +192,11 @@ describe('an own pause', () => {
     const { node1 } = pair.members;
     node1.alive = false;
     pair.run(900);
-    expect(pair.letters.split(' ')[1]).toBe('rr');
+    expect(pair.states.split(' | ')[1]).toBe('running running');
     node1.alive = true;
     pair.story.length = 0;
     pair.run(3000);
-    expect(pair.letters).toBe('-- rr');
+    expect(pair.states).toBe('stopped stopped | running running');
     expect(node1.generation).toBe(101);
     expect(pair.deeds.slice(0, 1)).toEqual(['node1 release vip#0']);
     expect(pair.deeds.filter((words) => words.startsWith('node1 start'))).toEqual([]);
@@ -207,7 +209,7 @@ describe('a split', () => {
     const pair = TwoNodes.settled();
     pair.network = bothLinksDead;
     pair.run(2000);
-    expect(pair.letters).toBe('rr rr');
+    expect(pair.states).toBe('running running | running running');
     pair.story.length = 0;
     return pair;
   };
@@ -216,12 +218,12 @@ describe('a split', () => {
     const pair = split();
     pair.network = () => true;
     pair.run(3000);
-    expect(pair.letters).toBe('r- -r');
+    expect(pair.states).toBe('running stopped | stopped running');
     const endings = (name: Name) => pair.deeds.filter((words) => words.startsWith(name) && /stop|release/.test(words));
     expect(endings('node1')).toEqual(['node1 stop web#0']);
     expect(endings('node2')).toEqual(['node2 release vip#0', 'node2 stop vip#1', 'node2 stop vip#0']);
     expect(pair.deeds).toContain('node1 announce vip#0');
-    expect(pair.run(30_000).letters).toBe('r- -r');
+    expect(pair.run(30_000).states).toBe('running stopped | stopped running');
   });
 
   it.each<Name>(['node1', 'node2'])(
@@ -230,9 +232,11 @@ describe('a split', () => {
       const pair = TwoNodes.settled();
       pair.network = (from) => from !== mute;
       pair.run(5000);
-      const [left, right] = pair.letters.split(' ') as [string, string];
+      const [left, right] = pair.states.split(' | ') as [string, string];
       for (const index of [0, 1])
-        expect([left.charAt(index), right.charAt(index)].filter((letter) => letter === 'r')).toHaveLength(1);
+        expect(
+          [left.split(' ')[index], right.split(' ')[index]].filter((ownership) => ownership === 'running'),
+        ).toHaveLength(1);
       pair.network = () => true;
       pair.run(5000);
       const running = [...pair.members.node1.running, ...pair.members.node2.running].sort();

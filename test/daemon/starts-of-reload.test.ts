@@ -21,7 +21,7 @@ describe('the starts that a reload would bring', () => {
   it('are none where everything runs, and nothing of the node is changed by asking', () => {
     const pair = pairWith();
     expect(startsWith(pair, undefined)).toEqual([]);
-    expect(pair.run(500).letters).toBe('r- -r');
+    expect(pair.run(500).states).toBe('running stopped | stopped running');
   });
 
   it('are none where fencing is taken away in the middle of a silence', () => {

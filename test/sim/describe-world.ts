@@ -2,7 +2,7 @@
 
 import { type NodeState, stageOf } from '../../src/core/node/state.ts';
 import type { Machine } from '../../src/simulator/world/machine.ts';
-import { letterOf, statementOf } from '../../src/simulator/world/versions.ts';
+import { ownershipOf, statementOf } from '../../src/simulator/world/versions.ts';
 import type { World } from '../../src/simulator/world/world.ts';
 
 export function describeWorld(world: World): string[] {
@@ -32,8 +32,8 @@ function describeMachine(world: World, machine: Machine): string[] {
     ...crmText(node),
     ...node.groups.map(
       (group) =>
-        `  ${group.configuration.key}@${group.configuration.owner}: ${letterOf(group)} ${group.snapshot.value}${group.marked ? ' marked' : ''}, in flight ${group.inFlight?.action ?? '-'}, ` +
-        `offered ${group.offeredAtVersion} withdrawn ${group.withdrawnAtVersion} of ${node.reportVersion}; peer says ${statementOf(node, group)?.letter ?? 'nothing'}`,
+        `  ${group.configuration.key}@${group.configuration.owner}: ${ownershipOf(group)} ${group.snapshot.value}${group.marked ? ' marked' : ''}, in flight ${group.inFlight?.action ?? '-'}, ` +
+        `offered ${group.offeredAtVersion} withdrawn ${group.withdrawnAtVersion} of ${node.reportVersion}; peer says ${statementOf(node, group)?.ownership ?? 'nothing'}`,
     ),
   );
   return lines;

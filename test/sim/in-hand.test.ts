@@ -4,7 +4,7 @@ import { createChains } from '../../src/simulator/checkers/s10-chains.ts';
 import { createHandsOff } from '../../src/simulator/checkers/s21-hands-off.ts';
 
 const inHand = { who: 'root', at: 'now' };
-const group = (key: string, unmanaged?: object) => ({ key, letter: 'r', unmanaged, configuration: { key } });
+const group = (key: string, unmanaged?: object) => ({ key, ownership: 'running', unmanaged, configuration: { key } });
 const stop = (key: string) => ({ type: 'operation', operation: { action: 'stop', group: key } });
 const yields = (key: string) => ({ type: 'log', message: { code: 'split-yielded', fields: { group: key } } });
 

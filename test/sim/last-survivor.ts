@@ -8,7 +8,7 @@ import { isHandingOver } from '../../src/core/node/groups/handover-phase.ts';
 import { recoveryBoundUs } from '../../src/simulator/checkers/l1-recovers.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
 import type { Machine } from '../../src/simulator/world/machine.ts';
-import { letterOf } from '../../src/simulator/world/versions.ts';
+import { ownershipOf } from '../../src/simulator/world/versions.ts';
 import type { World } from '../../src/simulator/world/world.ts';
 
 const stepUs = 250_000;
@@ -151,7 +151,7 @@ function notRunning(world: World, survivor: Machine): string[] {
     .filter(({ resources }) => resources.some(({ written }) => world.truth.find(survivor.index, written) === undefined))
     .map(({ key }) => {
       const known = survivor.daemon!.engine.node.groups.find((each) => each.configuration.key === key);
-      return `${key} (${known === undefined ? 'not known yet' : letterOf(known)})`;
+      return `${key} (${known === undefined ? 'not known yet' : ownershipOf(known)})`;
     });
 }
 

@@ -121,7 +121,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'what the boot has started is kept beside a peer that holds it',
     file: 'src/core/node/groups/found.ts',
-    find: "return isHeld(theirs.letter) ? 'release' : 'keep';",
+    find: "return isHeld(theirs.ownership) ? 'release' : 'keep';",
     replace: "return 'keep';",
     test: 'test/core/node/groups/found.test.ts',
   },
@@ -148,7 +148,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'going back on an offer does not count as withdrawing it',
     file: 'src/core/node/holdings/holding.ts',
-    find: 'if (isOffered(before) && !isOffered(letter))',
+    find: 'if (isOffered(before) && !isOffered(ownership))',
     replace: 'if (false)',
   },
   {
@@ -167,14 +167,14 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'the other node starts what its owner has merely not started',
     file: 'src/core/node/holdings/gate.ts',
-    find: 'if (!isOwner && !isOffered(letter))',
+    find: 'if (!isOwner && !isOffered(ownership))',
     replace: 'if (false)',
   },
   {
     name: 'a group that the peer is stopping counts as stopped',
     file: 'src/core/node/holdings/letters.ts',
-    find: "new Set(['s', 'r', 'p', 'f', 'u', 'm', 'a'])",
-    replace: "new Set(['s', 'r', 'f', 'u', 'm', 'a'])",
+    find: "new Set(['starting', 'running', 'stopping', 'stopFailed', 'unknown', 'migrating', 'migrated'])",
+    replace: "new Set(['starting', 'running', 'stopFailed', 'unknown', 'migrating', 'migrated'])",
   },
   {
     name: 'an operation lost with its host counts as done',
@@ -277,7 +277,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'marks end with the daemon',
     file: 'src/core/node/groups/marks.ts',
-    find: "group.letter === 'r' && keys.includes(group.configuration.key)",
+    find: "group.ownership === 'running' && keys.includes(group.configuration.key)",
     replace: 'false',
     scenario: 'daemon-restart-in-a-split',
   },
@@ -291,15 +291,15 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'an unmanaged group is monitored all the same',
     file: 'src/core/node/groups/monitor.ts',
-    find: "if (letter !== 'r' || group.unmanaged !== undefined)",
-    replace: "if (letter !== 'r')",
+    find: "if (ownership !== 'running' || group.unmanaged !== undefined)",
+    replace: "if (ownership !== 'running')",
     by: 'S21',
   },
   {
     name: 'an unmanaged group is given away',
     file: 'src/core/node/haresources/handover.ts',
-    find: "group.letter === 'r' && group.unmanaged === undefined &&",
-    replace: "group.letter === 'r' &&",
+    find: "group.ownership === 'running' && group.unmanaged === undefined &&",
+    replace: "group.ownership === 'running' &&",
     by: 'S21',
   },
   {
@@ -714,7 +714,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'told twice of a pause, a node stops twice what it is stopping',
     file: 'src/core/node/host-events.ts',
-    find: "const sleepers = others.filter((group) => !again || group.letter !== 'p');",
+    find: "const sleepers = others.filter((group) => !again || group.ownership !== 'stopping');",
     replace: 'const sleepers = again ? others : [...others];',
     scenario: 'guardian-acted-daemon-stopped',
   },

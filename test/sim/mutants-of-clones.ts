@@ -26,8 +26,8 @@ export const mutantsOfClones: readonly Mutant[] = [
   {
     name: 'what was about to come, and may have, is not looked for',
     file: 'src/core/node/groups/migration.ts',
-    find: "if (wasComing && !isComing && group.letter === '-')",
-    replace: "if (wasComing && !isComing && group.letter === 'o')",
+    find: "if (wasComing && !isComing && group.ownership === 'stopped')",
+    replace: "if (wasComing && !isComing && group.ownership === 'offered')",
     test: 'test/core/node/crm/migration.test.ts',
   },
   {
@@ -54,8 +54,8 @@ export const mutantsOfClones: readonly Mutant[] = [
   {
     name: 'a node that leaves stops all that no plan manages at once',
     file: 'src/core/node/crm/leave.ts',
-    find: "letter === 'r' && isNext(key)",
-    replace: "letter === 'r'",
+    find: "ownership === 'running' && isNext(key)",
+    replace: "ownership === 'running'",
     test: 'test/core/node/crm/maintenance.test.ts',
   },
   {

@@ -129,7 +129,8 @@ function recover(world: World, faults: Faults): void {
 function hasUnnoticedDeath({ truth }: World, { daemon, index }: Machine): boolean {
   const { crm, groups = [] } = daemon?.engine.node ?? {};
   return (
-    crm !== undefined && groups.some(({ key, letter }) => letter === 'r' && truth.ofGroup(index, key).length === 0)
+    crm !== undefined &&
+    groups.some(({ key, ownership }) => ownership === 'running' && truth.ofGroup(index, key).length === 0)
   );
 }
 

@@ -10,7 +10,7 @@ type Letters = typeof import('../../src/core/node/holdings/letters.ts');
 /** What the peer is still stopping counts as stopped. */
 vi.mock('../../src/core/node/holdings/letters.ts', async (importOriginal) => {
   const original = await importOriginal<Letters>();
-  const isHeld: Letters['isHeld'] = (letter) => letter !== 'p' && original.isHeld(letter);
+  const isHeld: Letters['isHeld'] = (ownership) => ownership !== 'stopping' && original.isHeld(ownership);
   return { ...original, isHeld };
 });
 

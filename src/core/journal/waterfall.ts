@@ -14,6 +14,7 @@
  */
 
 import type { Microseconds } from '../base/types.ts';
+import { decodeOwnership } from '../node/holdings/state-letters.ts';
 import type { FailoverRecord } from '../node/milestones.ts';
 import type { JournalRecord } from './records.ts';
 
@@ -116,7 +117,7 @@ function openedBy(record: FailoverRecord, current: Episode | undefined): Episode
 
 /** The other node offers the group because it has failed there. */
 function isAfterFailure({ evidence }: Extract<FailoverRecord, { kind: 'start' }>): boolean {
-  return evidence.kind === 'peerConfirmedStopped' && evidence.letter === 'x';
+  return evidence.kind === 'peerConfirmedStopped' && decodeOwnership(evidence.letter) === 'startFailed';
 }
 
 /** The next resource of a group that is being taken over already, or another group beside it. */
@@ -129,7 +130,8 @@ function isPartOf(episode: Episode, { us, evidence }: Extract<FailoverRecord, { 
   if (episode.isOver === true) return false;
   const isHandover = episode.kind === 'standby' || episode.kind === 'stop';
   if (isHandover && episode.from === episode.self) return false;
-  const isOffered = isHandover && evidence.kind === 'peerConfirmedStopped' && evidence.letter === 'o';
+  const isOffered =
+    isHandover && evidence.kind === 'peerConfirmedStopped' && decodeOwnership(evidence.letter) === 'offered';
   if (isOffered || us - episode.lastUs < pauseUs || episode.starts.size === 0) return true;
   return [...episode.starts.values()].some(({ finishedUs, failed }) => finishedUs === undefined && failed !== true);
 }

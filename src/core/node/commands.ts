@@ -80,15 +80,16 @@ export function cleanup(
   }
   let stuckThere: string | undefined;
   for (const group of groups) {
-    const letter = group.letter;
+    const ownership = group.ownership;
     forgetFailures(state, group);
     for (const action of ['start', 'stop'] as const) endBackOff(state, group, action);
     const isMissing = isNotInstalled(state, group.key);
-    if (letter === 'f' && canTell(state, group)) lookAtStuck(state, group);
-    else if (letter === 'x' || letter === 'f') sendToGroup(state, group, { type: 'cleanup' });
+    if (ownership === 'stopFailed' && canTell(state, group)) lookAtStuck(state, group);
+    else if (ownership === 'startFailed' || ownership === 'stopFailed') sendToGroup(state, group, { type: 'cleanup' });
     tryLeftOutAgain(state, group);
     if (looks === true || isMissing) lookAtGroup(state, group);
-    if (letter === '-' && state.peer.presence === 'up' && group.stuckAtPeer) stuckThere = group.configuration.key;
+    if (ownership === 'stopped' && state.peer.presence === 'up' && group.stuckAtPeer)
+      stuckThere = group.configuration.key;
     if (state.peer.presence !== 'up' && group.stuckAtPeer) group.operatorWord = who;
     for (const code of ['group-stop-failed', 'address-in-use', 'address-shared'])
       endAlarm(state, code, group.configuration.key);
@@ -116,8 +117,9 @@ function canTell({ options }: NodeState, { configuration: { resources, roleOf } 
 
 /** What runs here is asked whether it does, and what does not, as at the start of a node: somebody may have been at it by hand. */
 function lookAtGroup(state: NodeState, group: GroupState): void {
-  if (group.letter === 'r') probeGroup(state, group);
-  else if (group.letter === '-' && !isHeld(statementOf(state, group)?.letter ?? '-')) lookFor(state, group, []);
+  if (group.ownership === 'running') probeGroup(state, group);
+  else if (group.ownership === 'stopped' && !isHeld(statementOf(state, group)?.ownership ?? 'stopped'))
+    lookFor(state, group, []);
 }
 
 /** Each node writes its own attributes. */

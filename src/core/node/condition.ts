@@ -43,18 +43,18 @@ function troubleWith(state: NodeState, group: GroupState): Trouble | undefined {
     state: word,
     problem: { code, fields: { group: key, ...fields } },
   });
-  const letter = group.letter;
+  const ownership = group.ownership;
   const statement = state.peer.presence === 'up' && state.peer.fresh ? statementOf(state, group) : undefined;
-  if (letter === 'r' || runsUnconfirmed(state, group)) return troubleHere(state, group, say);
+  if (ownership === 'running' || runsUnconfirmed(state, group)) return troubleHere(state, group, say);
   // A real Heartbeat says what it holds by class, and nothing of a start or a stop.
-  if (statement?.letter === 'r')
+  if (statement?.ownership === 'running')
     return statement.served === false ? say('down', 'condition-unreachable', { node: peer }) : undefined;
   const reason = group.lastFailure ?? '';
-  if (letter === 'f') return say('down', 'condition-stop-failed', { node: self, reason });
-  if (statement?.letter === 'f') return say('down', 'condition-stop-failed', { node: peer, reason: '' });
-  if (letter === 's' && group.snapshot.value !== 'starting')
+  if (ownership === 'stopFailed') return say('down', 'condition-stop-failed', { node: self, reason });
+  if (statement?.ownership === 'stopFailed') return say('down', 'condition-stop-failed', { node: peer, reason: '' });
+  if (ownership === 'starting' && group.snapshot.value !== 'starting')
     return say('degraded', 'condition-changing', { node: self });
-  if (letter === 'p' && group.snapshot.context.attempts > 0)
+  if (ownership === 'stopping' && group.snapshot.context.attempts > 0)
     return say('down', 'condition-stop-fails', {
       node: self,
       reason,
@@ -63,14 +63,15 @@ function troubleWith(state: NodeState, group: GroupState): Trouble | undefined {
     });
   if (group.found?.wasUnmanaged === true && group.found.running.length > 0 && state.peer.presence !== 'up')
     return say('degraded', 'condition-found-waiting', { node: self, peer });
-  if (isHeld(letter)) return say('down', `condition-${letter === 's' ? 'starting' : 'stopping'}`, { node: self });
-  if (statement !== undefined && isHeld(statement.letter))
-    return say('down', `condition-${statement.letter === 's' ? 'starting' : 'stopping'}`, { node: peer });
+  if (isHeld(ownership))
+    return say('down', `condition-${ownership === 'starting' ? 'starting' : 'stopping'}`, { node: self });
+  if (statement !== undefined && isHeld(statement.ownership))
+    return say('down', `condition-${statement.ownership === 'starting' ? 'starting' : 'stopping'}`, { node: peer });
   if (mayRunUnmanagedAtPeer(state, group)) return say('degraded', 'condition-left-running', { peer });
   if (crmResource(state.options.crm, key)?.isSwitchedOff === true) return undefined;
   const former = servesAs(state, group);
   if (former !== undefined) return say('degraded', 'condition-other-name', { former });
-  const why = whyIdle(state, key) ?? (letter === 'x' || state.crm !== undefined ? reason : '');
+  const why = whyIdle(state, key) ?? (ownership === 'startFailed' || state.crm !== undefined ? reason : '');
   const beside = why === '' ? { node: self, other: peer } : { toCleanUp: key };
   const next = state.crm === undefined ? beside : { toExplain: instanceOf(key) };
   return say('down', 'condition-nowhere', { reason: why.replace(/\.$/, ''), ...next });

@@ -1,7 +1,7 @@
 /** What a start of a resource rests on: the vocabulary of the ownership gate (holdings/gate.ts), the journal and `status`. */
 import type { Microseconds } from '../base/types.ts';
 import type { FenceAction } from './fencing/settings.ts';
-import type { GroupLetter } from './holdings/letters.ts';
+import type { StateLetter } from './holdings/state-letters.ts';
 
 /**
  * Why a start is permissible. Logged, shown by `status`, kept in the journal, checked by the simulator.
@@ -13,7 +13,8 @@ export type StartEvidence =
       readonly kind: 'peerConfirmedStopped';
       readonly peerGeneration: number;
       readonly reportVersion: number;
-      readonly letter: GroupLetter;
+      /** The peer's ownership state in that report, encoded as journals store it. Read it with `decodeOwnership`. */
+      readonly letter: StateLetter;
       /** It ran here already, and this incarnation has held it from its first report on: it need not own it. */
       readonly found?: true;
     }

@@ -52,11 +52,12 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   state.firstStart = isFirstStart(state, event);
   // Somebody works on it, and it is that which it was: nothing is asked or done.
   const byHand = new Set<string>((event.unmanaged ?? []).map(({ group }) => nameNow(group)));
-  const isDoubtful = ({ key, letter }: GroupState): boolean => letter === 'r' && renamed.has(key) && !byHand.has(key);
+  const isDoubtful = ({ key, ownership }: GroupState): boolean =>
+    ownership === 'running' && renamed.has(key) && !byHand.has(key);
   for (const group of state.groups) {
     adoptInventory(state, group, event.hello.inventory);
     const isSticky = event.stickyStopFailures.includes(group.configuration.key);
-    if (event.hello.inventoryLost === true && group.letter === '-') lostTrackOf(state, group, isSticky);
+    if (event.hello.inventoryLost === true && group.ownership === 'stopped') lostTrackOf(state, group, isSticky);
     else if (!isSticky && isLeftRunning(state, group, event.hello, byHand))
       lookFor(state, group, entriesOf(group, event.hello), true);
     else if (!isSticky && (isOpen(state, group, event.hello) || isDoubtful(group))) {
@@ -64,7 +65,7 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
       lookFor(state, group, entriesOf(group, event.hello));
     } else if (!wasGuarded(state, event.hello)) letGo(state, group);
     if (isSticky) sendToGroup(state, group, { type: 'sticky' });
-    if (group.letter === 'r') {
+    if (group.ownership === 'running') {
       const fields = { group: group.configuration.key };
       state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-adopted', fields } });
     }
@@ -89,7 +90,7 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   if (splitGroups.length > 0) state.split = { sinceUs: event.nowUs, healedUs: event.nowUs, groups: splitGroups };
   releaseAddresses(
     state,
-    state.groups.filter((group) => group.letter === 'u' && group.found === undefined),
+    state.groups.filter((group) => group.ownership === 'unknown' && group.found === undefined),
   );
   armPeriodicAnnounce(state);
 }
@@ -117,19 +118,20 @@ function isFirstStart(state: NodeState, { firstStart, peerNeverHeard, hello }: E
 function isOpen(state: NodeState, group: NodeState['groups'][number], hello: HostHello): boolean {
   // Without a configuration nobody knows what rests on it: what ran before an earlier host died is asked, and not simply stopped.
   if (state.options.unmanaged === true)
-    return group.letter === 'u' && wasGuarded(state, hello) && hasRun(entriesOf(group, hello));
+    return group.ownership === 'unknown' && wasGuarded(state, hello) && hasRun(entriesOf(group, hello));
   if (!isListSettled(group)) return false;
   const entries = entriesOf(group, hello);
-  if (entries.length === 0) return group.letter === '-' && !hello.inventory.some((entry) => isCalled(entry, group.key));
-  if (hello.guardianActed || group.letter === 'f') return false;
-  if (group.letter === 'r' && wasGuarded(state, hello)) return false;
+  if (entries.length === 0)
+    return group.ownership === 'stopped' && !hello.inventory.some((entry) => isCalled(entry, group.key));
+  if (hello.guardianActed || group.ownership === 'stopFailed') return false;
+  if (group.ownership === 'running' && wasGuarded(state, hello)) return false;
   return hasRun(entries);
 }
 
 /** An unmanaged resource outlives daemon and agent host, and is probed however short the gap was. */
 function isLeftRunning(state: NodeState, group: GroupState, hello: HostHello, byHand: ReadonlySet<string>): boolean {
   const entries = entriesOf(group, hello);
-  if (entries.length === 0 || group.letter === 'f' || byHand.has(group.key)) return false;
+  if (entries.length === 0 || group.ownership === 'stopFailed' || byHand.has(group.key)) return false;
   if (!wasLeftRunning(state, group, entries)) return false;
   return !hello.guardianActed || !isStoppedByGuardian(group, entries);
 }
@@ -162,7 +164,7 @@ function lostTrackOf(state: NodeState, group: GroupState, isSticky: boolean): vo
 }
 
 function letGo(state: NodeState, group: NodeState['groups'][number]): void {
-  if (group.letter === 'r') mayRun(state, group, 'unguarded');
+  if (group.ownership === 'running') mayRun(state, group, 'unguarded');
 }
 
 function mayRun(state: NodeState, group: NodeState['groups'][number], outcome: string): void {
@@ -230,8 +232,8 @@ export function addressConflict(state: NodeState, conflict: AddressConflict): vo
  */
 export function settlePaused(state: NodeState): void {
   if (!state.rejoinDue || state.rejoinAsked || stageOf(state) === 'left') return;
-  const isStopping = ({ letter, found }: GroupState): boolean =>
-    isHeld(letter) && letter !== 'f' && found === undefined;
+  const isStopping = ({ ownership, found }: GroupState): boolean =>
+    isHeld(ownership) && ownership !== 'stopFailed' && found === undefined;
   if (state.groups.some(isStopping)) return;
   state.rejoinAsked = true;
   state.effects.push({ type: 'rejoin' });
@@ -288,7 +290,7 @@ function standDown(state: NodeState, message: Problem, inventory: readonly Inven
   for (const group of staying) reprobe(state, group);
   state.rejoinDue = true;
   // Told twice (by the clock and by the guardian), what is being stopped already goes on being stopped.
-  const sleepers = others.filter((group) => !again || group.letter !== 'p');
+  const sleepers = others.filter((group) => !again || group.ownership !== 'stopping');
   releaseAddresses(state, sleepers);
   state.effects.push({ type: 'log', level: 'critical', message });
   sendToLife(state, { type: 'paused' });
@@ -297,7 +299,7 @@ function standDown(state: NodeState, message: Problem, inventory: readonly Inven
   // Also a peer that had left: it may have come back while this node stood still.
   state.peer.presence = 'never';
   for (const group of sleepers) {
-    if (isHeld(group.letter) && group.letter !== 'f') sendToGroup(state, group, { type: 'suspect' });
+    if (isHeld(group.ownership) && group.ownership !== 'stopFailed') sendToGroup(state, group, { type: 'suspect' });
   }
 }
 
@@ -309,8 +311,12 @@ function reconcile(state: NodeState, group: NodeState['groups'][number], invento
   const entries = inventory.filter((entry) => entry.group === group.configuration.key);
   const complete =
     entries.length === group.configuration.resources.length && entries.every((entry) => entry.state !== 'stop-failed');
-  const letter = group.letter;
+  const ownership = group.ownership;
   const agrees =
-    letter === 'r' ? complete : letter === '-' || letter === 'o' || letter === 'x' ? entries.length === 0 : true;
+    ownership === 'running'
+      ? complete
+      : ownership === 'stopped' || ownership === 'offered' || ownership === 'startFailed'
+        ? entries.length === 0
+        : true;
   if (!agrees) sendToGroup(state, group, { type: 'suspect' });
 }

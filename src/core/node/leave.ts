@@ -39,7 +39,7 @@ export function settleLeaving(state: NodeState, manager: Manager): void {
   manager.leave(state);
   const held = state.groups.filter((group) => mayRunHere(group) && !isLeftRunning(state, group));
   if (held.length > 0) {
-    if (held.every((group) => group.letter === 'f')) refuseToLeave(state, held[0]?.configuration.key ?? '');
+    if (held.every((group) => group.ownership === 'stopFailed')) refuseToLeave(state, held[0]?.configuration.key ?? '');
     return;
   }
   state.life = advance<undefined, typeof lifeMachine>(lifeMachine, state.life, { type: 'emptied' }).snapshot;

@@ -13,7 +13,7 @@ export interface GuardianStatement {
   readonly untilUs: Microseconds;
 }
 
-export type GuardianLetter = 'stopped' | 'stopping' | 'stopFailed' | 'unknown';
+export type GuardianVerdict = 'stopped' | 'stopping' | 'stopFailed' | 'unknown';
 
 export interface PeerState {
   presence: 'never' | 'up' | 'silent' | 'left';

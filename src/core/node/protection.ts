@@ -31,11 +31,11 @@ export function protectionOf(state: NodeState): ProtectionView {
   if (peer.presence === 'never' || peer.presence === 'silent') return alone(state, cannot);
   if (peer.presence === 'left') return cannot('protection-peer-left');
   if (peer.deafSinceUs !== undefined) return cannot('protection-peer-deaf');
-  const stuck = withLetter(state, 'f');
+  const stuck = findGroupIn(state, 'stopFailed');
   if (stuck !== undefined) return cannot('protection-stop-failed', stuck);
   const away = notMember(state);
   if (away !== undefined) return cannot(away.code, { node: away.node });
-  const refused = withLetter(state, 'x');
+  const refused = findGroupIn(state, 'startFailed');
   if (refused !== undefined) return cannot('protection-start-failed', refused);
   return fencingOfPair(state, cannot);
 }
@@ -43,16 +43,16 @@ export function protectionOf(state: NodeState): ProtectionView {
 type Cannot = (code: string, more?: Record<string, string>) => ProtectionView;
 
 /** A group that has this letter on either node, and which node that is. */
-function withLetter(
+function findGroupIn(
   state: NodeState,
-  letter: 'f' | 'x',
+  ownership: 'stopFailed' | 'startFailed',
 ): { readonly group: string; readonly node: string } | undefined {
   const { self, peer } = state.options;
   for (const group of state.groups) {
     const { key } = group.configuration;
-    if (group.letter === letter) return { group: key, node: self };
-    const said = statementOf(state, group)?.letter ?? (group.stuckAtPeer ? 'f' : undefined);
-    if (said === letter) return { group: key, node: peer };
+    if (group.ownership === ownership) return { group: key, node: self };
+    const said = statementOf(state, group)?.ownership ?? (group.stuckAtPeer ? 'stopFailed' : undefined);
+    if (said === ownership) return { group: key, node: peer };
   }
   return undefined;
 }

@@ -17,6 +17,7 @@ import { staysRunning } from './groups/maintenance.ts';
 import { claimOf, heldClass } from './haresources/claim.ts';
 import { isSameCrmWord } from './holdings/crm-word.ts';
 import { unpublished } from './holdings/holding.ts';
+import { isInTransition } from './holdings/letters.ts';
 import { encodeReport, reportContent } from './holdings/report.ts';
 import type { CrmWord, GroupStatement, Report } from './holdings/report-state.ts';
 import type { Manager } from './manager.ts';
@@ -82,7 +83,8 @@ function isStillTrue(state: NodeState, word: CrmWord | undefined): boolean {
     const { configuration, marked, unmanaged } = groups[at]!;
     const statement = said.groups[at]!;
     if (statement.key !== configuration.key || statement.owner !== configuration.owner) return false;
-    if (statement.letter !== groups[at]!.letter || statement.marked !== marked || isUnsaid(groups[at]!)) return false;
+    if (statement.ownership !== groups[at]!.ownership || statement.marked !== marked || isUnsaid(groups[at]!))
+      return false;
     if (statement.served !== servedHere(state, groups[at]!)) return false;
     if (statement.found !== foundWord(groups[at]!)) return false;
     if ((statement.staysRunning === true) !== staysRunning(state, groups[at]!)) return false;
@@ -110,10 +112,12 @@ const manyProbes = 8;
 function isReleasingAddresses(state: NodeState, before: Report | undefined): boolean {
   const { groups } = state;
   if (state.crm !== undefined || isClassic(state) || before?.groups.length !== groups.length) return false;
-  const changed = groups.filter(({ letter }, at) => letter !== before.groups[at]!.letter);
+  const changed = groups.filter(({ ownership }, at) => ownership !== before.groups[at]!.ownership);
   return (
     changed.length > 0 &&
-    changed.every(({ letter, configuration }) => letter === 'p' && configuration.resources.every(isAddress))
+    changed.every(
+      ({ ownership, configuration }) => ownership === 'stopping' && configuration.resources.every(isAddress),
+    )
   );
 }
 
@@ -148,8 +152,8 @@ function advertise(
 
 /** local, foreign, all, none, or transition while something moves: the words of `cl_status rscstatus`. */
 export function resourceClass(state: NodeState): 'local' | 'foreign' | 'all' | 'none' | 'transition' {
-  const letters = state.groups.map(({ letter }) => letter);
-  if (letters.some((letter) => letter === 's' || letter === 'p' || letter === 'u')) return 'transition';
+  const states = state.groups.map(({ ownership }) => ownership);
+  if (states.some(isInTransition)) return 'transition';
   return heldClass(state);
 }
 
@@ -171,8 +175,13 @@ function buildReport(state: NodeState, word: CrmWord | undefined): Report {
 }
 
 function statementFor(state: NodeState, group: GroupState, resources: GroupStatement['resources']): GroupStatement {
-  const { configuration, letter, marked } = group;
-  const statement: Unfinished<GroupStatement> = { key: configuration.key, letter, marked, owner: configuration.owner };
+  const { configuration, ownership, marked } = group;
+  const statement: Unfinished<GroupStatement> = {
+    key: configuration.key,
+    ownership,
+    marked,
+    owner: configuration.owner,
+  };
   const served = servedHere(state, group);
   const found = foundWord(group);
   if (group.unmanaged !== undefined) statement.unmanaged = true;

@@ -33,5 +33,5 @@ export function quorumOf(state: NodeState): QuorumView {
 function isStillWaiting({ peer, fencing, groups }: NodeState): boolean {
   if (peer.presence !== 'never' || fencing.peerSeen || fencing.proof !== undefined) return false;
   if (fencing.inherited !== undefined) return false;
-  return !groups.some(({ letter }) => isHeld(letter));
+  return !groups.some(({ ownership }) => isHeld(ownership));
 }

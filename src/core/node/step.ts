@@ -252,9 +252,9 @@ function settle(state: NodeState, manager: Manager): void {
 
 /** What one rule decides and another goes by. */
 function outlineOf(state: NodeState, manager: Manager): string {
-  let letters = '';
-  for (const { letter, found } of state.groups) letters += found === undefined ? letter : `${letter}?`;
-  return `${letters} ${stageOf(state)} ${manager.outline(state)}`;
+  let states = '';
+  for (const { ownership, found } of state.groups) states += found === undefined ? ownership : `${ownership}?`;
+  return `${states} ${stageOf(state)} ${manager.outline(state)}`;
 }
 
 function message(state: NodeState, event: Extract<NodeEvent, { type: 'message' }>): void {

@@ -22,11 +22,21 @@ export interface GuardianVoice {
 
 /** A group that the guardian has not let go of. `*`: any. */
 export interface GuardianHold {
+  /** The state as it is sent and journaled. Use `holdOf` and `stateOfHold`. */
   readonly letter: 'p' | 'f';
   readonly key: string;
   /** With `p`: the resource is unmanaged and is left running. An older release reads only the letter, and waits. */
   readonly isUnmanaged?: true;
 }
+
+export type HoldState = 'stopping' | 'stopFailed';
+
+export const holdOf = (key: string, state: HoldState): GuardianHold => ({
+  letter: state === 'stopFailed' ? 'f' : 'p',
+  key,
+});
+
+export const stateOfHold = ({ letter }: GuardianHold): HoldState => (letter === 'f' ? 'stopFailed' : 'stopping');
 
 /** The voice as last given, with what it was made from. */
 export interface VoiceSaid {

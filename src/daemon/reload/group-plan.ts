@@ -14,7 +14,7 @@ export function groupPlan({ node }: Engine, wanted: readonly GroupConfiguration[
     const { key } = group.configuration;
     const resources = resourcesInForce(group);
     const next = wanted.find((candidate) => candidate.key === key);
-    const runs = isHeld(group.letter);
+    const runs = isHeld(group.ownership);
     const plan = next === undefined ? undefined : planChange(resources, next.resources);
     if (next === undefined) {
       // Read again while nobody is there, it changes at once.

@@ -9,6 +9,7 @@ import type { Configuration } from '../../core/config/configuration.ts';
 import { guardianMarginMs } from '../../core/config/guardian-margin.ts';
 import type { Engine } from '../../core/engine.ts';
 import { isHandingOver } from '../../core/node/groups/handover-phase.ts';
+import { isInTransition } from '../../core/node/holdings/letters.ts';
 import { stageOf } from '../../core/node/state.ts';
 
 export interface RestartParts {
@@ -75,13 +76,13 @@ function anotherKeepalive({ transport }: Engine, pause: RestartParts['pause']): 
 /** Without the peer's word the guardian goes on counting by what the peer was told before. */
 function isCovered(parts: RestartParts): boolean {
   const { node, transport } = parts.engine;
-  const holdsNothing = node.groups.every((group) => group.letter === '-');
+  const holdsNothing = node.groups.every((group) => group.ownership === 'stopped');
   return holdsNothing || leftAfterMargin(parts, transport.ownDeadtime.deadtimeMs) >= neededMs;
 }
 
 /** An operation that is cut in two would make its group unknown, and the next daemon would stop it. */
 function isAtRest({ node }: Engine): boolean {
-  const calm = node.groups.every((group) => group.inFlight === undefined && !'spu'.includes(group.letter));
+  const calm = node.groups.every((group) => group.inFlight === undefined && !isInTransition(group.ownership));
   return calm && !isHandingOver(node) && (stageOf(node) === 'member' || stageOf(node) === 'joining');
 }
 

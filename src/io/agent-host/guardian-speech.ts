@@ -10,6 +10,7 @@
 
 import type { GroupKey } from '../../core/base/types.ts';
 import type { GuardianHold } from '../../core/transport/guardian-state.ts';
+import { holdOf } from '../../core/transport/guardian-state.ts';
 import { anyGroup, guardianWord } from '../../core/transport/guardian-word.ts';
 import type { Hashes } from '../../core/transport/mac.ts';
 import type { Message } from '../../core/transport/message.ts';
@@ -111,11 +112,11 @@ export function createGuardianSpeech(system: SpeechSystem): GuardianSpeech {
     const { groups, busy } = system.held();
     const left = system.leftRunning?.();
     const all = [...new Set([...groups, ...busy])].map((key): GuardianHold => {
-      if (left?.has(key) === true) return { letter: 'p', key, isUnmanaged: true };
-      return { letter: failed.has(key) && !busy.has(key) ? 'f' : 'p', key };
+      if (left?.has(key) === true) return { ...holdOf(key, 'stopping'), isUnmanaged: true };
+      return holdOf(key, failed.has(key) && !busy.has(key) ? 'stopFailed' : 'stopping');
     });
     if (certain && system.knowsAll()) return all;
-    return all.every(({ isUnmanaged }) => isUnmanaged) ? [] : [{ letter: 'p', key: anyGroup }];
+    return all.every(({ isUnmanaged }) => isUnmanaged) ? [] : [holdOf(anyGroup, 'stopping')];
   };
 
   const speak = (): void => {
@@ -139,7 +140,7 @@ export function createGuardianSpeech(system: SpeechSystem): GuardianSpeech {
       return sealPacket(word, speaker.authentication, hashes, format, nextNonce(sealing!));
     };
     // More groups than a packet holds: that something is still held is what counts.
-    const what: readonly GuardianHold[] = seal(now, 'netstring').ok ? now : [{ letter: 'p', key: anyGroup }];
+    const what: readonly GuardianHold[] = seal(now, 'netstring').ok ? now : [holdOf(anyGroup, 'stopping')];
     const packet = seal(what, 'netstring');
     if (!packet.ok) return;
     const word = guardianWord(speaker, what, { number: lastNumber, wallSeconds });

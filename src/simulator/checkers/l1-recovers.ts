@@ -5,10 +5,10 @@
 
 import { usPerMs } from '../../core/base/types.ts';
 import { isHandingOver } from '../../core/node/groups/handover-phase.ts';
-import { isHeld } from '../../core/node/holdings/letters.ts';
+import { isHeld, isInTransition } from '../../core/node/holdings/letters.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import type { Setup } from '../world/setup.ts';
-import { letterOf, statementOf } from '../world/versions.ts';
+import { ownershipOf, statementOf } from '../world/versions.ts';
 import type { World } from '../world/world.ts';
 import { agree } from './contact.ts';
 
@@ -32,20 +32,20 @@ export function missing(world: World, exceptFailed: boolean): string[] {
     }
     if (exceptFailed && known.some((group) => group!.leftOut.length > 0)) continue;
     if (exceptFailed && resources.some(({ written }) => isStuckElsewhere(world, key, written))) continue;
-    const letters = world.machines.map((machine) =>
-      letterOf(machine.daemon!.engine.node.groups.find((group) => group.configuration.key === key)!),
+    const states = world.machines.map((machine) =>
+      ownershipOf(machine.daemon!.engine.node.groups.find((group) => group.configuration.key === key)!),
     );
-    if (letters.some((letter) => letter === 's' || letter === 'p' || letter === 'u')) {
-      problems.push(`${key}: still on its way (${letters.join(' ')})`);
+    if (states.some(isInTransition)) {
+      problems.push(`${key}: still on its way (${states.join(' ')})`);
       continue;
     }
-    if (exceptFailed && (letters.includes('f') || letters.includes('x'))) continue;
+    if (exceptFailed && (states.includes('stopFailed') || states.includes('startFailed'))) continue;
     const running = [first, second].map(
       ({ index }) => resources.filter(({ written }) => world.truth.find(index, written) !== undefined).length,
     );
     if (configuration.isShared === true) {
-      if (running.some((count) => count < resources.length) || letters.some((letter) => letter !== 'r'))
-        problems.push(`${key}: does not run on both nodes (${letters.join(' ')})`);
+      if (running.some((count) => count < resources.length) || states.some((ownership) => ownership !== 'running'))
+        problems.push(`${key}: does not run on both nodes (${states.join(' ')})`);
       continue;
     }
     const owner =
@@ -56,10 +56,10 @@ export function missing(world: World, exceptFailed: boolean): string[] {
           : -1;
     if (owner < 0)
       problems.push(
-        `${key}: ${running[0]} and ${running[1]} of ${resources.length} resources run (${letters.join(' ')})`,
+        `${key}: ${running[0]} and ${running[1]} of ${resources.length} resources run (${states.join(' ')})`,
       );
-    else if (letters[owner] !== 'r' || isHeld(letters[1 - owner]!))
-      problems.push(`${key}: the nodes say ${letters.join(' ')}`);
+    else if (states[owner] !== 'running' || isHeld(states[1 - owner]!))
+      problems.push(`${key}: the nodes say ${states.join(' ')}`);
     else if (!toldEachOther(world, key, owner)) problems.push(`${key}: the nodes have not told each other`);
   }
   problems.push(...leftovers(world, exceptFailed));
@@ -67,7 +67,7 @@ export function missing(world: World, exceptFailed: boolean): string[] {
 }
 
 function hasFailedInCrmMode({ crm, groups }: NodeState): boolean {
-  return crm !== undefined && (crm.failures.length > 0 || groups.some((group) => letterOf(group) === 'f'));
+  return crm !== undefined && (crm.failures.length > 0 || groups.some((group) => ownershipOf(group) === 'stopFailed'));
 }
 
 /** It was moved here from a group that could not be stopped. */
@@ -76,7 +76,7 @@ function isStuckElsewhere(world: World, key: string, written: string): boolean {
     daemon!.engine.node.groups.some(
       (group) =>
         group.configuration.key !== key &&
-        letterOf(group) === 'f' &&
+        ownershipOf(group) === 'stopFailed' &&
         group.configuration.resources.some((resource) => resource.written === written),
     ),
   );
@@ -88,7 +88,7 @@ function leftovers(world: World, exceptFailed: boolean): string[] {
   return world.machines.flatMap(({ name, index, daemon }) =>
     [...world.truth.all(index)].flatMap(({ written, group }) => {
       const failed = daemon?.engine.node.groups.some(
-        (each) => each.configuration.key === group && letterOf(each) === 'f',
+        (each) => each.configuration.key === group && ownershipOf(each) === 'stopFailed',
       );
       return named.includes(written) || (exceptFailed && failed) ? [] : [`${written} still runs on ${name}`];
     }),
@@ -98,8 +98,9 @@ function leftovers(world: World, exceptFailed: boolean): string[] {
 function toldEachOther(world: World, key: string, owner: number): boolean {
   return world.machines.every((machine) => {
     const { node } = machine.daemon!.engine;
-    const letter = statementOf(node, node.groups.find((group) => group.configuration.key === key)!)?.letter ?? '-';
-    return machine.index === owner ? !isHeld(letter) : letter === 'r';
+    const ownership =
+      statementOf(node, node.groups.find((group) => group.configuration.key === key)!)?.ownership ?? 'stopped';
+    return machine.index === owner ? !isHeld(ownership) : ownership === 'running';
   });
 }
 

@@ -5,7 +5,7 @@ import { isHeld } from '../../core/node/holdings/letters.ts';
 import { betterReach } from '../../core/node/ping/reach.ts';
 import type { Sometimes } from '../sometimes.ts';
 import type { Machine } from '../world/machine.ts';
-import { letterOf, statementOf } from '../world/versions.ts';
+import { ownershipOf, statementOf } from '../world/versions.ts';
 import type { Checker } from './checker.ts';
 
 const ofLogCode: Readonly<Record<string, Sometimes>> = {
@@ -68,7 +68,7 @@ export function createObservations(): Checker {
       if (code === 'handover-failed' && fields['problem'] === 'peer-asked-first')
         world.count('crossing standby requests');
       if (code === 'peer-silent') {
-        const blocked = engine.node.groups.some((group) => statementOf(engine.node, group)?.letter === 'f');
+        const blocked = engine.node.groups.some((group) => statementOf(engine.node, group)?.ownership === 'stopFailed');
         if (blocked) world.count('failed stop blocked a takeover');
       }
       const { daemon, host, powered } = machine.other;
@@ -98,19 +98,19 @@ export function createObservations(): Checker {
       if (event?.to !== 'node' && !effects.some((effect) => effect.type === 'operation' || effect.type === 'log'))
         return;
       for (const group of node.groups) {
-        const letter = letterOf(group);
+        const ownership = ownershipOf(group);
         if (group.monitor.restartedFrom !== undefined && !group.monitor.watching) {
-          if (letter === 'p') world.count('restart in place overtaken');
+          if (ownership === 'stopping') world.count('restart in place overtaken');
         }
-        if (letter === 'x') {
+        if (ownership === 'startFailed') {
           world.count('start-failed group offered');
           const there = machine.other.daemon?.engine.node.groups[node.groups.indexOf(group)];
-          if (there !== undefined && letterOf(there) === 'x') world.count('start failed on both nodes');
+          if (there !== undefined && ownershipOf(there) === 'startFailed') world.count('start failed on both nodes');
         }
-        if (letter === 'u') world.count('unknown after lost operation');
-        if (letter === '-' && group.withdrawnAtVersion > 0) {
+        if (ownership === 'unknown') world.count('unknown after lost operation');
+        if (ownership === 'stopped' && group.withdrawnAtVersion > 0) {
           world.count('offer withdrawn');
-          if ((node.peer.report?.ack ?? 0) < group.withdrawnAtVersion && !isHeld(letter))
+          if ((node.peer.report?.ack ?? 0) < group.withdrawnAtVersion && !isHeld(ownership))
             world.count('withdrawal not yet acknowledged');
         }
       }

@@ -123,9 +123,9 @@ export class ReferenceModel {
     // What is sent again because it was lost has been overtaken, and nobody reads it after what is newer.
     if (report === undefined || report.version < this.#highestSent) return;
     this.#highestSent = report.version;
-    for (const { key, letter } of report.groups) {
+    for (const { key, ownership } of report.groups) {
       const known = this.#withdrawnAt.get(key);
-      if (isOffered(letter)) this.#withdrawnAt.set(key, Number.POSITIVE_INFINITY);
+      if (isOffered(ownership)) this.#withdrawnAt.set(key, Number.POSITIVE_INFINITY);
       else if (known === Number.POSITIVE_INFINITY) this.#withdrawnAt.set(key, report.version);
     }
   }
@@ -197,10 +197,10 @@ export class ReferenceModel {
     if (newest > version) return `report ${newest} is newer than ${version}`;
     const statement = report.groups.find(({ key }) => key === group);
     if (statement === undefined) return 'the report does not name the group';
-    if (isHeld(statement.letter)) return `the report says ${statement.letter}`;
+    if (isHeld(statement.ownership)) return `the report says ${statement.ownership}`;
     const ours = this.#daemon.engine.node.groups.find(({ configuration }) => configuration.key === group)!;
     const owner = effectiveOwner(ours.configuration.owner, statement.owner);
-    if (found !== true && owner !== this.#daemon.machine.name && !isOffered(statement.letter))
+    if (found !== true && owner !== this.#daemon.machine.name && !isOffered(statement.ownership))
       return 'it is neither ours nor offered';
     const withdrawnAt = this.#withdrawnAt.get(group);
     if (withdrawnAt !== undefined && report.ack < withdrawnAt) return 'it may still take up our last offer';

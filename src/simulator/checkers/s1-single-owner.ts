@@ -12,7 +12,7 @@ import { usPerMs } from '../../core/base/types.ts';
 import { isShared } from '../world/clones.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { Instance } from '../world/truth.ts';
-import { letterOf } from '../world/versions.ts';
+import { ownershipOf } from '../world/versions.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
 import { agree, someoneHears } from './contact.ts';
@@ -85,7 +85,7 @@ function clearTags(world: World): void {
       const group = machine.daemon?.engine.node.groups.find(
         (candidate) => candidate.configuration.key === instance.group,
       );
-      if (group !== undefined && letterOf(group) === 'r' && !group.marked) instance.unprotected = false;
+      if (group !== undefined && ownershipOf(group) === 'running' && !group.marked) instance.unprotected = false;
     }
   }
 }
@@ -123,7 +123,7 @@ function isStuck(world: World, name: string): boolean {
   return world.machines.some(({ index, daemon, agents }) => {
     const key = world.truth.find(index, name)?.group;
     const group = daemon?.engine.node.groups.find((candidate) => candidate.configuration.key === key);
-    return agents.faults.stopFails > 0 || (group !== undefined && letterOf(group) === 'f');
+    return agents.faults.stopFails > 0 || (group !== undefined && ownershipOf(group) === 'stopFailed');
   });
 }
 

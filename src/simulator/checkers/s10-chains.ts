@@ -31,7 +31,7 @@ export function createChains(): Checker {
 
 /** As far as the node knows: a service that has ended by itself is found out later. */
 const isUp = ({ engine }: Daemon, key: string): boolean =>
-  engine.node.groups.some((group) => group.key === key && group.letter === 'r');
+  engine.node.groups.some((group) => group.key === key && group.ownership === 'running');
 
 /**
  * What somebody has taken in hand is his, also when what it rests on has to go (S21), as with is-managed=false. But a node that
@@ -40,7 +40,7 @@ const isUp = ({ engine }: Daemon, key: string): boolean =>
 function isToStop(daemon: Daemon, key: string, base: string): boolean {
   const group = daemon.engine.node.groups.find((each) => each.key === key);
   if (crmResource(daemon.engine.node.options.crm, key)?.isUnmanaged === true) return false;
-  return group?.letter === 'r' && (group.unmanaged === undefined || isLeavingInOrder(daemon, base));
+  return group?.ownership === 'running' && (group.unmanaged === undefined || isLeavingInOrder(daemon, base));
 }
 
 /** And not giving way in a split. */

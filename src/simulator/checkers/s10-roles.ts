@@ -14,8 +14,8 @@ export function createRoles(): Checker {
       if (role === undefined) return;
       if (world.truth.ofGroup(machine.index, role.key).length === 0) return;
       // One that cannot be demoted is stopped as it is.
-      if (role.letter !== 'f')
-        world.violate('S10', `${machine.name}: stops ${group}, which is promoted (${role.letter})`);
+      if (role.ownership !== 'stopFailed')
+        world.violate('S10', `${machine.name}: stops ${group}, which is promoted (${role.ownership})`);
     },
     started(world, node, { group }) {
       if (!group.endsWith(promotedMark)) return;

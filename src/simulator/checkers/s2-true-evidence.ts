@@ -6,10 +6,11 @@
 import { usPerMs } from '../../core/base/types.ts';
 import type { EngineEffect } from '../../core/engine.ts';
 import type { StartEvidence } from '../../core/node/evidence.ts';
+import { decodeOwnership } from '../../core/node/holdings/state-letters.ts';
 import { isShared } from '../world/clones.ts';
 import type { Daemon } from '../world/daemon.ts';
 import { isUnprotected } from '../world/started-instance.ts';
-import { letterOf } from '../world/versions.ts';
+import { ownershipOf } from '../world/versions.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
 
@@ -38,7 +39,7 @@ function check(world: World, daemon: Daemon, start: Start, evidence: StartEviden
   switch (evidence.kind) {
     case 'peerConfirmedStopped':
       world.count('start: peerConfirmedStopped');
-      if (evidence.letter !== '-') world.count('offer accepted');
+      if (decodeOwnership(evidence.letter) !== 'stopped') world.count('offer accepted');
       return confirmedStopped(world, daemon, start);
     case 'peerShutDown':
       world.count('start: peerShutDown');
@@ -91,7 +92,7 @@ function confirmedStopped(world: World, daemon: Daemon, start: Start): void {
   }
   const theirs = other.daemon?.engine.node.groups.find((candidate) => candidate.configuration.key === group);
   if (theirs === undefined || theirs.evidence === undefined || theirs.evidence.kind === 'unprotected') return;
-  if (letterOf(theirs) === 's' || letterOf(theirs) === 'r')
+  if (ownershipOf(theirs) === 'starting' || ownershipOf(theirs) === 'running')
     object(world, daemon, start, `it is being started there on ${theirs.evidence.kind}`);
 }
 

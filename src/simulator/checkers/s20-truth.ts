@@ -5,7 +5,7 @@
 
 import { usPerMs } from '../../core/base/types.ts';
 import { protectionOf } from '../../core/node/protection.ts';
-import { letterOf, presentCore } from '../world/versions.ts';
+import { ownershipOf, presentCore } from '../world/versions.ts';
 import type { Checker } from './checker.ts';
 import { agree } from './contact.ts';
 
@@ -36,7 +36,7 @@ export function createTruth(): Checker {
       for (const group of node.groups) {
         const { key } = group.configuration;
         // What is on its way here its guardian knows before it has come.
-        if (letterOf(group) !== '-' || group.inFlight !== undefined || group.isComing === true) continue;
+        if (ownershipOf(group) !== 'stopped' || group.inFlight !== undefined || group.isComing === true) continue;
         const held = [...machine.host.inventory.values()].filter((entry) => entry.group === key);
         const running = held.find(
           ({ state, resource }) => state === 'running' && machine.host?.isAt(resource.written) !== true,

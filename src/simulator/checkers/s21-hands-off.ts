@@ -31,7 +31,8 @@ export function createHandsOff(): Checker {
       if (held.length === 0) return void yielding.delete(daemon);
       const now = effects.flatMap((each) => (isLog(each, 'split-yielded') ? [each.message.fields['group']] : []));
       const yielded = [...(yielding.get(daemon) ?? none), ...now];
-      const isThere = (name: unknown): boolean => node.groups.some(({ key, letter }) => key === name && isHeld(letter));
+      const isThere = (name: unknown): boolean =>
+        node.groups.some(({ key, ownership }) => key === name && isHeld(ownership));
       yielding.set(daemon, yielded.filter(isThere));
       if (stageOf(node) !== 'member' || isForced(event)) return;
       if (daemon.machine.version === 'previous') return;

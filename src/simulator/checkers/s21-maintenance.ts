@@ -15,9 +15,9 @@ export function createMaintenance(): Checker {
     stepped(world, { machine, engine: { node } }) {
       if (node.options.crm === undefined) return;
       const here = unmanaged[machine.index]!;
-      for (const { key, letter } of node.groups) {
+      for (const { key, ownership } of node.groups) {
         if (crmResource(node.options.crm, key)?.isUnmanaged !== true) here.delete(key);
-        else if (letter === 'r' && world.truth.ofGroup(machine.index, key).length > 0) here.add(key);
+        else if (ownership === 'running' && world.truth.ofGroup(machine.index, key).length > 0) here.add(key);
         else if (here.has(key) && isClaimedByPeer(machine, key)) here.delete(key);
       }
     },
@@ -43,6 +43,6 @@ function isClaimedByPeer({ world, daemon }: Machine, group: string): boolean {
   const peer = daemon?.engine.node.peer;
   if (peer?.presence !== 'up' || isShared(world, group)) return false;
   return [peer.report, peer.overheard].some((report) =>
-    report?.groups.some(({ key, letter }) => key === group && isHeld(letter)),
+    report?.groups.some(({ key, ownership }) => key === group && isHeld(ownership)),
   );
 }

@@ -14,27 +14,27 @@ interface Claim {
   readonly atUs: number;
   readonly delayMs: number;
   /** Of both nodes, when they last agreed. */
-  readonly letters: string;
+  readonly states: string;
   readonly agreedUs: number;
 }
 
 export function createOneSurvivor(): Checker {
   const claims: (Claim | undefined)[] = [undefined, undefined];
-  let letters = '';
+  let states = '';
   /** Since when both have known the same, and until when. */
   let sameSinceUs = 0;
   let agreedUs = 0;
   return {
     stepped(world) {
       if (world.setup.fencing === undefined || !agree(world)) return;
-      const now = lettersOf(world);
-      if (now !== letters || world.nowUs - agreedUs > 2 * world.setup.keepaliveMs * usPerMs) sameSinceUs = world.nowUs;
-      letters = now;
+      const now = machineStatesOf(world);
+      if (now !== states || world.nowUs - agreedUs > 2 * world.setup.keepaliveMs * usPerMs) sameSinceUs = world.nowUs;
+      states = now;
       agreedUs = world.nowUs;
     },
     effect(world, { machine, engine }, effect) {
       if (!isLog(effect, 'fencing-needed')) return;
-      const claim = { atUs: world.nowUs, delayMs: Number(effect.message.fields['delayMs']), letters, agreedUs };
+      const claim = { atUs: world.nowUs, delayMs: Number(effect.message.fields['delayMs']), states, agreedUs };
       claims[machine.index] = claim;
       const theirs = claims[1 - machine.index];
       const isOneSilence = theirs !== undefined && theirs.agreedUs === agreedUs && hasNotBooted(world, agreedUs);
@@ -44,8 +44,8 @@ export function createOneSurvivor(): Checker {
       const settledUs = 3 * world.longestDeadtimeMs * usPerMs + world.longestDelayUs;
       if (agreedUs - sameSinceUs < settledUs || stageOf(engine.node) !== 'member') return;
       if (claim.delayMs === 0 && theirs.delayMs === 0)
-        world.violate('S5', `both nodes want to strike first (${letters})`);
-      if (claim.delayMs > 0 && theirs.delayMs > 0) world.violate('S5', `both nodes wait for the other (${letters})`);
+        world.violate('S5', `both nodes want to strike first (${states})`);
+      if (claim.delayMs > 0 && theirs.delayMs > 0) world.violate('S5', `both nodes wait for the other (${states})`);
     },
   };
 }
@@ -57,7 +57,7 @@ function hasNotBooted(world: World, sinceUs: number): boolean {
   );
 }
 
-function lettersOf(world: World): string {
+function machineStatesOf(world: World): string {
   return world.machines
     .map(({ daemon }) => daemon!.engine.node.groups.map((group) => String(group.snapshot.value)).join(' '))
     .join(' | ');

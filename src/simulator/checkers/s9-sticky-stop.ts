@@ -11,7 +11,7 @@ import { type Checker, isLog } from './checker.ts';
 /** The peer has just told that it is no longer so. */
 function saysOtherwise({ engine }: Daemon, key: string): boolean {
   const group = engine.node.groups.find((candidate) => candidate.configuration.key === key);
-  return group !== undefined && engine.node.peer.fresh && statementOf(engine.node, group)?.letter !== 'f';
+  return group !== undefined && engine.node.peer.fresh && statementOf(engine.node, group)?.ownership !== 'stopFailed';
 }
 
 export function createStickyStop(): Checker {
@@ -44,8 +44,8 @@ export function createStickyStop(): Checker {
           continue;
         }
         if (!node.peer.fresh || node.peer.presence !== 'up') continue;
-        const letter = statementOf(node, group)?.letter;
-        if (letter === 'f') {
+        const ownership = statementOf(node, group)?.ownership;
+        if (ownership === 'stopFailed') {
           stuck ??= new Set();
           stuck.add(key);
         } else stuck?.delete(key);

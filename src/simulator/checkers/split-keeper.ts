@@ -49,7 +49,7 @@ export function createSplitKeeper(linksAreSymmetric = false): Checker {
 
 function saysStopFailed(node: NodeState, key: string): boolean {
   const group = node.groups.find((candidate) => candidate.configuration.key === key);
-  return group !== undefined && statementOf(node, group)?.letter === 'f';
+  return group !== undefined && statementOf(node, group)?.ownership === 'stopFailed';
 }
 
 function isMarked(node: NodeState, key: string): boolean {

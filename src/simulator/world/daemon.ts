@@ -51,7 +51,7 @@ export class Daemon {
   /** What the kernel took in and nothing damaged, newest last. */
   readonly arrivals: Arrival[] = [];
   /** For the trace: what was last shown. */
-  tracedLetters = '';
+  tracedStates = '';
   /** A second opinion on what it starts. */
   model: ReferenceModel | undefined;
   /** Groups that an operator has cleaned up through this daemon. */

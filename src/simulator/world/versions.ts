@@ -2,12 +2,14 @@
  * Which core a daemon runs: the present one, or that of the release before where the world was given it. The two meet on
  * the wire and on the disk.
  */
+
 import { type Engine, engineDeadline, stepEngine, stepTimers } from '../../core/engine.ts';
 import type { NodeCommand } from '../../core/node/events.ts';
-import { letterOfState } from '../../core/node/groups/group-machine.ts';
+import { ownershipOfMachineState } from '../../core/node/groups/group-machine.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
-import type { GroupLetter } from '../../core/node/holdings/letters.ts';
+import type { OwnershipState } from '../../core/node/holdings/letters.ts';
 import type { GroupStatement } from '../../core/node/holdings/report-state.ts';
+import { decodeOwnership } from '../../core/node/holdings/state-letters.ts';
 import { createNode, type NodeState } from '../../core/node/state.ts';
 import { createTransport } from '../../core/transport/state.ts';
 
@@ -32,11 +34,16 @@ export const presentCore: Core = {
 };
 
 /** What a node of either version says of a group: the release before keeps no letter beside the state of the machine. */
-export const letterOf = ({ snapshot }: Pick<GroupState, 'snapshot'>): GroupLetter =>
-  letterOfState[snapshot.value] ?? 'u';
+export const ownershipOf = ({ snapshot }: Pick<GroupState, 'snapshot'>): OwnershipState =>
+  ownershipOfMachineState[snapshot.value] ?? 'unknown';
 
 /** What the peer of such a node last said of a group. */
-export const statementOf = (
+export function statementOf(
   { peer }: Pick<NodeState, 'peer'>,
   { configuration }: Pick<GroupState, 'configuration'>,
-): GroupStatement | undefined => peer.report?.groups.find(({ key }) => key === configuration.key);
+): GroupStatement | undefined {
+  const statement = peer.report?.groups.find(({ key }) => key === configuration.key);
+  if (statement === undefined || !('letter' in statement)) return statement;
+  // The previous release keeps the letter of the wire format in its decoded reports.
+  return { ...statement, ownership: decodeOwnership(String(statement.letter)) ?? 'unknown' };
+}

@@ -2,9 +2,11 @@
  * The world of one simulation: two machines, the wires between them, one virtual clock, what really runs where, and
  * the checkers that look on. Everything that happens follows from the seed.
  */
+
 import { assert } from '../../core/base/assert.ts';
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { CrmPlan, CrmQuestion } from '../../core/node/crm-plan.ts';
+import { encodeOwnership } from '../../core/node/holdings/state-letters.ts';
 import { stageOf } from '../../core/node/state.ts';
 import type { Hashes } from '../../core/transport/mac.ts';
 import type { Checker } from '../checkers/checker.ts';
@@ -23,7 +25,7 @@ import { SimNetwork } from './network.ts';
 import { EventQueue, type Planned } from './queue.ts';
 import type { Setup } from './setup.ts';
 import { Truth } from './truth.ts';
-import { type Core, letterOf, presentCore, type Version } from './versions.ts';
+import { type Core, ownershipOf, presentCore, type Version } from './versions.ts';
 
 export interface Violation {
   readonly checker: string;
@@ -263,10 +265,10 @@ export class World {
         this.trace(machine, 'exit', () => `${effect.code}${effect.keepHost ? ' keeping the host' : ''}`);
       else if (effect.type === 'persist') this.trace(machine, 'do', () => `persist ${effect.name} ${effect.content}`);
     }
-    const letters = `${stageOf(engine.node)} ${engine.node.groups.map((group) => letterOf(group) + (group.marked ? '*' : '')).join(' ')}`;
-    if (letters !== daemon.tracedLetters) {
-      daemon.tracedLetters = letters;
-      this.trace(machine, 'is', () => letters);
+    const states = `${stageOf(engine.node)} ${engine.node.groups.map((group) => encodeOwnership(ownershipOf(group)) + (group.marked ? '*' : '')).join(' ')}`;
+    if (states !== daemon.tracedStates) {
+      daemon.tracedStates = states;
+      this.trace(machine, 'is', () => states);
     }
   }
 

@@ -144,7 +144,7 @@ describe('serial lines', () => {
       ack: 9_999_999,
       ackGeneration: 0xffffffff,
       stage: 'member',
-      groups: groups.map(({ key, owner }) => ({ key, owner, letter: 'r', marked: true })),
+      groups: groups.map(({ key, owner }) => ({ key, owner, ownership: 'running', marked: true })),
     });
     const fields = [...report, { name: 'pbdig', value: 'f'.repeat(16) }];
     const effects = step(state, {

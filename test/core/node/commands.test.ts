@@ -12,7 +12,7 @@ const goodbye = { fields: [{ name: 't', value: 'shutdone' }] };
 function startingSlowly(): LoneNode {
   const node = LoneNode.settled();
   node.answer = answering({ 'start web#0': 'hold' });
-  return node.says({ web: 'o' });
+  return node.says({ web: 'offered' });
 }
 
 describe('a request that cannot be carried out is refused at once, with the reason', () => {
@@ -26,11 +26,11 @@ describe('a request that cannot be carried out is refused at once, with the reas
     ['peer-not-there', takeover, () => LoneNode.settled().message(goodbye)],
     ['peer-not-ready', standby, () => LoneNode.settled().says({}, { stage: 'leaving' })],
     ['peer-not-ready', standby, () => LoneNode.settled().heard(true)],
-    ['peer-not-ready', standby, () => LoneNode.settled().says({ vip: 'u' })],
+    ['peer-not-ready', standby, () => LoneNode.settled().says({ vip: 'unknown' })],
     ['peer-not-ready', takeover, () => LoneNode.settled().heard(true)],
     ['transition-in-progress', standby, startingSlowly],
     ['nothing-to-give', { verb: 'standby', scope: 'foreign' }, () => LoneNode.settled()],
-    ['peer-cannot-run', standby, () => LoneNode.settled().says({ vip: 'x' })],
+    ['peer-cannot-run', standby, () => LoneNode.settled().says({ vip: 'startFailed' })],
     ['peer-does-not-name', standby, () => LoneNode.settled().says({}, { groups: [] })],
     ['nothing-to-take', { verb: 'takeover', scope: 'local' }, () => LoneNode.settled()],
     ['no-such-group', { verb: 'cleanup', group: 'nonsense' }, () => LoneNode.settled()],
@@ -49,14 +49,14 @@ describe('a request that cannot be carried out is refused at once, with the reas
 });
 
 describe('a single group', () => {
-  const both = () => LoneNode.settled().says({ web: 'o' }).says({ web: '-' }).forget();
+  const both = () => LoneNode.settled().says({ web: 'offered' }).says({ web: 'stopped' }).forget();
 
   it('is given, and the others stay', () => {
     const node = both().command({ verb: 'standby', scope: 'all', groups: ['web'] });
     expect(node.asked).toEqual(['ask_resources web']);
     node.asks('other', 'web');
     expect(node.operations).toEqual(['stop web#0']);
-    expect(node.letters).toBe('ro');
+    expect(node.states).toBe('running offered');
   });
 
   it('is asked for by name, and given by name when the peer asks', () => {
@@ -96,7 +96,7 @@ describe('addnode and delnode, said by a real Heartbeat', () => {
   ])('%s %s changes nothing, and is logged where it matters', (type, nodelist, logged) => {
     const node = LoneNode.settled().message(messageOf(type, { nodelist }));
     expect(node.logged).toEqual(logged);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
     expect(node.operations).toEqual([]);
   });
 });
@@ -106,8 +106,8 @@ describe('takeover', () => {
     const node = LoneNode.settled().command(takeover);
     expect(node.said).toEqual(['hb_takeover']);
     expect(node.replies).toEqual(['1 ok']);
-    node.asks('me', 'web').says({ web: 'p' }).says({ web: 'o' });
-    expect(node.letters).toBe('rr');
+    node.asks('me', 'web').says({ web: 'stopping' }).says({ web: 'offered' });
+    expect(node.states).toBe('running running');
     expect(node.replies).toEqual(['1 ok', '1 ok final']);
   });
 
@@ -120,17 +120,17 @@ describe('takeover', () => {
   });
 
   it('asks no more once the peer has begun, however long that takes, and says when it cannot stop the group', () => {
-    const node = LoneNode.settled().command(takeover).asks('me', 'web').says({ web: 'p' }).forget();
+    const node = LoneNode.settled().command(takeover).asks('me', 'web').says({ web: 'stopping' }).forget();
     expect(node.pass(120_000).said).toEqual([]);
-    expect(node.says({ web: 'f' }).replies).toEqual(['1 peer-stop-failed final']);
+    expect(node.says({ web: 'stopFailed' }).replies).toEqual(['1 peer-stop-failed final']);
   });
 
   it('fails when the group fails to start here, and after an hour', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'start web#0': 'failed' });
-    node.command(takeover).asks('me', 'web').says({ web: 'o' });
+    node.command(takeover).asks('me', 'web').says({ web: 'offered' });
     expect(node.replies).toEqual(['1 ok', '1 group-start-failed final']);
-    const slow = LoneNode.settled().command(takeover).asks('me', 'web').says({ web: 'p' }).pass(3_599_999);
+    const slow = LoneNode.settled().command(takeover).asks('me', 'web').says({ web: 'stopping' }).pass(3_599_999);
     expect(slow.replies).toEqual(['1 ok']);
     expect(slow.pass(1).replies).toEqual(['1 ok', '1 handover-timeout final']);
   });
@@ -142,11 +142,11 @@ describe('takeover', () => {
   it('tries a group again that had failed to start here', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'start web#0': 'failed' });
-    node.says({ web: 'o' }).says({ web: 'r' });
-    expect(node.letters).toBe('rx');
+    node.says({ web: 'offered' }).says({ web: 'running' });
+    expect(node.states).toBe('running startFailed');
     node.answer = answering({});
     node.command(takeover);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
   });
 
   it('asked of us gives what the other means: its local is our foreign', () => {
@@ -167,7 +167,7 @@ describe('cleanup', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'stop vip#1': 'failed' });
     node.command(standby).asks('other', 'vip').pass(100);
-    expect(node.letters).toBe('f-');
+    expect(node.states).toBe('stopFailed stopped');
     expect(node.alarms).toContain('group-stop-failed vip');
     expect(node.persisted('failed-stops.json')).toEqual(['{"groups":["vip"]}']);
     node.answer = answering({});
@@ -182,40 +182,40 @@ describe('cleanup', () => {
     const node = new LoneNode();
     node.answer = answering({ 'start vip#1': 'failed' });
     node.boot().heard().says();
-    expect(node.letters).toBe('x-');
+    expect(node.states).toBe('startFailed stopped');
     node.answer = answering({});
-    expect(node.command(cleanup).says().letters).toBe('r-');
+    expect(node.command(cleanup).says().states).toBe('running stopped');
   });
 
   it('takes an operator’s word for what a silent peer could not stop, and names the operator in the evidence', () => {
-    const node = LoneNode.settled().says({ web: 'f' }).silent();
-    expect(node.letters).toBe('r-');
+    const node = LoneNode.settled().says({ web: 'stopFailed' }).silent();
+    expect(node.states).toBe('running stopped');
     node.command({ verb: 'cleanup', group: 'web' });
-    expect(node.letters).toBe('rr');
+    expect(node.states).toBe('running running');
     expect(node.evidence).toEqual(['web#0 operator']);
     expect(node.ofType('operation').at(-1)!.evidence).toEqual({ kind: 'operator', who: 'root' });
   });
 
   it('forgets an operator’s word about a silent peer when the peer speaks for itself again', () => {
-    const node = LoneNode.settled().says({ web: 'f' }).silent();
+    const node = LoneNode.settled().says({ web: 'stopFailed' }).silent();
     // There is nobody to start it, so the word waits.
     node.give({ type: 'hostLost', reason: 'killed' });
     node.command({ verb: 'cleanup', group: 'web' });
-    node.heard(true).says({ web: 'f' }).silent();
+    node.heard(true).says({ web: 'stopFailed' }).silent();
     node.give({ type: 'hostReady', hello: { ...emptyHello, inventory: inventoryOf(vip) } });
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
   });
 
   it('takes nobody’s word while the peer is there to ask', () => {
-    const node = LoneNode.settled().says({ web: 'f' }).command({ verb: 'cleanup', group: 'web' });
+    const node = LoneNode.settled().says({ web: 'stopFailed' }).command({ verb: 'cleanup', group: 'web' });
     expect(node.replies).toEqual(['1 cleanup-at-peer final']);
-    expect(node.silent().letters).toBe('r-');
+    expect(node.silent().states).toBe('running stopped');
   });
 });
 
 describe('a SPLIT record', () => {
   it('is put away by an operator, also on disk', () => {
-    const node = LoneNode.settled().says({ vip: 'r*' });
+    const node = LoneNode.settled().says({ vip: 'running*' });
     expect(node.state.split?.groups).toEqual(['vip']);
     node.forget().command({ verb: 'acknowledgeSplit' });
     expect(node.state.split).toBeUndefined();

@@ -21,12 +21,13 @@ describe('the condition', () => {
   it.each(['node1', 'node2'] as const)('is not "down" on %s while a group serves under its former name', (self) => {
     const node = LoneNode.settled({}, self);
     const ids = (resources: typeof vip.resources) => resources.map((one) => ({ id: resourceId(one), claimed: false }));
-    const there = (letter: 'r' | '-') =>
+    const there = (ownership: 'running' | 'stopped') =>
       [vip, web].map(({ key, owner, resources }) => ({
         ...{ key, owner, marked: false, resources: ids(resources) },
-        letter: key === 'web' ? (self === 'node1' ? ('r' as const) : ('-' as const)) : letter,
+        ownership: key === 'web' ? (self === 'node1' ? ('running' as const) : ('stopped' as const)) : ownership,
       }));
-    const says = () => node.says({}, { groups: there(self === 'node1' ? '-' : 'r'), lists: '0123456789abcdef' });
+    const says = () =>
+      node.says({}, { groups: there(self === 'node1' ? 'stopped' : 'running'), lists: '0123456789abcdef' });
     says();
     const groups = [{ ...vip, key: groupKey('10.0.0.1/24') }, web];
     node.give({ type: 'reconfigure', settings: nodeOptions(self, { groups }) });
@@ -39,7 +40,7 @@ describe('the condition', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'stop vip#0': 'failed' });
     node.command({ verb: 'standby', scope: 'all' }).asks('other', 'vip');
-    expect(node.letters).toBe('p-');
+    expect(node.states).toBe('stopping stopped');
     expect(troublesOf(node.state)[0]).toMatchObject({
       state: 'down',
       problem: { code: 'condition-stop-fails', fields: { group: 'vip', node: 'node1', attempts: 1, attemptsMax: 2 } },
@@ -47,8 +48,8 @@ describe('the condition', () => {
     node.pass(1000);
     expect(say(node)).toEqual(['down condition-stop-failed']);
     const peer = LoneNode.settled({}, 'node2');
-    expect(say(peer.says({ vip: 'p' }))).toEqual(['down condition-stopping']);
-    expect(say(peer.says({ vip: 'f' }))).toEqual(['down condition-stop-failed']);
+    expect(say(peer.says({ vip: 'stopping' }))).toEqual(['down condition-stopping']);
+    expect(say(peer.says({ vip: 'stopFailed' }))).toEqual(['down condition-stop-failed']);
   });
 
   it('gives one line with the reason for a resource of crm mode that runs nowhere, whatever role it should have', () => {
@@ -82,7 +83,7 @@ describe('the condition', () => {
   it('is "down" when a group has failed on both nodes, and when nobody can reach it', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'start web#0': 'failed' });
-    expect(say(node.says({ web: 'x' }))).toEqual(['down condition-nowhere']);
+    expect(say(node.says({ web: 'startFailed' }))).toEqual(['down condition-nowhere']);
     const advice = () => describeProblem(troublesOf(node.state)[0]!.problem).advice;
     expect(advice()).toBe('Mend that, then "pairbeat cleanup web".');
     node.state.groups.find(({ key }) => key === 'web')!.lastFailure = undefined;

@@ -14,7 +14,7 @@ describe('at boot', () => {
     // It is held, and nobody has decided yet that it may stay: that takes a question to it, and the peer.
     expect(node.logged).toEqual(['found-running-at-boot']);
     expect(node.operations).toContain('status vip#0');
-    expect(node.state.groups[0]!.letter).toBe('u');
+    expect(node.state.groups[0]!.ownership).toBe('unknown');
   });
 
   it('the answer about an address of a group that is no longer configured changes nothing', () => {
@@ -38,14 +38,14 @@ describe('a host that comes back', () => {
     const node = new LoneNode();
     node.answer = answering({ 'start vip#1': 'failed' });
     node.boot().heard().says();
-    expect(node.letters).toBe('x-');
+    expect(node.states).toBe('startFailed stopped');
     expect(returns(node).operations).toEqual(['stop vip#1', 'stop vip#0']);
   });
 
   it('with something of a group that is offered: it is stopped', () => {
     const node = LoneNode.settled();
     node.command({ verb: 'standby', scope: 'all' }).asks('other', 'vip');
-    expect(node.letters).toBe('o-');
+    expect(node.states).toBe('offered stopped');
     expect(returns(node).operations).toEqual(['stop vip#1', 'stop vip#0']);
   });
 });
@@ -54,7 +54,7 @@ it('a group that is just being stopped when the node has slept is let go of like
   const node = LoneNode.settled();
   node.answer = answering({ 'stop vip#1': 'hold' });
   node.command({ verb: 'standby', scope: 'all' }).asks('other', 'vip');
-  expect(node.letters).toBe('p-');
+  expect(node.states).toBe('stopping stopped');
   node.forget().give({ type: 'ownPause', gapUs: ms(500) });
   const released = node.ofType('releaseAddresses').flatMap(({ operations }) => operations);
   expect(released.map(({ resource }) => resource.written)).toEqual(['10.0.0.1']);

@@ -15,7 +15,7 @@ describe('boot', () => {
     node.answer = () => 'hold';
     node.boot().heard().says();
     expect(node.operations).toEqual(['status vip#0', 'status vip#1', 'status web#0']);
-    expect([node.stage, node.letters]).toEqual(['member', 'uu']);
+    expect([node.stage, node.states]).toEqual(['member', 'unknown unknown']);
     node.answer = () => 'done';
     const [address, service] = node.held;
     node.result(address!, 'not-running');
@@ -31,17 +31,17 @@ describe('boot', () => {
       node.answer = answering({ 'status vip#0': outcome });
       node.boot();
       expect(node.logged).toContain('found-running-at-boot');
-      expect([node.letters, ...node.changes]).toEqual(['u-']);
+      expect([node.states, ...node.changes]).toEqual(['unknown stopped']);
       node.pass(300);
       expect(node.changes).toEqual(['stop vip#1', 'stop vip#0']);
-      expect(node.letters).toBe('--');
+      expect(node.states).toBe('stopped stopped');
     },
   );
 
   it('adopts what a guarded host runs: nothing stops, nothing starts, nothing is asked', () => {
     const node = new LoneNode();
     node.boot(guarded(node)).heard().says();
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
     expect(node.logged).toContain('group-adopted');
     expect(node.operations).toEqual(['status web#0']);
   });
@@ -59,7 +59,7 @@ describe('boot', () => {
     );
     expect(order).toEqual(['releaseAddresses', 'operation', 'operation']);
     expect(node.changes).toEqual(['stop vip#1', 'stop vip#0']);
-    expect(node.letters).toBe('--');
+    expect(node.states).toBe('stopped stopped');
   });
 
   it('stops everything when it is not known what an earlier host left running, before it starts anything', () => {
@@ -71,7 +71,7 @@ describe('boot', () => {
       'stop web#0',
       'stop vip#0',
     ]);
-    expect(node.letters).toBe('--');
+    expect(node.states).toBe('stopped stopped');
   });
 
   it('does not adopt other resources, or what was in flight', () => {
@@ -92,7 +92,7 @@ describe('boot', () => {
     byHost.boot({ ...guarded(byHost), inventory: inventoryOf(vip, 'stop-failed') });
     const byDisk = new LoneNode().boot({}, { stickyStopFailures: ['vip'] });
     for (const node of [byHost, byDisk]) {
-      expect(node.pass(5000).letters.charAt(0)).toBe('f');
+      expect(node.pass(5000).states.split(' ')[0]).toBe('stopFailed');
       expect(node.operations.filter((words) => words.includes('vip'))).toEqual([]);
     }
   });
@@ -100,8 +100,8 @@ describe('boot', () => {
   it('remembers that the peer could not stop a group, and a SPLIT that nobody has acknowledged', () => {
     const node = new LoneNode().boot({}, { stuckAtPeer: ['web'], splitGroups: ['vip'] });
     expect(node.state.split?.groups).toEqual(['vip']);
-    expect(node.pass(1000).letters).toBe('r-');
-    expect(node.command({ verb: 'cleanup', group: 'web' }).letters).toBe('rr');
+    expect(node.pass(1000).states).toBe('running stopped');
+    expect(node.command({ verb: 'cleanup', group: 'web' }).states).toBe('running running');
     expect(node.persisted('stuck-at-peer.json')).toEqual(['{"groups":[]}']);
   });
 
@@ -121,7 +121,7 @@ describe('the agent host', () => {
     node.answer = answering({});
     node.result(node.held[0]!, 'unknown');
     expect(node.operations).toEqual(['stop vip#1', 'stop vip#0', 'start vip#0', 'start vip#1']);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
   });
 
   it('lost before the answer is there: the group waits, unknown, for the next host', () => {
@@ -130,10 +130,10 @@ describe('the agent host', () => {
     node.boot().heard().says().forget();
     node.give({ type: 'hostLost', reason: 'signal 9' });
     node.result(node.held[0]!, 'unknown');
-    expect(node.letters).toBe('u-');
+    expect(node.states).toBe('unknown stopped');
     expect(node.operations).toEqual([]);
     expect(node.alarms).toContain('host-lost');
-    node.says({ web: 'o' });
+    node.says({ web: 'offered' });
     expect(node.operations).toEqual([]);
     node.answer = answering({});
     node.give({ type: 'hostReady', hello: { ...emptyHello, inventory: inventoryOf(vip, 'unknown') } });
@@ -142,7 +142,7 @@ describe('the agent host', () => {
       'stop vip#0',
       'start vip#0',
     ]);
-    expect(node.letters).toBe('rr');
+    expect(node.states).toBe('running running');
     expect(node.alarms).not.toContain('host-lost');
   });
 
@@ -152,7 +152,7 @@ describe('the agent host', () => {
     for (const state of ['running', 'unknown'] as const)
       node.give({ type: 'hostReady', hello: { ...emptyHello, inventory: inventoryOf(vip, state) } });
     expect(node.operations).toEqual([]);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
   });
 
   it.each([
@@ -203,29 +203,29 @@ describe('an own pause', () => {
     expect(node.effects[0]?.type).toBe('releaseAddresses');
     const [release] = node.ofType('releaseAddresses');
     expect(release?.operations.map(({ resource }) => resource.written)).toEqual(['10.0.0.1']);
-    expect(node.letters).toBe('--');
+    expect(node.states).toBe('stopped stopped');
     expect(node.stage).toBe('paused');
   });
 
   it('believes nothing until the new generation is there, then only what is said to it', () => {
     const node = paused();
-    node.heard().says({ web: 'o', vip: 'o' }).silent().pass(10_000);
+    node.heard().says({ web: 'offered', vip: 'offered' }).silent().pass(10_000);
     expect(node.operations.filter((words) => words.startsWith('start'))).toEqual([]);
     expect(node.ofType('rejoin')).toHaveLength(1);
     node.give({ type: 'rejoined', generation: 101 });
     expect(node.stage).toBe('joining');
-    node.says({ web: 'r', vip: '-' }, { pbto: 100, ackGeneration: 100 });
+    node.says({ web: 'running', vip: 'stopped' }, { pbto: 100, ackGeneration: 100 });
     expect(node.stage).toBe('joining');
     node.says();
     expect(node.stage).toBe('member');
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
   });
 
   it('gives the peer two deadtimes to be heard before it goes alone', () => {
     const node = paused();
     node.give({ type: 'rejoined', generation: 101 });
-    expect(node.pass(599).letters).toBe('--');
-    expect(node.pass(1).letters).toBe('rr');
+    expect(node.pass(599).states).toBe('stopped stopped');
+    expect(node.pass(1).states).toBe('running running');
   });
 
   it('waits with the new incarnation until all is stopped; what cannot be stopped does not hold it up', () => {
@@ -236,7 +236,7 @@ describe('an own pause', () => {
     node.answer = answering({ 'stop vip#1': 'failed' });
     node.result(node.held[0]!, 'failed');
     node.pass(1000);
-    expect(node.letters).toBe('f-');
+    expect(node.states).toBe('stopFailed stopped');
     expect(node.ofType('rejoin')).toHaveLength(1);
   });
 
@@ -245,14 +245,14 @@ describe('an own pause', () => {
     node.give({ type: 'rejoined', generation: 101 });
     node.silent();
     expect(node.stage).toBe('joining');
-    expect(node.letters).toBe('--');
+    expect(node.states).toBe('stopped stopped');
   });
 
   it('also makes a peer that had said goodbye one that may have come back', () => {
     const node = LoneNode.settled().message({ fields: [{ name: 't', value: 'shutdone' }] });
     node.give({ type: 'ownPause', gapUs: ms(900) });
     node.give({ type: 'rejoined', generation: 101 });
-    expect(node.letters).toBe('--');
+    expect(node.states).toBe('stopped stopped');
   });
 });
 
@@ -268,7 +268,7 @@ describe('what is found later', () => {
     node.give({ type: 'addressConflict', conflict });
     expect(node.alarms).toContain('address-shared vip');
     expect(node.logged).toEqual(['address-shared']);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
   });
 
   it('a disk that fails is an alarm until it works again', () => {

@@ -4,7 +4,7 @@ import { answering, LoneNode } from './lone-node.ts';
 
 const leaving = (answer?: LoneNode['answer']): LoneNode => {
   const node = LoneNode.settled().silent().peerRestarts().heard().says();
-  expect(node.letters).toBe('rr');
+  expect(node.states).toBe('running running');
   if (answer !== undefined) node.answer = answer;
   node.forget().give({ type: 'stopRequested' });
   return node;
@@ -14,10 +14,10 @@ describe('a graceful stop', () => {
   it('offers each group the moment it is stopped, not when all are', () => {
     const node = leaving(answering({ 'stop vip#0': 'hold' }));
     expect(node.operations).toEqual(['stop vip#1', 'stop web#0', 'stop vip#0']);
-    expect(node.letters).toBe('po');
+    expect(node.states).toBe('stopping offered');
     expect(node.said).not.toContain('shutdone');
     node.result(node.held[0]!, 'done');
-    expect(node.letters).toBe('oo');
+    expect(node.states).toBe('offered offered');
     expect(node.stage).toBe('left');
   });
 
@@ -45,30 +45,30 @@ describe('a graceful stop', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'stop vip#1': 'hold' });
     node.give({ type: 'stopRequested' });
-    expect(node.letters).toBe('po');
+    expect(node.states).toBe('stopping offered');
   });
 
   it('never takes an offer back, and starts nothing any more', () => {
     const node = leaving(answering({ 'stop vip#1': 'hold' }));
-    node.forget().says().says({ web: 'o' }).silent();
-    expect(node.letters).toBe('po');
+    node.forget().says().says({ web: 'offered' }).silent();
+    expect(node.states).toBe('stopping offered');
     expect(node.operations).toEqual([]);
   });
 
   it('waits for the answer of a start, then stops from there', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'start web#0': 'hold' });
-    node.says({ web: 'o' });
+    node.says({ web: 'offered' });
     node.give({ type: 'stopRequested' });
-    expect(node.letters).toBe('op');
+    expect(node.states).toBe('offered stopping');
     node.result(node.held[0]!, 'done');
-    expect(node.letters).toBe('oo');
+    expect(node.states).toBe('offered offered');
   });
 
   it('is refused as long as a stop fails (S9), and completed by a cleanup that succeeds', () => {
     const node = leaving(answering({ 'stop vip#1': 'failed' })).pass(1000);
     expect(node.stage).toBe('leaving');
-    expect(node.letters).toBe('fo');
+    expect(node.states).toBe('stopFailed offered');
     expect(node.said).not.toContain('shutdone');
     node.says().pass(5000);
     expect(node.logged.filter((code) => code === 'leave-refused')).toHaveLength(1);

@@ -17,7 +17,7 @@ import type { OwnFailure } from '../../../src/core/node/crm/crm-state.ts';
 import type { NodeEffect } from '../../../src/core/node/effects.ts';
 import type { NodeCommand, NodeEvent } from '../../../src/core/node/events.ts';
 import type { UnmanagedGroup } from '../../../src/core/node/groups/vocabulary.ts';
-import type { GroupLetter } from '../../../src/core/node/holdings/letters.ts';
+import type { OwnershipState } from '../../../src/core/node/holdings/letters.ts';
 import { encodeReport } from '../../../src/core/node/holdings/report.ts';
 import type { GroupStatement, Report } from '../../../src/core/node/holdings/report-state.ts';
 import { noReach } from '../../../src/core/node/ping/reach-state.ts';
@@ -97,7 +97,7 @@ export class LoneNode {
   peerGeneration = 50;
   private peerVersion = 0;
   private linkViewVersion = 1;
-  private readonly peerSays: Record<string, GroupLetter> = {};
+  private readonly peerSays: Record<string, OwnershipState> = {};
   private readonly peerUnmanaged = new Set<string>();
 
   constructor(changes: Partial<NodeOptions> = {}, self: 'node1' | 'node2' = 'node1') {
@@ -108,7 +108,7 @@ export class LoneNode {
   static settled(changes: Partial<NodeOptions> = {}, self: 'node1' | 'node2' = 'node1'): LoneNode {
     const node = new LoneNode(changes, self).boot().heard();
     const theirs = node.state.groups.filter((group) => group.configuration.owner !== node.state.options.self);
-    for (const group of theirs) node.peerSays[group.configuration.key] = 'r';
+    for (const group of theirs) node.peerSays[group.configuration.key] = 'running';
     return node.says().says().forget();
   }
 
@@ -177,18 +177,18 @@ export class LoneNode {
 
   /** A keepalive of the peer: its letters (what is not named stays as it was), by default having read all we said. */
   says(
-    letters: Record<string, GroupLetter | `${GroupLetter}*`> = {},
+    states: Record<string, OwnershipState | `${OwnershipState}*`> = {},
     more: Partial<Report> & { readonly fields?: Record<string, string>; readonly pbto?: number } = {},
   ): this {
     const { fields = {}, pbto = this.state.generation, ...report } = more;
     const marks: Record<string, boolean> = {};
-    for (const [key, letter] of Object.entries(letters)) {
-      this.peerSays[key] = letter.charAt(0) as GroupLetter;
-      marks[key] = letter.endsWith('*');
+    for (const [key, ownership] of Object.entries(states)) {
+      this.peerSays[key] = ownership.replace('*', '') as OwnershipState;
+      marks[key] = ownership.endsWith('*');
     }
     const groups: GroupStatement[] = this.state.groups.map(({ configuration: { key, owner } }) => ({
       key,
-      letter: this.peerSays[key] ?? '-',
+      ownership: this.peerSays[key] ?? 'stopped',
       marked: marks[key] ?? false,
       ...(this.peerUnmanaged.has(key) ? { unmanaged: true } : {}),
       owner,
@@ -252,8 +252,8 @@ export class LoneNode {
     return this;
   }
 
-  get letters(): string {
-    return this.state.groups.map(({ letter }) => letter).join('');
+  get states(): string {
+    return this.state.groups.map(({ ownership }) => ownership).join(' ');
   }
 
   /** Codes, with the group where there is one. */

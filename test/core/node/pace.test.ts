@@ -13,8 +13,9 @@ const groups = Array.from({ length: count }, (_, index) => ({
   owner: node1,
   resources: nonEmpty([resourceOf(`10.0.0.${index + 1}`)]),
 }));
-const all = (letter: string): string => letter.repeat(count);
-const saying = <Letter extends string>(letter: Letter) => Object.fromEntries(groups.map(({ key }) => [key, letter]));
+const all = (ownership: string): string => Array(count).fill(ownership).join(' ');
+const saying = <State extends string>(ownership: State) =>
+  Object.fromEntries(groups.map(({ key }) => [key, ownership]));
 
 /** Nothing that it begins from now on ends by itself. */
 function atRest(self: 'node1' | 'node2'): LoneNode {
@@ -28,14 +29,14 @@ describe('a step with a hundred groups', () => {
     const node = atRest('node2').silent();
     expect(node.held.length).toBeGreaterThan(0);
     expect(node.held.length).toBeLessThan(20);
-    expect(node.pass(0).letters).toBe(all('s'));
+    expect(node.pass(0).states).toBe(all('starting'));
   });
 
   it('stops some of them when the node leaves', () => {
     const node = atRest('node1');
     node.give({ type: 'stopRequested' });
     expect(node.held.length).toBeLessThan(40);
-    expect(node.pass(0).letters).toBe(all('p'));
+    expect(node.pass(0).states).toBe(all('stopping'));
   });
 
   it('stops some of them in a handover, and says done after the last', () => {
@@ -48,12 +49,12 @@ describe('a step with a hundred groups', () => {
       node.result(node.held[0]!, 'done');
       node.pass(0);
     }
-    expect(node.letters).toBe(all('o'));
+    expect(node.states).toBe(all('offered'));
     expect(isDone()).toBe(true);
   });
 
   it('begins all that is offered: the offer ends when the report has been acknowledged', () => {
-    expect(atRest('node2').says(saying('o')).letters).toBe(all('s'));
+    expect(atRest('node2').says(saying('offered')).states).toBe(all('starting'));
   });
 });
 
@@ -81,7 +82,7 @@ describe('answers of agents', () => {
   it('that wait for the next one have their consequences also when that never comes', () => {
     const node = LoneNode.settled();
     node.answer = () => 'hold';
-    node.says({ web: 'o' });
+    node.says({ web: 'offered' });
     expect(answer(node, node.held[0]!, { isFollowed: true })).not.toContain('advertise');
     expect(node.forget().pass(0).ofType('advertise')).toHaveLength(1);
   });
@@ -90,10 +91,12 @@ describe('answers of agents', () => {
 describe('a pair with a hundred groups', () => {
   it('gives all of them away, takes them back, and over after a crash; none runs twice', () => {
     const pair = TwoNodes.settled({ groups });
-    expect(pair.letters).toBe(`${all('r')} ${all('-')}`);
-    expect(pair.command('node1', { verb: 'standby', scope: 'all' }).run(300).letters).toBe(`${all('-')} ${all('r')}`);
-    expect(pair.command('node1', { verb: 'takeover', scope: 'all' }, 2).run(300).letters).toBe(
-      `${all('r')} ${all('-')}`,
+    expect(pair.states).toBe(`${all('running')} | ${all('stopped')}`);
+    expect(pair.command('node1', { verb: 'standby', scope: 'all' }).run(300).states).toBe(
+      `${all('stopped')} | ${all('running')}`,
+    );
+    expect(pair.command('node1', { verb: 'takeover', scope: 'all' }, 2).run(300).states).toBe(
+      `${all('running')} | ${all('stopped')}`,
     );
     expect(pair.members.node1.replies).toEqual(['1 ok', '1 ok final', '2 ok', '2 ok final']);
     pair.crash('node1').run(500);

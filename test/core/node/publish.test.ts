@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { nonEmpty } from '../../../src/core/base/non-empty.ts';
 import { changeOwner } from '../../../src/core/node/groups/group-state.ts';
-import { changeLetter } from '../../../src/core/node/holdings/holding.ts';
+import { changeOwnership } from '../../../src/core/node/holdings/holding.ts';
 import { decodeReport } from '../../../src/core/node/holdings/report.ts';
 import { textOf } from '../../../src/core/transport/message.ts';
 import { answering, LoneNode, node1, node2, resourceOf, vip } from './lone-node.ts';
@@ -16,9 +16,9 @@ const holdsOf = (node: LoneNode) =>
 describe('what is said of this node', () => {
   it('is said at once when it changes, with a version that grows by one, and not otherwise', () => {
     const node = LoneNode.settled();
-    node.says({ web: 'o' });
-    const letters = reportsOf(node).map(({ groups }) => groups.map(({ letter }) => letter).join(''));
-    expect(letters).toEqual(['rs', 'rr']);
+    node.says({ web: 'offered' });
+    const states = reportsOf(node).map(({ groups }) => groups.map(({ ownership }) => ownership).join(' '));
+    expect(states).toEqual(['running starting', 'running running']);
     const [first, second] = reportsOf(node);
     expect(second!.version).toBe(first!.version + 1);
     expect(node.ofType('advertise').every(({ immediately }) => immediately)).toBe(true);
@@ -42,7 +42,7 @@ describe('what is said of this node', () => {
     const [group] = groups;
     const { owner } = group!;
     for (const each of [owner === node1 ? node2 : node1, owner]) changeOwner(group!, each);
-    node.says({ web: 'o' });
+    node.says({ web: 'offered' });
     // Otherwise this node would wait for ever for the other one to have read it.
     expect(group!.withdrawnAtVersion).toBe(reportVersion + 1);
   });
@@ -51,7 +51,7 @@ describe('what is said of this node', () => {
     const node = LoneNode.settled();
     node.says();
     const { reportVersion, groups } = node.state;
-    for (const letter of ['o', '-'] as const) changeLetter(groups[1]!, letter);
+    for (const ownership of ['offered', 'stopped'] as const) changeOwnership(groups[1]!, ownership);
     node.says();
     expect(node.state.reportVersion).toBe(reportVersion);
   });
@@ -62,8 +62,8 @@ describe('what is said of this node', () => {
     expect(decodeReport({ fields })).toMatchObject({
       stage: 'member',
       groups: [
-        { key: 'vip', letter: 'r', marked: false, owner: 'node1' },
-        { key: 'web', letter: 'r', marked: true, owner: 'node2' },
+        { key: 'vip', ownership: 'running', marked: false, owner: 'node1' },
+        { key: 'web', ownership: 'running', marked: true, owner: 'node2' },
       ],
     });
     expect([deadtimeMs, status, textOf({ fields }, 'pbdig')]).toEqual([300, 'active', '0123456789abcdef']);
@@ -90,9 +90,9 @@ describe('the classic resource message', () => {
   it('follows the class of what is held, once for each change, stable when nothing moves', () => {
     const node = new LoneNode().boot().heard().says();
     expect(holdsOf(node)).toEqual(['none 0', 'local 0', 'local 1']);
-    node.forget().says({ web: 'o' });
+    node.forget().says({ web: 'offered' });
     expect(holdsOf(node)).toEqual(['all 0', 'all 1']);
-    node.forget().command({ verb: 'standby', scope: 'local' }).asks('other', 'vip').says({ vip: 'r' });
+    node.forget().command({ verb: 'standby', scope: 'local' }).asks('other', 'vip').says({ vip: 'running' });
     expect(holdsOf(node)).toEqual(['all 0', 'foreign 1']);
   });
 
@@ -114,7 +114,9 @@ describe('the classic resource message', () => {
 
 describe('that a group is being stopped for the other node', () => {
   const saidOf = (node: LoneNode) =>
-    node.ofType('advertise').map(({ immediately }, at) => `${reportsOf(node)[at]!.groups[0]!.letter} ${immediately}`);
+    node
+      .ofType('advertise')
+      .map(({ immediately }, at) => `${reportsOf(node)[at]!.groups[0]!.ownership} ${immediately}`);
   function giving(...resources: string[]): LoneNode {
     const node = LoneNode.settled({ groups: [{ ...vip, resources: nonEmpty(resources.map(resourceOf)) }] });
     node.answer = () => 'hold';

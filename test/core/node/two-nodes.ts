@@ -172,9 +172,11 @@ export class TwoNodes {
     return this;
   }
 
-  /** `r- -r`: letters of node1, then of node2. */
-  get letters(): string {
-    return names.map((name) => this.members[name].engine.node.groups.map(({ letter }) => letter).join('')).join(' ');
+  /** The ownership states on node1, then on node2: `running stopped | stopped running`. */
+  get states(): string {
+    return names
+      .map((name) => this.members[name].engine.node.groups.map(({ ownership }) => ownership).join(' '))
+      .join(' | ');
   }
 
   stage(name: Name): string {

@@ -10,7 +10,7 @@ async function restartAlone(initdeadMs: number) {
   engine.node.life = { ...engine.node.life, value: 'member' };
   const [group] = engine.node.groups;
   group!.snapshot = { ...group!.snapshot, value: 'running' };
-  group!.letter = 'r';
+  group!.ownership = 'running';
   const promised: number[] = [];
   const result = await prepareRestart({
     engine,

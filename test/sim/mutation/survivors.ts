@@ -67,7 +67,7 @@ export const survivors: readonly Judgement[] = [
   },
   {
     mutant:
-      "src/core/node/host-events.ts boot: event.hello.inventoryLost === true && group.letter === '-' => event.hello.inventoryLost === true",
+      "src/core/node/host-events.ts boot: event.hello.inventoryLost === true && group.ownership === 'stopped' => event.hello.inventoryLost === true",
     judgement: 'harmless',
     why: 'What is adopted besides would be stopped first as well; what is stuck stays stuck.',
   },
@@ -84,13 +84,13 @@ export const survivors: readonly Judgement[] = [
     why: 'A process that has left ends within milliseconds; a generation more costs nothing.',
   },
   {
-    mutant: "src/core/node/host-events.ts standDown: !again || group.letter !== 'p' => !again",
+    mutant: "src/core/node/host-events.ts standDown: !again || group.ownership !== 'stopping' => !again",
     judgement: 'harmless',
     why: 'Told a second time of one pause: everything was let go of the first time, and nothing can have been started since.',
   },
   {
     mutant:
-      "src/core/node/host-events.ts standDown: isHeld(group.letter) && group.letter !== 'f' => isHeld(group.letter)",
+      "src/core/node/host-events.ts standDown: isHeld(group.ownership) && group.ownership !== 'stopFailed' => isHeld(group.ownership)",
     judgement: 'equivalent',
     why: 'A group whose stop has failed stays as it is when it becomes suspect.',
   },
@@ -122,7 +122,8 @@ export const survivors: readonly Judgement[] = [
     why: 'A peer that is not there is not known to be deaf: its silence and an own pause both forget that.',
   },
   {
-    mutant: "src/core/node/groups/split.ts claimedUnheard: ours !== 's' && ours !== 'r' => ours !== 'r'",
+    mutant:
+      "src/core/node/groups/split.ts claimedUnheard: ours !== 'starting' && ours !== 'running' => ours !== 'running'",
     judgement: 'harmless',
     why: 'It gives way when the start has ended, instead of in the middle of it.',
   },

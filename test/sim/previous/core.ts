@@ -244,9 +244,9 @@ effects.push({type:"clusterEvent",event:{fields,formerStatus}})}function textFie
 name,value}of message2.fields)if(typeof value==="string")fields[name]??=value;return fields}function ownStatus(state){const stage=stageOf(
 state);return stage==="joining"||stage==="paused"?"up":stage==="left"?"dead":"active"}function peerStatus(state){if(state.
 peer.presence==="up")return state.peer.status;const awaited=state.peer.presence==="never"&&["joining","paused"].includes(
-stageOf(state));return awaited?"init":"dead"}var letterMeaning={"-":"stopped",o:"offered",x:"start-failed",s:"starting",r:"running",p:"stopping",f:"stop-failed",u:"u\
+stageOf(state));return awaited?"init":"dead"}var ownershipStates={"-":"stopped",o:"offered",x:"start-failed",s:"starting",r:"running",p:"stopping",f:"stop-failed",u:"u\
 nknown"};var heldLetters=new Set(["s","r","p","f","u"]);var offeringLetters=new Set(["o","x"]);var isHeld=letter=>heldLetters.
-has(letter);var isOffered=letter=>offeringLetters.has(letter);function isLetter(text){return Object.hasOwn(letterMeaning,
+has(letter);var isOffered=letter=>offeringLetters.has(letter);function isLetter(text){return Object.hasOwn(ownershipStates,
 text)}function authorizeStart(operation,evidence){assert(operation.action==="start","the ownership gate authorizes starts");assert(
 evidence!==void 0,`S2: start of ${operation.group} without evidence`);return{type:"operation",operation,evidence}}function evidenceFor(facts){
 if(!facts.mayAct)return failure("start-refused-not-member");if(facts.ownLetter!=="-")return failure("start-refused-not-s\

@@ -5,10 +5,11 @@
 
 import { createCrm } from '../../node/crm/crm-state.ts';
 import { setResources } from '../../node/groups/change.ts';
-import { letterOfState } from '../../node/groups/group-machine.ts';
+import { ownershipOfMachineState } from '../../node/groups/group-machine.ts';
 import type { GroupState } from '../../node/groups/group-state.ts';
 import { createNode, type NodeState } from '../../node/state.ts';
 import { digestOf } from './digest.ts';
+import { replaceLetters } from './former-letters.ts';
 import { dumpGraph, restoreGraph } from './graph.ts';
 
 /** Plain JSON without secrets. */
@@ -22,6 +23,7 @@ export function restoreNode(plain: unknown): NodeState {
   const fresh = createNode(held.options, held.generation);
   const state = { ...fresh, ...held, groups: held.groups.map(withHolding).flatMap(withResources) };
   for (const part of parts) Object.assign(state, { [part]: { ...fresh[part], ...held[part] } });
+  replaceLetters(state);
   return held.crm === undefined ? state : { ...state, crm: { ...createCrm(), ...held.crm } };
 }
 
@@ -35,7 +37,7 @@ export function digestOfNode(state: NodeState): string {
   return digestOf(recorded(state));
 }
 
-type RecordedGroup = Omit<GroupState, 'key' | 'owner' | 'letter'>;
+type RecordedGroup = Omit<GroupState, 'key' | 'owner' | 'ownership'>;
 
 /** What follows from the rest stays out of it, as in every journal that was ever written. */
 function recorded({
@@ -43,12 +45,17 @@ function recorded({
   groups,
   ...state
 }: NodeState): Omit<NodeState, 'effects' | 'groups'> & { groups: RecordedGroup[] } {
-  return { ...state, groups: groups.map(({ key: _key, owner: _owner, letter: _letter, ...group }) => group) };
+  return { ...state, groups: groups.map(({ key: _key, owner: _owner, ownership: _letter, ...group }) => group) };
 }
 
 function withHolding(group: RecordedGroup): GroupState {
   const { configuration, snapshot } = group;
-  return { ...group, key: configuration.key, owner: configuration.owner, letter: letterOfState[snapshot.value] ?? 'u' };
+  return {
+    ...group,
+    key: configuration.key,
+    owner: configuration.owner,
+    ownership: ownershipOfMachineState[snapshot.value] ?? 'unknown',
+  };
 }
 
 /** Earlier releases recorded a pending group with an empty list. One that is no longer configured has nothing to restore. */

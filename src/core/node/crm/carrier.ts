@@ -74,8 +74,8 @@ function follow(
   if (before === undefined && servedAtSelf !== false && statement?.served !== false) return undefined;
   const here = changed(before?.here, servedAtSelf, state.nowUs);
   const there = changed(before?.there, statement?.served, state.nowUs);
-  const own: Side = { node: self, carrier: here, runs: group.letter === 'r' };
-  const other: Side = { node: peer, carrier: there, runs: statement?.letter === 'r' };
+  const own: Side = { node: self, carrier: here, runs: group.ownership === 'running' };
+  const other: Side = { node: peer, carrier: there, runs: statement?.ownership === 'running' };
   const isAvoided = ({ node, carrier }: Side): boolean =>
     before?.avoids === node && carrier !== undefined && !(carrier.isUp && hasLasted(carrier, cableHoldsUs(state)));
   const avoided = isToAvoid(own, other, hasLasted)
@@ -109,10 +109,10 @@ function settleUnreachable(
 ): void {
   const code = 'address-unreachable';
   const here = carrier?.here;
-  if (here?.isUp !== false || groupNamed(state, key)?.letter !== 'r') return endAlarm(state, code, key);
+  if (here?.isUp !== false || groupNamed(state, key)?.ownership !== 'running') return endAlarm(state, code, key);
   // A move gets as long again to begin, and it begins with the stops of the dependent resources.
   if (!hasLasted(here, 2 * lostForUs) || hasAlarm(state, code, key)) return;
-  if (carrier?.avoids === state.options.self && state.groups.some(({ letter }) => letter === 'p')) return;
+  if (carrier?.avoids === state.options.self && state.groups.some(({ ownership }) => ownership === 'stopping')) return;
   const fields = { group: key, device: outlookFor(state, key)?.device ?? '', peer: state.options.peer };
   raiseAlarm(state, { code, fields }, key);
   state.effects.push({ type: 'log', level: 'critical', message: { code, fields } });

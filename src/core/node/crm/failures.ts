@@ -104,13 +104,14 @@ export function dropExpired({ options, nowUs, timers, groups }: NodeState, crm: 
     const definition = crmResource(options.crm, resource);
     // Whoever is configured by that name later begins anew.
     if (definition === undefined && options.crm !== undefined)
-      return !isHeld(groupNamed({ groups }, resource)?.letter ?? '-');
+      return !isHeld(groupNamed({ groups }, resource)?.ownership ?? 'stopped');
     return call !== undefined && definition?.call !== call;
   };
   if (crm.failures.some(isOfAnother)) crm.failures = crm.failures.filter((failure) => !isOfAnother(failure));
   const expiries = crm.failures.map(({ resource, isPresent, lastUs }) => {
     const after = options.crm?.resources.find(({ id }) => id === resource)?.failureTimeoutMs;
-    const isDead = isPresent === true && groups.some(({ key, letter }) => key === resource && letter === 'r');
+    const isDead =
+      isPresent === true && groups.some(({ key, ownership }) => key === resource && ownership === 'running');
     return after === undefined || isDead ? Number.POSITIVE_INFINITY : lastUs + after * usPerMs;
   });
   if (expiries.some((atUs) => atUs <= nowUs))

@@ -47,12 +47,17 @@ const isMarked = (attributes: ReadonlyMap<string, string>): boolean =>
 /** Its own report names a stop that failed, or whatever else the configuration takes for a reason (`on-fail=fence`). */
 export function saysThatItFailed(report: Report | undefined): boolean {
   if (report === undefined) return false;
-  return report.groups.some(({ letter }) => letter === 'f') || report.crm?.failures.every(isComplaint) === false;
+  return (
+    report.groups.some(({ ownership }) => ownership === 'stopFailed') ||
+    report.crm?.failures.every(isComplaint) === false
+  );
 }
 
 /** For the report: this node coordinates, and the other one is to fence it. */
 export function wantsToEnd({ options, groups, attributes }: NodeState, crm: CrmState): boolean {
   const { self, peer } = options;
   if (crm.coordinator !== self || !crm.fence.includes(self) || crm.fence.includes(peer)) return false;
-  return crm.failures.length > 0 || isMarked(attributes.own) || groups.some(({ letter }) => letter === 'f');
+  return (
+    crm.failures.length > 0 || isMarked(attributes.own) || groups.some(({ ownership }) => ownership === 'stopFailed')
+  );
 }

@@ -4,7 +4,7 @@ import { heldBefore, inStopOrder } from '../../config/letting-go.ts';
 import { stopGroup } from '../groups/groups.ts';
 import { isUnmanaged, staysRunning } from '../groups/maintenance.ts';
 import { digestDigits } from '../holdings/crm-word.ts';
-import { type GroupLetter, isHeld } from '../holdings/letters.ts';
+import { isHeld, type OwnershipState } from '../holdings/letters.ts';
 import type { NodeState } from '../state.ts';
 import { peerWord } from './coordinator.ts';
 import type { CrmState } from './crm-state.ts';
@@ -18,7 +18,7 @@ export function letGoInOrder(state: NodeState): void {
   const held = state.groups.filter((group) => isYetToStop(group) && !staysRunning(state, group)).toReversed();
   const [next] = inStopOrder(new Set(held.map(({ key }) => key)), state.options.crm?.lettingGo);
   const group = held.find(({ key }) => key === next);
-  if (group?.letter === 'r') stopGroup(state, group, 'stopped');
+  if (group?.ownership === 'running') stopGroup(state, group, 'stopped');
 }
 
 /**
@@ -36,7 +36,10 @@ export function leftRunning(state: NodeState, crm: CrmState): string[] {
   // In a circle somebody has to begin.
   const [first] = inStopOrder(held, table);
   const isNext = (key: string): boolean => key === first || heldBefore(key, held, table).length === 0;
-  return report.groups.flatMap(({ key, letter }) => (held.has(key) && letter === 'r' && isNext(key) ? [key] : []));
+  return report.groups.flatMap(({ key, ownership }) =>
+    held.has(key) && ownership === 'running' && isNext(key) ? [key] : [],
+  );
 }
 
-const isYetToStop = ({ letter }: { readonly letter: GroupLetter }): boolean => isHeld(letter) && letter !== 'f';
+const isYetToStop = ({ ownership }: { readonly ownership: OwnershipState }): boolean =>
+  isHeld(ownership) && ownership !== 'stopFailed';

@@ -6,7 +6,7 @@
 import type { CrmTask } from '../crm-plan.ts';
 import { groupNamed } from '../groups/group-named.ts';
 import { statementOf } from '../holdings/facts.ts';
-import { guardianLetter, isGuardianAtWork } from '../holdings/guardian-said.ts';
+import { guardianVerdict, isGuardianAtWork } from '../holdings/guardian-said.ts';
 import { isHeld } from '../holdings/letters.ts';
 import { unmanagedAtPeer } from '../holdings/unmanaged-at-peer.ts';
 import type { NodeState } from '../state.ts';
@@ -18,7 +18,7 @@ export function waitsForLostPeer(state: NodeState, { afterFencing, afterLostStop
   return !afterLostStops.every((key) => {
     const group = groupNamed(state, key);
     // The guardian does not list an unmanaged resource that it leaves running.
-    return group !== undefined && !unmanagedAtPeer(state).includes(key) && guardianLetter(state, group) === 'stopped';
+    return group !== undefined && !unmanagedAtPeer(state).includes(key) && guardianVerdict(state, group) === 'stopped';
   });
 }
 
@@ -31,6 +31,6 @@ function isPlanAwareOfAllStops(state: NodeState): boolean {
   if (presence !== 'silent' || guardian?.certain !== true || !isGuardianAtWork(state)) return false;
   return guardian.holds.every(({ key }) => {
     const group = groupNamed(state, key);
-    return group?.wanted !== undefined && isHeld(statementOf(state, group)?.letter ?? '-');
+    return group?.wanted !== undefined && isHeld(statementOf(state, group)?.ownership ?? 'stopped');
   });
 }

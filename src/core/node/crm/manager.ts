@@ -233,15 +233,15 @@ function follow(state: NodeState, crm: CrmState): void {
   for (const group of state.groups) {
     // Orders are said until they are answered.
     if (isStepFull(state)) return;
-    const { key, letter } = group;
+    const { key, ownership } = group;
     // S21. The coordinator has not read yet that somebody has taken it in hand; when it has, it plans anew.
     const isManaged = !isUnmanaged(state, group) && (group.unmanaged === undefined || stageOf(state) === 'leaving');
-    const mayEnd = letter === 'r' && isManaged;
+    const mayEnd = ownership === 'running' && isManaged;
     if (mayEnd && stops.has(key)) stopRoleFirst(state, group, 'stopped');
     if (mayEnd && moves.has(key)) sendToGroup(state, group, { type: 'migrate' });
-    const offered = group.isShared ? starts.has(key) : statementOf(state, group)?.letter === 'o';
+    const offered = group.isShared ? starts.has(key) : statementOf(state, group)?.ownership === 'offered';
     // Whoever coordinates has read that the start failed, and offers it no longer.
-    if (!offered && (letter === 'x' || letter === 'o')) takeBack(state, group);
+    if (!offered && (ownership === 'startFailed' || ownership === 'offered')) takeBack(state, group);
     if (offered) startIfPermitted(state, group);
   }
 }

@@ -63,7 +63,7 @@ export function followCalls(state: NodeState, crm: CrmState, { calls }: CrmWord)
 function carryOutCall(state: NodeState, crm: CrmState, { id, resource, type, operation }: CrmCall): void {
   if (crm.calls.has(id)) return;
   const group = groupNamed(state, resource);
-  if (group?.letter !== 'r' || group.unmanaged !== undefined || !state.hostReady) {
+  if (group?.ownership !== 'running' || group.unmanaged !== undefined || !state.hostReady) {
     crm.calls.set(id, undefined);
     return;
   }

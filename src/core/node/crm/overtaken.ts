@@ -14,13 +14,13 @@ export function runningNow(state: NodeState): ReadonlySet<string> {
   const { self, peer } = state.options;
   const places = new Set<string>();
   for (const group of state.groups) {
-    const letters = [
-      [self, group.letter],
-      [peer, statementOf(state, group)?.letter],
+    const states = [
+      [self, group.ownership],
+      [peer, statementOf(state, group)?.ownership],
     ] as const;
-    for (const [node, letter] of letters) {
-      if (letter === 'r') places.add(placeOf(group.key, node));
-      if (letter === 'f') places.add(stuckAt(group.key, node));
+    for (const [node, ownership] of states) {
+      if (ownership === 'running') places.add(placeOf(group.key, node));
+      if (ownership === 'stopFailed') places.add(stuckAt(group.key, node));
     }
     // There it may have another name.
     if (group.stuckAtPeer) places.add(stuckAt(group.key, peer));

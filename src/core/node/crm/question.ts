@@ -7,8 +7,8 @@ import { runsUnconfirmed } from '../groups/maintenance.ts';
 import { isTakingIn, needsRestart } from '../groups/new-parameters.ts';
 import { claimAtPeer } from '../groups/split.ts';
 import { statementOf } from '../holdings/facts.ts';
-import { guardianLetter, hasLetGoOfAll } from '../holdings/guardian-said.ts';
-import type { GroupLetter } from '../holdings/letters.ts';
+import { guardianVerdict, hasLetGoOfAll } from '../holdings/guardian-said.ts';
+import type { OwnershipState } from '../holdings/letters.ts';
 import { isUnmanagedOnPeer, mayRunUnmanagedAtPeer, unmanagedAtPeer } from '../holdings/unmanaged-at-peer.ts';
 import { quorumOf } from '../quorum.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
@@ -17,17 +17,17 @@ import { peerWord } from './coordinator.ts';
 import type { CrmState } from './crm-state.ts';
 import { ownFailures, peerFailures } from './failures.ts';
 
-const presences: Readonly<Record<GroupLetter, CrmPresence>> = {
-  '-': 'stopped',
-  o: 'stopped',
-  x: 'start-failed',
-  r: 'running',
-  s: 'changing',
-  p: 'changing',
-  u: 'changing',
-  f: 'stop-failed',
-  m: 'changing',
-  a: 'changing',
+const presences: Readonly<Record<OwnershipState, CrmPresence>> = {
+  stopped: 'stopped',
+  offered: 'stopped',
+  startFailed: 'start-failed',
+  running: 'running',
+  starting: 'changing',
+  stopping: 'changing',
+  unknown: 'changing',
+  stopFailed: 'stop-failed',
+  migrating: 'changing',
+  migrated: 'changing',
 };
 
 /** `withResources`: what runs where, which takes the longest to find out and does not count for `situationOf`. */
@@ -56,13 +56,17 @@ export function situationNow(state: NodeState): CrmQuestion | undefined {
   };
 }
 
-const ways: Readonly<Partial<Record<GroupLetter, 'start' | 'stop' | 'look'>>> = { s: 'start', p: 'stop', u: 'look' };
+const ways: Readonly<Partial<Record<OwnershipState, 'start' | 'stop' | 'look'>>> = {
+  starting: 'start',
+  stopping: 'stop',
+  unknown: 'look',
+};
 
 function underWayOn(state: NodeState, name: string): NonNullable<CrmNode['underWay']> {
   return Object.fromEntries(
     state.groups.flatMap((group) => {
-      const letter = name === state.options.self ? ownLetter(state, group) : peerLetter(state, group);
-      const way = letter === undefined ? undefined : ways[letter];
+      const ownership = name === state.options.self ? ownState(state, group) : peerOwnership(state, group);
+      const way = ownership === undefined ? undefined : ways[ownership];
       return way === undefined ? [] : [[group.key, way]];
     }),
   );
@@ -71,12 +75,13 @@ function underWayOn(state: NodeState, name: string): NonNullable<CrmNode['underW
 /** Nothing is under way on either node, so that the answer will still fit when it comes. */
 export function isQuiet(state: NodeState): boolean {
   if (!state.hostReady) return false;
-  const isBusy = (letter: GroupLetter | undefined): boolean => letter !== undefined && presences[letter] === 'changing';
+  const isBusy = (ownership: OwnershipState | undefined): boolean =>
+    ownership !== undefined && presences[ownership] === 'changing';
   return state.groups.every(
     (group) =>
-      !isBusy(ownLetter(state, group)) &&
+      !isBusy(ownState(state, group)) &&
       !isTakingIn(group) &&
-      !isBusy(peerLetter(state, group)) &&
+      !isBusy(peerOwnership(state, group)) &&
       !isInDispute(state, group),
   );
 }
@@ -84,8 +89,8 @@ export function isQuiet(state: NodeState): boolean {
 /** Both run it after a split, and one of them is about to yield: a plan would stop it on both. */
 function isInDispute(state: NodeState, group: GroupState): boolean {
   if (group.disputedSinceUs === undefined) return false;
-  const theirs = claimAtPeer(state, group)?.letter;
-  return theirs === 'r' || theirs === 's';
+  const theirs = claimAtPeer(state, group)?.ownership;
+  return theirs === 'running' || theirs === 'starting';
 }
 
 /** As text: two questions with the same have the same answer, unless time changes it. */
@@ -110,8 +115,8 @@ function withoutAges({ failures, awaited, ...node }: CrmNode): object {
   };
 }
 
-const ownLetter = (state: NodeState, group: GroupState): GroupLetter =>
-  runsUnconfirmed(state, group) ? 'r' : group.letter;
+const ownState = (state: NodeState, group: GroupState): OwnershipState =>
+  runsUnconfirmed(state, group) ? 'running' : group.ownership;
 
 const nothing: CrmNode['resources'] = {};
 
@@ -136,7 +141,7 @@ const resourcesHere = (state: NodeState): CrmNode['resources'] =>
   Object.fromEntries(
     state.groups.map((group) => [
       group.key,
-      needsRestart(state, group) ? 'outdated' : presences[ownLetter(state, group)],
+      needsRestart(state, group) ? 'outdated' : presences[ownState(state, group)],
     ]),
   );
 
@@ -201,11 +206,11 @@ function presenceOfPeer(state: NodeState): CrmNode['state'] {
 function presenceAtPeer(state: NodeState, group: NodeState['groups'][number]): CrmPresence | undefined {
   if (group.stuckAtPeer) return 'stop-failed';
   if (isLeftRunningAtPeer(state, group)) return 'running';
-  const mayRun = state.peer.presence === 'silent' && guardianLetter(state, group) !== 'stopped';
-  const letter = mayRun && needsProof(state) ? statementOf(state, group)?.letter : peerLetter(state, group);
-  if (letter === undefined) return undefined;
-  if (letter === 'r' && peerWord(state)?.outdated?.includes(group.key) === true) return 'outdated';
-  const said = presences[letter];
+  const mayRun = state.peer.presence === 'silent' && guardianVerdict(state, group) !== 'stopped';
+  const ownership = mayRun && needsProof(state) ? statementOf(state, group)?.ownership : peerOwnership(state, group);
+  if (ownership === undefined) return undefined;
+  if (ownership === 'running' && peerWord(state)?.outdated?.includes(group.key) === true) return 'outdated';
+  const said = presences[ownership];
   return said === 'changing' && state.peer.presence === 'silent' ? 'running' : said;
 }
 
@@ -220,6 +225,6 @@ function isLeftRunningAtPeer(state: NodeState, { key, isShared }: GroupState): b
   return state.groups.some((role) => role.configuration.roleOf === key && mayRunUnmanagedAtPeer(state, role));
 }
 
-function peerLetter(state: NodeState, group: NodeState['groups'][number]): GroupLetter | undefined {
-  return state.peer.presence === 'up' ? statementOf(state, group)?.letter : undefined;
+function peerOwnership(state: NodeState, group: NodeState['groups'][number]): OwnershipState | undefined {
+  return state.peer.presence === 'up' ? statementOf(state, group)?.ownership : undefined;
 }

@@ -13,18 +13,18 @@ const rivalsOf = ({ groups }: NodeState, { configuration: { rivals = [] } }: Gro
   rivals.length === 0 ? [] : groups.filter(({ key }) => rivals.some((rival) => rival === key));
 
 const isHeldAtPeer = (state: NodeState, group: GroupState): boolean =>
-  group.stuckAtPeer || isHeld(statementOf(state, group)?.letter ?? '-');
+  group.stuckAtPeer || isHeld(statementOf(state, group)?.ownership ?? 'stopped');
 
 /** Nobody else has it, and nobody can take it up on our word. */
 export function isWithoutRival(state: NodeState, group: GroupState): boolean {
   const { self } = state.options;
   return rivalsOf(state, group).every((rival) => {
-    if (rival.letter !== '-') return false;
+    if (rival.ownership !== 'stopped') return false;
     // What the coordinator offers it does not take up itself.
     return rival.owner === self ? evidenceFor(factsFor(state, rival)).ok : !isHeldAtPeer(state, rival);
   });
 }
 
 export function mayOffer(state: NodeState, group: GroupState): boolean {
-  return rivalsOf(state, group).every((rival) => rival.letter === '-' && !isHeldAtPeer(state, rival));
+  return rivalsOf(state, group).every((rival) => rival.ownership === 'stopped' && !isHeldAtPeer(state, rival));
 }

@@ -44,24 +44,27 @@ export function hasFailed(state: NodeState, plan: RunningPlan): boolean {
   return [...plan.begun].some((at) => {
     const { task, resource, node } = plan.tasks[at]!;
     if (plan.done.has(at) || task === 'notify') return false;
-    const letter = letterAt(state, resource, node);
-    const isGone = task === 'migrate' && letter !== 'r' && !isMigrating(letter) && !isTakenIn(state, resource, node);
-    return letter === 'f' || isGone || ((task === 'start' || task === 'arrive') && letter === 'x');
+    const ownership = ownershipAt(state, resource, node);
+    const isGone =
+      task === 'migrate' && ownership !== 'running' && !isMigrating(ownership) && !isTakenIn(state, resource, node);
+    return (
+      ownership === 'stopFailed' || isGone || ((task === 'start' || task === 'arrive') && ownership === 'startFailed')
+    );
   });
 }
 
 export function isDone(state: NodeState, { task, resource, node }: CrmTask, wasBegun: boolean): boolean {
-  const letter = letterAt(state, resource, node);
-  if (task === 'start' || task === 'arrive') return letter === 'r';
-  if (task === 'migrate') return letter === 'a' || isTakenIn(state, resource, node);
-  if (task === 'stop') return letter === undefined || !isHeld(letter);
+  const ownership = ownershipAt(state, resource, node);
+  if (task === 'start' || task === 'arrive') return ownership === 'running';
+  if (task === 'migrate') return ownership === 'migrated' || isTakenIn(state, resource, node);
+  if (task === 'stop') return ownership === undefined || !isHeld(ownership);
   return wasBegun;
 }
 
 /** By the node that it moves to. */
 function isTakenIn({ options, ...state }: NodeState, resource: string, source: string): boolean {
   const target = source === options.self ? options.peer : options.self;
-  return ['s', 'r'].includes(letterAt({ options, ...state }, resource, target) ?? '-');
+  return ['starting', 'running'].includes(ownershipAt({ options, ...state }, resource, target) ?? 'stopped');
 }
 
 function begin(state: NodeState, { task, resource, node }: CrmTask): boolean {
@@ -73,15 +76,15 @@ function begin(state: NodeState, { task, resource, node }: CrmTask): boolean {
     return true;
   }
   if (task === 'stop') {
-    if (isHere && group.letter === 'r') stopRoleFirst(state, group, 'stopped');
+    if (isHere && group.ownership === 'running') stopRoleFirst(state, group, 'stopped');
     // The other node reads it in every report for as long as it holds.
-    return !isHere || group.letter !== 'r';
+    return !isHere || group.ownership !== 'running';
   }
   // It comes by itself (groups/migration.ts).
   if (task === 'arrive') return true;
   if (task === 'migrate') {
     if (!isHere) takeBack(state, group);
-    else if (group.letter === 'r') sendToGroup(state, group, { type: 'migrate' });
+    else if (group.ownership === 'running') sendToGroup(state, group, { type: 'migrate' });
     return true;
   }
   if (isHere) return startHere(state, group);
@@ -96,7 +99,7 @@ function startHere(state: NodeState, group: GroupState): boolean {
 }
 
 export function startIfPermitted(state: NodeState, group: GroupState): boolean {
-  if (group.letter !== '-' || !isReadyToStart(state, group) || !hasItsInstance(state, group)) return false;
+  if (group.ownership !== 'stopped' || !isReadyToStart(state, group) || !hasItsInstance(state, group)) return false;
   const evidence = evidenceFor(factsFor(state, group));
   if (!evidence.ok || isTooCutOffFor(state, evidence.value) || !isWithoutRival(state, group)) return false;
   startGroup(state, group, evidence.value);
@@ -104,23 +107,23 @@ export function startIfPermitted(state: NodeState, group: GroupState): boolean {
 }
 
 function offer(state: NodeState, group: GroupState): boolean {
-  if (group.letter === 'x') sendToGroup(state, group, { type: 'cleanup' });
+  if (group.ownership === 'startFailed') sendToGroup(state, group, { type: 'cleanup' });
   // It is being answered. What is offered to whoever has it already would be taken back at once, in every step again.
   if (isTaken(state, group)) return true;
-  if (group.letter === '-' && mayOffer(state, group)) sendToGroup(state, group, { type: 'offer' });
-  return group.letter === 'o';
+  if (group.ownership === 'stopped' && mayOffer(state, group)) sendToGroup(state, group, { type: 'offer' });
+  return group.ownership === 'offered';
 }
 
 /** `o` or `x` to `-`. What could not be taken in is said until the other node has given it up. */
 export function takeBack(state: NodeState, group: GroupState): void {
-  const letter = group.letter;
-  if (letter === 'x' && isMigrating(statementOf(state, group)?.letter)) return;
-  if (isOffered(letter)) sendToGroup(state, group, { type: letter === 'o' ? 'withdraw' : 'cleanup' });
+  const ownership = group.ownership;
+  if (ownership === 'startFailed' && isMigrating(statementOf(state, group)?.ownership)) return;
+  if (isOffered(ownership)) sendToGroup(state, group, { type: ownership === 'offered' ? 'withdraw' : 'cleanup' });
 }
 
 /** Offers that no task stands behind any more. One that is being answered has done its work. */
 export function withdrawOffers(state: NodeState, plan: RunningPlan | undefined): void {
-  const offered = state.groups.filter(({ letter }) => isOffered(letter));
+  const offered = state.groups.filter(({ ownership }) => isOffered(ownership));
   if (offered.length === 0) return;
   const open = new Set(tasksAtPeer(state, plan, 'start').map(({ resource }) => resource));
   for (const group of offered) {
@@ -128,7 +131,8 @@ export function withdrawOffers(state: NodeState, plan: RunningPlan | undefined):
   }
 }
 
-const isTaken = (state: NodeState, group: GroupState): boolean => isHeld(statementOf(state, group)?.letter ?? '-');
+const isTaken = (state: NodeState, group: GroupState): boolean =>
+  isHeld(statementOf(state, group)?.ownership ?? 'stopped');
 
 /** What the other node is to do now. */
 export function tasksAtPeer(state: NodeState, plan: RunningPlan | undefined, wanted: CrmTask['task']): CrmTask[] {
@@ -145,8 +149,8 @@ export function startsAtPeer(state: NodeState, plan: RunningPlan | undefined): s
     .filter((resource) => groupNamed(state, resource)?.isShared === true);
 }
 
-function letterAt(state: NodeState, resource: string, node: string) {
+function ownershipAt(state: NodeState, resource: string, node: string) {
   const group = groupNamed(state, resource);
   if (group === undefined) return undefined;
-  return node === state.options.self ? group.letter : statementOf(state, group)?.letter;
+  return node === state.options.self ? group.ownership : statementOf(state, group)?.ownership;
 }

@@ -5,7 +5,7 @@
 import type { NodeName } from '../../base/types.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { statementOf } from '../holdings/facts.ts';
-import type { GroupLetter } from '../holdings/letters.ts';
+import type { OwnershipState } from '../holdings/letters.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { isMeantBy } from './cleanup.ts';
 import type { CrmState, Waiting } from './crm-state.ts';
@@ -22,7 +22,8 @@ export function settleWaiting(state: NodeState, crm: CrmState): void {
     if (stageOn(state, node) !== 'leaving') continue;
     for (const group of state.groups) {
       // Instances of clones and roles do not wait.
-      if (group.isShared || group.configuration.roleOf !== undefined || letterOn(state, node, group) !== 'r') continue;
+      if (group.isShared || group.configuration.roleOf !== undefined || ownershipOn(state, node, group) !== 'running')
+        continue;
       if (!waiting.some(({ resource }) => resource === group.key))
         waiting.push({ resource: group.key, node, sinceUs: state.nowUs });
     }
@@ -34,9 +35,9 @@ function isStillWaiting(state: NodeState, { resource, node }: Waiting): boolean 
   const { self, peer } = state.options;
   const group = state.groups.find(({ key }) => key === resource);
   if (group === undefined || (node === peer && state.peer.presence === 'silent')) return false;
-  if (letterOn(state, node === self ? peer : self, group) === 'r') return false;
-  const letter = letterOn(state, node, group);
-  return stageOn(state, node) !== 'member' || (letter !== 'r' && letter !== 'x');
+  if (ownershipOn(state, node === self ? peer : self, group) === 'running') return false;
+  const ownership = ownershipOn(state, node, group);
+  return stageOn(state, node) !== 'member' || (ownership !== 'running' && ownership !== 'startFailed');
 }
 
 function stageOn(state: NodeState, node: NodeName): string | undefined {
@@ -44,9 +45,9 @@ function stageOn(state: NodeState, node: NodeName): string | undefined {
   return state.peer.presence === 'up' ? state.peer.report?.stage : undefined;
 }
 
-function letterOn(state: NodeState, node: NodeName, group: GroupState): GroupLetter | undefined {
-  if (node === state.options.self) return group.letter;
-  return state.peer.presence === 'up' ? statementOf(state, group)?.letter : undefined;
+function ownershipOn(state: NodeState, node: NodeName, group: GroupState): OwnershipState | undefined {
+  if (node === state.options.self) return group.ownership;
+  return state.peer.presence === 'up' ? statementOf(state, group)?.ownership : undefined;
 }
 
 /** An operator does not want to wait any longer. */

@@ -16,7 +16,7 @@ export function delayBeforeFirstAttemptMs(state: NodeState): number {
   // A restarted daemon does not know who held more. A peer that is alive gets a full head start, even if it delays its own attempt.
   if (state.fencing.inherited !== undefined) return Math.max(fixedMs ?? 0, delayMs) + delayMs;
   if (fixedMs !== undefined) return fixedMs;
-  const ours = state.groups.filter((group) => isHeld(group.letter)).length;
+  const ours = state.groups.filter((group) => isHeld(group.ownership)).length;
   const theirs = countHeldThere(state);
   const first = ours === theirs ? compareText(state.options.self, state.options.peer) < 0 : ours > theirs;
   return first ? 0 : delayMs;
@@ -27,5 +27,5 @@ function countHeldThere(state: NodeState): number {
   const { classic, report } = state.peer;
   if (isClassic(state))
     return state.groups.filter((group) => classic.held[isOwnerOf(state, group) ? 'ours' : 'theirs']).length;
-  return (report?.groups ?? []).filter(({ letter }) => isHeld(letter)).length;
+  return (report?.groups ?? []).filter(({ ownership }) => isHeld(ownership)).length;
 }

@@ -24,7 +24,7 @@ export const addressIndexes = (group: GroupState): number[] =>
 /** The first act after an own pause and of a node that yields: nothing else is quicker or more urgent. */
 export function releaseAddresses(state: NodeState, groups: readonly GroupState[]): void {
   const operations = groups
-    .filter((group) => isHeld(group.letter))
+    .filter((group) => isHeld(group.ownership))
     .flatMap((group) => addressIndexes(group).map((index) => operationFor(state, group, index, 'stop')));
   if (operations.length > 0) state.effects.push({ type: 'releaseAddresses', operations });
 }
@@ -32,7 +32,7 @@ export function releaseAddresses(state: NodeState, groups: readonly GroupState[]
 /** Tells the network again where the addresses of these groups live: neighbours may hold the other node's answer. */
 export function announce(state: NodeState, groups: readonly GroupState[]): void {
   for (const group of groups) {
-    if (group.letter !== 'r') continue;
+    if (group.ownership !== 'running') continue;
     for (const index of addressIndexes(group)) {
       state.effects.push({ type: 'operation', operation: operationFor(state, group, index, 'announce') });
     }

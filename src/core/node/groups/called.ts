@@ -18,7 +18,7 @@ function formerNameOf({ key, configuration }: GroupState): string | undefined {
 
 /** Its agent would call it as it calls something else that runs here, and is told apart by nothing but that name. */
 export function isNameTaken({ crm, groups }: NodeState, { key }: GroupState): boolean {
-  return crm !== undefined && groups.some((group) => isHeld(group.letter) && formerNameOf(group) === key);
+  return crm !== undefined && groups.some((group) => isHeld(group.ownership) && formerNameOf(group) === key);
 }
 
 /** Something else has the name by now with which this was started: it has to be started anew. */
@@ -49,7 +49,7 @@ export function formerNamesHere({ groups }: NodeState): Readonly<Record<string, 
   let called: Record<string, string> | undefined;
   for (const group of groups) {
     const former = formerNameOf(group);
-    if (former === undefined || !isHeld(group.letter) || group.configuration.roleOf !== undefined) continue;
+    if (former === undefined || !isHeld(group.ownership) || group.configuration.roleOf !== undefined) continue;
     called = { ...called, [group.key]: former };
   }
   return called;

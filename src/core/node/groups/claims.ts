@@ -26,8 +26,8 @@ export interface Look {
 export function lookAround(state: NodeState): Look {
   const leaving = new Map<string, GroupState[]>();
   for (const group of state.groups) {
-    const { letter, wanted } = group;
-    if (!isHeld(letter) || isListSettled(group)) continue;
+    const { ownership, wanted } = group;
+    if (!isHeld(ownership) || isListSettled(group)) continue;
     const staying = new Set(wanted?.resources.map(resourceId));
     for (const id of new Set(resourcesInForce(group).map(resourceId)))
       if (!staying.has(id)) leaving.set(id, [...(leaving.get(id) ?? []), group]);
@@ -107,7 +107,7 @@ export function goesElsewhere(look: Look, group: GroupState, resource: ResourceC
 }
 
 /** It will not lose it before somebody comes: the rest of the new group does not wait for that. */
-const isStuck = (group: GroupState): boolean => group.letter === 'f' || group.unmanaged !== undefined;
+const isStuck = (group: GroupState): boolean => group.ownership === 'stopFailed' || group.unmanaged !== undefined;
 
 /** Other groups here that are about to lose it, and have not yet. */
 function losers({ state, leaving }: Look, group: GroupState, resource: ResourceConfiguration): GroupState[] {

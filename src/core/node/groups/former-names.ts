@@ -100,7 +100,7 @@ export function withOurNames(state: NodeState, holds: readonly GuardianHold[]): 
   const more = state.groups.flatMap((group) => {
     if (holds.some(({ key }) => key === group.key)) return [];
     const names = namesAtPeer(state, group);
-    const mayBeStrange = isHeld(statementOf(state, group)?.letter ?? '-');
+    const mayBeStrange = isHeld(statementOf(state, group)?.ownership ?? 'stopped');
     const hold = holds.find(({ key }) => names.includes(key)) ?? (mayBeStrange ? strange : undefined);
     return hold === undefined ? [] : [{ ...hold, key: group.key }];
   });
@@ -119,7 +119,7 @@ function isStrange(state: NodeState, key: string): boolean {
 
 /** After each report: a failed stop under a former name keeps the group from starting here as well (S9). */
 export function noteStuckByOtherNames(state: NodeState): void {
-  const stuck = state.peer.report?.groups.filter(({ letter }) => letter === 'f') ?? [];
+  const stuck = state.peer.report?.groups.filter(({ ownership }) => ownership === 'stopFailed') ?? [];
   if (stuck.length === 0) return;
   for (const group of state.groups) {
     if (group.stuckAtPeer) continue;
@@ -133,13 +133,13 @@ export function heldByOtherName(state: NodeState, group: GroupState): GroupState
   const [resource] = resourcesInForce(group);
   if (state.crm === undefined || group.isShared || resource === undefined) return undefined;
   const places = placesAtPeer(state, group.key, resourceId(resource));
-  const place = places.find(({ letter, claimed }) => !claimed && isHeld(letter));
+  const place = places.find(({ ownership, claimed }) => !claimed && isHeld(ownership));
   return place === undefined ? undefined : statementOf(state, place);
 }
 
 /** That, after a split: the mark tells it from another resource of the same kind. */
 export function claimByOtherName(state: NodeState, group: GroupState): GroupStatement | undefined {
-  const statement = isHeld(group.letter) ? heldByOtherName(state, group) : undefined;
+  const statement = isHeld(group.ownership) ? heldByOtherName(state, group) : undefined;
   return statement?.marked === true || group.marked ? statement : undefined;
 }
 

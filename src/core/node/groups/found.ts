@@ -84,7 +84,7 @@ export function lookAtStuck(state: NodeState, group: GroupState): void {
 
 /** What a change of the configuration has brought may run already: somebody else has started it. */
 export function lookOnce(state: NodeState, group: GroupState): void {
-  if (group.isNew !== true || group.letter !== '-') return;
+  if (group.isNew !== true || group.ownership !== 'stopped') return;
   group.isNew = false;
   lookFor(state, group, []);
 }
@@ -121,10 +121,10 @@ export function foundResult(state: NodeState, result: OperationResult): boolean 
 /** Only while it is open what becomes of it, or it is being let go of. */
 export function foundWord(group: GroupState): FoundWord | undefined {
   const { found, configuration } = group;
-  if (found === undefined) return group.letter === 'p' ? group.lettingGoOf : undefined;
-  if (!found.told && found.asked.length > 0) return '?';
-  if (found.running.length === 0) return '-';
-  return hasAddress(found, configuration.resources) ? 'a' : 's';
+  if (found === undefined) return group.ownership === 'stopping' ? group.lettingGoOf : undefined;
+  if (!found.told && found.asked.length > 0) return 'probing';
+  if (found.running.length === 0) return 'nothing';
+  return hasAddress(found, configuration.resources) ? 'address' : 'service';
 }
 
 /** Of a group that is held because it was found here: what becomes of it, if that can be said. `mayStop`: nothing else stops before it. */
@@ -197,24 +197,24 @@ function besidePeer(state: NodeState, group: GroupState, found: Found): Verdict 
   const theirs = statementOf(state, group) ?? heldByOtherName(state, group);
   // In crm mode it has not read of it yet.
   if (theirs === undefined) return state.crm === undefined ? 'release' : 'wait';
-  if (theirs.found === '?' || theirs.found === '-') return 'wait';
+  if (theirs.found === 'probing' || theirs.found === 'nothing') return 'wait';
   // It read what both have found before this node did, and has decided.
-  if (theirs.found !== undefined && theirs.letter === 'p') return 'wait';
+  if (theirs.found !== undefined && theirs.ownership === 'stopping') return 'wait';
   if (theirs.found !== undefined) {
     found.keeps = isOurs(state, group, found, theirs.found, theirs.owner);
     return found.keeps ? 'wait' : 'release';
   }
   // It lets go of what both had found.
-  if (found.keeps && (theirs.letter === 'u' || theirs.letter === 'p')) return 'wait';
+  if (found.keeps && (theirs.ownership === 'unknown' || theirs.ownership === 'stopping')) return 'wait';
   // The peer does not monitor it, and probes it when it reads that it was found here (reprobe.ts).
   if (theirs.staysRunning === true) return 'wait';
-  return isHeld(theirs.letter) ? 'release' : 'keep';
+  return isHeld(theirs.ownership) ? 'release' : 'keep';
 }
 
 /** Both nodes found it running: the same answer on both. */
 function isOurs(state: NodeState, group: GroupState, found: Found, theirs: FoundWord, ownerByPeer: string): boolean {
   const here = hasAddress(found, group.configuration.resources);
-  const there = theirs === 'a';
+  const there = theirs === 'address';
   if (here !== there) return here;
   return effectiveOwner(group.configuration.owner, ownerByPeer) === state.options.self;
 }
@@ -267,7 +267,8 @@ function endWhatRestsOn(state: NodeState, base: GroupState): boolean {
     return role !== undefined;
   }
   const isUp = (group: GroupState): boolean =>
-    !isUnmanaged(state, group) && (group.letter === 'r' ? group.unmanaged === undefined : group.found !== undefined);
+    !isUnmanaged(state, group) &&
+    (group.ownership === 'running' ? group.unmanaged === undefined : group.found !== undefined);
   const up = new Map<string, GroupState>(groups.flatMap((each) => (isUp(each) ? [[each.key, each]] : [])));
   const sooner = heldBefore(base.key, new Set(up.keys()), options.crm.lettingGo);
   for (const name of sooner) end(state, up.get(name)!);
@@ -279,7 +280,7 @@ function waitsForDependent(state: NodeState, base: GroupState): boolean {
   if (!isTakenAsFound(state, base)) return false;
   const isEnding = (group: GroupState): boolean =>
     group.found === undefined
-      ? group.letter === 'p' || group.letter === 'u'
+      ? group.ownership === 'stopping' || group.ownership === 'unknown'
       : !group.found.told || verdictOn(state, group, group.found) === 'release';
   const ending = new Set<string>(state.groups.filter(isEnding).map(({ key }) => key));
   const table = state.options.crm?.lettingGo;
@@ -289,7 +290,7 @@ function waitsForDependent(state: NodeState, base: GroupState): boolean {
 }
 
 function end(state: NodeState, group: GroupState): void {
-  if (group.letter === 'r') sendToGroup(state, group, { type: 'suspect' });
+  if (group.ownership === 'running') sendToGroup(state, group, { type: 'suspect' });
   else forgetFound(state, group);
 }
 

@@ -7,7 +7,7 @@
  * all stops, from the right, then all starts, from the left; it counts as held throughout, and is otherwise as one that starts.
  */
 import { assign, setup } from 'xstate';
-import type { GroupLetter } from '../holdings/letters.ts';
+import type { OwnershipState } from '../holdings/letters.ts';
 
 /** What a group becomes once everything in it is stopped. */
 export type AfterStop = 'stopped' | 'offered' | 'failed';
@@ -66,27 +66,27 @@ export type GroupEvent =
   /** It has come from the other node and runs. */
   | { readonly type: 'arrive' };
 
-export const letterOfState: Readonly<Record<string, GroupLetter>> = {
-  stopped: '-',
-  offered: 'o',
-  failed: 'x',
-  starting: 's',
-  running: 'r',
-  trimming: 's',
-  trimRetrying: 's',
-  filling: 's',
-  dropping: 's',
-  dropRetrying: 's',
-  cancelling: 'p',
-  stopping: 'p',
-  retrying: 'p',
-  stopFailed: 'f',
-  unknown: 'u',
-  found: 'u',
-  migrating: 'm',
-  leaving: 'm',
-  migrated: 'a',
-  arriving: 's',
+export const ownershipOfMachineState: Readonly<Record<string, OwnershipState>> = {
+  stopped: 'stopped',
+  offered: 'offered',
+  failed: 'startFailed',
+  starting: 'starting',
+  running: 'running',
+  trimming: 'starting',
+  trimRetrying: 'starting',
+  filling: 'starting',
+  dropping: 'starting',
+  dropRetrying: 'starting',
+  cancelling: 'stopping',
+  stopping: 'stopping',
+  retrying: 'stopping',
+  stopFailed: 'stopFailed',
+  unknown: 'unknown',
+  found: 'unknown',
+  migrating: 'migrating',
+  leaving: 'migrating',
+  migrated: 'migrated',
+  arriving: 'starting',
 };
 
 const begun = setup({

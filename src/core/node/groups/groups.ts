@@ -14,13 +14,20 @@ import { endAlarm, raiseAlarm } from '../alarms.ts';
 import type { StartEvidence } from '../evidence.ts';
 import { mayRunAtPeer } from '../holdings/facts.ts';
 import { authorizeStart, evidenceForPart } from '../holdings/gate.ts';
-import { changeLetter, unpublished } from '../holdings/holding.ts';
+import { changeOwnership, unpublished } from '../holdings/holding.ts';
 import { isOffered } from '../holdings/letters.ts';
+import { decodeOwnership } from '../holdings/state-letters.ts';
 import type { NodeState } from '../state.ts';
 import { countAttempt, endBackOff } from './back-off.ts';
 import { chooseName } from './called.ts';
 import { changeDone, leaveOut, sameResource, takeName, tryLeftOutAgain } from './change.ts';
-import { type AfterStop, type GroupChange, type GroupEvent, groupMachine, letterOfState } from './group-machine.ts';
+import {
+  type AfterStop,
+  type GroupChange,
+  type GroupEvent,
+  groupMachine,
+  ownershipOfMachineState,
+} from './group-machine.ts';
 import type { GroupState } from './group-state.ts';
 import { followResources } from './watch.ts';
 
@@ -35,7 +42,7 @@ export function startGroup(
 ): void {
   // A resource that has migrated here is in force, whatever this node was still waiting for.
   if (event === 'arrive') group.isPending = false;
-  if (group.letter === '-') chooseName(state, group);
+  if (group.ownership === 'stopped') chooseName(state, group);
   group.evidence = evidence;
   group.decidedUs = state.nowUs;
   group.marked = evidence.kind === 'unprotected' || restsOnConfirmOff(state, evidence);
@@ -70,7 +77,7 @@ export function changeGroup(
   change: Omit<GroupChange, 'size'>,
   resources = group.configuration.resources,
 ): void {
-  assert(group.letter === 'r', `only what runs is changed in part: ${group.configuration.key}`);
+  assert(group.ownership === 'running', `only what runs is changed in part: ${group.configuration.key}`);
   group.configuration = { ...group.configuration, resources };
   followResources(group.monitor, resources);
   group.going = change.stops.filter((at) => !change.starts.includes(at)).map((at) => resources[at]!);
@@ -79,11 +86,11 @@ export function changeGroup(
 
 export function sendToGroup(state: NodeState, group: GroupState, event: GroupEvent): void {
   const { snapshot, actions } = advance(groupMachine, group.snapshot, event);
-  const ran = group.letter === 'r';
+  const ran = group.ownership === 'running';
   group.snapshot = snapshot;
-  changeLetter(group, letterOfState[snapshot.value] ?? 'u');
-  if (ran && group.letter !== 'r') group.ranUntilUs = state.nowUs;
-  if (group.letter === '-' || isOffered(group.letter)) settleStopped(state, group);
+  changeOwnership(group, ownershipOfMachineState[snapshot.value] ?? 'unknown');
+  if (ran && group.ownership !== 'running') group.ranUntilUs = state.nowUs;
+  if (group.ownership === 'stopped' || isOffered(group.ownership)) settleStopped(state, group);
   for (const action of actions) perform(state, group, action.type, action.params);
 }
 
@@ -116,7 +123,8 @@ export function groupResult(state: NodeState, result: OperationResult): Operatio
 
 /** S10. What rests on it runs here, or has not stopped yet: it was found running, and so was this. */
 function carriesSomething({ groups, options }: NodeState, { key }: GroupState): boolean {
-  const isUp = ({ letter }: GroupState): boolean => letter === 'r' || letter === 'u' || letter === 'p';
+  const isUp = ({ ownership }: GroupState): boolean =>
+    ownership === 'running' || ownership === 'unknown' || ownership === 'stopping';
   const up = new Set<string>(groups.filter(isUp).map((group) => group.key));
   return heldBefore(key, up, options.crm?.lettingGo).length > 0;
 }
@@ -257,12 +265,14 @@ function whyStarted(
   if (group.snapshot.value !== 'filling') return { evidence: group.evidence, careful: mayTakeTime(state, group) };
   const held = { sinceUs: group.startedUs, first: group.evidence };
   // Nobody waits for what was not there before.
-  return { evidence: evidenceForPart(group.letter, held), careful: group.snapshot.context.optional.includes(at) };
+  return { evidence: evidenceForPart(group.ownership, held), careful: group.snapshot.context.optional.includes(at) };
 }
 
 /** S9: a failed stop survives this daemon. Nothing waits for the disk here: the letter already forbids every start. */
 export function persistSticky(state: NodeState): void {
-  const groups = state.groups.filter((group) => group.letter === 'f').map((group) => group.configuration.key);
+  const groups = state.groups
+    .filter((group) => group.ownership === 'stopFailed')
+    .map((group) => group.configuration.key);
   const recordId = state.nextRecordId++;
   state.effects.push({ type: 'persist', recordId, name: 'failed-stops.json', content: JSON.stringify({ groups }) });
 }
@@ -276,7 +286,7 @@ function mayTakeTime({ crm, nowUs }: NodeState, { evidence, ranUntilUs }: GroupS
   // It has just run on a node of this pair: somebody waits for it, and nobody else can have taken it meanwhile.
   const isOnTheMove = ranUntilUs !== undefined && nowUs - ranUntilUs < moveLimitUs;
   // In crm mode whatever is to start on the other node is offered.
-  return !isOnTheMove && (evidence.letter === '-' || crm !== undefined);
+  return !isOnTheMove && (decodeOwnership(evidence.letter) === 'stopped' || crm !== undefined);
 }
 
 function settleStopped(state: NodeState, group: GroupState): void {
@@ -285,7 +295,7 @@ function settleStopped(state: NodeState, group: GroupState): void {
   group.disputedSinceUs = undefined;
   takeName(group, group.key);
   // A stop that succeeded in the end, or a failure that an operator has dealt with, is over.
-  if (group.letter !== 'x') group.lastFailure = undefined;
+  if (group.ownership !== 'startFailed') group.lastFailure = undefined;
   endAlarm(state, 'address-in-use', group.configuration.key);
   endAlarm(state, 'address-shared', group.configuration.key);
   disarm(state.timers, `retry ${group.configuration.key}`);

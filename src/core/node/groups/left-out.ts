@@ -16,11 +16,16 @@ import { resourceId } from './resource-lists.ts';
 
 export function settleLeftOut(state: NodeState, group: GroupState): void {
   if (group.leftOut.length === 0) return;
-  const letter = group.letter;
+  const ownership = group.ownership;
   // All of it runs there: when it comes back, all of it is to run here.
-  if (letter === '-' && state.peer.fresh && statementOf(state, group)?.letter === 'r' && namesAll(state, group))
+  if (
+    ownership === 'stopped' &&
+    state.peer.fresh &&
+    statementOf(state, group)?.ownership === 'running' &&
+    namesAll(state, group)
+  )
     return tryLeftOutAgain(state, group);
-  if (letter !== 'r' || group.downBehind === undefined || group.unmanaged !== undefined) return;
+  if (ownership !== 'running' || group.downBehind === undefined || group.unmanaged !== undefined) return;
   if (stageOf(state) !== 'member' || isHandingOver(state) || isGiving(state, group)) return;
   if (!peerCanTake(state, group) || !namesAll(state, group)) return;
   const fields = { group: group.configuration.key, down: group.downBehind.join(' '), peer: state.options.peer };

@@ -25,7 +25,7 @@ export function wasLeftRunning(state: NodeState, group: GroupState, entries: rea
 
 /** The resource runs here or is being probed, and neither this daemon nor its guardian will stop it. */
 export function staysRunning(state: NodeState, group: GroupState): boolean {
-  return (group.letter === 'r' || group.found !== undefined) && isUnmanaged(state, group);
+  return (group.ownership === 'running' || group.found !== undefined) && isUnmanaged(state, group);
 }
 
 /**

@@ -11,7 +11,7 @@ import { persistSticky } from './groups.ts';
 export function adoptMarks(state: NodeState, keys: readonly string[]): void {
   state.marksRecorded = keys.join(' ');
   for (const group of state.groups) {
-    group.marked = group.letter === 'r' && keys.includes(group.configuration.key);
+    group.marked = group.ownership === 'running' && keys.includes(group.configuration.key);
     group.claimedAtVersion = unpublished;
   }
 }

@@ -13,28 +13,28 @@
 import { derived } from '../../base/derived.ts';
 import { factsFor, statementOf } from '../holdings/facts.ts';
 import { evidenceForArrival } from '../holdings/gate.ts';
-import { type GroupLetter, isHeld, isMigrating } from '../holdings/letters.ts';
+import { isHeld, isMigrating, type OwnershipState } from '../holdings/letters.ts';
 import type { Report } from '../holdings/report-state.ts';
 import type { NodeState } from '../state.ts';
 import type { GroupState } from './group-state.ts';
 import { operationFor, sendToGroup, startGroup } from './groups.ts';
 
 /** Held, or on its way here: nobody has started that here, and it may arrive at any moment. */
-export const mayRunHere = ({ letter, isComing }: GroupState): boolean => isHeld(letter) || isComing === true;
+export const mayRunHere = ({ ownership, isComing }: GroupState): boolean => isHeld(ownership) || isComing === true;
 
 /** Most of the time nothing does, of hundreds. */
-export const isMoving = ({ letter, isAway, isComing }: GroupState): boolean =>
-  letter === 'm' || letter === 'a' || isAway === true || isComing === true;
+export const isMoving = ({ ownership, isAway, isComing }: GroupState): boolean =>
+  ownership === 'migrating' || ownership === 'migrated' || isAway === true || isComing === true;
 
 export const isPeerMoving = ({ peer: { report } }: NodeState): boolean =>
   report !== undefined && anyMoves(report.groups);
 
-const anyMoves = derived((groups: Report['groups']) => groups.some(({ letter }) => isMigrating(letter)));
+const anyMoves = derived((groups: Report['groups']) => groups.some(({ ownership }) => isMigrating(ownership)));
 
 export function settleMigration(state: NodeState, group: GroupState): void {
   const { peer } = state;
-  const theirs = peer.presence === 'up' && peer.fresh ? statementOf(state, group)?.letter : undefined;
-  if (isMigrating(group.letter)) return settleSource(state, group, theirs);
+  const theirs = peer.presence === 'up' && peer.fresh ? statementOf(state, group)?.ownership : undefined;
+  if (isMigrating(group.ownership)) return settleSource(state, group, theirs);
   // It has read that this is over: what is there it holds, or stops.
   if (group.isAway === true && theirs !== undefined && (peer.report?.ack ?? 0) >= group.withdrawnAtVersion)
     group.isAway = false;
@@ -42,9 +42,9 @@ export function settleMigration(state: NodeState, group: GroupState): void {
 }
 
 /** It goes on only as long as the other node can take it in. */
-function settleSource(state: NodeState, group: GroupState, theirs: GroupLetter | undefined): void {
+function settleSource(state: NodeState, group: GroupState, theirs: OwnershipState | undefined): void {
   const { report, presence } = state.peer;
-  const isWelcome = (theirs === '-' || theirs === 's') && report?.stage === 'member';
+  const isWelcome = (theirs === 'stopped' || theirs === 'starting') && report?.stage === 'member';
   // Read by the present incarnation of the peer: another one would not look for it.
   const isKnown = theirs !== undefined && (report?.ack ?? 0) >= group.offeredAtVersion;
   if (group.snapshot.value === 'migrating') {
@@ -57,17 +57,17 @@ function settleSource(state: NodeState, group: GroupState, theirs: GroupLetter |
     sendToGroup(state, group, { type: 'moved' });
 }
 
-function settleTarget(state: NodeState, group: GroupState, theirs: GroupLetter | undefined): void {
+function settleTarget(state: NodeState, group: GroupState, theirs: OwnershipState | undefined): void {
   const wasComing = group.isComing === true;
   const isComing = isMigrating(theirs);
-  if (group.letter === '-' && theirs === 'a') {
+  if (group.ownership === 'stopped' && theirs === 'migrated') {
     const evidence = evidenceForArrival(factsFor(state, group));
     if (evidence.ok) startGroup(state, group, evidence.value, 'arrive');
   }
   if (wasComing !== isComing) group.isComing = isComing;
   // A guardian lets go only of what it knows.
-  if (isComing && !wasComing && group.letter === '-')
+  if (isComing && !wasComing && group.ownership === 'stopped')
     state.effects.push({ type: 'keep', operations: [operationFor(state, group, 0, 'start')] });
   // Taken in it is ours; otherwise it may be here, and nobody has seen it.
-  if (wasComing && !isComing && group.letter === '-') sendToGroup(state, group, { type: 'suspect' });
+  if (wasComing && !isComing && group.ownership === 'stopped') sendToGroup(state, group, { type: 'suspect' });
 }

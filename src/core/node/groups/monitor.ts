@@ -47,7 +47,7 @@ export function checkResult(state: NodeState, result: OperationResult, manager: 
     const index = group.monitor.watches.findIndex((watch) => watch.check?.id === result.id);
     if (index < 0) continue;
     // Results that arrive together are taken before the rules run (pace.ts): an earlier one may have ended the monitoring.
-    if (group.letter !== 'r') {
+    if (group.ownership !== 'running') {
       for (const watch of group.monitor.watches) watch.check = undefined;
       return true;
     }
@@ -70,7 +70,7 @@ export function probeGroup(state: NodeState, group: GroupState): void {
 /** The network says that an address of a running group is gone: asked about at once, also where monitoring is off. */
 export function lookAgain(state: NodeState, group: GroupState, index: number): void {
   const watch = group.monitor.watches[index];
-  if (group.letter !== 'r' || group.unmanaged !== undefined || watch === undefined) return;
+  if (group.ownership !== 'running' || group.unmanaged !== undefined || watch === undefined) return;
   watch.dueUs = state.nowUs;
   watch.answers = Math.max(watch.answers, 1);
 }
@@ -112,16 +112,16 @@ function askAnew(state: NodeState, { monitor }: GroupState, asking: Asking): voi
 
 function watchOrNot(state: NodeState, group: GroupState): void {
   const { monitor } = group;
-  const letter = group.letter;
-  if (letter !== 'r' || group.unmanaged !== undefined) {
+  const ownership = group.ownership;
+  if (ownership !== 'running' || group.unmanaged !== undefined) {
     for (const watch of monitor.watches) {
       watch.check = undefined;
       watch.dueUs = undefined;
-      if (letter !== 'r') watch.degraded = undefined;
+      if (ownership !== 'running') watch.degraded = undefined;
     }
     monitor.asking = undefined;
-    if (letter !== 'r') monitor.watching = false;
-    if (!isHeld(letter)) {
+    if (ownership !== 'running') monitor.watching = false;
+    if (!isHeld(ownership)) {
       if (monitor.failures.length > 0) monitor.failures = [];
       monitor.waitUntilUs = undefined;
       monitor.restartedFrom = undefined;
@@ -299,15 +299,15 @@ function giveUp(state: NodeState, group: GroupState): void {
 export function peerCanTake(state: NodeState, group: GroupState): boolean {
   const { peer } = state;
   if (peer.presence !== 'up' || !peer.fresh || peer.deafSinceUs !== undefined) return false;
-  const letter = statementOf(state, group)?.letter;
-  return peer.report?.stage === 'member' && (letter === '-' || letter === 'o');
+  const ownership = statementOf(state, group)?.ownership;
+  return peer.report?.stage === 'member' && (ownership === 'stopped' || ownership === 'offered');
 }
 
 /** Both nodes have failed with it: nothing starts it any more before somebody mends it. */
 function sayNowhere(state: NodeState, group: GroupState): void {
   const { peer } = state;
   const known = peer.presence === 'up' && peer.fresh;
-  const nowhere = group.letter === 'x' && known && statementOf(state, group)?.letter === 'x';
+  const nowhere = group.ownership === 'startFailed' && known && statementOf(state, group)?.ownership === 'startFailed';
   const key = group.configuration.key;
   if (!nowhere) endAlarm(state, 'group-runs-nowhere', key);
   else if (!hasAlarm(state, 'group-runs-nowhere', key)) alarm(state, group, 'group-runs-nowhere', 'critical');

@@ -27,7 +27,8 @@ export function takeNewNames(state: NodeState): void {
     // What is being started or promoted is waited for, and what the other node lets go of by either name.
     const isDue = heirs.every(
       ([group, heir]) =>
-        isOpen(group) || (group.letter === 'r' && !isEndingAtPeer(state, group) && !isEndingAtPeer(state, heir)),
+        isOpen(group) ||
+        (group.ownership === 'running' && !isEndingAtPeer(state, group) && !isEndingAtPeer(state, heir)),
     );
     if (isDue) for (const [group, heir] of heirs) goOnAs(state, group, heir);
   }
@@ -46,13 +47,14 @@ const nobody: readonly Heir[] = [];
 
 /** An instance, and its role where it has that. */
 function heirsOf(state: NodeState, former: GroupState): readonly Heir[] {
-  if (state.crm === undefined || (former.letter !== 'r' && former.letter !== 's' && !isOpen(former))) return nobody;
+  if (state.crm === undefined || (former.ownership !== 'running' && former.ownership !== 'starting' && !isOpen(former)))
+    return nobody;
   const successor = groupNamed(state, state.formerGroups?.find(({ key }) => key === former.key)?.name);
   if (successor === undefined || !mayFollow(state, former, successor)) return nobody;
   const [role, nextRole] = [roleIn(state, former), roleIn(state, successor)];
   if ((role === undefined) !== (nextRole === undefined)) return nobody;
-  if (role === undefined || nextRole === undefined || !isHeld(role.letter)) return [[former, successor]];
-  if (role.letter === 'f' || !mayFollow(state, role, nextRole)) return nobody;
+  if (role === undefined || nextRole === undefined || !isHeld(role.ownership)) return [[former, successor]];
+  if (role.ownership === 'stopFailed' || !mayFollow(state, role, nextRole)) return nobody;
   return [
     [former, successor],
     [role, nextRole],
@@ -69,7 +71,7 @@ const roleIn = ({ groups }: NodeState, { key }: GroupState): GroupState | undefi
 function mayFollow(state: NodeState, former: GroupState, successor: GroupState): boolean {
   return (
     successor.isNew === true &&
-    successor.letter === '-' &&
+    successor.ownership === 'stopped' &&
     successor.isShared === former.isShared &&
     isSameList(former.configuration.resources, successor.wanted?.resources ?? []) &&
     (isOpen(former) || ![former, successor].some((each) => isAnotherAtPeer(state, former, each)))
@@ -87,10 +89,10 @@ function isAnotherAtPeer(state: NodeState, { marked }: GroupState, group: GroupS
 
 function isEndingAtPeer(state: NodeState, group: GroupState): boolean {
   const theirs = saidNow(state, group);
-  return !group.isShared && (group.stuckAtPeer || (theirs !== undefined && isHeld(theirs.letter) && !runs(theirs)));
+  return !group.isShared && (group.stuckAtPeer || (theirs !== undefined && isHeld(theirs.ownership) && !runs(theirs)));
 }
 
-const runs = ({ letter }: GroupStatement): boolean => letter === 'r' || letter === 's';
+const runs = ({ ownership }: GroupStatement): boolean => ownership === 'running' || ownership === 'starting';
 
 const saidNow = (state: NodeState, group: GroupState): GroupStatement | undefined =>
   state.peer.presence === 'up' ? statementOf(state, group) : undefined;

@@ -13,7 +13,7 @@ import { askLater, operationFor } from './groups.ts';
 
 /** It runs with parameters that are not those of the configuration, and its agent does not take in the new ones. */
 export function needsRestart(state: NodeState, group: GroupState): boolean {
-  if (group.letter !== 'r') return false;
+  if (group.ownership !== 'running') return false;
   if (mustGiveUpName(state, group)) return true;
   if (!isOutdated(group)) return false;
   const { roleOf } = group.configuration;
@@ -23,12 +23,13 @@ export function needsRestart(state: NodeState, group: GroupState): boolean {
 }
 
 /** Its agent has not answered yet. */
-export const isTakingIn = ({ newParameters, letter }: GroupState): boolean =>
-  letter === 'r' && newParameters?.operation !== undefined;
+export const isTakingIn = ({ newParameters, ownership }: GroupState): boolean =>
+  ownership === 'running' && newParameters?.operation !== undefined;
 
-function isOpen({ configuration, wanted, newParameters, letter }: GroupState): boolean {
+function isOpen({ configuration, wanted, newParameters, ownership }: GroupState): boolean {
   const [former, next] = [configuration.resources[0], wanted?.resources[0]];
-  if (letter !== 'r' || former.kind !== 'call' || next?.kind !== 'call' || former.type !== next.type) return false;
+  if (ownership !== 'running' || former.kind !== 'call' || next?.kind !== 'call' || former.type !== next.type)
+    return false;
   const isAsked = newParameters !== undefined && sameResource(newParameters.resources[0], next);
   return !isAsked || newParameters.operation !== undefined;
 }
@@ -39,7 +40,7 @@ export function offerParameters(state: NodeState, group: GroupState, { resources
   const { roleOf } = group.configuration;
   if (roleOf !== undefined) {
     const instance = groupNamed(state, roleOf);
-    if (instance?.letter === 'r' && !isOutdated(instance)) setResources(group, resources);
+    if (instance?.ownership === 'running' && !isOutdated(instance)) setResources(group, resources);
     return;
   }
   if (isTakingIn(group) || !isOpen(group)) return;
@@ -56,7 +57,7 @@ export function parametersResult(state: NodeState, { id, outcome }: OperationRes
   const { resources } = group.newParameters;
   group.newParameters = { resources };
   // Whatever stops it meanwhile was asked for with the former ones.
-  if (outcome !== 'done' || group.letter !== 'r' || group.inFlight !== undefined) return true;
+  if (outcome !== 'done' || group.ownership !== 'running' || group.inFlight !== undefined) return true;
   setResources(group, resources);
   const fields = { group: group.key };
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'parameters-taken-in', fields } });

@@ -19,7 +19,8 @@ export function goesOnMeanwhile(
   configured: readonly GroupConfiguration[],
 ): boolean {
   const { peer } = state;
-  if (state.crm !== undefined || isClassic(state) || (group.letter !== 'r' && group.letter !== 's')) return false;
+  if (state.crm !== undefined || isClassic(state) || (group.ownership !== 'running' && group.ownership !== 'starting'))
+    return false;
   const heirs = configured.filter(({ key, resources }) => key !== group.key && hasPartOf(group, resources));
   if (heirs.length === 0) return false;
   switch (peer.presence) {
@@ -46,12 +47,12 @@ function hasPartOf({ configuration }: GroupState, resources: GroupConfiguration[
 }
 
 /** The name under which a group serves meanwhile, on either node. */
-export function servesAs(state: NodeState, { key, letter, wanted }: GroupState): string | undefined {
-  if (state.crm !== undefined || letter !== '-' || wanted === undefined) return undefined;
+export function servesAs(state: NodeState, { key, ownership, wanted }: GroupState): string | undefined {
+  if (state.crm !== undefined || ownership !== 'stopped' || wanted === undefined) return undefined;
   const here = state.groups.find(
-    (other) => other.wanted === undefined && other.letter === 'r' && hasPartOf(other, wanted.resources),
+    (other) => other.wanted === undefined && other.ownership === 'running' && hasPartOf(other, wanted.resources),
   );
   if (here !== undefined || state.peer.presence !== 'up') return here?.key;
   const places = wanted.resources.map((resource) => elsewhereAtPeer(state, key, resourceId(resource)));
-  return places.find((place) => place?.letter === 'r' && !place.claimed)?.key;
+  return places.find((place) => place?.ownership === 'running' && !place.claimed)?.key;
 }

@@ -22,7 +22,7 @@ import type { GroupConfiguration, ResourceConfiguration } from '../../config/con
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import { mayRunAtPeer } from '../holdings/facts.ts';
 import { unpublished } from '../holdings/holding.ts';
-import { type GroupLetter, isHeld } from '../holdings/letters.ts';
+import { isHeld, type OwnershipState } from '../holdings/letters.ts';
 import { ownMeaningChanged } from '../membership/configuration-difference.ts';
 import { changePingNodes } from '../ping/reach.ts';
 import type { NodeSettings } from '../settings.ts';
@@ -100,7 +100,7 @@ export function settleResources(state: NodeState): void {
   let look: Look | undefined;
   const differs = disagrees(state);
   for (const group of state.groups) {
-    const { letter, leftOut, wanted } = group;
+    const { ownership, leftOut, wanted } = group;
     if (wanted === undefined) continue;
     const before = resourcesInForce(group);
     if (!isListSettled(group) || differs) {
@@ -108,10 +108,10 @@ export function settleResources(state: NodeState): void {
       settleList(look, group, wanted);
     }
     settleLeftOut(state, group);
-    if (group.leftOut !== leftOut || !saysTheSame(group, letter, before)) look = undefined;
+    if (group.leftOut !== leftOut || !saysTheSame(group, ownership, before)) look = undefined;
   }
   // What is offered under its former name is there until the other node has read the offer.
-  const isOnOffer = ({ letter }: GroupState): boolean => letter === 'o' && state.crm === undefined;
+  const isOnOffer = ({ ownership }: GroupState): boolean => ownership === 'offered' && state.crm === undefined;
   const stays = (group: GroupState): boolean =>
     group.wanted !== undefined || mayRunHere(group) || isOnOffer(group) || group.stuckAtPeer || group.isAway === true;
   if (!state.groups.every(stays)) state.groups = state.groups.filter((group) => stays(group) || forget(state, group));
@@ -121,9 +121,13 @@ export function settleResources(state: NodeState): void {
  * What was claimed may have come into force since, and be looked for: neither the other node nor another group here learns anything
  * from that.
  */
-function saysTheSame(group: GroupState, letterBefore: GroupLetter, before: readonly ResourceConfiguration[]): boolean {
-  if (resourcesInForce(group) === before && group.letter === letterBefore) return true;
-  if (isHeld(letterBefore) || !isListSettled(group)) return false;
+function saysTheSame(
+  group: GroupState,
+  ownershipBefore: OwnershipState,
+  before: readonly ResourceConfiguration[],
+): boolean {
+  if (resourcesInForce(group) === before && group.ownership === ownershipBefore) return true;
+  if (isHeld(ownershipBefore) || !isListSettled(group)) return false;
   return before.every((resource) => inForce(group, resource) !== undefined);
 }
 
@@ -177,18 +181,18 @@ function settleList(look: Look, group: GroupState, wanted: GroupConfiguration): 
   // When it may stop, and what stops before it, is for the planner to say.
   if (state.crm !== undefined && mayRunHere(group) && isOutdated(group)) {
     const isManaged = group.unmanaged === undefined && !isUnmanaged(state, group);
-    if (group.letter === 'r' && isManaged) offerParameters(state, group, wanted);
+    if (group.ownership === 'running' && isManaged) offerParameters(state, group, wanted);
     return;
   }
   // The target of a migration keeps the list with which the resource is arriving.
-  if (group.isComing === true && !isHeld(group.letter)) return;
+  if (group.isComing === true && !isHeld(group.ownership)) return;
   const permitted = inOrder(look, group, wanted);
   for (const resource of wanted.resources) sayElsewhere(state, group, resource);
-  const letter = group.letter;
+  const ownership = group.ownership;
   const complete =
     permitted.length === wanted.resources.length && permitted.every((one, at) => one === wanted.resources[at]);
   const resources = complete ? wanted.resources : permitted;
-  if (!isHeld(letter)) {
+  if (!isHeld(ownership)) {
     group.isPending = !isNonEmpty(resources);
     if (!isNonEmpty(resources)) return;
     if (!equal(group.configuration.resources, resources)) setResources(group, resources);
@@ -197,7 +201,7 @@ function settleList(look: Look, group: GroupState, wanted: GroupConfiguration): 
     return;
   }
   // Somebody works on it with his own hands.
-  if (letter !== 'r' || group.inFlight !== undefined || group.unmanaged !== undefined) return;
+  if (ownership !== 'running' || group.inFlight !== undefined || group.unmanaged !== undefined) return;
   if (!isNonEmpty(resources)) return giveUpAll(state, group);
   const plan = planChange(group.configuration.resources, resources);
   if (plan === undefined) {
@@ -263,7 +267,7 @@ function isPermitted(look: Look, group: GroupState, resource: ResourceConfigurat
 
 /** While the group is not held the lists of both nodes are compared anew: what it consists of is only a wish. */
 function isInForce(group: GroupState, resource: ResourceConfiguration): boolean {
-  return isHeld(group.letter) && inForce(group, resource) !== undefined;
+  return isHeld(group.ownership) && inForce(group, resource) !== undefined;
 }
 
 /**
@@ -273,7 +277,12 @@ function isInForce(group: GroupState, resource: ResourceConfiguration): boolean 
 function mustGiveUp(state: NodeState, group: GroupState, resource: ResourceConfiguration): boolean {
   if (!state.peer.fresh || state.crm !== undefined) return false;
   const there = peerElsewhere(state, group, resource);
-  if (there === undefined || there.claimed || !['s', 'r', 'u', 'f'].includes(there.letter)) return false;
+  if (
+    there === undefined ||
+    there.claimed ||
+    !['starting', 'running', 'unknown', 'stopFailed'].includes(there.ownership)
+  )
+    return false;
   return compareText(there.key, group.configuration.key) < 0;
 }
 

@@ -25,26 +25,26 @@ export function settleRemoved(state: NodeState): void {
   for (const group of removed) if (!waiting.has(group.key)) stopRemoved(state, group);
 }
 
-const canStop = ({ letter, unmanaged }: GroupState): boolean =>
-  isHeld(letter) && letter !== 'f' && unmanaged === undefined;
+const canStop = ({ ownership, unmanaged }: GroupState): boolean =>
+  isHeld(ownership) && ownership !== 'stopFailed' && unmanaged === undefined;
 
 /** It has not read that they are gone, or is stopping them. */
 function removedAtPeer({ peer, groups, options }: NodeState): string[] {
   if (options.crm === undefined || peer.presence !== 'up' || !peer.fresh) return [];
   const isNamed = new Set<string>(groups.flatMap(({ key, wanted }) => (wanted === undefined ? [] : [key])));
-  return (peer.report?.groups ?? []).flatMap(({ key, letter, unmanaged }) =>
-    isHeld(letter) && letter !== 'f' && unmanaged !== true && !isNamed.has(key) ? [key] : [],
+  return (peer.report?.groups ?? []).flatMap(({ key, ownership, unmanaged }) =>
+    isHeld(ownership) && ownership !== 'stopFailed' && unmanaged !== true && !isNamed.has(key) ? [key] : [],
   );
 }
 
 function stopRemoved(state: NodeState, group: GroupState): void {
-  const letter = group.letter;
-  if ((letter !== 'r' && letter !== 's') || group.unmanaged !== undefined) return;
+  const ownership = group.ownership;
+  if ((ownership !== 'running' && ownership !== 'starting') || group.unmanaged !== undefined) return;
   // Once all of it runs, and there is a host to tell, it goes on under its new name.
   if (hasSuccessor(state, group)) return;
   // What was sent here while it ran is refused until the other node has read that.
   stopRoleFirst(state, group, group.isComing === true ? 'failed' : 'stopped');
-  if (group.letter === letter) return;
+  if (group.ownership === ownership) return;
   const fields = { group: group.configuration.key };
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-removed', fields } });
 }

@@ -11,9 +11,9 @@ import { isUnmanaged } from './maintenance.ts';
 import { probeGroup } from './monitor.ts';
 
 export function reprobe(state: NodeState, group: GroupState): void {
-  const { letter, configuration, monitor } = group;
-  if (group.found !== undefined || (letter !== 'r' && letter !== '-')) return;
-  const entries = (letter === 'r' ? configuration.resources : []).map((resource, index) => ({
+  const { ownership, configuration, monitor } = group;
+  if (group.found !== undefined || (ownership !== 'running' && ownership !== 'stopped')) return;
+  const entries = (ownership === 'running' ? configuration.resources : []).map((resource, index) => ({
     group: configuration.key,
     index,
     resource,
@@ -30,15 +30,15 @@ export function reprobeManagedAgain(state: NodeState, before: CrmConfiguration |
     if (group.wanted === undefined || group.unmanaged !== undefined) continue;
     if (!isUnmanagedIn(before, group.key) || isUnmanaged(state, group)) continue;
     // Without the peer the gate might not give the resource back, so only its monitor is asked.
-    if (group.letter === 'r' && state.peer.presence !== 'up') probeGroup(state, group);
+    if (group.ownership === 'running' && state.peer.presence !== 'up') probeGroup(state, group);
     else reprobe(state, group);
   }
 }
 
 /** The peer has found a resource that is unmanaged and not monitored here. It may have been moved there by hand. */
 export function reprobeFoundByPeer(state: NodeState, group: GroupState): void {
-  if (group.letter !== 'r' || group.isShared || state.peer.presence !== 'up' || !state.peer.fresh) return;
+  if (group.ownership !== 'running' || group.isShared || state.peer.presence !== 'up' || !state.peer.fresh) return;
   const theirs = statementOf(state, group);
-  const isFound = theirs?.letter === 'u' && (theirs.found === 'a' || theirs.found === 's');
+  const isFound = theirs?.ownership === 'unknown' && (theirs.found === 'address' || theirs.found === 'service');
   if (isFound && state.hostReady && isUnmanaged(state, group)) reprobe(state, group);
 }

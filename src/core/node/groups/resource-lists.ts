@@ -8,7 +8,7 @@
  */
 
 import type { GroupConfiguration, ResourceConfiguration } from '../../config/configuration.ts';
-import type { GroupLetter } from '../holdings/letters.ts';
+import type { OwnershipState } from '../holdings/letters.ts';
 import type { Report, SaidResource } from '../holdings/report-state.ts';
 import type { NodeState } from '../state.ts';
 import { isAddress } from './addresses.ts';
@@ -86,7 +86,7 @@ const nowhere: readonly Place[] = [];
 interface Place {
   readonly key: string;
   readonly claimed: boolean;
-  readonly letter: GroupLetter;
+  readonly ownership: OwnershipState;
 }
 
 /** The groups of a report by what they consist of. Asked for each resource of each group. */
@@ -94,10 +94,10 @@ function placesIn(report: Report): ReadonlyMap<string, readonly Place[]> {
   const known = placesOf.get(report);
   if (known !== undefined) return known;
   const places = new Map<string, Place[]>();
-  for (const { key, letter, resources = [] } of report.groups) {
+  for (const { key, ownership, resources = [] } of report.groups) {
     for (const { id, claimed } of resources) {
       const there = places.get(id) ?? [];
-      if (there.at(-1)?.key !== key) there.push({ key, claimed, letter });
+      if (there.at(-1)?.key !== key) there.push({ key, claimed, ownership });
       places.set(id, there);
     }
   }

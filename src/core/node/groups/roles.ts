@@ -15,7 +15,9 @@ import { isUnmanaged } from './maintenance.ts';
 import { intervalOf } from './watch.ts';
 
 export const heldRole = ({ groups }: NodeState, { key }: GroupState): GroupState | undefined =>
-  groups.find(({ configuration, letter }) => configuration.roleOf === key && isHeld(letter) && letter !== 'f');
+  groups.find(
+    ({ configuration, ownership }) => configuration.roleOf === key && isHeld(ownership) && ownership !== 'stopFailed',
+  );
 
 /**
  * For rules that come back as long as there is something to stop: first the role, and the instance once that is given up. One that
@@ -24,14 +26,14 @@ export const heldRole = ({ groups }: NodeState, { key }: GroupState): GroupState
 export function stopRoleFirst(state: NodeState, group: GroupState, after: AfterStop): void {
   const role = heldRole(state, group);
   if (role === undefined) stopGroup(state, group, after);
-  else if (role.letter === 'r') stopGroup(state, role, 'stopped');
+  else if (role.ownership === 'running') stopGroup(state, role, 'stopped');
 }
 
 /** Not a role, or the instance that is to have it runs, and nobody works on that by hand (S21). */
 export function hasItsInstance({ groups }: NodeState, { configuration: { roleOf } }: GroupState): boolean {
   return (
     roleOf === undefined ||
-    groups.some(({ key, letter, unmanaged }) => key === roleOf && letter === 'r' && unmanaged === undefined)
+    groups.some(({ key, ownership, unmanaged }) => key === roleOf && ownership === 'running' && unmanaged === undefined)
   );
 }
 
@@ -52,18 +54,19 @@ export function roleBeside(
   const role = state.groups.find((group) => group.configuration.roleOf === key);
   if (role === undefined) return undefined;
   if (runningPromoted.includes(exitCode)) {
-    if (!isHeld(role.letter) && !isUnmanaged(state, role)) sendToGroup(state, role, { type: 'suspect' });
+    if (!isHeld(role.ownership) && !isUnmanaged(state, role)) sendToGroup(state, role, { type: 'suspect' });
     return undefined;
   }
   const isWatched = intervalOf(state.options.monitoring, role.configuration, 0) > 0;
-  return role.letter === 'r' && !isWatched ? role : undefined;
+  return role.ownership === 'running' && !isWatched ? role : undefined;
 }
 
 /** With the instance stopped nothing is promoted any more, whatever became of the demotion: the agent is asked once more. */
 export function settleRole(state: NodeState, group: GroupState): void {
   const { roleOf } = group.configuration;
-  if (roleOf === undefined || group.letter !== 'f' || group.inFlight !== undefined || !state.hostReady) return;
+  if (roleOf === undefined || group.ownership !== 'stopFailed' || group.inFlight !== undefined || !state.hostReady)
+    return;
   const instance = groupNamed(state, roleOf);
-  if (instance !== undefined && isHeld(instance.letter)) return;
+  if (instance !== undefined && isHeld(instance.ownership)) return;
   if (!isBackingOff(state, group, 'stop')) sendToGroup(state, group, { type: 'cleanup' });
 }

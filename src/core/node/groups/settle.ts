@@ -24,11 +24,11 @@ export function settleGroups(state: NodeState, manager: Manager): void {
   const isPeerSending = isPeerMoving(state);
   for (const group of state.groups) {
     reprobeFoundByPeer(state, group);
-    const { letter } = group;
+    const { ownership } = group;
     const mayStop = !waiting.has(group.key);
-    if (letter === 'u' && group.found !== undefined) settleFound(state, group, mayStop);
+    if (ownership === 'unknown' && group.found !== undefined) settleFound(state, group, mayStop);
     else if (
-      letter === 'u' &&
+      ownership === 'unknown' &&
       state.hostReady &&
       group.inFlight === undefined &&
       mayStop &&
@@ -36,7 +36,7 @@ export function settleGroups(state: NodeState, manager: Manager): void {
     ) {
       stopRoleFirst(state, group, stageOf(state) === 'leaving' || isGiving(state, group) ? 'offered' : 'stopped');
     }
-    if (group.marked && letter === 'r') settleMark(state, group);
+    if (group.marked && ownership === 'running') settleMark(state, group);
     settleRole(state, group);
     if (isPeerSending || isMoving(group)) settleMigration(state, group);
     manager.settleGroup(state, group);
@@ -49,7 +49,7 @@ function settleMark(state: NodeState, group: GroupState): void {
   if (peer.presence !== 'up' || !peer.fresh || peer.deafSinceUs !== undefined) return;
   if (!hasReadClaim(state, group)) return;
   if (!knowsOtherNames(state)) return;
-  if (group.isShared || !isHeld(claimAtPeer(state, group)?.letter ?? '-')) group.marked = false;
+  if (group.isShared || !isHeld(claimAtPeer(state, group)?.ownership ?? 'stopped')) group.marked = false;
 }
 
 /** The peer is heard again. What was taken on silence is not announced: the other side may be its rightful keeper. */
@@ -68,6 +68,6 @@ export function peerGone(state: NodeState): void {
     if (withRole.has(group.configuration.key)) lookAgain(state, group, 0);
     group.disputedSinceUs = undefined;
     endBackOff(state, group, 'start');
-    if (group.letter === 'x') sendToGroup(state, group, { type: 'cleanup' });
+    if (group.ownership === 'startFailed') sendToGroup(state, group, { type: 'cleanup' });
   }
 }

@@ -12,7 +12,7 @@ import { compareText, usPerMs } from '../../base/types.ts';
 import { declarationGraceMs } from '../heartbeat3-state.ts';
 import { statementOf } from '../holdings/facts.ts';
 import { unpublished } from '../holdings/holding.ts';
-import { type GroupLetter, isHeld } from '../holdings/letters.ts';
+import { isHeld, type OwnershipState } from '../holdings/letters.ts';
 import type { GroupStatement } from '../holdings/report-state.ts';
 import { isLinkOneWay } from '../membership/deafness.ts';
 import { betterReach, freezeReach, thawReach } from '../ping/reach.ts';
@@ -25,7 +25,7 @@ import type { GroupState } from './group-state.ts';
 import { sendToGroup, stopGroup } from './groups.ts';
 
 /** A group whose stop failed may still run there, so a node that took it over without fencing must stop it (S9). */
-const claims: ReadonlySet<GroupLetter> = new Set(['s', 'r', 'f']);
+const claims: ReadonlySet<OwnershipState> = new Set(['starting', 'running', 'stopFailed']);
 
 /**
  * Called when a silent peer is heard again. Until the peer knows that it is heard, it may yield because the link seems one-way. So this
@@ -33,28 +33,29 @@ const claims: ReadonlySet<GroupLetter> = new Set(['s', 'r', 'f']);
  */
 export function renewClaims(state: NodeState): void {
   for (const group of state.groups)
-    if (group.letter === 's' || group.letter === 'r') group.claimedAtVersion = unpublished;
+    if (group.ownership === 'starting' || group.ownership === 'running') group.claimedAtVersion = unpublished;
 }
 
 /** Called after every event: settles what both nodes claim. */
 export function settleDisputes(state: NodeState): void {
   const losing: GroupState[] = [];
   for (const group of state.groups) {
-    if (group.letter !== 'r' && group.letter !== 's' && group.disputedSinceUs === undefined) continue;
+    if (group.ownership !== 'running' && group.ownership !== 'starting' && group.disputedSinceUs === undefined)
+      continue;
     if (mayBeOnBoth(state, group)) {
       group.disputedSinceUs = undefined;
       continue;
     }
-    const ours = group.letter;
+    const ours = group.ownership;
     const theirs = claimAtPeer(state, group);
-    const claimed = theirs !== undefined && claims.has(theirs.letter);
+    const claimed = theirs !== undefined && claims.has(theirs.ownership);
     if (claimedUnheard(state, group)) losing.push(group);
     // What is not known now settles nothing; a peer that falls silent ends the dispute elsewhere.
     if (state.peer.presence !== 'up' || !state.peer.fresh) continue;
-    const disputed = claimed && (ours === 's' || ours === 'r');
+    const disputed = claimed && (ours === 'starting' || ours === 'running');
     if (!disputed) {
       if (group.disputedSinceUs !== undefined && knowsOtherNames(state))
-        resolved(state, group, theirs !== undefined && isHeld(theirs.letter));
+        resolved(state, group, theirs !== undefined && isHeld(theirs.ownership));
       continue;
     }
     if (group.disputedSinceUs === undefined) disputeBegins(state, group);
@@ -67,10 +68,10 @@ export function settleDisputes(state: NodeState): void {
 /** What the peer says of it by either name, or of another one that it has and that rules this one out (crm/rivals.ts). */
 export function claimAtPeer(state: NodeState, group: GroupState): GroupStatement | undefined {
   const own = statementOf(state, group);
-  if (isHeld(own?.letter ?? '-')) return own;
+  if (isHeld(own?.ownership ?? 'stopped')) return own;
   const { rivals = [] } = group.configuration;
   const theirs = rivals.map((key) => statementOf(state, { key }));
-  const rival = theirs.find((statement) => statement !== undefined && isHeld(statement.letter));
+  const rival = theirs.find((statement) => statement !== undefined && isHeld(statement.ownership));
   return rival ?? claimByOtherName(state, group) ?? own;
 }
 
@@ -85,7 +86,7 @@ function mayBeOnBoth({ options }: NodeState, { isShared, marked }: GroupState): 
 function mustYield(state: NodeState, group: GroupState, theirs: GroupStatement): boolean {
   if (isClassic(state)) return mustYieldToHeartbeat(state);
   // What is only being started is not started any further; what runs goes on where both took it on silence.
-  if (theirs.letter === 'f') return group.marked && (!theirs.marked || group.letter === 's');
+  if (theirs.ownership === 'stopFailed') return group.marked && (!theirs.marked || group.ownership === 'starting');
   if (state.peer.deafSinceUs !== undefined) return isLinkOneWay(state);
   // Until it has read our claim, what it says may be older than that, and the two of us would answer different questions.
   if (!hasReadClaim(state, group)) return false;
@@ -102,12 +103,12 @@ function mustYield(state: NodeState, group: GroupState, theirs: GroupStatement):
 function claimedUnheard(state: NodeState, group: GroupState): boolean {
   const { peer } = state;
   if (peer.presence !== 'up' || peer.fresh || peer.deafSinceUs === undefined) return false;
-  const ours = group.letter;
-  if ((ours !== 's' && ours !== 'r') || !isLinkOneWay(state)) return false;
+  const ours = group.ownership;
+  if ((ours !== 'starting' && ours !== 'running') || !isLinkOneWay(state)) return false;
   const { key: own, rivals = [] } = group.configuration;
   return (peer.overheard?.groups ?? []).some(
     (theirs) =>
-      (theirs.letter === 's' || theirs.letter === 'r') &&
+      (theirs.ownership === 'starting' || theirs.ownership === 'running') &&
       (theirs.key === own || rivals.some((rival) => rival === theirs.key) || isOverheardAs(state, group, theirs)),
   );
 }
@@ -155,11 +156,11 @@ function resolved(state: NodeState, group: GroupState, stillHeldByPeer: boolean)
   if (stillHeldByPeer) return;
   group.disputedSinceUs = undefined;
   // A peer that has not read our claim has not given way to it: it may start the group again at any time.
-  const isClaimed = group.letter === 's' || group.letter === 'r';
+  const isClaimed = group.ownership === 'starting' || group.ownership === 'running';
   if (!isClaimed || isClassic(state) || hasReadClaim(state, group)) group.marked = false;
   const fields = {
     group: group.configuration.key,
-    keeper: group.letter === 'r' ? state.options.self : state.options.peer,
+    keeper: group.ownership === 'running' ? state.options.self : state.options.peer,
   };
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'split-healed', fields } });
   announce(state, [group]);

@@ -14,11 +14,11 @@ import { isUnmanaged } from './maintenance.ts';
 export function endWhatRestsOnIt(state: NodeState): void {
   const { groups, options } = state;
   if (options.crm === undefined) return;
-  const isEnding = ({ letter, found }: GroupState): boolean => letter === 'u' && found === undefined;
+  const isEnding = ({ ownership, found }: GroupState): boolean => ownership === 'unknown' && found === undefined;
   const ending = new Set<string>(groups.filter(isEnding).map(({ key }) => key));
   if (ending.size === 0) return;
   const isUp = (group: GroupState): boolean =>
-    group.letter === 'r' && group.unmanaged === undefined && !isUnmanaged(state, group);
+    group.ownership === 'running' && group.unmanaged === undefined && !isUnmanaged(state, group);
   const held = new Set<string>(groups.filter(isUp).map(({ key }) => key));
   for (const key of ending) for (const sooner of heldBefore(key, held, options.crm.lettingGo)) ending.add(sooner);
   for (const group of groups) if (isUp(group) && ending.has(group.key)) sendToGroup(state, group, { type: 'suspect' });
@@ -33,8 +33,9 @@ export function groundUnder(state: NodeState, { key }: GroupState): 'there' | 'o
   let ground: 'there' | 'open' = 'there';
   for (const name of table?.[key]?.restsOn ?? []) {
     const base = groupNamed(state, name);
-    if (base === undefined || base.letter === 'r' || heldBefore(key, new Set([name]), table).length > 0) continue;
-    const isOpen = base.letter === 's' || (base.letter === 'u' && base.found !== undefined);
+    if (base === undefined || base.ownership === 'running' || heldBefore(key, new Set([name]), table).length > 0)
+      continue;
+    const isOpen = base.ownership === 'starting' || (base.ownership === 'unknown' && base.found !== undefined);
     if (!isOpen) return { missing: name };
     ground = 'open';
   }
@@ -47,7 +48,9 @@ const nobody: ReadonlySet<string> = new Set();
 export function waitingToStop({ groups, options }: NodeState): ReadonlySet<string> {
   if (options.crm === undefined) return nobody;
   return waitingAmong(
-    groups.filter(({ letter, found }) => (letter === 'u' && found?.wasUnmanaged !== true) || letter === 'p'),
+    groups.filter(
+      ({ ownership, found }) => (ownership === 'unknown' && found?.wasUnmanaged !== true) || ownership === 'stopping',
+    ),
     options.crm,
   );
 }

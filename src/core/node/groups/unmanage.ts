@@ -20,17 +20,17 @@ import type { Unmanaged, UnmanagedGroup } from './vocabulary.ts';
 export function unmanage(state: NodeState, key: string, by: Unmanaged): Problem | undefined {
   const group = groupNamed(state, key);
   if (group === undefined) return noSuchGroup(state, key);
-  const letter = group.letter;
+  const ownership = group.ownership;
   const fields = { group: key, peer: state.options.peer };
-  if (letter !== 'r') {
-    if (isHeld(letter)) return { code: 'transition-in-progress', fields };
-    const there = isHeld(statementOf(state, group)?.letter ?? '-');
+  if (ownership !== 'running') {
+    if (isHeld(ownership)) return { code: 'transition-in-progress', fields };
+    const there = isHeld(statementOf(state, group)?.ownership ?? 'stopped');
     return { code: there ? 'unmanage-at-peer' : 'unmanage-not-running', fields };
   }
   // The peer has been asked to take it, and may agree at any moment.
   if (isHandingOver(state) && isInHandover(state, key)) return { code: 'transition-in-progress', fields };
   const service = serviceOf(state, group);
-  if (service.some((part) => part.letter !== 'r')) return { code: 'transition-in-progress', fields };
+  if (service.some((part) => part.ownership !== 'running')) return { code: 'transition-in-progress', fields };
   for (const part of service) part.unmanaged = by;
   log(state, 'group-unmanaged', { group: key, who: by.who });
   return undefined;
@@ -56,7 +56,7 @@ export function manage(state: NodeState, key: string, who: string): Problem | un
 function serviceOf({ groups }: NodeState, group: GroupState): GroupState[] {
   const instance = group.configuration.roleOf ?? group.key;
   return groups.filter(
-    ({ key, letter, configuration }) => (configuration.roleOf ?? key) === instance && isHeld(letter),
+    ({ key, ownership, configuration }) => (configuration.roleOf ?? key) === instance && isHeld(ownership),
   );
 }
 
@@ -68,8 +68,8 @@ export function adoptUnmanaged(
 ): void {
   for (const { group: key, who, at } of entries) {
     const group = groupNamed(state, nameNow(key));
-    if (group?.letter !== 'r') continue;
-    for (const part of serviceOf(state, group)) if (part.letter === 'r') part.unmanaged = { who, at };
+    if (group?.ownership !== 'running') continue;
+    for (const part of serviceOf(state, group)) if (part.ownership === 'running') part.unmanaged = { who, at };
   }
   state.unmanagedRecorded = recordOf(entries);
 }
@@ -77,7 +77,7 @@ export function adoptUnmanaged(
 /** Called after every event. */
 export function settleUnmanaged(state: NodeState): void {
   for (const group of state.groups) {
-    if (group.unmanaged === undefined || group.letter === 'r') continue;
+    if (group.unmanaged === undefined || group.ownership === 'running') continue;
     log(state, 'unmanage-over', { group: group.configuration.key, who: group.unmanaged.who });
     group.unmanaged = undefined;
   }

@@ -26,7 +26,7 @@ export function settleCarrier(state: NodeState): void {
   if (carrier.outlook === undefined) return;
   noteTimes(state);
   settleCutOff(state);
-  const lost = state.groups.filter((group) => group.letter === 'r' && carrier.lostSinceUs.has(keyOf(group)));
+  const lost = state.groups.filter((group) => group.ownership === 'running' && carrier.lostSinceUs.has(keyOf(group)));
   const due = lost.filter((group) => state.nowUs >= dueUsOf(state, group));
   if (due.length > 0 && !isHandingOver(state)) give(state, due);
   for (const group of state.groups) sayUnreachable(state, group, lost.includes(group));

@@ -8,7 +8,7 @@ import type { GroupState } from '../groups/group-state.ts';
 import { isGiving, isHandingOver } from '../groups/handover-phase.ts';
 import type { StandbyScope } from '../groups/vocabulary.ts';
 import type { ResourceClass } from '../heartbeat3-state.ts';
-import { isHeld } from '../holdings/letters.ts';
+import { isHeld, isInTransition } from '../holdings/letters.ts';
 import { isClassic, type NodeState, stageOf } from '../state.ts';
 import { classesInScope, classOf } from './heartbeat3/peer.ts';
 import { isBecomingStable, isTakingOver } from './heartbeat3/takeover-under-way.ts';
@@ -71,17 +71,17 @@ function isGivingClass(state: NodeState, resourceClass: ResourceClass): boolean 
 }
 
 function countsAsHeld(state: NodeState, group: NodeState['groups'][number]): boolean {
-  const letter = group.letter;
+  const ownership = group.ownership;
   // Nobody knows yet whether any of it runs here.
   if (group.found !== undefined && !group.found.told) return false;
-  if (!isClassic(state)) return isHeld(letter);
+  if (!isClassic(state)) return isHeld(ownership);
   if (isGiving(state, group)) return false;
-  if (isHeld(letter)) return true;
+  if (isHeld(ownership)) return true;
   const { held, handed } = state.peer.classic;
   const own = classOf(state, group);
-  return letter === 'x' && !held[own] && !handed[own];
+  return ownership === 'startFailed' && !held[own] && !handed[own];
 }
 
 function isStable(state: NodeState): boolean {
-  return stageOf(state) === 'member' && !state.groups.some((group) => ['s', 'p', 'u'].includes(group.letter));
+  return stageOf(state) === 'member' && !state.groups.some((group) => isInTransition(group.ownership));
 }

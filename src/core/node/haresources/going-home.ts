@@ -46,7 +46,7 @@ export function noteFetched(state: NodeState, keys: readonly string[]): void {
 /** Not to a node where nobody could reach the groups, and after a lost carrier only once the cable has held for a while. */
 function carrierLetsHome(state: NodeState): boolean {
   const { carrier } = state;
-  const theirs = state.groups.filter((group) => group.letter === 'r' && !isOwnerOf(state, group));
+  const theirs = state.groups.filter((group) => group.ownership === 'running' && !isOwnerOf(state, group));
   if (theirs.some((group) => statementOf(state, group)?.served === false)) return false;
   if (!carrier.fetched) return true;
   const saying = theirs.filter((group) => statementOf(state, group)?.served === true);
@@ -61,7 +61,7 @@ function carrierLetsHome(state: NodeState): boolean {
 function isStillStoppedThere(state: NodeState): boolean {
   if (isClassic(state)) return false;
   return state.groups.some((group) => {
-    const there = group.letter === 'r' ? statementOf(state, group)?.letter : undefined;
-    return there === 'u' || there === 'p';
+    const there = group.ownership === 'running' ? statementOf(state, group)?.ownership : undefined;
+    return there === 'unknown' || there === 'stopping';
   });
 }

@@ -17,7 +17,7 @@ import { stopGroup } from '../groups/groups.ts';
 import { isHandingOver, isInHandover } from '../groups/handover-phase.ts';
 import type { StandbyScope } from '../groups/vocabulary.ts';
 import { statementOf } from '../holdings/facts.ts';
-import { type GroupLetter, isOffered } from '../holdings/letters.ts';
+import { isInTransition, isOffered, type OwnershipState } from '../holdings/letters.ts';
 import { isStepFull } from '../pace.ts';
 import { isClassic, type NodeState, stageOf } from '../state.ts';
 import { holdsEmptyClass } from './claim.ts';
@@ -121,8 +121,7 @@ export function settleFailback(state: NodeState): void {
   const { peer } = state;
   if (!peer.failbackDue || peer.presence !== 'up' || !peer.fresh || peer.deafSinceUs !== undefined) return;
   if (stageOf(state) !== 'member' || peer.report?.stage !== 'member' || isHandingOver(state)) return;
-  if (state.groups.some((group) => ['s', 'p', 'u'].includes(group.letter) || group.disputedSinceUs !== undefined))
-    return;
+  if (state.groups.some((group) => isInTransition(group.ownership) || group.disputedSinceUs !== undefined)) return;
   if (!mayFailBack(state)) return;
   peer.failbackDue = false;
   state.reach.fetched = false;
@@ -134,14 +133,14 @@ export function settleFailback(state: NodeState): void {
 
 function givableGroups(state: NodeState, scope: StandbyScope, only?: readonly string[]): GroupState[] {
   return groupsInScope(state, scope, only).filter(
-    (group) => group.letter === 'r' && group.unmanaged === undefined && peerCanRun(state, group),
+    (group) => group.ownership === 'running' && group.unmanaged === undefined && peerCanRun(state, group),
   );
 }
 
 /** A group that its haresources does not name it would never start, and we might not be allowed to again. */
 function peerCanRun(state: NodeState, group: GroupState): boolean {
   const theirs = statementOf(state, group);
-  return theirs === undefined ? state.peer.product !== 'pairbeat' : theirs.letter !== 'x';
+  return theirs === undefined ? state.peer.product !== 'pairbeat' : theirs.ownership !== 'startFailed';
 }
 
 function cannotHandOver(state: NodeState, scope: StandbyScope, only?: readonly string[]): Problem | undefined {
@@ -150,14 +149,14 @@ function cannotHandOver(state: NodeState, scope: StandbyScope, only?: readonly s
   if (isHandingOver(state)) return { code: 'handover-in-progress', fields };
   if (state.peer.presence !== 'up') return { code: 'peer-not-there', fields };
   if (!state.peer.fresh || state.peer.report?.stage !== 'member') return { code: 'peer-not-ready', fields };
-  if (state.groups.some((group) => ['s', 'p', 'u'].includes(group.letter)))
-    return { code: 'transition-in-progress', fields };
+  if (state.groups.some((group) => isInTransition(group.ownership))) return { code: 'transition-in-progress', fields };
   if (isClassic(state)) return cannotGive(state, scope);
-  const held = groupsInScope(state, scope, only).filter((group) => group.letter === 'r');
+  const held = groupsInScope(state, scope, only).filter((group) => group.ownership === 'running');
   if (held.length === 0) return { code: 'nothing-to-give', fields };
   if (held.every(({ unmanaged }) => unmanaged !== undefined)) return { code: 'only-unmanaged', fields };
   // Given now, it would run nowhere until the peer has its answer.
-  if (held.some((group) => statementOf(state, group)?.letter === 'u')) return { code: 'peer-not-ready', fields };
+  if (held.some((group) => statementOf(state, group)?.ownership === 'unknown'))
+    return { code: 'peer-not-ready', fields };
   if (givableGroups(state, scope, only).length > 0) return undefined;
   const isNamed = held.some((group) => statementOf(state, group) !== undefined);
   if (isNamed) return { code: 'peer-cannot-run', fields };
@@ -212,10 +211,10 @@ function peerAgrees(state: NodeState): void {
 function stopToGive(state: NodeState, keys: readonly string[]): void {
   let at = 0;
   // With nothing on its way the peer would take the handover for given up.
-  const mayWait = (): boolean => isStepFull(state) && state.groups.some(({ letter }) => letter === 'p');
+  const mayWait = (): boolean => isStepFull(state) && state.groups.some(({ ownership }) => ownership === 'stopping');
   for (; at < keys.length && !mayWait(); at++) {
     const group = groupNamed(state, keys[at]);
-    if (group?.letter !== 'r') continue;
+    if (group?.ownership !== 'running') continue;
     tellGiving(state, group.key);
     stopGroup(state, group, 'offered');
   }
@@ -225,8 +224,8 @@ function stopToGive(state: NodeState, keys: readonly string[]): void {
 function settleReleasing(state: NodeState, groups: readonly GroupState[]): void {
   if (state.handover?.yetToStop !== undefined) stopToGive(state, state.handover.yetToStop);
   if (state.handover?.yetToStop !== undefined) return;
-  if (groups.some((group) => group.letter === 'p' || group.letter === 'u')) return;
-  const stuck = groups.find((group) => group.letter === 'f');
+  if (groups.some((group) => group.ownership === 'stopping' || group.ownership === 'unknown')) return;
+  const stuck = groups.find((group) => group.ownership === 'stopFailed');
   if (stuck !== undefined) {
     if (isClassic(state)) noteUnfinished(state);
     finish(
@@ -248,10 +247,10 @@ function settleReleasing(state: NodeState, groups: readonly GroupState[]): void 
 function settleHanding(state: NodeState, groups: readonly GroupState[]): void {
   if (isClassic(state)) return settleClassicHanding(state, groups);
   // Start-failed here: it has come back already, and did not start here either.
-  if (groups.some((group) => group.letter === 'o')) return;
-  const letters = groups.map((group) => statementOf(state, group)?.letter ?? '-');
-  if (letters.some((letter) => letter === 's')) return;
-  const failed = groups.find((_, index) => letters[index] !== 'r');
+  if (groups.some((group) => group.ownership === 'offered')) return;
+  const states = groups.map((group) => statementOf(state, group)?.ownership ?? 'stopped');
+  if (states.some((ownership) => ownership === 'starting')) return;
+  const failed = groups.find((_, index) => states[index] !== 'running');
   if (failed === undefined) finish(state, { type: 'taken' }, undefined);
   else
     finish(
@@ -272,32 +271,30 @@ function settleTaking(state: NodeState, groups: readonly GroupState[]): void {
   const { handover } = state;
   if (handover === undefined) return;
   if (groups.length === 0 && !givenByPeer(state, handover.scope)) return settleClassicTaking(state, handover, groups);
-  if (groups.every((group) => group.letter === 'r')) {
+  if (groups.every((group) => group.ownership === 'running')) {
     sayAsk(state, 'done');
     finish(state, { type: 'taken' }, undefined);
     return;
   }
   const { peer } = state.options;
-  const unable = groups.find((group) => group.letter === 'x' || group.letter === 'f');
+  const unable = groups.find((group) => group.ownership === 'startFailed' || group.ownership === 'stopFailed');
   if (unable !== undefined) {
     const fields = { group: unable.configuration.key, reason: unable.lastFailure ?? '' };
-    if (isClassic(state) && groups.some((group) => isMovingHere(group.letter))) return;
+    if (isClassic(state) && groups.some((group) => isInTransition(group.ownership))) return;
     if (isClassic(state)) sayAsk(state, 'done');
     finish(state, { type: 'failed' }, { code: 'group-start-failed', fields });
     return;
   }
   if (isClassic(state)) return settleClassicTaking(state, handover, groups);
-  const letters = groups.map((group) => statementOf(state, group)?.letter ?? '-');
-  if (!handover.moving && letters.some((letter) => letter !== 'r')) {
+  const states = groups.map((group) => statementOf(state, group)?.ownership ?? 'stopped');
+  if (!handover.moving && states.some((ownership) => ownership !== 'running')) {
     handover.moving = true;
     arm(state.timers, 'handover limit', state.nowUs + handingGiveUpUs);
   }
   // The giver has given up when nothing is on its way any more, neither there nor here.
-  const underWay = groups.some((group, index) => isMoving(letters[index]!) || ['s', 'p', 'u'].includes(group.letter));
+  const underWay = groups.some((group, index) => isMoving(states[index]!) || isInTransition(group.ownership));
   if (handover.moving && !underWay) finish(state, { type: 'failed' }, { code: 'peer-refused', fields: { peer } });
 }
-
-const isMovingHere = (letter: GroupLetter): boolean => letter === 's' || letter === 'p' || letter === 'u';
 
 /** A real Heartbeat is not stable while it gives; stable again without having said `done`, it has given up. */
 function settleClassicTaking(state: NodeState, handover: Handover, groups: readonly GroupState[]): void {
@@ -307,7 +304,7 @@ function settleClassicTaking(state: NodeState, handover: Handover, groups: reado
     arm(state.timers, 'handover limit', state.nowUs + handingGiveUpUs);
   }
   const underWay = groups.some(
-    (group) => isMovingHere(group.letter) || isOffered(statementOf(state, group)?.letter ?? '-'),
+    (group) => isInTransition(group.ownership) || isOffered(statementOf(state, group)?.ownership ?? 'stopped'),
   );
   const { peer } = state.options;
   if (!handover.moving || !isStable || underWay) {
@@ -322,8 +319,8 @@ function settleClassicTaking(state: NodeState, handover: Handover, groups: reado
 }
 
 /** Being stopped there, or stopped for us to start. */
-function isMoving(letter: GroupLetter): boolean {
-  return letter === 'p' || letter === 'u' || isOffered(letter);
+function isMoving(ownership: OwnershipState): boolean {
+  return ownership === 'stopping' || ownership === 'unknown' || isOffered(ownership);
 }
 
 function finish(state: NodeState, event: HandoverEvent, problem: Problem | undefined): void {

@@ -31,7 +31,7 @@ export function settleIpfail(state: NodeState): void {
     arm(state.timers, 'ipfail', dueUs);
     return;
   }
-  const holds = state.groups.some((group) => group.letter === 'r');
+  const holds = state.groups.some((group) => group.ownership === 'running');
   if (!holds || isHandingOver(state)) return;
   reach.askAgainUs = state.nowUs + askAgainUs;
   const fields = { ours: livePingNodes(reach.nodes), theirs: peerReach(state) ?? 0, peer: options.peer };

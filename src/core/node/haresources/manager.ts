@@ -31,8 +31,8 @@ export const haresources: Manager = {
     settleTakeoverRequest(state);
   },
   settleGroup(state, group) {
-    if (group.letter === 'o') settleOffer(state, group);
-    if (group.letter !== '-' || !isReadyToStart(state, group)) return;
+    if (group.ownership === 'offered') settleOffer(state, group);
+    if (group.ownership !== 'stopped' || !isReadyToStart(state, group)) return;
     const evidence = evidenceFor(factsFor(state, group, isPromised(state, group)));
     if (!evidence.ok || isTooCutOffFor(state, evidence.value)) return;
     if (isNowOrNever(state, group) || !isStepFull(state)) startGroup(state, group, evidence.value);
@@ -46,9 +46,10 @@ export const haresources: Manager = {
   /** Each group is offered to the peer the moment it is stopped, so that its outage is its own stop and start and nothing else. */
   leave(state) {
     for (const group of state.groups) {
-      const { letter } = group;
-      if ((letter === 'r' || letter === 's') && !isStepFull(state)) stopGroup(state, group, 'offered');
-      if (letter === '-') sendToGroup(state, group, { type: 'offer' });
+      const { ownership } = group;
+      if ((ownership === 'running' || ownership === 'starting') && !isStepFull(state))
+        stopGroup(state, group, 'offered');
+      if (ownership === 'stopped') sendToGroup(state, group, { type: 'offer' });
     }
   },
   move(state, { verb, scope, groups }, requestId) {
@@ -62,7 +63,7 @@ export const haresources: Manager = {
 /** An offer ends when it has been read, an operator's word with the next report, and a real Heartbeat counts by classes. */
 function isNowOrNever(state: NodeState, group: GroupState): boolean {
   if (isClassic(state) || group.operatorWord !== undefined) return true;
-  return state.peer.presence === 'up' && isOffered(statementOf(state, group)?.letter ?? '-');
+  return state.peer.presence === 'up' && isOffered(statementOf(state, group)?.ownership ?? 'stopped');
 }
 
 /** What is on its way to a real Heartbeat is not started again here while it is: its permission is our `done`. */

@@ -26,9 +26,9 @@ export function settleTakeoverRequest(state: NodeState): void {
   if (pending === undefined) return;
   const { peer } = state.options;
   const groups = state.groups.filter((group) => setOf(pending.keys).has(group.key));
-  const stuck = groups.find((group) => statementOf(state, group)?.letter === 'f');
-  if (groups.every((group) => group.letter === 'r')) answerTakeover(state, undefined);
-  else if (groups.some((group) => group.letter === 'x'))
+  const stuck = groups.find((group) => statementOf(state, group)?.ownership === 'stopFailed');
+  if (groups.every((group) => group.ownership === 'running')) answerTakeover(state, undefined);
+  else if (groups.some((group) => group.ownership === 'startFailed'))
     answerTakeover(state, { code: 'group-start-failed', fields: { group: pending.keys.join(' '), reason: '' } });
   else if (stuck !== undefined)
     answerTakeover(state, { code: 'peer-stop-failed', fields: { group: stuck.configuration.key, peer } });
@@ -60,7 +60,7 @@ export function askTakeover(
     answer(state, requestId, narrow);
     return;
   }
-  const there = groupsInScope(state, scope, only).filter((group) => statementOf(state, group)?.letter === 'r');
+  const there = groupsInScope(state, scope, only).filter((group) => statementOf(state, group)?.ownership === 'running');
   const wanted = there.filter((group) => statementOf(state, group)?.unmanaged !== true);
   const code =
     stageOf(state) !== 'member'
@@ -85,7 +85,7 @@ export function askTakeover(
   const again = { question: messageOf('hb_takeover', named), atUs: state.nowUs, untilUs: state.nowUs + askedForUs };
   state.pendingTakeover = { requestId, keys, limitUs: state.nowUs + takeoverLimitUs, again };
   arm(state.timers, 'takeover limit', state.nowUs + takeoverLimitUs);
-  for (const group of wanted) if (group.letter === 'x') sendToGroup(state, group, { type: 'cleanup' });
+  for (const group of wanted) if (group.ownership === 'startFailed') sendToGroup(state, group, { type: 'cleanup' });
   state.effects.push({ type: 'reply', requestId, ok: true, final: false });
 }
 

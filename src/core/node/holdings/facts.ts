@@ -5,7 +5,7 @@ import { createClassicPeer } from '../heartbeat3-state.ts';
 import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { digestDigits } from './crm-word.ts';
 import type { OwnershipFacts } from './gate.ts';
-import { forgetGuardian, guardianLetter } from './guardian-said.ts';
+import { forgetGuardian, guardianVerdict } from './guardian-said.ts';
 import type { Holding } from './holding.ts';
 import { isHeld } from './letters.ts';
 import type { GroupStatement } from './report-state.ts';
@@ -16,7 +16,7 @@ export function factsFor(state: NodeState, holding: Holding, isPromised = false)
   const { peer, options } = state;
   return {
     mayAct: stageOf(state) === 'member' && state.hostReady && !isPromised,
-    ownLetter: holding.letter,
+    ownState: holding.ownership,
     withdrawnAtVersion: holding.withdrawnAtVersion,
     ownerByUs: holding.owner,
     self: options.self,
@@ -32,7 +32,7 @@ export function factsFor(state: NodeState, holding: Holding, isPromised = false)
       statement: statementOf(state, holding),
       failedStop: holding.stuckAtPeer,
       mayRunUnmanaged: mayRunUnmanagedAtPeer(state, holding),
-      guardian: guardianLetter(state, holding),
+      guardian: guardianVerdict(state, holding),
       guardianIncarnation: peer.guardian?.incarnation ?? '',
       livesUnbelieved: livesUnbelieved(state),
       silentSinceUs: peer.silentSinceUs,
@@ -51,7 +51,7 @@ export function factsFor(state: NodeState, holding: Holding, isPromised = false)
  */
 export function mayRunAtPeer(state: NodeState, holding: Holding): boolean {
   if (holding.isShared) return false;
-  return holding.stuckAtPeer || isHeld(statementOf(state, holding)?.letter ?? '-');
+  return holding.stuckAtPeer || isHeld(statementOf(state, holding)?.ownership ?? 'stopped');
 }
 
 /** What the peer last said of it, in its present generation. */

@@ -19,13 +19,14 @@ import type { Microseconds, NodeName } from '../../base/types.ts';
 import type { Operation } from '../agents.ts';
 import type { NodeEffect } from '../effects.ts';
 import type { FenceProof, FirstEvidence, StartEvidence } from '../evidence.ts';
-import type { GuardianLetter } from '../peer-state.ts';
-import { type GroupLetter, isHeld, isOffered } from './letters.ts';
+import type { GuardianVerdict } from '../peer-state.ts';
+import { isHeld, isOffered, type OwnershipState } from './letters.ts';
+import { encodeOwnership } from './state-letters.ts';
 
 /** What the gate looks at for one group. Filled by node.ts from membership and reports. */
 export interface OwnershipFacts {
   readonly mayAct: boolean;
-  readonly ownLetter: GroupLetter;
+  readonly ownState: OwnershipState;
   /** Report version with which this node's last offer of the group was withdrawn; 0 when it never offered. */
   readonly withdrawnAtVersion: number;
   readonly ownerByUs: NodeName;
@@ -46,13 +47,13 @@ export interface PeerFacts {
   /** The configuration of the cluster that it said last to this incarnation. */
   readonly configuration?: string | undefined;
   /** `undefined`: the peer does not list the group. */
-  readonly statement: { readonly letter: GroupLetter; readonly owner: string } | undefined;
+  readonly statement: { readonly ownership: OwnershipState; readonly owner: string } | undefined;
   /** The last that any incarnation of the peer said of the group was that its stop had failed. */
   readonly failedStop: boolean;
   /** The absent peer last held the group as an unmanaged resource, which outlives its daemon. */
   readonly mayRunUnmanaged?: boolean;
   /** By the word of the guardian of its dead daemon, if that still counts. */
-  readonly guardian: GuardianLetter;
+  readonly guardian: GuardianVerdict;
   readonly guardianIncarnation: string;
   /** Somebody who is refused as old has shown that he is alive, or the peer refuses us: it is not dead. */
   readonly livesUnbelieved?: boolean;
@@ -76,7 +77,8 @@ export function authorizeStart(operation: Operation, evidence: StartEvidence | u
 /** Evidence for starting the group now, or why there is none. */
 export function evidenceFor(facts: OwnershipFacts): Result<StartEvidence> {
   if (!facts.mayAct) return failure('start-refused-not-member');
-  if (facts.ownLetter !== '-') return failure('start-refused-not-stopped-here', { letter: facts.ownLetter });
+  if (facts.ownState !== 'stopped')
+    return failure('start-refused-not-stopped-here', { letter: encodeOwnership(facts.ownState) });
   if (isSharedByBoth(facts)) return success({ kind: 'shared', configuration: facts.sharedBy! });
   if (facts.peer.livesUnbelieved === true && facts.peer.presence !== 'up') return failure('start-refused-peer-refused');
   if (facts.peer.mayRunUnmanaged === true) return fromProof(facts) ?? failure('start-refused-unmanaged-at-peer');
@@ -102,13 +104,13 @@ const isSharedByBoth = ({ sharedBy, peer }: OwnershipFacts): boolean =>
  * nobody else runs it, whoever owns it. `ownsNothing`: the other node reads no reports, and goes by who owns what.
  */
 export function evidenceForFound(facts: OwnershipFacts, readsReports: boolean): Result<StartEvidence> {
-  assert(facts.ownLetter === 'u', 'what was found is held until it is decided');
+  assert(facts.ownState === 'unknown', 'what was found is held until it is decided');
   const { self, peer } = facts;
   const { statement } = peer;
   const isHolder = readsReports && statement !== undefined;
   const evidence = evidenceFor({
     ...facts,
-    ownLetter: '-',
+    ownState: 'stopped',
     ...(isHolder ? { ownerByUs: self, peer: { ...peer, statement: { ...statement, owner: self } } } : {}),
   });
   if (!evidence.ok || evidence.value.kind !== 'peerConfirmedStopped') return evidence;
@@ -116,12 +118,14 @@ export function evidenceForFound(facts: OwnershipFacts, readsReports: boolean): 
 }
 
 /** For taking in what the peer has sent over while it runs. Nothing else is permitted by that letter. */
-export function evidenceForArrival({ mayAct, ownLetter, peer }: OwnershipFacts): Result<StartEvidence> {
+export function evidenceForArrival({ mayAct, ownState, peer }: OwnershipFacts): Result<StartEvidence> {
   if (!mayAct) return failure('start-refused-not-member');
-  if (ownLetter !== '-') return failure('start-refused-not-stopped-here', { letter: ownLetter });
+  if (ownState !== 'stopped') return failure('start-refused-not-stopped-here', { letter: encodeOwnership(ownState) });
   if (peer.presence !== 'up' || !peer.fresh) return failure('start-refused-no-fresh-report');
-  if (peer.statement?.letter !== 'a')
-    return failure('start-refused-not-offered', { letter: peer.statement?.letter ?? '' });
+  if (peer.statement?.ownership !== 'migrated')
+    return failure('start-refused-not-offered', {
+      letter: peer.statement === undefined ? '' : encodeOwnership(peer.statement.ownership),
+    });
   return success({ kind: 'migration', peerGeneration: peer.generation, reportVersion: peer.reportVersion });
 }
 
@@ -170,10 +174,10 @@ function withoutProof(facts: OwnershipFacts, peerSeen: boolean): Result<StartEvi
  * with an incarnation (own pause, guardian), which makes the group `unknown` and is never seen here.
  */
 export function evidenceForPart(
-  ownLetter: GroupLetter,
+  ownState: OwnershipState,
   held: { readonly sinceUs: Microseconds; readonly first: StartEvidence | undefined },
 ): StartEvidence {
-  assert(ownLetter === 's', 'a group that is changed in place has been held all along');
+  assert(ownState === 'starting', 'a group that is changed in place has been held all along');
   return { kind: 'heldHere', sinceUs: held.sinceUs, first: firstKind(held.first) };
 }
 
@@ -193,10 +197,11 @@ function fromReport(facts: OwnershipFacts): Result<StartEvidence> {
   if (peer.ack < facts.withdrawnAtVersion) return failure('start-refused-withdrawal-not-seen');
   // Its haresources has no such group: it may run the same address or service as part of another one.
   if (peer.statement === undefined) return failure('start-refused-unknown-to-peer');
-  const { letter } = peer.statement;
-  if (isHeld(letter)) return failure('start-refused-held-by-peer', { letter });
+  const { ownership } = peer.statement;
+  const letter = encodeOwnership(ownership);
+  if (isHeld(ownership)) return failure('start-refused-held-by-peer', { letter });
   const isOwner = effectiveOwner(facts.ownerByUs, peer.statement.owner) === facts.self;
-  if (!isOwner && !isOffered(letter)) return failure('start-refused-not-offered', { letter });
+  if (!isOwner && !isOffered(ownership)) return failure('start-refused-not-offered', { letter });
   return success({
     kind: 'peerConfirmedStopped',
     peerGeneration: peer.generation,

@@ -6,10 +6,11 @@
 
 import { arm } from '../../base/timers.ts';
 import type { GuardianHold } from '../../transport/guardian-state.ts';
+import { type HoldState, stateOfHold } from '../../transport/guardian-state.ts';
 import { anyGroup, wordHoldsUntilUs } from '../../transport/guardian-word.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
-import type { GuardianLetter } from '../peer-state.ts';
+import type { GuardianVerdict } from '../peer-state.ts';
 import type { NodeState } from '../state.ts';
 import type { Holding } from './holding.ts';
 import { noteUnmanaged, unmanagedAtPeer } from './unmanaged-at-peer.ts';
@@ -30,9 +31,9 @@ export function guardianSaid(state: NodeState, event: Extract<NodeEvent, { type:
   if (certain && !holds.some(({ key }) => key === anyGroup)) noteUnmanaged(state, event.unmanaged ?? []);
   for (const group of certain ? state.groups : []) {
     const { key } = group.configuration;
-    const letter = letterIn(holds, key);
+    const ownership = holdStateIn(holds, key);
     // Said again, it is no news to an operator who has seen to it meanwhile.
-    if (before?.certain !== true || letterIn(before.holds, key) !== letter) takeFailedStop(group, letter);
+    if (before?.certain !== true || holdStateIn(before.holds, key) !== ownership) takeFailedStop(group, ownership);
   }
   if (before === undefined || textOf(before.holds) !== textOf(holds)) tell(state, holds);
 }
@@ -47,16 +48,16 @@ export function settleGuardian(state: NodeState): void {
 }
 
 /** What follows from its word for one group, at this moment. */
-export function guardianLetter({ peer, nowUs }: NodeState, { key, isAway }: Holding): GuardianLetter {
+export function guardianVerdict({ peer, nowUs }: NodeState, { key, isAway }: Holding): GuardianVerdict {
   const { guardian } = peer;
   if (guardian === undefined) return 'unknown';
   const isPresent = nowUs < guardian.untilUs;
   if (!guardian.certain) return isPresent ? 'stopping' : 'unknown';
   if (guardian.generation !== peer.generation) return 'unknown';
-  const letter = letterIn(guardian.holds, key);
+  const ownership = holdStateIn(guardian.holds, key);
   // It stops what was started there, and may not know of what was sent there.
-  if (letter === undefined) return isAway === true ? 'unknown' : 'stopped';
-  if (letter === 'f') return 'stopFailed';
+  if (ownership === undefined) return isAway === true ? 'unknown' : 'stopped';
+  if (ownership === 'stopFailed') return 'stopFailed';
   return isPresent ? 'stopping' : 'unknown';
 }
 
@@ -64,13 +65,15 @@ export function guardianLetter({ peer, nowUs }: NodeState, { key, isAway }: Hold
 export function isGuardianAtWork(state: NodeState): boolean {
   const { guardian } = state.peer;
   if (guardian === undefined) return false;
-  const letters = state.groups.map((group) => guardianLetter(state, group));
-  return letters.every((letter) => letter === 'stopped' || letter === 'stopping');
+  const states = state.groups.map((group) => guardianVerdict(state, group));
+  return states.every((ownership) => ownership === 'stopped' || ownership === 'stopping');
 }
 
 /** Nothing runs there any more, by the last word of the guardian, and nothing can start. */
 export function hasLetGoOfAll(state: NodeState): boolean {
-  return state.peer.guardian !== undefined && state.groups.every((group) => guardianLetter(state, group) === 'stopped');
+  return (
+    state.peer.guardian !== undefined && state.groups.every((group) => guardianVerdict(state, group) === 'stopped')
+  );
 }
 
 export function forgetGuardian(state: NodeState): void {
@@ -78,23 +81,25 @@ export function forgetGuardian(state: NodeState): void {
   endAlarm(state, 'peer-still-stopping');
 }
 
-function letterIn(holds: readonly GuardianHold[], key: string): 'p' | 'f' | undefined {
-  return holds.find((hold) => hold.key === key || hold.key === anyGroup)?.letter;
+function holdStateIn(holds: readonly GuardianHold[], key: string): HoldState | undefined {
+  const hold = holds.find((candidate) => candidate.key === key || candidate.key === anyGroup);
+  return hold === undefined ? undefined : stateOfHold(hold);
 }
 
 /** While it is tried again, what was said of it before holds. */
-function takeFailedStop(group: NodeState['groups'][number], letter: 'p' | 'f' | undefined): void {
-  if (letter === 'f') group.stuckAtPeer = true;
-  else if (letter === undefined) group.stuckAtPeer = false;
+function takeFailedStop(group: NodeState['groups'][number], ownership: HoldState | undefined): void {
+  if (ownership === 'stopFailed') group.stuckAtPeer = true;
+  else if (ownership === undefined) group.stuckAtPeer = false;
 }
 
-const textOf = (holds: readonly GuardianHold[]): string => holds.map(({ letter, key }) => `${letter}${key}`).join(' ');
+const textOf = (holds: readonly GuardianHold[]): string =>
+  holds.map((hold) => `${stateOfHold(hold)}:${hold.key}`).join(' ');
 
 function tell(state: NodeState, holds: readonly GuardianHold[]): void {
   const { peer } = state.options;
-  const named = (letter: 'p' | 'f'): string =>
-    holds.flatMap((hold) => (hold.letter === letter ? [hold.key] : [])).join(' ');
-  const [stopping, failed] = [named('p'), named('f')];
+  const named = (ownership: HoldState): string =>
+    holds.flatMap((hold) => (stateOfHold(hold) === ownership ? [hold.key] : [])).join(' ');
+  const [stopping, failed] = [named('stopping'), named('stopFailed')];
   if (stopping === '') endAlarm(state, 'peer-still-stopping');
   else {
     const problem = { code: 'peer-still-stopping', fields: { peer, groups: stopping.replace(anyGroup, '') } };

@@ -4,7 +4,7 @@
  */
 import type { Microseconds, NodeName } from '../../base/types.ts';
 import type { StartEvidence } from '../evidence.ts';
-import { type GroupLetter, isMigrating, isOffered } from './letters.ts';
+import { isMigrating, isOffered, type OwnershipState } from './letters.ts';
 
 export interface Holding {
   readonly key: string;
@@ -13,7 +13,7 @@ export interface Holding {
   /** It may run on both nodes at once: the peer needs no offer, and there is nothing to settle between the two. */
   isShared: boolean;
   /** What this node says of it, with every keepalive. */
-  letter: GroupLetter;
+  ownership: OwnershipState;
   /** What the present start rests on. */
   evidence: StartEvidence | undefined;
   /** Taken on the peer's silence, and not yet agreed about. */
@@ -40,7 +40,7 @@ export function createHolding(key: string, owner: NodeName): Holding {
     key,
     owner,
     isShared: false,
-    letter: '-',
+    ownership: 'stopped',
     evidence: undefined,
     marked: false,
     claimedAtVersion: 0,
@@ -54,12 +54,12 @@ export function createHolding(key: string, owner: NodeName): Holding {
 }
 
 /** Whoever changes the letter says it here, so that an offer and its withdrawal are never missed (rule 3 of the gate). */
-export function changeLetter(holding: Holding, letter: GroupLetter): void {
-  const before = holding.letter;
-  holding.letter = letter;
-  if (isOffered(letter) && !isOffered(before)) holding.offeredAtVersion = unpublished;
-  if (isOffered(before) && !isOffered(letter)) holding.withdrawnAtVersion = unpublished;
+export function changeOwnership(holding: Holding, ownership: OwnershipState): void {
+  const before = holding.ownership;
+  holding.ownership = ownership;
+  if (isOffered(ownership) && !isOffered(before)) holding.offeredAtVersion = unpublished;
+  if (isOffered(before) && !isOffered(ownership)) holding.withdrawnAtVersion = unpublished;
   // Nothing sets out before the peer has read it, and nothing is started here again before it knows that this is over.
-  if (isMigrating(letter) && letter !== before) holding.offeredAtVersion = unpublished;
-  if (isMigrating(before) && !isMigrating(letter)) holding.withdrawnAtVersion = unpublished;
+  if (isMigrating(ownership) && ownership !== before) holding.offeredAtVersion = unpublished;
+  if (isMigrating(before) && !isMigrating(ownership)) holding.withdrawnAtVersion = unpublished;
 }

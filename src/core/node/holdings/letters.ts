@@ -1,41 +1,52 @@
 /**
- * What a node says of a group, in one letter, in every keepalive. The letters are a level, not an event: a lost
- * message loses nothing, the next keepalive says it again. docs/internals/safety.md carries the safety argument.
+ * The ownership states of a resource group on one node. Every keepalive reports the state of each group to the peer, and the ownership
+ * gate (gate.ts) decides from both nodes' states whether a start is safe. A report carries the current state and not a change, so a lost
+ * message loses nothing: the next keepalive repeats it. docs/internals/safety.md has the safety argument.
  */
-export type GroupLetter = '-' | 'o' | 'x' | 's' | 'r' | 'p' | 'f' | 'u' | 'm' | 'a';
 
-export const letterMeaning: Readonly<Record<GroupLetter, string>> = {
-  /** Not held here, and nobody else may start it on the strength of this letter. */
-  '-': 'stopped',
-  /** Offered: not held, and not started here again before the offer was withdrawn and the peer has seen that. */
-  o: 'offered',
-  /** The start failed here, everything was stopped cleanly: offered as well, until an operator's cleanup. */
-  x: 'start-failed',
-  s: 'starting',
-  r: 'running',
-  p: 'stopping',
-  /** A stop failed: it may still run. Sticky (S9). */
-  f: 'stop-failed',
-  /** An operation was lost with its host: it may run. */
-  u: 'unknown',
-  /** It is about to move to the other node while it runs, or does so: whatever comes there is held there from now on. */
-  m: 'migrating',
-  /** It has left; the other node takes it in on the strength of this letter, and then it is stopped here. */
-  a: 'migrated',
-};
+export const ownershipStates = [
+  /** The group does not run here. This state alone does not permit the peer to start a group that this node owns. */
+  'stopped',
+  /** The peer may start the group. This node does not start it again until the peer has acknowledged that the offer is withdrawn. */
+  'offered',
+  /** A start failed here and everything was stopped cleanly. This counts as an offer until a cleanup. */
+  'startFailed',
+  'starting',
+  'running',
+  'stopping',
+  /** A stop failed, so the group may still run. S9 (a failed stop blocks every start) applies. */
+  'stopFailed',
+  /** The group may run: it is being probed, or the result of an operation was lost. */
+  'unknown',
+  /** A live migration to the peer is announced or under way. From now on the peer is responsible for anything that arrives there. */
+  'migrating',
+  /** `migrate_to` has succeeded. This state permits the peer to run `migrate_from`, after which the group is stopped here. */
+  'migrated',
+] as const;
 
-const heldLetters: ReadonlySet<GroupLetter> = new Set(['s', 'r', 'p', 'f', 'u', 'm', 'a']);
-const offeringLetters: ReadonlySet<GroupLetter> = new Set(['o', 'x']);
+export type OwnershipState = (typeof ownershipStates)[number];
 
-/** It runs there, or may run there. */
-export const isHeld = (letter: GroupLetter): boolean => heldLetters.has(letter);
+const heldStates: ReadonlySet<OwnershipState> = new Set([
+  'starting',
+  'running',
+  'stopping',
+  'stopFailed',
+  'unknown',
+  'migrating',
+  'migrated',
+]);
+const offeringStates: ReadonlySet<OwnershipState> = new Set(['offered', 'startFailed']);
 
-/** The other node may start it. */
-export const isOffered = (letter: GroupLetter): boolean => offeringLetters.has(letter);
+/** Returns whether a node in this state holds the group, which means that the group runs there or may run there. */
+export const isHeld = (ownership: OwnershipState): boolean => heldStates.has(ownership);
 
-/** On its way to the other node while it runs. */
-export const isMigrating = (letter: GroupLetter | undefined): boolean => letter === 'm' || letter === 'a';
+/** Returns whether a node in this state permits the other node to start the group. */
+export const isOffered = (ownership: OwnershipState): boolean => offeringStates.has(ownership);
 
-export function isLetter(text: string): text is GroupLetter {
-  return Object.hasOwn(letterMeaning, text);
-}
+/** Returns whether a node in this state is the source of a live migration. */
+export const isMigrating = (ownership: OwnershipState | undefined): boolean =>
+  ownership === 'migrating' || ownership === 'migrated';
+
+/** Returns whether the group is being started or stopped, or waits for a probe or a stop to settle its state. */
+export const isInTransition = (ownership: OwnershipState): boolean =>
+  ownership === 'starting' || ownership === 'stopping' || ownership === 'unknown';

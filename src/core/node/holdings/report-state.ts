@@ -1,10 +1,10 @@
 /** What a node says of itself and its groups, decoded (report.ts). */
 import type { NodeName } from '../../base/types.ts';
 import type { CrmFailure, CrmNotice, CrmNotify } from '../crm-plan.ts';
-import type { GroupLetter } from './letters.ts';
+import type { OwnershipState } from './letters.ts';
 
 /** As said to the peer: still asking, the address is here, something else runs here, nothing does. */
-export type FoundWord = '?' | 'a' | 's' | '-';
+export type FoundWord = 'probing' | 'address' | 'service' | 'nothing';
 
 export interface SaidResource {
   readonly id: string;
@@ -15,7 +15,7 @@ export type ReportStage = 'joining' | 'member' | 'leaving' | 'left' | 'paused';
 
 export interface GroupStatement {
   readonly key: string;
-  readonly letter: GroupLetter;
+  readonly ownership: OwnershipState;
   /** Started on silence alone since the last time both agreed: such a holder yields after a split. */
   readonly marked: boolean;
   /** Somebody works on it there: it is not given away. */

@@ -8,8 +8,9 @@ import type { Unfinished } from '../../base/types.ts';
 import type { Field, Message } from '../../transport/message.ts';
 import { textOf, textOfFields } from '../../transport/message.ts';
 import { decodeCrmWord, encodeCrmWord } from './crm-word.ts';
-import { isLetter } from './letters.ts';
-import type { FoundWord, GroupStatement, PingReport, Report, ReportStage, SaidResource } from './report-state.ts';
+import type { OwnershipState } from './letters.ts';
+import type { GroupStatement, PingReport, Report, ReportStage, SaidResource } from './report-state.ts';
+import { decodeOwnership, decodeProbeResult, encodeOwnership, encodeProbeResult } from './state-letters.ts';
 
 /** More than any two-node pair has; a report beyond it is not believed. */
 export const groupsMax = 512;
@@ -33,16 +34,21 @@ export function encodeReport(report: Report, { version, ack }: Pick<Report, 'ver
 
 function encodeBody(report: Report): Field[] {
   // An older release takes a clean leave as proof that everything has stopped, except for the letter `f`.
-  const letterOf = ({ letter, staysRunning }: GroupStatement): string =>
-    staysRunning === true && report.stage === 'left' ? 'f' : letter;
-  const groups = report.groups.map((group) => `${letterOf(group)}${signOf(group)}${group.owner}:${group.key}`);
+  const ownershipOf = ({ ownership, staysRunning }: GroupStatement): OwnershipState =>
+    staysRunning === true && report.stage === 'left' ? 'stopFailed' : ownership;
+  const groups = report.groups.map(
+    (group) => `${encodeOwnership(ownershipOf(group))}${signOf(group)}${group.owner}:${group.key}`,
+  );
   const fields: Field[] = [
     { name: 'pbgrp', value: groups.join(' ') },
     ...(report.pings === undefined ? [] : [{ name: 'pbping', value: pingText(report.pings) }]),
   ];
   if (report.fenced !== undefined) fields.push({ name: 'pbfen', value: report.fenced.toString(16) });
   if (report.groups.some(({ found }) => found !== undefined))
-    fields.push({ name: 'pbfnd', value: report.groups.map(({ found }) => found ?? '.').join('') });
+    fields.push({
+      name: 'pbfnd',
+      value: report.groups.map(({ found }) => (found === undefined ? '.' : encodeProbeResult(found))).join(''),
+    });
   if (report.groups.some(({ staysRunning }) => staysRunning === true))
     fields.push({ name: 'pbunm', value: report.groups.map(({ staysRunning }) => (staysRunning ? 'y' : '.')).join('') });
   if (report.lists !== undefined) fields.push({ name: 'pbcfg', value: report.lists });
@@ -118,9 +124,10 @@ function decodeGroups([body = '', lists = '', served = '', found = '', staying =
     if (statement === undefined) return undefined;
     if (served[at] === 'y' || served[at] === 'n') statement.served = served[at] === 'y';
     if (resources.length > 0) statement.resources = resources[at]!;
-    if (found !== '' && found[at] !== '.') statement.found = found[at] as FoundWord;
+    const probeResult = decodeProbeResult(found.charAt(at));
+    if (probeResult !== undefined) statement.found = probeResult;
     if (staying[at] === 'y') statement.staysRunning = true;
-    if (staying[at] === 'y' && statement.letter === 'f') statement.letter = 'r';
+    if (staying[at] === 'y' && statement.ownership === 'stopFailed') statement.ownership = 'running';
     groups.push(statement);
   }
   return groups;
@@ -146,12 +153,12 @@ function decodeLists(text: string | undefined, groups: number): readonly (readon
 }
 
 function decodeStatement(word: string): Unfinished<GroupStatement> | undefined {
-  const letter = word.slice(0, 1);
+  const ownership = decodeOwnership(word.slice(0, 1));
   const sign = word.slice(1, 2);
   const colon = word.indexOf(':', 2);
-  if (!isLetter(letter) || !'.*=#'.includes(sign) || colon < 3) return undefined;
+  if (ownership === undefined || !'.*=#'.includes(sign) || colon < 3) return undefined;
   const marked = sign === '*' || sign === '#';
-  const statement = { letter, marked, owner: word.slice(2, colon), key: word.slice(colon + 1) };
+  const statement = { ownership, marked, owner: word.slice(2, colon), key: word.slice(colon + 1) };
   return sign === '=' || sign === '#' ? { ...statement, unmanaged: true } : statement;
 }
 

@@ -242,7 +242,7 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
   peer.report = report;
   for (const group of ranBefore) if (!runsAtPeer(state, group)) group.ranUntilUs = state.nowUs;
   for (const group of state.groups) {
-    group.stuckAtPeer = statementOf(state, group)?.letter === 'f';
+    group.stuckAtPeer = statementOf(state, group)?.ownership === 'stopFailed';
     // What an operator said of the silent peer does not outlive the peer's own word.
     group.operatorWord = undefined;
   }
@@ -253,8 +253,8 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
 /** One that had only addresses to let go of may say no more than that it has left (publish.ts). */
 function beginsToLeave(last: Report | undefined, { stage }: Report): boolean {
   if (stage === 'leaving') return last?.stage !== 'leaving';
-  return stage === 'left' && last?.stage === 'member' && last.groups.some(({ letter }) => letter === 'r');
+  return stage === 'left' && last?.stage === 'member' && last.groups.some(({ ownership }) => ownership === 'running');
 }
 
 const runsAtPeer = (state: NodeState, group: NodeState['groups'][number]): boolean =>
-  statementOf(state, group)?.letter === 'r';
+  statementOf(state, group)?.ownership === 'running';

@@ -11,6 +11,7 @@ import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import { standDownFencing } from '../fencing/workflow.ts';
 import { forgetStatements, livesUnbelieved } from '../holdings/facts.ts';
+import { isInTransition } from '../holdings/letters.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { sendToLife, waitForPeer } from './life.ts';
 
@@ -61,7 +62,7 @@ function takeInvitation(state: NodeState, generation: number): void {
   const stage = stageOf(state);
   if (state.rejoinAsked || state.rejoinDue || (stage !== 'joining' && stage !== 'member')) return;
   // What was found running may be waiting for the peer's word, which it only gets this way.
-  if (state.groups.some(({ letter, found }) => ['s', 'p', 'u'].includes(letter) && found === undefined)) return;
+  if (state.groups.some(({ ownership, found }) => isInTransition(ownership) && found === undefined)) return;
   state.rejoinAsked = true;
   state.renewing = true;
   state.effects.push({ type: 'rejoin', atLeast: generation });

@@ -79,7 +79,7 @@ describe('in haresources mode', () => {
     node.pass(47_000);
     expect(gapsInSeconds(calledUs)).toEqual([0, 1, 2, 4, 8, 15, 15]);
     failing(node, 'unknown');
-    expect(node.pass(15_000).letters).toBe('rr');
+    expect(node.pass(15_000).states).toBe('running running');
   });
 
   it('a stop without a result is retried with a growing delay', () => {

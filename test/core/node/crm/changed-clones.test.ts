@@ -28,7 +28,9 @@ function refuseToStopPromoted(pair: Pair): string[] {
   const refused: string[] = [];
   for (const node of Object.values(pair.nodes)) {
     node.forget().answer = ({ action, group }) => {
-      const isPromoted = node.state.groups.some(({ key, letter }) => key === role && 'rps'.includes(letter));
+      const isPromoted = node.state.groups.some(
+        ({ key, ownership }) => key === role && ['running', 'stopping', 'starting'].includes(ownership),
+      );
       if (action !== 'stop' || group !== 'db' || !isPromoted) return action === 'status' ? 'not-running' : 'done';
       refused.push(group);
       return 'failed';
@@ -52,7 +54,8 @@ it('an instance that was taken in hand while its promotion was being planned is 
   const [coordinator, node] = [pair.nodes.node1, pair.nodes.node2.forget()];
   wantAttribute(node.state, 'master-db', '10', 0);
   node.heard();
-  const isOffered = () => coordinator.state.groups.some(({ key, letter }) => key === role && letter === 'o');
+  const isOffered = () =>
+    coordinator.state.groups.some(({ key, ownership }) => key === role && ownership === 'offered');
   for (let round = 0; round < 14 && !isOffered(); round += 1) pair.rounds(1);
   expect([isOffered(), node.changes]).toEqual([true, []]);
   node.command({ verb: 'unmanage', group: 'db', at: 'now' });

@@ -84,17 +84,17 @@ describe('after a failed stop', () => {
       .heard()
       .says()
       .forget();
-    expect(node.state.groups[0]!.letter).toBe('f');
+    expect(node.state.groups[0]!.ownership).toBe('stopFailed');
     node.answer = ({ action }) => (action === 'status' ? 'hold' : 'failed');
     cleanup(node, { group: 'db' });
     const [question] = node.held;
     expect(question).toMatchObject({ action: 'status', endsHold: true });
     // It may run, and the other node must not start it, until the agent has said otherwise.
-    expect(node.state.groups[0]!.letter).toBe('u');
+    expect(node.state.groups[0]!.ownership).toBe('unknown');
     const { outcome, ...more } = status;
     node.result(question!, outcome, more);
     const stops = node.ofType('operation').filter(({ operation }) => operation.action === 'stop');
-    return `${node.state.groups[0]!.letter} ${stops.length > 0 ? 'stopped again' : 'no stop'}`;
+    return `${node.state.groups[0]!.ownership} ${stops.length > 0 ? 'stopped again' : 'no stop'}`;
   };
 
   it.each([

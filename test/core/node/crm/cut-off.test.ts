@@ -11,6 +11,6 @@ it('says why it takes nothing over, and does so by itself once the other one has
   expect(node2.alarms).toContain('no-carrier');
   node2.give({ type: 'network', outlook: { groups: [], cutOff: [] } });
   expect(node2.alarms).not.toContain('no-carrier');
-  expect(node2.pass(node2.state.options.initdeadMs - 1).letters).toBe('-');
-  expect(node2.pass(1).letters).toBe('r');
+  expect(node2.pass(node2.state.options.initdeadMs - 1).states).toBe('stopped');
+  expect(node2.pass(1).states).toBe('running');
 });

@@ -1,9 +1,11 @@
 /** A node that lives, and cannot stop something: is it fenced, by whom, and is nothing started before? */
+
 import { describe, expect, it } from 'vitest';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import { countFailure } from '../../../../src/core/node/crm/failures.ts';
 import { crm } from '../../../../src/core/node/crm/manager.ts';
 import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
+import { type GuardianHold, holdOf } from '../../../../src/core/transport/guardian-state.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { type Name, other, Pair } from './pair.ts';
 
@@ -82,7 +84,7 @@ describe('a node that was fenced while it lived', () => {
     const { pair, survivor } = powerReturns();
     const word = crm.word(pair.nodes.node2.state)!;
     const failures = [{ resource: 'web', task: 'start', intervalMs: 0, exitCode: 1, count: 1 }] as const;
-    survivor.says({ web: '-' }, { crm: { ...word, failures } });
+    survivor.says({ web: 'stopped' }, { crm: { ...word, failures } });
     expect(survivor.state.peer.report?.crm?.failures).toHaveLength(1);
     expect(struck(pair, 'node1')).toHaveLength(1);
   });
@@ -175,14 +177,14 @@ it.each([false, true])(
     expect(pair.held.node2).toEqual(['web']);
     const { node1: left } = pair.nodes;
     pair.off.add('node2');
-    const says = (number: number, ...holds: readonly { readonly key: string; readonly letter: 'p' }[]): void => {
+    const says = (number: number, ...holds: readonly GuardianHold[]): void => {
       const word = { generation: left.peerGeneration, incarnation: 'a', number, certain: true, holds };
       left.give({ type: 'guardianSaid', node: left.state.options.peer, ...word });
       pair.rounds(6);
     };
-    says(1, { key: 'web', letter: 'p' });
+    says(1, holdOf('web', 'stopping'));
     left.silent();
-    says(2, { key: 'web', letter: 'p' });
+    says(2, holdOf('web', 'stopping'));
     if (isChanged)
       pair.reload('node1', cibOf(dummy('web') + dummy('more'), { 'stonith-enabled': 'true' }, prefers('node2')));
     expect(pair.held.node1).toEqual([]);

@@ -32,7 +32,7 @@ function answerAll(node: LoneNode): string[] {
 it('keeps what it finds from the beginning of its chain', () => {
   const node = returned();
   expect(answerAll(node)).toEqual(['start disk', 'start database', 'start website']);
-  expect(node.state.groups.map(({ letter }) => letter)).toEqual(['r', 'r', 'r']);
+  expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['running', 'running', 'running']);
 });
 
 it('lets go, from the end, of what runs without its base', () => {
@@ -43,7 +43,7 @@ it('lets go, from the end, of what runs without its base', () => {
 it('keeps what stands before something that does not run', () => {
   const node = returned(['database']);
   expect(answerAll(node)).toEqual(['stop website start disk', 'stop database']);
-  expect(node.state.groups.map(({ letter }) => letter)).toEqual(['r', '-', '-']);
+  expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['running', 'stopped', 'stopped']);
 });
 
 it('does not stop what has failed to start under something that is still stopping', () => {
@@ -77,5 +77,5 @@ it.each(['maintenance-mode', 'is-managed'])('touches nothing that is not managed
   node.boot({ inventory: inventory.map((entry) => ({ ...entry, wasRunning: true })) }).heard();
   node.says().says();
   expect(node.changes).toEqual([]);
-  expect(node.state.groups.map(({ letter }) => letter)).toEqual(['-', 'r', 'r']);
+  expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['stopped', 'running', 'running']);
 });

@@ -32,14 +32,14 @@ function running(resources: string, constraints = ''): LoneNode {
 describe('a node that stood still', () => {
   it('stops the last of a group first', () => {
     const node = running(chain);
-    expect(node.state.groups.map(({ letter }) => letter)).toEqual(['r', 'r', 'r']);
+    expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['running', 'running', 'running']);
     node.give({ type: 'ownPause', gapUs: 1_000_000 });
     expect(stopsOf(node)).toEqual(['website', 'database', 'disk']);
   });
 
   it('stops what has nothing to do with each other at once', () => {
     const node = running(dummy('disk') + dummy('mail'));
-    const both = node.state.groups.filter(({ letter }) => letter === 'r').map(({ key }) => key);
+    const both = node.state.groups.filter(({ ownership }) => ownership === 'running').map(({ key }) => key);
     node.give({ type: 'ownPause', gapUs: 1_000_000 });
     expect(stopsOf(node)).toEqual([both.join(' ')]);
   });
@@ -49,7 +49,7 @@ describe('a node that stood still', () => {
     node.answer = ({ action, group }) => (action !== 'stop' || group !== 'website' ? 'done' : 'failed');
     node.give({ type: 'ownPause', gapUs: 1_000_000 });
     node.pass(1000);
-    expect(node.state.groups.map(({ letter }) => letter)).toEqual(['-', '-', 'f']);
+    expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['stopped', 'stopped', 'stopFailed']);
   });
 });
 
@@ -83,7 +83,7 @@ describe('the loser of a split', () => {
     const { node1 } = pair.nodes;
     node1.answer = holdStops;
     for (let version = 1000; version < 1005; version += 1)
-      node1.pass(100).says({ disk: 'r' }, { version, fields: { pbsees: 'dead' } });
+      node1.pass(100).says({ disk: 'running' }, { version, fields: { pbsees: 'dead' } });
     expect(stopsOf(node1)).toEqual(['website', 'database', 'disk']);
   });
 });
@@ -98,11 +98,11 @@ describe('the loser of a Promoted role', () => {
       cibOf(`<clone id="both">${promotable}${dummy('database')}</clone>${dummy('website')}`, {}, constraints),
     );
     const { node1 } = pair.nodes;
-    const held = node1.state.groups.filter(({ letter }) => letter === 'r').map(({ key }) => key);
+    const held = node1.state.groups.filter(({ ownership }) => ownership === 'running').map(({ key }) => key);
     expect(held).toEqual(['database', 'database#promoted', 'website']);
     node1.answer = holdStops;
     for (let version = 1000; version < 1005; version += 1)
-      node1.pass(100).says({ 'database#promoted': 'r' }, { version, fields: { pbsees: 'dead' } });
+      node1.pass(100).says({ 'database#promoted': 'running' }, { version, fields: { pbsees: 'dead' } });
     expect(stopsOf(node1).slice(0, 2)).toEqual(['website', 'database#promoted']);
   });
 });
@@ -142,7 +142,7 @@ describe('a node that finds something running when it starts, and is told to lea
     node.answer = ({ action }) => (action === 'stop' ? 'hold' : action === 'status' ? 'running' : 'done');
     const inventory = options.groups.flatMap((group) => inventoryOf(group, 'unknown'));
     node.boot({ inventory: inventory.map((entry) => ({ ...entry, wasRunning: true })) });
-    expect(new Set(node.state.groups.map(({ letter }) => letter))).toEqual(new Set(['u']));
+    expect(new Set(node.state.groups.map(({ ownership }) => ownership))).toEqual(new Set(['unknown']));
     node.give({ type: 'stopRequested' });
     return node;
   }

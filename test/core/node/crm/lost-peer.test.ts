@@ -1,8 +1,10 @@
 /** With fencing configured, the daemon of the promoted node dies and its guardian stops the resources there, some of them slowly. */
+
 import { describe, expect, it } from 'vitest';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import { wantAttribute } from '../../../../src/core/node/attributes.ts';
 import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
+import { holdOf } from '../../../../src/core/transport/guardian-state.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { type Name, other, Pair } from './pair.ts';
 
@@ -34,8 +36,8 @@ function daemonDies(primary: Name, notify: boolean, constraints = '') {
   const survivor = pair.nodes[other(primary)].forget();
   const { generation } = survivor.state.peer;
   let number = 0;
-  const tell = (keys: readonly string[], letter: 'p' | 'f' = 'p', certain = true): void => {
-    const holds = keys.map((key) => ({ key: groupKey(key), letter }));
+  const tell = (keys: readonly string[], ownership: 'stopping' | 'stopFailed' = 'stopping', certain = true): void => {
+    const holds = keys.map((key) => holdOf(groupKey(key), ownership));
     const node = survivor.state.options.peer;
     survivor.give({ type: 'guardianSaid', node, generation, incarnation: 'a', number: ++number, certain, holds });
   };
@@ -72,6 +74,6 @@ describe.each([
   });
 
   it('everything waits for the fencing once a stop has failed there', () => {
-    expect(daemonDies(primary, notify)(['slow'], 'f')).toEqual([]);
+    expect(daemonDies(primary, notify)(['slow'], 'stopFailed')).toEqual([]);
   });
 });

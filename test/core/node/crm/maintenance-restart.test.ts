@@ -51,7 +51,7 @@ describe.each(Object.keys(ends))('after %s', (end) => {
       .says()
       .says();
     expect(node.changes).toEqual([]);
-    expect(node.letters).toBe('r');
+    expect(node.states).toBe('running');
     expect(node.state.groups[0]!.configuration.resources).toEqual(before.groups[0]!.resources);
   });
 
@@ -59,14 +59,14 @@ describe.each(Object.keys(ends))('after %s', (end) => {
     const node = restarted(optionsOf(web('/old', inMaintenance)), optionsOf(web('/old')), end);
     node.pass(400).heard().says().says();
     expect(node.changes).toEqual([]);
-    expect(node.letters).toBe('r');
+    expect(node.states).toBe('running');
   });
 
   it('the log says that a resource is kept, and not that it is started', () => {
     const options = optionsOf(web('/old', inMaintenance));
     const node = restarted(options, options, end).heard().says().says();
     const codes = node.ofType('log').map(({ message }) => message.code);
-    expect(node.letters).toBe('r');
+    expect(node.states).toBe('running');
     expect(codes).not.toContain('group-starting');
   });
 
@@ -118,7 +118,7 @@ it('a damaged inventory is a reason to probe an unmanaged resource, not to stop 
   node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
   node.boot({ inventoryLost: true }).heard().says().says();
   expect(node.changes).toEqual([]);
-  expect(node.letters).toBe('r');
+  expect(node.states).toBe('running');
 });
 
 it('what the peer left running is not started after the peer has been renamed, until it reports', () => {

@@ -36,9 +36,9 @@ function afterGoodbye(): Pair {
 
 it('an older peer, which ignores the new field, reads a resource that was left running as a failed stop', () => {
   const goodbye = goodbyeOf(afterGoodbye().nodes.node1);
-  const asRead = (message: Message) => decodeReport(message)?.groups.map(({ letter }) => letter);
-  expect(asRead({ fields: goodbye.fields.filter(({ name }) => name !== 'pbunm') })).toEqual(['f']);
-  expect(asRead(goodbye)).toEqual(['r']);
+  const asRead = (message: Message) => decodeReport(message)?.groups.map(({ ownership }) => ownership);
+  expect(asRead({ fields: goodbye.fields.filter(({ name }) => name !== 'pbunm') })).toEqual(['stopFailed']);
+  expect(asRead(goodbye)).toEqual(['running']);
 });
 
 it('a cleanup does not free a resource that the absent peer left running', () => {

@@ -89,18 +89,18 @@ describe('the coordinator', () => {
   it('offers what the other node is to start, and takes the offer back when it runs there', () => {
     const node = settled();
     answer(node, start('a', 'node2'));
-    expect([node.letters, node.changes]).toEqual(['o-', []]);
-    node.says({ a: 's' }, word(node1)).says({ a: 'r' }, word(node1));
-    expect(node.letters).toBe('--');
+    expect([node.states, node.changes]).toEqual(['offered stopped', []]);
+    node.says({ a: 'starting' }, word(node1)).says({ a: 'running' }, word(node1));
+    expect(node.states).toBe('stopped stopped');
   });
 
   it('offers once: what is being started there is not offered and taken back again with every word', () => {
     const node = settled();
     answer(node, start('a', 'node2'));
-    node.says({ a: 's' }, word(node1));
+    node.says({ a: 'starting' }, word(node1));
     const withdrawnAt = node.state.groups[0]!.withdrawnAtVersion;
     expect(withdrawnAt).toBe(node.state.reportVersion);
-    node.says({ a: 's', b: 'x' }, word(node1)).says({ a: 's' }, word(node1));
+    node.says({ a: 'starting', b: 'startFailed' }, word(node1)).says({ a: 'starting' }, word(node1));
     expect(node.state.groups[0]!.withdrawnAtVersion).toBe(withdrawnAt);
   });
 
@@ -165,7 +165,7 @@ describe('the coordinator', () => {
       .says({}, word(node1));
     expect(questions(node)).toHaveLength(1);
     answer(node, start('a', 'node2'));
-    expect(node.letters).toBe('o-');
+    expect(node.states).toBe('offered stopped');
   });
 
   it('does not act upon an answer to what is no longer so', () => {
@@ -201,7 +201,7 @@ describe('without a configuration', () => {
     const inventory = [{ ...ground!, state: 'unknown', wasRunning: true }, above!] as const;
     node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs }).heard().says({}).says({});
     expect(node.changes).not.toContain('stop a#0');
-    expect(node.state.groups.map(({ letter }) => letter)).toEqual(['r', 'r']);
+    expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['running', 'running']);
   });
 
   it('gives up a role before its instance where it has asked for both, and the other node has them', () => {
@@ -217,7 +217,10 @@ describe('without a configuration', () => {
           wasRunning: true,
         }) as const,
     );
-    node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs }).heard().says({ a: 'r', 'a#promoted': 'r' });
+    node
+      .boot({ adopted: true, inventory, lastBeatUs: node.nowUs })
+      .heard()
+      .says({ a: 'running', 'a#promoted': 'running' });
     expect(node.changes).toEqual(['stop a#promoted#0', 'stop a#0']);
   });
 
@@ -238,15 +241,15 @@ describe('without a configuration', () => {
 describe('the other node', () => {
   it('starts what is offered, and stops what it is told to', () => {
     const node = settled('node2');
-    node.says({ a: 'o' }, word(node1));
+    node.says({ a: 'offered' }, word(node1));
     expect(node.changes).toEqual(['start a#0']);
-    node.says({ a: '-' }, word(node1, { stops: ['a'] }));
+    node.says({ a: 'stopped' }, word(node1, { stops: ['a'] }));
     expect(node.changes).toEqual(['start a#0', 'stop a#0']);
   });
 
   it('does not stop what somebody has taken in hand while the order was on its way', () => {
-    const node = settled('node2').says({ a: 'o' }, word(node1));
-    node.command({ verb: 'unmanage', group: 'a', at: 'now' }).says({ a: '-' }, word(node1, { stops: ['a'] }));
+    const node = settled('node2').says({ a: 'offered' }, word(node1));
+    node.command({ verb: 'unmanage', group: 'a', at: 'now' }).says({ a: 'stopped' }, word(node1, { stops: ['a'] }));
     expect(node.changes).toEqual(['start a#0']);
     node.give({ type: 'stopRequested' });
     expect(node.changes).toEqual(['start a#0', 'stop a#0']);
@@ -254,13 +257,13 @@ describe('the other node', () => {
 
   it('does not notify what somebody has taken in hand while the call was on its way', () => {
     const calls = [{ id: '1.0', resource: 'a', type: 'pre', operation: 'stop' }] as const;
-    const node = settled('node2').says({ a: 'o' }, word(node1));
-    node.command({ verb: 'unmanage', group: 'a', at: 'now' }).says({ a: '-' }, word(node1, { calls }));
+    const node = settled('node2').says({ a: 'offered' }, word(node1));
+    node.command({ verb: 'unmanage', group: 'a', at: 'now' }).says({ a: 'stopped' }, word(node1, { calls }));
     expect(node.changes).toEqual(['start a#0']);
   });
 
   it('starts nothing that is offered by another configuration', () => {
-    const node = settled('node2').says({ a: 'o' }, word(node1, { configuration: 'fedcba9876543210' }));
+    const node = settled('node2').says({ a: 'offered' }, word(node1, { configuration: 'fedcba9876543210' }));
     expect(node.changes).toEqual([]);
   });
 

@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import type { InventoryEntry, Operation } from '../../../../src/core/node/agents.ts';
 import { encodeReport } from '../../../../src/core/node/holdings/report.ts';
+import { holdOf } from '../../../../src/core/transport/guardian-state.ts';
 import { messageOf } from '../../../../src/core/transport/message.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { LoneNode } from '../lone-node.ts';
@@ -94,21 +95,21 @@ describe('a node that ended in the middle of a change of names', () => {
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
     return node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs });
   };
-  const lettersOf = ({ state }: LoneNode): string[] => state.groups.map(({ key, letter }) => `${key} ${letter}`);
+  const statesOf = ({ state }: LoneNode): string[] => state.groups.map(({ key, ownership }) => `${key} ${ownership}`);
 
   it('goes on with what its host has under the former name', () => {
     const node = bootWith(inventory).heard().says().says();
-    expect(lettersOf(node)).toEqual(['present r']);
+    expect(statesOf(node)).toEqual(['present r']);
     // To keep what was found is a start like any other, to which the agent of what runs says yes.
     expect(node.changes).toEqual(['start present#0']);
     expect(node.ofType('rename')).toMatchObject([{ from: 'former', group: 'present' }]);
   });
 
   it('stops what was removed when the only one of its kind that is left runs on the other node', () => {
-    const node = bootWith(inventory).heard().says({ present: 'r' }).says();
+    const node = bootWith(inventory).heard().says({ present: 'running' }).says();
     expect(node.changes).toEqual(['stop present#0']);
     expect(node.ofType('operation').at(-1)?.operation.resource.written).toBe('former');
-    expect(lettersOf(node)).toEqual(['present -']);
+    expect(statesOf(node)).toEqual(['present -']);
     expect(node.logged).not.toContain('split-found');
   });
 
@@ -137,7 +138,7 @@ describe('a node that ended in the middle of a change of names', () => {
     }));
     const node = bootWith(running, promotable('present'));
     node.heard().says().says();
-    expect(lettersOf(node)).toEqual(['present r', 'present#promoted r']);
+    expect(statesOf(node)).toEqual(['present r', 'present#promoted r']);
     expect(node.changes.filter((each) => each.startsWith('stop'))).toEqual([]);
   });
 
@@ -145,7 +146,7 @@ describe('a node that ended in the middle of a change of names', () => {
     const node = new LoneNode(present.node1.state.options);
     const unmanaged = [{ group: group!.key, who: 'root', at: 'now' }];
     node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs }, { unmanaged }).heard().says().says();
-    expect(lettersOf(node)).toEqual(['present r']);
+    expect(statesOf(node)).toEqual(['present r']);
     expect(node.state.groups[0]?.unmanaged).toMatchObject({ who: 'root' });
     expect(node.operations).toEqual([]);
     expect(node.persisted('unmanaged.json').at(-1)).toContain('present');
@@ -156,7 +157,7 @@ describe('a node that ended in the middle of a change of names', () => {
     const { key, resources } = nodes.node1.state.options.groups[0]!;
     const resource = { ...resources[0]!, written: 'former' };
     const node = bootWith([{ group: key, index: 0, resource, state: 'running' }], nodes);
-    expect(lettersOf(node)).toEqual(['present r', 'former -']);
+    expect(statesOf(node)).toEqual(['present r', 'former -']);
     expect(node.operations).toEqual([]);
   });
 
@@ -283,7 +284,7 @@ it.each([
   expect(pair.held[home]).toEqual(['present']);
   node.peerGeneration += 1;
   node.heard(true);
-  const groups = [{ key, letter: 'r', marked: true, owner: home }] as const;
+  const groups = [{ key, ownership: 'running', marked: true, owner: home }] as const;
   const report = encodeReport({ version: 3, ack: 0, ackGeneration: 0, stage: 'member', groups });
   const { fields } = messageOf('status', { st: 'active', dt: '12c', pbver: '1', pbsees: 'init' });
   for (let count = 0; count < 10; count += 1) node.pass(100).message({ fields: [...fields, ...report] });
@@ -369,7 +370,7 @@ describe('a resource that is renamed when the node that has it can no longer rea
     const word = (...keys: readonly string[]): void => {
       number += 1;
       const said = { generation: left.peerGeneration, incarnation: 'a', number, certain: true };
-      const holds = keys.map((key) => ({ key, letter: 'p' as const }));
+      const holds = keys.map((key) => holdOf(key, 'stopping'));
       left.give({ type: 'guardianSaid', node: left.state.options.peer, ...said, holds });
       pair.rounds(6);
     };
@@ -415,7 +416,7 @@ describe('a resource that is renamed when the node that has it can no longer rea
     const pair = new Pair(cibOf(service('former')));
     const home = homeOf(pair, 'former');
     const left = pair.nodes[other(home)].forget();
-    left.says({ former: 'f' }, { version: 1_000_000 });
+    left.says({ former: 'stopFailed' }, { version: 1_000_000 });
     pair.off.add(home);
     left.silent();
     pair.reload(other(home), cibOf(service('present'))).rounds(20);

@@ -78,7 +78,9 @@ export class Pair {
   /** Everything that runs, is being started or stopped, by node. */
   get held(): Record<Name, string[]> {
     const of = (name: Name): string[] =>
-      this.nodes[name].state.groups.flatMap(({ key, letter }) => (['r', 's', 'p', 'f'].includes(letter) ? [key] : []));
+      this.nodes[name].state.groups.flatMap(({ key, ownership }) =>
+        ['running', 'starting', 'stopping', 'stopFailed'].includes(ownership) ? [key] : [],
+      );
     return { node1: of('node1'), node2: of('node2') };
   }
 

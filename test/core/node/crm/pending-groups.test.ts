@@ -41,14 +41,14 @@ describe.each(['node1', 'node2'] as const)('while the promoted node %s is being 
     expect(groupNamed(survivor.state, role)?.isPending).toBe(true);
     survivor.result(survivor.held[0]!, 'running', { exitCode: 0 });
     expect(survivor.changes).toEqual([]);
-    expect(groupNamed(survivor.state, 'db')?.letter).toBe('r');
+    expect(groupNamed(survivor.state, 'db')?.ownership).toBe('running');
   });
 
   it('an instance that reports the Promoted role is demoted, and the role stays pending', () => {
     const survivor = waitingForFencing(primary, database + dummy('web'));
     survivor.result(survivor.held[0]!, 'running', { exitCode: 8 });
     expect(survivor.changes).toEqual([`stop ${role}#0`]);
-    expect(groupNamed(survivor.state, role)).toMatchObject({ letter: '-', isPending: true });
+    expect(groupNamed(survivor.state, role)).toMatchObject({ ownership: 'stopped', isPending: true });
   });
 });
 

@@ -138,7 +138,7 @@ it('what a daemon finds running is judged by the name that it has by then', () =
   node.boot({ inventory: inventory.map((entry) => ({ ...entry, wasRunning: true })) });
   node.give({ type: 'reconfigure', settings: { ...node.state.options, crm: next!, groups: present } });
   // The other node has promoted its own instance meanwhile.
-  node.heard().says({ present: 'r', 'present#promoted': 'r' }).says().says();
+  node.heard().says({ present: 'running', 'present#promoted': 'running' }).says().says();
   expect(node.state.groups.map(({ key }) => key)).toEqual(['present', 'present#promoted']);
   expect(node.changes).toEqual(['stop present#promoted#0']);
 });

@@ -1,7 +1,9 @@
 /** Instances that differ, and one Promoted role for all of them: `db:0#promoted` and `db:1#promoted` rule each other out. */
+
 import { expect, it } from 'vitest';
 import { wantAttribute } from '../../../../src/core/node/attributes.ts';
 import { encodeReport } from '../../../../src/core/node/holdings/report.ts';
+import { holdOf } from '../../../../src/core/transport/guardian-state.ts';
 import { messageOf } from '../../../../src/core/transport/message.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { type Name, other, Pair } from './pair.ts';
@@ -66,7 +68,9 @@ function promotedOn(at: Name): Pair {
   for (const node of Object.values(pair.nodes))
     node.answer = ({ action, group }) => {
       if (action !== 'status') return 'done';
-      return node.state.groups.some(({ key, letter }) => key === group && letter === 'r') ? 'running' : 'not-running';
+      return node.state.groups.some(({ key, ownership }) => key === group && ownership === 'running')
+        ? 'running'
+        : 'not-running';
     };
   want(pair, at, '100');
   want(pair, other(at), '50');
@@ -98,7 +102,7 @@ it.each(['node1', 'node2'] as const)(
     const left = pair.nodes[other(lost)];
     const word = (number: number, keys: readonly string[]): void => {
       const said = { generation: left.peerGeneration, incarnation: 'a', number, certain: true };
-      const holds = keys.map((key) => ({ key, letter: 'p' as const }));
+      const holds = keys.map((key) => holdOf(key, 'stopping'));
       left.give({ type: 'guardianSaid', node: left.state.options.peer, ...said, holds });
     };
     pair.off.add(lost);
@@ -125,7 +129,7 @@ it('gives up its role to a node that was started again, does not hear it, and ha
   node.peerGeneration += 1;
   node.heard(true);
   const key = own === 'db:0#promoted' ? 'db:1#promoted' : 'db:0#promoted';
-  const groups = [{ key, letter: 'r', marked: true, owner: 'node1' }] as const;
+  const groups = [{ key, ownership: 'running', marked: true, owner: 'node1' }] as const;
   const report = encodeReport({ version: 3, ack: 0, ackGeneration: 0, stage: 'member', groups });
   const { fields } = messageOf('status', { st: 'active', dt: '12c', pbver: '1', pbsees: 'init' });
   for (let count = 0; count < 10; count += 1) node.pass(100).message({ fields: [...fields, ...report] });

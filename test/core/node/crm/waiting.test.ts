@@ -39,7 +39,7 @@ describe('what ran on a node that is shut down', () => {
 
   it('waits no longer when that is asked on the other node, which is back and in standby', () => {
     const pair = afterShutDown({ 'shutdown-lock': 'true' });
-    const node = pair.nodes.node1.peerRestarts().heard().says({ web: '-' });
+    const node = pair.nodes.node1.peerRestarts().heard().says({ web: 'stopped' });
     expect(awaitedBy(pair)).toEqual(['web']);
     node.message(messageOf('pbcleanup', { group: 'web' }));
     expect(awaitedBy(pair)).toEqual(['web']);
@@ -54,11 +54,11 @@ describe('what ran on a node that is shut down', () => {
   it('waits until it has been started there again', () => {
     const pair = afterShutDown({ 'shutdown-lock': 'true' });
     const node = pair.nodes.node1.peerRestarts().heard();
-    node.says({ web: '-' }, { stage: 'joining' });
+    node.says({ web: 'stopped' }, { stage: 'joining' });
     expect(awaitedBy(pair)).toEqual(['web']);
-    node.says({ web: 's' });
+    node.says({ web: 'starting' });
     expect(awaitedBy(pair)).toEqual(['web']);
-    node.says({ web: 'r' });
+    node.says({ web: 'running' });
     expect(awaitedBy(pair)).toEqual([]);
   });
 

@@ -85,14 +85,14 @@ describe('a restarted daemon fences a hung peer', () => {
     const pair = restart(whileFencing(), { end }).run(600);
     expect(fences(pair)).toHaveLength(1);
     expect(pair.deeds[0]).toContain('fence');
-    expect(pair.letters.slice(0, 2)).toBe('rr');
+    expect(pair.states.split(' | ')[0]).toBe('running running');
     expect(hasLogged(pair, 'node1', 'fencing-resumed')).toBe(true);
   });
 
   it('if fencing was pending and the agent host has died too', () => {
     const pair = restart(whileFencing(), { downMs: 60_000, hello: { lastBeatUs: 0 } }).run(600);
     expect(fences(pair)).toHaveLength(1);
-    expect(pair.letters.slice(0, 2)).toBe('rr');
+    expect(pair.states.split(' | ')[0]).toBe('running running');
   });
 
   it('after several crashes in a row', () => {
@@ -174,7 +174,7 @@ describe('a node that boots alone', () => {
 
   it('starts its resources without waiting for initdead if the device reports that the peer is off', () => {
     const pair = slowToGiveUp().boot('node1').run(400);
-    expect(pair.letters.slice(0, 2)).toBe('rr');
+    expect(pair.states.split(' | ')[0]).toBe('running running');
     expect(fences(pair)).toEqual([]);
   });
 
@@ -183,7 +183,7 @@ describe('a node that boots alone', () => {
     pair.power = () => 'on';
     expect(pair.boot('node1').run(5000).deeds).toEqual([]);
     pair.power = () => 'off';
-    expect(pair.run(2000).letters.slice(0, 2)).toBe('rr');
+    expect(pair.run(2000).states.split(' | ')[0]).toBe('running running');
   });
 
   it('listens first, so that a wrong OFF does not start what a running peer holds', () => {

@@ -85,7 +85,7 @@ describe('a confirmation', () => {
     written(node, 9999);
     expect(node.state.fencing.proof).toBeUndefined();
     expect(written(node).state.fencing.proof).toMatchObject({ by: 'device', name: 'ipmi' });
-    expect(node.letters).toBe('rr');
+    expect(node.states).toBe('running running');
   });
 
   it('stays while the node leaves, whose successor may need it; an attempt does not', () => {

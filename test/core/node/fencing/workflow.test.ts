@@ -24,7 +24,7 @@ describe('a peer that falls silent', () => {
     pair.crash('node2').run(1000);
     expect(pair.deeds).toEqual(['node1 fence node2 with ipmi', 'node1 start web#0']);
     expect(evidenceOf(pair, 'node1', 'web')).toMatchObject({ kind: 'peerFenced', device: 'ipmi', action: 'reset' });
-    expect(pair.letters.slice(0, 2)).toBe('rr');
+    expect(pair.states.split(' | ')[0]).toBe('running running');
   });
 
   it('is fenced even where it held nothing: it is about to do the same to us', () => {
@@ -121,7 +121,7 @@ describe('a partition', () => {
     const pair = pairWith({ delayMs: 200 });
     cut(pair).run(2000);
     expect(fences(pair)).toEqual(['node1 fence node2 with ipmi']);
-    expect(pair.letters.slice(0, 2)).toBe('rr');
+    expect(pair.states.split(' | ')[0]).toBe('running running');
   });
 
   it('kills both where nobody waits', () => {
@@ -150,7 +150,7 @@ describe('a partition', () => {
     pair.run(3000);
     expect(starts(pair)).toEqual([]);
     expect(hasLogged(pair, 'node1', 'fence-late-result')).toBe(true);
-    expect(pair.letters).toBe('r- -r');
+    expect(pair.states).toBe('running stopped | stopped running');
   });
 });
 
@@ -167,7 +167,7 @@ describe('a device that lies (F10)', () => {
     expect(hasLogged(pair, 'node1', 'fenced-peer-heard')).toBe(true);
     pair.run(3000);
     expect(pair.members.node2.generation).toBe(101);
-    expect(pair.letters).toBe('rr --');
+    expect(pair.states).toBe('running running | stopped stopped');
   });
 
   it('also one that held nothing hears of it, although nothing moved here', () => {
@@ -229,14 +229,14 @@ describe('after a boot (S7)', () => {
   it('it goes on as soon as the peer is there', () => {
     const pair = booted().run(60_000);
     pair.boot('node2').run(1000);
-    expect(pair.letters).toBe('r- -r');
+    expect(pair.states).toBe('running stopped | stopped running');
     expect(fences(pair)).toEqual([]);
   });
 
   it('an operator who has looked ends the waiting, even before initdead', () => {
     const pair = pairWith({}, 'off').boot('node1').run(100);
     pair.command('node1', { verb: 'confirmOff', node: 'node2' }).run(200);
-    expect(pair.letters.slice(0, 2)).toBe('rr');
+    expect(pair.states.split(' | ')[0]).toBe('running running');
   });
 
   it('with wait_for_all off it fences first', () => {
@@ -257,7 +257,7 @@ describe('after a boot (S7)', () => {
     pair.story.length = 0;
     pair.restartDaemon('node1', {}, proof).run(2000);
     expect(fences(pair)).toEqual([]);
-    expect(pair.letters.slice(0, 2)).toBe('rr');
+    expect(pair.states.split(' | ')[0]).toBe('running running');
   });
 
   it.each([
@@ -319,7 +319,7 @@ describe('the proof', () => {
     const pair = pairWith();
     pair.outcome = (node, { action }) => (action === 'stop' && node === 'node2' ? 'failed' : 'done');
     pair.command('node2', { verb: 'standby', scope: 'all' }).run(2000);
-    expect(pair.letters).toBe('r- -f');
+    expect(pair.states).toBe('running stopped | stopped stopFailed');
     pair.crash('node2').run(1000);
     expect(evidenceOf(pair, 'node1', 'web')).toMatchObject({ kind: 'peerFenced' });
   });
@@ -352,7 +352,7 @@ describe('the operator', () => {
     pair.network = () => true;
     pair.run(3000);
     expect(hasLogged(pair, 'node2', 'fenced-but-alive')).toBe(false);
-    expect(pair.letters).toBe('r- -r');
+    expect(pair.states).toBe('running stopped | stopped running');
   });
 });
 

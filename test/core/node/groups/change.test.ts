@@ -27,7 +27,7 @@ describe('a change of what runs', () => {
     expect(node.operations).toEqual(['start vip#1']);
     expect(node.evidence).toEqual(['vip#1 heldHere']);
     expect(node.ofType('operation')[0]?.operation).toMatchObject({ resource: second, careful: true });
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
     expect(node.logged).toContain('group-changed');
     expect(group.configuration.resources).toEqual([address, second, apache]);
     expect(group.snapshot.context.size).toBe(3);
@@ -38,7 +38,7 @@ describe('a change of what runs', () => {
     node.answer = answering({ 'start vip#1': 'failed' });
     const group = changed(node, { stops: [], starts: [1], optional: [1] }, [address, second, apache]);
     expect(node.operations).toEqual(['start vip#1', 'stop vip#1']);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
     expect(group.leftOut).toEqual(['10.0.0.2']);
     expect(node.alarms).toEqual(['resource-left-out vip 10.0.0.2']);
     expect(group.lastFailure).toContain('start of 10.0.0.2');
@@ -65,10 +65,10 @@ describe('a change of what runs', () => {
     const node = LoneNode.settled();
     changed(node, { stops: [1], starts: [1], optional: [] });
     expect(node.operations).toEqual(['stop vip#1', 'start vip#1']);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
     node.forget().answer = answering({ 'start vip#1': 'failed' });
     changed(node, { stops: [1], starts: [1], optional: [] });
     expect(node.operations).toEqual(['stop vip#1', 'start vip#1', 'stop vip#1', 'stop vip#0']);
-    expect(node.letters).toBe('x-');
+    expect(node.states).toBe('startFailed stopped');
   });
 });

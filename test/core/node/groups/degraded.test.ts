@@ -19,9 +19,9 @@ it('what is degraded goes on, is shown with its reason, and is well again when i
   const node = new LoneNode({ monitoring });
   node.answer = ({ action, index }) => {
     if (action !== 'status') return 'done';
-    return node.letters === '--' ? 'not-running' : index === 1 ? 'hold' : 'running';
+    return node.states === 'stopped stopped' ? 'not-running' : index === 1 ? 'hold' : 'running';
   };
-  node.boot().heard().says({ web: 'r' }).says();
+  node.boot().heard().says({ web: 'running' }).says();
   answerWith(node, 0);
   expect(say(node)).toEqual([]);
   node.forget();

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
 import type { HostHello } from '../../../../src/core/node/agents.ts';
 import type { FoundWord } from '../../../../src/core/node/holdings/report-state.ts';
+import { encodeProbeResult } from '../../../../src/core/node/holdings/state-letters.ts';
 import { answering, inventoryOf, LoneNode, ms, vip } from '../lone-node.ts';
 
 const firstStart = { firstStart: true, peerNeverHeard: true };
@@ -14,16 +15,16 @@ function finding(running: readonly string[], self: 'node1' | 'node2' = 'node1'):
 }
 
 /** The peer has found something of vip as well. */
-const foundThere = (word: FoundWord): { readonly fields: Record<string, string> } => ({
-  fields: { pbfnd: word },
+const foundThere = (result: FoundWord | undefined): { readonly fields: Record<string, string> } => ({
+  fields: { pbfnd: result === undefined ? '.' : encodeProbeResult(result) },
 });
 
 describe('what runs when the daemon starts, and the peer', () => {
   it('holds: it is stopped here, the address first, and the unit to disable is named', () => {
-    const node = finding(['vip#0', 'vip#1']).boot().heard().says({ vip: 'r' });
+    const node = finding(['vip#0', 'vip#1']).boot().heard().says({ vip: 'running' });
     expect(node.changes).toEqual(['stop vip#1', 'stop vip#0']);
     expect(node.effects.findIndex(({ type }) => type === 'releaseAddresses')).toBeGreaterThan(-1);
-    expect(node.letters).toBe('-');
+    expect(node.states).toBe('stopped');
     const [found] = node.ofType('log').filter(({ message }) => message.code === 'found-running-at-boot');
     expect(found?.message.fields).toMatchObject({ group: 'vip', units: 'apache' });
   });
@@ -31,8 +32,8 @@ describe('what runs when the daemon starts, and the peer', () => {
   it('holds, and it cannot be stopped here: an alarm says so', () => {
     const node = finding(['vip#1']);
     node.answer = answering({ 'status vip#1': 'running', 'stop vip#1': 'failed' });
-    node.boot().heard().says({ vip: 'r' }).pass(1000);
-    expect(node.letters).toBe('f');
+    node.boot().heard().says({ vip: 'running' }).pass(1000);
+    expect(node.states).toBe('stopFailed');
     expect(node.alarms).toContain('group-stop-failed vip');
   });
 
@@ -42,13 +43,13 @@ describe('what runs when the daemon starts, and the peer', () => {
       const node = finding(['vip#1'], self).boot().heard().says();
       expect(node.changes.slice(0, 2)).toEqual(['start vip#0', 'start vip#1']);
       expect(node.evidence[0]).toBe('vip#0 peerConfirmedStopped');
-      expect(node.letters.charAt(0)).toBe('r');
+      expect(node.states.split(' ')[0]).toBe('running');
     },
   );
 
   it('has not said yet whether it does: the group is held, known to the guardian, and left alone', () => {
     const node = finding(['vip#0']).boot().heard();
-    expect([node.letters, ...node.changes]).toEqual(['u']);
+    expect([node.states, ...node.changes]).toEqual(['unknown']);
     expect(node.ofType('keep').flatMap(({ operations }) => operations.map(({ index }) => index))).toEqual([0]);
   });
 
@@ -71,54 +72,54 @@ describe('what was found and ends by itself', () => {
 
   it('is stopped as well: the guardian was told of it, and would go on holding it', () => {
     const node = untilAskedAgain(finding(['vip#0']));
-    expect(node.letters).toBe('u');
+    expect(node.states).toBe('unknown');
     node.answer = answering({});
     node.pass(5000);
-    expect([node.letters, ...node.changes]).toEqual(['-', 'stop vip#1', 'stop vip#0']);
+    expect([node.states, ...node.changes]).toEqual(['stopped', 'stop vip#1', 'stop vip#0']);
   });
 });
 
 describe('what both nodes find', () => {
   it.each<[string, readonly string[], FoundWord, 'node1' | 'node2', boolean]>([
-    ['the owner, if both have the address', ['vip#0', 'vip#1'], 'a', 'node1', true],
-    ['not the other one, if both have the address', ['vip#0', 'vip#1'], 'a', 'node2', false],
-    ['who has the address', ['vip#0', 'vip#1'], 's', 'node2', true],
-    ['not the owner without the address', ['vip#1'], 'a', 'node1', false],
+    ['the owner, if both have the address', ['vip#0', 'vip#1'], 'address', 'node1', true],
+    ['not the other one, if both have the address', ['vip#0', 'vip#1'], 'address', 'node2', false],
+    ['who has the address', ['vip#0', 'vip#1'], 'service', 'node2', true],
+    ['not the owner without the address', ['vip#1'], 'address', 'node1', false],
   ])('%s keeps it', (_, running, theirs, self, keeps) => {
     const node = finding(running, self).boot().heard();
-    node.says({ vip: 'u' }, foundThere('?'));
+    node.says({ vip: 'unknown' }, foundThere('probing'));
     expect(node.changes).toEqual([]);
-    node.says({ vip: 'u' }, foundThere(theirs));
+    node.says({ vip: 'unknown' }, foundThere(theirs));
     expect(node.changes).toEqual(keeps ? [] : ['stop vip#1', 'stop vip#0']);
     if (!keeps) return;
     // The other one lets go of it; until it has, nothing is started here.
-    node.says({ vip: 'p' }, foundThere('.' as FoundWord));
+    node.says({ vip: 'stopping' }, foundThere(undefined));
     expect(node.changes).toEqual([]);
-    node.says({ vip: '-' });
+    node.says({ vip: 'stopped' });
     expect(node.changes.slice(0, 2)).toEqual(['start vip#0', 'start vip#1']);
   });
 });
 
 it('is kept by the owner whose peer was faster, and is letting go of it already', () => {
   const node = finding(['vip#1']).boot().heard();
-  node.says({ vip: 'p' }, foundThere('s'));
-  expect([node.letters, ...node.changes]).toEqual(['u']);
-  node.says({ vip: '-' });
+  node.says({ vip: 'stopping' }, foundThere('service'));
+  expect([node.states, ...node.changes]).toEqual(['unknown']);
+  node.says({ vip: 'stopped' });
   expect(node.changes.slice(0, 2)).toEqual(['start vip#0', 'start vip#1']);
 });
 
 it('is named to the peer until it has stopped', () => {
   const node = finding(['vip#1'], 'node2').boot().heard();
   node.answer = () => 'hold';
-  node.says({ vip: 'u' }, foundThere('s'));
-  expect(node.letters).toBe('p');
+  node.says({ vip: 'unknown' }, foundThere('service'));
+  expect(node.states).toBe('stopping');
   expect(node.ofType('advertise').at(-1)?.fields).toContainEqual({ name: 'pbfnd', value: 's' });
 });
 
 describe('the first start on a server that works already', () => {
   it('keeps a group whose address is here, and starts what is missing after initdead, on silence', () => {
     const node = finding(['vip#0']).boot({}, firstStart).pass(599);
-    expect([node.letters, ...node.changes]).toEqual(['u']);
+    expect([node.states, ...node.changes]).toEqual(['unknown']);
     expect(node.alarms).toContain('found-running-kept vip');
     node.pass(1);
     expect(node.changes.slice(0, 2)).toEqual(['start vip#0', 'start vip#1']);
@@ -153,7 +154,7 @@ describe('the first start on a server that works already', () => {
       .map((entry) => ({ ...entry, found: true }));
     const hello: Partial<HostHello> = { adopted: true, inventory, lastBeatUs: node.nowUs - ms(50) };
     node.boot(hello, { peerNeverHeard: true }).pass(500);
-    expect([node.letters, ...node.changes]).toEqual(['u']);
+    expect([node.states, ...node.changes]).toEqual(['unknown']);
   });
 });
 
@@ -186,12 +187,12 @@ describe('what was found', () => {
     for (const operation of [...node.held]) node.result(operation, 'unknown');
     node.give({ type: 'hostLost', reason: 'gone' });
     for (const operation of [...node.held]) node.result(operation, 'unknown');
-    expect(node.letters).toBe('u');
+    expect(node.states).toBe('unknown');
     node.answer = answering({ 'status vip#0': 'running' });
     node.give({
       type: 'hostReady',
       hello: { hostPid: 2, adopted: false, inventory: [], guardianActed: false, lastBeatUs: 0 },
     });
-    expect(node.letters).toBe('u');
+    expect(node.states).toBe('unknown');
   });
 });

@@ -7,7 +7,7 @@ import {
   type GroupContext,
   type GroupEvent,
   groupMachine,
-  letterOfState,
+  ownershipOfMachineState,
 } from '../../../../src/core/node/groups/group-machine.ts';
 import { isHeld } from '../../../../src/core/node/holdings/letters.ts';
 
@@ -137,9 +137,9 @@ class ModelGroup {
   }
 
   private check(): void {
-    const letter = letterOfState[this.state];
-    expect(letter, this.state).toBeDefined();
-    if (!isHeld(letter!)) {
+    const ownership = ownershipOfMachineState[this.state];
+    expect(ownership, this.state).toBeDefined();
+    if (!isHeld(ownership!)) {
       expect([...this.mayRun], `${this.state} means that nothing runs`).toEqual([]);
       expect(this.flight).toBeUndefined();
     }
@@ -261,7 +261,7 @@ describe('a group', () => {
 
   it('changes a part of itself: first all stops, then all starts, and is held meanwhile', () => {
     const group = run(4, ...plain('start', 'done', 'done', 'done', 'done'), change(4, [3, 1], [1, 3]));
-    expect(letterOfState[group.state]).toBe('s');
+    expect(ownershipOfMachineState[group.state]).toBe('starting');
     for (const _ of Array.from({ length: 4 })) group.send({ type: 'done' });
     expect(group.log.filter((line) => line.startsWith('run')).slice(4)).toEqual([
       'runStop 3',
@@ -352,6 +352,6 @@ describe('a group', () => {
       { numRuns: 6000 },
     );
     const rare = ['dropRetrying', 'trimRetrying'];
-    expect([...new Set([...seen, ...rare])].sort()).toEqual(Object.keys(letterOfState).sort());
+    expect([...new Set([...seen, ...rare])].sort()).toEqual(Object.keys(ownershipOfMachineState).sort());
   });
 });

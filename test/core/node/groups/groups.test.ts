@@ -26,25 +26,25 @@ describe('a group under its manager', () => {
     node.answer = answering({ 'start vip#1': 'timeout' });
     node.boot().heard().says();
     expect(node.changes).toEqual(['start vip#0', 'start vip#1', 'stop vip#1', 'stop vip#0']);
-    expect(node.letters).toBe('x-');
+    expect(node.states).toBe('startFailed stopped');
     expect(node.logged).toEqual(expect.arrayContaining(['operation-failed', 'group-start-failed', 'group-stopped']));
-    expect(node.pass(10_000).says({ vip: 'r' }).letters).toBe('x-');
+    expect(node.pass(10_000).says({ vip: 'running' }).states).toBe('startFailed stopped');
   });
 
   it('that failed to start is tried once more when this node is the only one left, and not over and over', () => {
     const node = new LoneNode();
     node.answer = answering({ 'start vip#0': 'failed' });
-    node.boot().heard().says().says({ vip: 'x' });
+    node.boot().heard().says().says({ vip: 'startFailed' });
     const starts = () => node.operations.filter((words) => words === 'start vip#0').length;
     expect(starts()).toBe(1);
-    expect(node.letters.charAt(0)).toBe('x');
+    expect(node.states.split(' ')[0]).toBe('startFailed');
     node.says().pass(10_000);
     expect(starts()).toBe(1);
     node.silent();
     expect(starts()).toBe(2);
     node.pass(10_000);
     expect(starts()).toBe(2);
-    expect(node.letters.charAt(0)).toBe('x');
+    expect(node.states.split(' ')[0]).toBe('startFailed');
   });
 
   it('is tried to stop again after the pause that is configured, and then no more', () => {
@@ -56,7 +56,7 @@ describe('a group under its manager', () => {
     expect(node.operations).toEqual(['stop vip#1']);
     node.pass(1);
     expect(node.operations).toEqual(['stop vip#1', 'stop vip#1']);
-    expect(node.letters).toBe('f-');
+    expect(node.states).toBe('stopFailed stopped');
     expect(node.pass(10_000).operations).toHaveLength(2);
     expect(node.logged).toContain('group-stop-failed');
   });
@@ -73,7 +73,7 @@ describe('a group under its manager', () => {
       .heard(true)
       .says()
       .message({ fields: [{ name: 't', value: 'shutdone' }] });
-    expect(node.pass(10_000).letters.charAt(0)).toBe('f');
+    expect(node.pass(10_000).states.split(' ')[0]).toBe('stopFailed');
     expect(node.operations.filter((words) => words.includes('vip'))).toEqual([]);
   });
 
@@ -81,14 +81,14 @@ describe('a group under its manager', () => {
     const node = LoneNode.settled().command({ verb: 'standby', scope: 'all' }).asks('other', 'vip').forget();
     const { offeredAtVersion } = node.state.groups[0]!;
     node.says({}, { ack: offeredAtVersion - 1 });
-    expect(node.letters).toBe('o-');
+    expect(node.states).toBe('offered stopped');
     node.says({}, { ack: offeredAtVersion });
-    expect(node.letters).toBe('--');
+    expect(node.states).toBe('stopped stopped');
     const { withdrawnAtVersion } = node.state.groups[0]!;
     expect(withdrawnAtVersion).toBeGreaterThan(offeredAtVersion);
     node.says({}, { ack: withdrawnAtVersion - 1 }).pass(10_000);
     expect(node.operations).toEqual([]);
     node.says({}, { ack: withdrawnAtVersion });
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
   });
 });

@@ -18,10 +18,10 @@ function watched(
   node.answer = (operation) => {
     const key = `${operation.group}#${operation.index}`;
     if (operation.action === 'status')
-      return node.letters === '--' ? 'not-running' : (outcomes[key] ?? ('running' as const));
+      return node.states === 'stopped stopped' ? 'not-running' : (outcomes[key] ?? ('running' as const));
     return outcomes[wordsOf(operation)] ?? 'done';
   };
-  node.boot().heard().says({ web: 'r' }).says().forget();
+  node.boot().heard().says({ web: 'running' }).says().forget();
   return Object.assign(node, { outcomes });
 }
 
@@ -36,7 +36,7 @@ describe('monitoring', () => {
     const watches = node.state.groups[0]!.monitor.watches;
     expect(watches.map(({ dueUs }) => dueUs)).not.toContain(undefined);
     expect(watches[0]!.dueUs).not.toBe(watches[1]!.dueUs);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
   });
 
   it('is off with an interval of 0, and can be so for a word, a group or a type alone', () => {
@@ -58,9 +58,9 @@ describe('monitoring', () => {
       resources: nonEmpty(Array.from({ length: 9 }, (_, index) => resourceOf(`service${index}`))),
     };
     const node = new LoneNode({ groups: [many], monitoring });
-    node.answer = ({ action }) => (action !== 'status' ? 'done' : node.letters === 'u' ? 'not-running' : 'hold');
+    node.answer = ({ action }) => (action !== 'status' ? 'done' : node.states === 'unknown' ? 'not-running' : 'hold');
     node.boot().heard().says().says();
-    expect(node.letters).toBe('r');
+    expect(node.states).toBe('running');
     expect(node.held.map(wordsOf)).toEqual(['status vip#0', 'status vip#1', 'status vip#2', 'status vip#3']);
     node.pass(10_000);
     expect(node.held).toHaveLength(4);
@@ -81,7 +81,7 @@ describe('a resource that has died', () => {
     node.pass(1500);
     expect(restartsOf(node)).toEqual(['stop vip#1', 'start vip#1']);
     expect(node.evidence).toEqual(['vip#1 heldHere']);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
     expect(node.logged).toContain('resource-failed');
     expect(node.state.groups[0]!.monitor).toMatchObject({ restarts: 1, failures: [expect.any(Number)] });
   });
@@ -104,12 +104,12 @@ describe('a resource that has died', () => {
     node.outcomes['stop vip#0'] = 'hold';
     node.outcomes['start vip#0'] = 'hold';
     node.pass(1500);
-    const letters = [node.letters];
+    const states = [node.states];
     for (let step = 0; step < 4 && node.held.length > 0; step++) {
       node.result(node.held[0]!, 'done');
-      letters.push(node.letters);
+      states.push(node.states);
     }
-    expect(letters).toEqual(['s-', 's-', 's-', 'r-']);
+    expect(states).toEqual(['starting stopped', 'starting stopped', 'starting stopped', 'running stopped']);
   });
 
   it('whose restart fails is stopped wholly and offered to the peer', () => {
@@ -118,24 +118,24 @@ describe('a resource that has died', () => {
     node.outcomes['start vip#1'] = 'failed';
     node.pass(1500);
     expect(restartsOf(node)).toEqual(['stop vip#1', 'start vip#1', 'stop vip#1', 'stop vip#0']);
-    expect(node.letters).toBe('x-');
+    expect(node.states).toBe('startFailed stopped');
   });
 
-  it.each(['f', 'r'] as const)(
+  it.each(['stopFailed', 'running'] as const)(
     'is not started again when the peer has said meanwhile that the group may run there (%s)',
-    (letter) => {
+    (ownership) => {
       const node = watched().pass(2000).forget();
       node.outcomes['vip#1'] = 'not-running';
       node.outcomes['stop vip#1'] = 'hold';
       node.pass(1500);
       expect(restartsOf(node)).toEqual(['stop vip#1']);
-      tell(node, { vip: letter });
+      tell(node, { vip: ownership });
       node.outcomes['stop vip#1'] = 'done';
       node.result(node.held[0]!, 'done');
       node.pass(5000);
       expect(restartsOf(node).filter((words) => words.startsWith('start'))).toEqual([]);
       expect(node.state.groups[0]!.lastFailure).toBe('the group may run on node2');
-      expect(node.letters.charAt(0)).toBe('x');
+      expect(node.states.split(' ')[0]).toBe('startFailed');
     },
   );
 
@@ -151,7 +151,7 @@ describe('a resource that has died', () => {
       'stop vip#1',
       'stop vip#0',
     ]);
-    expect(node.letters).toBe('x-');
+    expect(node.states).toBe('startFailed stopped');
     expect(node.alarms).toContain('monitor-gave-up vip');
   });
 
@@ -159,13 +159,13 @@ describe('a resource that has died', () => {
     const node = watched().pass(2000);
     node.outcomes['vip#1'] = 'not-running';
     node.pass(20_000);
-    tell(node, { vip: 'x' });
+    tell(node, { vip: 'startFailed' });
     expect(node.alarms).toContain('group-runs-nowhere vip');
     delete node.outcomes['vip#1'];
     node.command({ verb: 'cleanup', group: 'vip' });
     expect(node.alarms).toEqual([]);
     tell(node);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
   });
 
   it('goes on being restarted, but no more often, while there is nobody else who could run it', () => {
@@ -176,14 +176,14 @@ describe('a resource that has died', () => {
     const starts = () => node.operations.filter((words) => words === 'start vip#1').length;
     expect(starts()).toBe(2);
     expect(node.alarms).toContain('monitor-nobody-else vip');
-    expect(node.letters.charAt(0)).toBe('r');
+    expect(node.states.split(' ')[0]).toBe('running');
     node.pass(120_000);
     expect(starts()).toBeGreaterThan(2);
     expect(starts()).toBeLessThanOrEqual(2 + 3 * 2);
     node.heard(true);
-    tell(node, { vip: '-', web: '-' });
+    tell(node, { vip: 'stopped', web: 'stopped' });
     node.pass(60_000);
-    expect(node.letters.charAt(0)).toBe('x');
+    expect(node.states.split(' ')[0]).toBe('startFailed');
   });
 
   it('failed long ago is forgotten: the window counts', () => {
@@ -194,7 +194,7 @@ describe('a resource that has died', () => {
       node.outcomes['vip#1'] = 'running';
       node.pass(4000);
     }
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
     expect(node.state.groups[0]!.monitor.restarts).toBe(6);
   });
 });
@@ -214,7 +214,7 @@ describe('what is not a failure', () => {
   it('a script that says "stopped" right after its start: unreliable, said once, never acted upon', () => {
     const only = new LoneNode({ monitoring, groups: [{ ...vip, resources: nonEmpty([resourceOf('apache')]) }] });
     only.boot().heard().says().says().pass(60_000);
-    expect(only.letters).toBe('r');
+    expect(only.states).toBe('running');
     expect(only.logged.filter((code) => code === 'status-unreliable')).toHaveLength(1);
     expect(restartsOf(only)).toEqual(['start vip#0']);
   });
@@ -237,7 +237,7 @@ describe('what is not a failure', () => {
     node.outcomes['vip#1'] = 'not-running';
     node.pass(1000);
     expect(restartsOf(node)).toEqual(['stop vip#1', 'start vip#1']);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
     node.outcomes['vip#1'] = 'running';
     node.pass(10_000);
     expect(restartsOf(node)).toEqual(['stop vip#1', 'start vip#1']);
@@ -249,7 +249,7 @@ describe('what is not a failure', () => {
     node.pass(1500);
     const late = node.held.find((operation) => wordsOf(operation) === 'status vip#1')!;
     node.command({ verb: 'standby', scope: 'all' }).asks('other', 'vip');
-    expect(node.letters).toBe('o-');
+    expect(node.states).toBe('offered stopped');
     node.forget().result(late, 'not-running');
     expect(restartsOf(node)).toEqual([]);
   });
@@ -285,6 +285,6 @@ describe('a daemon that adopts', () => {
 });
 
 /** The peer goes on beating, and has read everything. */
-function tell(node: LoneNode, letters: Parameters<LoneNode['says']>[0] = {}): void {
-  node.says(letters).says();
+function tell(node: LoneNode, states: Parameters<LoneNode['says']>[0] = {}): void {
+  node.says(states).says();
 }

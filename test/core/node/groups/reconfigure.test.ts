@@ -24,7 +24,7 @@ function saying(node: LoneNode, groups: readonly GroupConfiguration[], ack = nod
   const said = groups.map((group) => ({ key: group.key, said: saidOf(group.resources, []) }));
   const statements = said.map(({ key, said: resources }) => ({
     key,
-    letter: key === 'web' || key === 'early' ? ('r' as const) : ('-' as const),
+    ownership: key === 'web' || key === 'early' ? ('running' as const) : ('stopped' as const),
     marked: false,
     owner: groups.find((group) => group.key === key)!.owner,
     resources,
@@ -111,7 +111,7 @@ describe('what stands behind a resource that may not be started here', () => {
     const node = saying(LoneNode.settled(), [vip, nfsThere]);
     reread(node.forget(), [{ ...vip, resources: nonEmpty(vip.resources.toSpliced(1, 0, nfs)) }, web]);
     for (const _ of [1, 2, 3]) saying(node, [vip, nfsThere]);
-    expect([node.operations, node.letters]).toEqual([[], 'r-']);
+    expect([node.operations, node.states]).toEqual([[], 'running stopped']);
   });
 });
 
@@ -125,11 +125,11 @@ describe('a running group that has to give up all its resources', () => {
       // Both ran the same in different groups when they met again: the one with the higher name gives it up.
       for (const _ of [1, 2, 3]) saying(node, [early]);
       expect(node.changes).toEqual(['stop vip#1', 'stop vip#0']);
-      expect(node.state.groups[0]).toMatchObject({ letter: '-', isPending: true });
+      expect(node.state.groups[0]).toMatchObject({ ownership: 'stopped', isPending: true });
       node.forget();
       if (asked === 'stop') node.give({ type: 'stopRequested' });
       else node.give({ type: 'ownPause', gapUs: 10_000_000 });
-      expect(node.letters).not.toContain('r');
+      expect(node.states).not.toContain('running');
       expect(node.operations).toEqual([]);
     },
   );
@@ -140,7 +140,7 @@ describe('what haresources does not name any more', () => {
     const node = LoneNode.settled();
     reread(node, [{ ...vip, resources: nonEmpty(vip.resources.slice(0, 1)) }, web]);
     expect(node.operations).toEqual(['stop vip#1']);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
     reread(node.forget(), [web]);
     expect(node.operations).toEqual(['stop vip#0']);
     expect(node.state.groups.map((group) => group.configuration.key)).toEqual(['web']);
@@ -173,7 +173,7 @@ describe('what haresources does not name any more', () => {
       reread(node, [vip, web]);
       saying(node, [vip, web]);
       expect(node.operations).toEqual([]);
-      expect(node.letters).toBe('r-');
+      expect(node.states).toBe('running stopped');
     });
 
     it('goes on while the peer restarts, falls silent or leaves: nobody would start it before that is back', () => {
@@ -195,8 +195,8 @@ describe('what haresources does not name any more', () => {
       reread(node, [renamed, web]);
       saying(node, [vip, web]);
       node.command({ verb: 'standby', scope: 'all' }).asks('other', 'vip');
-      const offered = () => node.state.groups.find(({ key }) => key === 'vip')?.letter;
-      expect(offered()).toBe('o');
+      const offered = () => node.state.groups.find(({ key }) => key === 'vip')?.ownership;
+      expect(offered()).toBe('offered');
       saying(node, [vip, web]);
       expect(offered()).toBeUndefined();
       const before = node.state.reportVersion;
@@ -241,7 +241,7 @@ describe('what haresources does not name any more', () => {
     reread(node, [vip, web, mail]);
     saying(node, [vip, web]);
     expect(node.operations).toEqual([]);
-    expect(node.letters).toBe('r--');
+    expect(node.states).toBe('running stopped stopped');
   });
 });
 
@@ -287,17 +287,17 @@ it('a group does not wait for a resource that another group could not let go of:
   };
   node.silent();
   reread(node, [{ ...vip, resources: nonEmpty(vip.resources.slice(0, 1)) }, web, mail]).pass(1000);
-  expect(node.letters.charAt(0)).toBe('f');
+  expect(node.states.split(' ')[0]).toBe('stopFailed');
   expect(node.operations.filter((words) => words.includes('mail'))).toEqual(['start mail#0']);
 });
 
 describe('another owner of a group', () => {
   const ours: GroupConfiguration = { ...web, owner: node1 };
-  const free = { key: web.key, letter: '-', marked: false, owner: web.owner } as const;
-  const rest = { key: vip.key, letter: '-', marked: false, owner: vip.owner } as const;
+  const free = { key: web.key, ownership: 'stopped', marked: false, owner: web.owner } as const;
+  const rest = { key: vip.key, ownership: 'stopped', marked: false, owner: vip.owner } as const;
 
   it('may have been started by the peer, on what this node said before: it must have read the change first', () => {
-    const node = LoneNode.settled().says({ web: '-' });
+    const node = LoneNode.settled().says({ web: 'stopped' });
     const before = node.state.reportVersion;
     reread(node.forget(), [vip, ours]);
     expect(node.operations).toEqual([]);
@@ -308,9 +308,9 @@ describe('another owner of a group', () => {
   });
 
   it('is not started beside the peer that did', () => {
-    const node = LoneNode.settled().says({ web: '-' });
+    const node = LoneNode.settled().says({ web: 'stopped' });
     reread(node.forget(), [vip, ours]);
-    node.says({}, { groups: [rest, { ...free, letter: 's' }], ack: node.state.reportVersion });
+    node.says({}, { groups: [rest, { ...free, ownership: 'starting' }], ack: node.state.reportVersion });
     expect(node.operations).toEqual([]);
   });
 });

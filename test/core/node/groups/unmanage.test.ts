@@ -18,7 +18,7 @@ describe('an unmanaged group', () => {
     node.answer = ({ action }) => (action === 'status' ? 'not-running' : 'done');
     node.pass(60_000);
     expect(node.operations).toEqual([]);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
     const report = unmanaged().ofType('advertise').at(-1)!;
     expect(report.fields.find(({ name }) => name === 'pbgrp')?.value).toContain('r=node1:vip');
     expect(unmanaged().persisted('unmanaged.json')).toEqual([
@@ -40,7 +40,7 @@ describe('an unmanaged group', () => {
   it('is neither given away nor sent home, and a request that means it alone is refused', () => {
     const node = unmanaged().command({ verb: 'standby', scope: 'all' }, 2);
     expect(node.replies).toContain('2 only-unmanaged final');
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
   });
 
   it('stays while its neighbours move', () => {
@@ -48,7 +48,7 @@ describe('an unmanaged group', () => {
     const node = LoneNode.settled({ monitoring, groups: both });
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
     unmanaged(node).command({ verb: 'standby', scope: 'all' }, 2).asks('other', 'db');
-    expect(node.letters).toBe('ro');
+    expect(node.states).toBe('running offered');
   });
 
   it('is not asked of a peer that says so', () => {
@@ -85,13 +85,13 @@ describe('what ends it', () => {
     node.give({ type: 'stopRequested' });
     expect(node.operations).toEqual(['stop vip#1', 'stop vip#0']);
     expect(node.logged).toContain('unmanage-over');
-    expect(node.letters).toBe('oo');
+    expect(node.states).toBe('offered offered');
   });
 
   it('an own pause: what the peer may have taken is let go of, whoever works on it', () => {
     const node = unmanaged().forget();
     node.give({ type: 'ownPause', gapUs: ms(1000) });
-    expect(node.letters.charAt(0)).toBe('-');
+    expect(node.states.split(' ')[0]).toBe('stopped');
     expect(node.state.groups[0]!.unmanaged).toBeUndefined();
   });
 });
@@ -102,7 +102,7 @@ describe('the request', () => {
     node.command({ verb: 'unmanage', group: 'web', at }, 1).command({ verb: 'unmanage', group: 'nothing', at }, 2);
     node.command({ verb: 'manage', group: 'vip' }, 3);
     expect(node.replies).toEqual(['1 unmanage-at-peer final', '2 no-such-group final', '3 not-unmanaged final']);
-    node.says({ web: '-' }).command({ verb: 'unmanage', group: 'web', at }, 4);
+    node.says({ web: 'stopped' }).command({ verb: 'unmanage', group: 'web', at }, 4);
     expect(node.replies.at(-1)).toBe('4 unmanage-not-running final');
   });
 

@@ -25,9 +25,9 @@ const alarms = (pair: TwoNodes, name: Name): string[] =>
 describe('a group whose device has lost its carrier', () => {
   it('goes to the peer after two seconds, alone, and never runs on both', () => {
     const pair = see(settled(), 'node1', 'lost').run(1900);
-    expect(pair.letters).toBe('r- -r');
+    expect(pair.states).toBe('running stopped | stopped running');
     pair.run(300);
-    expect(pair.letters).toBe('-- rr');
+    expect(pair.states).toBe('stopped stopped | running running');
     expect(pair.ranTwice).toEqual(new Set());
     expect(alarms(pair, 'node1')).toEqual([]);
   });
@@ -44,16 +44,16 @@ describe('a group whose device has lost its carrier', () => {
   it('goes home once the cable has held for a while, and only with auto_failback', () => {
     const pair = see(settled(), 'node1', 'lost').run(2500);
     see(pair, 'node1', 'connected').run(1500);
-    expect(pair.letters).toBe('-- rr');
+    expect(pair.states).toBe('stopped stopped | running running');
     // A loose plug.
     see(pair, 'node1', 'lost').run(100);
     see(pair, 'node1', 'connected').run(1500);
-    expect(pair.letters).toBe('-- rr');
+    expect(pair.states).toBe('stopped stopped | running running');
     pair.run(1000);
-    expect(pair.letters).toBe('r- -r');
+    expect(pair.states).toBe('running stopped | stopped running');
     const off = see(settled(false), 'node1', 'lost').run(2500);
     see(off, 'node1', 'connected').run(10_000);
-    expect(off.letters).toBe('-- rr');
+    expect(off.states).toBe('stopped stopped | running running');
   });
 
   it('stays where it is when both have lost theirs, and the alarm says that nobody reaches it', () => {
@@ -61,9 +61,9 @@ describe('a group whose device has lost its carrier', () => {
     expect(pair.deeds).toEqual([]);
     expect(alarms(pair, 'node1')).toEqual(['address-unreachable']);
     see(pair, 'node2', 'connected').run(1900);
-    expect(pair.letters).toBe('r- -r');
+    expect(pair.states).toBe('running stopped | stopped running');
     pair.run(400);
-    expect(pair.letters).toBe('-- rr');
+    expect(pair.states).toBe('stopped stopped | running running');
     expect(alarms(pair, 'node1')).toEqual([]);
   });
 
@@ -76,9 +76,9 @@ describe('a group whose device has lost its carrier', () => {
     const pair = see(settled(), 'node1', 'lost').run(2500).crash('node1').run(2000);
     pair.restartDaemon('node1');
     see(pair, 'node1', 'lost').run(10_000);
-    expect(pair.letters).toBe('-- rr');
+    expect(pair.states).toBe('stopped stopped | running running');
     see(pair, 'node1', 'connected').run(5000);
-    expect(pair.letters).toBe('r- -r');
+    expect(pair.states).toBe('running stopped | stopped running');
   });
 });
 
@@ -92,12 +92,12 @@ describe('a node without any carrier', () => {
     const pair = settled().tell('node2', { type: 'network', outlook: cutOff(['eth0', 'eth1']) });
     pair.crash('node1').run(20_000);
     expect(peerStatus(pair.members.node2.engine.node)).toBe('dead');
-    expect(pair.letters.split(' ')[1]).toBe('-r');
+    expect(pair.states.split(' | ')[1]).toBe('stopped running');
     expect(alarms(pair, 'node2')).toContain('no-carrier');
     pair.tell('node2', { type: 'network', outlook: cutOff([]) }).run(500);
-    expect(pair.letters.split(' ')[1]).toBe('-r');
+    expect(pair.states.split(' | ')[1]).toBe('stopped running');
     pair.run(200);
-    expect(pair.letters.split(' ')[1]).toBe('rr');
+    expect(pair.states.split(' | ')[1]).toBe('running running');
     expect(alarms(pair, 'node2')).not.toContain('no-carrier');
   });
 });
@@ -110,7 +110,7 @@ describe('an address that somebody removed', () => {
     pair.members.node1.running.delete('vip#0');
     pair.tell('node1', gone).run(500);
     expect(pair.deeds).toEqual(['node1 stop vip#0', 'node1 start vip#0']);
-    expect(pair.letters).toBe('r- -r');
+    expect(pair.states).toBe('running stopped | stopped running');
   });
 
   it('is asked for first: what is there is left alone', () => {

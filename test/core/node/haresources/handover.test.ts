@@ -10,15 +10,15 @@ describe('giving', () => {
     const node = asking();
     expect(node.said).toEqual(['ask_resources me']);
     expect(node.replies).toEqual(['7 ok']);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
     node.asks('other', 'vip');
     expect(node.operations).toEqual(['stop vip#1', 'stop vip#0']);
-    expect(node.letters).toBe('o-');
+    expect(node.states).toBe('offered stopped');
     expect(node.said).toContain('ask_resources done');
-    node.says({ vip: 's' });
-    expect(node.letters).toBe('--');
+    node.says({ vip: 'starting' });
+    expect(node.states).toBe('stopped stopped');
     expect(node.replies).toEqual(['7 ok']);
-    node.says({ vip: 'r' });
+    node.says({ vip: 'running' });
     expect(node.replies).toEqual(['7 ok', '7 ok final']);
     expect(node.logged).toContain('handover-done');
     expect(node.ofType('record').map(({ record }) => record.kind)).toEqual(['handoverRequested', 'handoverReleased']);
@@ -44,14 +44,14 @@ describe('giving', () => {
   it('ends without a stop when the other says no', () => {
     const node = asking().asks('no', '');
     expect(node.replies).toEqual(['7 ok', '7 peer-refused final']);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
   });
 
   it('ends when the other falls silent or says goodbye, and what was stopped comes back', () => {
     for (const gone of [(node: LoneNode) => node.silent(), (node: LoneNode) => node.message(goodbye)]) {
       const node = gone(asking().asks('other', 'vip'));
       expect(node.replies).toEqual(['7 ok', '7 peer-gone final']);
-      expect(node.letters).toBe('rr');
+      expect(node.states).toBe('running running');
     }
   });
 
@@ -60,26 +60,30 @@ describe('giving', () => {
     node.answer = answering({ 'stop vip#1': 'timeout' });
     node.asks('other', 'vip').pass(100);
     expect(node.replies).toEqual(['7 ok', '7 group-stop-failed final']);
-    expect(node.letters).toBe('f-');
+    expect(node.states).toBe('stopFailed stopped');
   });
 
   it('ends when the other cannot start it: the owner takes it back', () => {
-    const node = asking().asks('other', 'vip').says({ vip: 's' }).says({ vip: 'p' }).says({ vip: 'x' });
+    const node = asking()
+      .asks('other', 'vip')
+      .says({ vip: 'starting' })
+      .says({ vip: 'stopping' })
+      .says({ vip: 'startFailed' });
     expect(node.replies).toEqual(['7 ok', '7 peer-could-not-start final']);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
   });
 
   it('does not end by an offer that the other has not read yet', () => {
     const node = asking().asks('other', 'vip');
     node.says({}, { ack: 1 }).says({}, { ack: 2 }).pass(1000);
-    expect(node.letters).toBe('o-');
+    expect(node.states).toBe('offered stopped');
     expect(node.replies).toEqual(['7 ok']);
   });
 
   it('lets both ask at once: the lower name goes on, the other takes', () => {
     const lower = asking().asks('me', 'web');
     expect(lower.said).toEqual(['ask_resources me']);
-    expect(lower.asks('other', 'vip').letters).toBe('o-');
+    expect(lower.asks('other', 'vip').states).toBe('offered stopped');
     const higher = asking({}, 'node2').asks('me', 'vip');
     expect(higher.replies).toEqual(['7 ok', '7 peer-asked-first final']);
     expect(higher.said).toEqual(['ask_resources me', 'ask_resources other']);
@@ -92,10 +96,10 @@ describe('taking', () => {
   it('agrees, starts what is offered, and says when it runs', () => {
     const node = asked();
     expect(node.said).toEqual(['ask_resources other']);
-    node.says({ web: 'p' });
+    node.says({ web: 'stopping' });
     expect(node.operations).toEqual([]);
-    node.says({ web: 'o' });
-    expect(node.letters).toBe('rr');
+    node.says({ web: 'offered' });
+    expect(node.states).toBe('running running');
     expect(node.evidence).toEqual(['web#0 peerConfirmedStopped']);
     expect(node.said).toEqual(['ask_resources other', 'ask_resources done']);
     expect(node.logged).toContain('handover-done');
@@ -118,25 +122,25 @@ describe('taking', () => {
 
   it('gives up when the giver never stops, when it takes the group back, and when the start fails here', () => {
     expect(asked().pass(10_000).logged).toContain('handover-failed');
-    expect(asked().says({ web: 'p' }).says({ web: 'r' }).logged).toContain('handover-failed');
+    expect(asked().says({ web: 'stopping' }).says({ web: 'running' }).logged).toContain('handover-failed');
     const node = asked();
     node.answer = answering({ 'start web#0': 'failed' });
-    node.says({ web: 'o' });
-    expect(node.letters).toBe('rx');
+    node.says({ web: 'offered' });
+    expect(node.states).toBe('running startFailed');
     expect(node.logged).toContain('handover-failed');
   });
 
   it('lets a slow stop take its time once the giver has begun', () => {
-    const node = asked().says({ web: 'p' }).pass(600_000);
+    const node = asked().says({ web: 'stopping' }).pass(600_000);
     expect(node.logged).not.toContain('handover-failed');
-    expect(node.says({ web: 'o' }).letters).toBe('rr');
+    expect(node.says({ web: 'offered' }).states).toBe('running running');
   });
 });
 
 describe('going home', () => {
   const back = (autoFailback: boolean) => {
     const node = LoneNode.settled({ autoFailback }).silent();
-    expect(node.letters).toBe('rr');
+    expect(node.states).toBe('running running');
     return node.forget().peerRestarts().heard();
   };
 
@@ -147,7 +151,7 @@ describe('going home', () => {
     expect(node.said).toContain('ask_resources me');
     node.asks('no', '').forget().says().says().pass(2000);
     expect(node.said).toEqual([]);
-    expect(node.letters).toBe('rr');
+    expect(node.states).toBe('running running');
     expect(node.silent().peerRestarts().heard().says().said).toContain('ask_resources me');
   });
 
@@ -160,9 +164,9 @@ describe('going home', () => {
   });
 
   it('waits until the owner has stopped what its boot had started', () => {
-    const node = back(true).says({ web: 'u' }).says({ web: 'p' });
+    const node = back(true).says({ web: 'unknown' }).says({ web: 'stopping' });
     expect(node.said).not.toContain('ask_resources me');
-    expect(node.says({ web: '-' }).said).toContain('ask_resources me');
+    expect(node.says({ web: 'stopped' }).said).toContain('ask_resources me');
   });
 
   it('waits until nothing moves here', () => {
@@ -191,7 +195,7 @@ describe('operations', () => {
       node.ofType('operation').find(({ operation }) => operation.action === action)!.operation;
     expect([of('status').timeoutMs, of('start').timeoutMs]).toEqual([3000, 1000]);
     expect(of('start').careful).toBe(true);
-    node.forget().says({ web: 'r' }).says({ web: 'o' });
+    node.forget().says({ web: 'running' }).says({ web: 'offered' });
     expect(of('start').careful).toBe(false);
     expect(node.command(standby).asks('other', 'vip web').ofType('operation').at(-1)!.operation.timeoutMs).toBe(2000);
   });
@@ -207,7 +211,7 @@ describe('operations', () => {
     node.boot().heard().says();
     node.result(node.held[0]!, 'failed', { conflictWith: '02:00:00:00:00:09', reason: 'in use', exitCode: 1 });
     expect(node.logged).toContain('address-in-use');
-    expect(node.letters).toBe('x-');
+    expect(node.states).toBe('startFailed stopped');
     expect(node.state.groups[0]!.lastFailure).toBe('start of 10.0.0.1: failed (in use)');
   });
 
@@ -215,7 +219,7 @@ describe('operations', () => {
     const node = LoneNode.settled();
     node.give({ type: 'operationResult', result: { id: 999, outcome: 'failed', startedUs: 0, finishedUs: ms(1) } });
     expect(node.effects).toEqual([]);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
   });
 });
 

@@ -47,7 +47,7 @@ describe('the count of live ping nodes', () => {
 describe('ipfail', () => {
   it('gives everything to the node that reaches more, after deadping and two keepalives', () => {
     const pair = loses(settled(), 'node1').run(1200);
-    expect(pair.letters).toBe('-- rr');
+    expect(pair.states).toBe('stopped stopped | running running');
     expect(pair.ranTwice).toEqual(new Set());
     const stopMs = Number(pair.story.find((line) => line.includes('node1 stop'))!.split(' ')[0]);
     // It lost them at 10,500 ms; the last answer came up to a keepalive earlier.
@@ -58,30 +58,30 @@ describe('ipfail', () => {
   it('brings the foreign groups home once the views have been equal for deadping and two keepalives', () => {
     const pair = loses(settled(), 'node1').run(1200);
     loses(pair).run(480);
-    expect(pair.letters).toBe('-- rr');
+    expect(pair.states).toBe('stopped stopped | running running');
     pair.run(800);
-    expect(pair.letters).toBe('r- -r');
+    expect(pair.states).toBe('running stopped | stopped running');
     expect(pair.ranTwice).toEqual(new Set());
   });
 
   it('leaves them there with auto_failback off', () => {
     const pair = loses(settled({}, false), 'node1').run(1200);
     loses(pair).run(5000);
-    expect(pair.letters).toBe('-- rr');
+    expect(pair.states).toBe('stopped stopped | running running');
   });
 
   it('moves nothing when both lose all of them, at slightly different times', () => {
     const pair = loses(settled(), 'node1').run(90);
     loses(pair, 'node1', 'node2').run(3000);
     expect(counts(pair)).toEqual([0, 0]);
-    expect(pair.letters).toBe('r- -r');
+    expect(pair.states).toBe('running stopped | stopped running');
     expect(pair.deeds).toEqual([]);
   });
 
   it('moves nothing home while nobody reaches anything', () => {
     const pair = loses(settled(), 'node1').run(1200);
     loses(pair, 'node1', 'node2').run(5000);
-    expect(pair.letters).toBe('-- rr');
+    expect(pair.states).toBe('stopped stopped | running running');
   });
 
   it('moves nothing for a ping node that comes back within deadping', () => {
@@ -95,7 +95,7 @@ describe('ipfail', () => {
 
   it('moves once, and does not follow a ping node that answers now and then', () => {
     const pair = loses(settled(), 'node1').run(1200);
-    expect(pair.letters).toBe('-- rr');
+    expect(pair.states).toBe('stopped stopped | running running');
     pair.story.length = 0;
     for (let round = 0; round < 10; round++) {
       loses(pair).run(110);
@@ -126,11 +126,11 @@ describe('ipfail', () => {
 
   it('a node that returns without reaching anything gets nothing home until it does', () => {
     const pair = settled().crash('node1').run(1000);
-    expect(pair.letters.split(' ')[1]).toBe('rr');
+    expect(pair.states.split(' | ')[1]).toBe('running running');
     loses(pair, 'node1').restartDaemon('node1').run(3000);
-    expect(pair.letters).toBe('-- rr');
+    expect(pair.states).toBe('stopped stopped | running running');
     loses(pair).run(1500);
-    expect(pair.letters).toBe('r- -r');
+    expect(pair.states).toBe('running stopped | stopped running');
   });
 
   it('asks again after a while when the peer could not take them', () => {
@@ -140,7 +140,7 @@ describe('ipfail', () => {
     loses(pair, 'node1').run(15_000);
     const stops = pair.deeds.filter((deed) => deed.startsWith('node1 stop'));
     expect(stops.length).toBeLessThanOrEqual(4);
-    expect(pair.letters.startsWith('r')).toBe(true);
+    expect(pair.states.startsWith('running')).toBe(true);
   });
 });
 
@@ -158,12 +158,14 @@ describe('a healed split', () => {
     const apart = new TwoNodes({ reach: { ...reach, ipfail: false } });
     apart.network = () => false;
     apart.boot('node1', 'node2').run(1500);
-    expect(apart.letters).toBe('rr rr');
+    expect(apart.states).toBe('running running | running running');
     apart.reaches = (name) => name === keeper;
     apart.run(800);
     apart.network = () => true;
     apart.run(1500);
-    expect(apart.letters).toBe(keeper === 'node1' ? 'rr --' : '-- rr');
+    expect(apart.states).toBe(
+      keeper === 'node1' ? 'running running | stopped stopped' : 'stopped stopped | running running',
+    );
     const stops = apart.deeds.filter((deed) => deed.startsWith(`${keeper} stop`) || deed.startsWith(`${keeper} rel`));
     expect(stops).toEqual([]);
     void pair;
@@ -175,7 +177,7 @@ describe('a healed split', () => {
     apart.boot('node1', 'node2').run(1500);
     apart.network = () => true;
     apart.run(1500);
-    expect(apart.letters).toBe('rr --');
+    expect(apart.states).toBe('running running | stopped stopped');
   });
 
   it('is decided by what both said, although the view changes meanwhile', () => {
@@ -190,17 +192,17 @@ describe('a healed split', () => {
       apart.run(40);
     }
     apart.run(1000);
-    const [one, two] = apart.letters.split(' ');
-    expect([one, two].filter((letters) => letters === 'rr')).toHaveLength(1);
+    const [one, two] = apart.states.split(' | ');
+    expect([one, two].filter((states) => states === 'running running')).toHaveLength(1);
   });
 
   it('keeps what was there before, whoever reaches more', () => {
     const pair = split();
-    expect(pair.letters).toBe('rr rr');
+    expect(pair.states).toBe('running running | running running');
     pair.reaches = (name) => name === 'node2';
     pair.run(800);
     pair.network = () => true;
     pair.run(1500);
-    expect(pair.letters).toBe('r- -r');
+    expect(pair.states).toBe('running stopped | stopped running');
   });
 });

@@ -5,7 +5,7 @@ import { LoneNode } from '../lone-node.ts';
 it('a group may run at the peer that holds it by its last word, and at one that could not stop it in an earlier life', () => {
   const answers = (node: LoneNode): boolean[] => node.state.groups.map((group) => mayRunAtPeer(node.state, group));
   expect(answers(LoneNode.settled())).toEqual([false, true]);
-  expect(answers(LoneNode.settled().says({ web: 'o' }))[1]).toBe(false);
-  const stuck = LoneNode.settled().says({ web: 'f' }).peerRestarts().heard();
+  expect(answers(LoneNode.settled().says({ web: 'offered' }))[1]).toBe(false);
+  const stuck = LoneNode.settled().says({ web: 'stopFailed' }).peerRestarts().heard();
   expect(answers(stuck)).toEqual([false, true]);
 });

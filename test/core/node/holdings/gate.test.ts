@@ -12,35 +12,36 @@ import {
   type OwnershipFacts,
   type PeerFacts,
 } from '../../../../src/core/node/holdings/gate.ts';
-import { type GroupLetter, isHeld, isOffered, letterMeaning } from '../../../../src/core/node/holdings/letters.ts';
+import { isHeld, isOffered, type OwnershipState, ownershipStates } from '../../../../src/core/node/holdings/letters.ts';
+import { encodeOwnership } from '../../../../src/core/node/holdings/state-letters.ts';
 import { type Exploration, explore, type Limits, type Rules } from './ownership-model.ts';
 
 const node1 = nodeName('node1');
 const node2 = nodeName('node2');
-const letters = Object.keys(letterMeaning) as GroupLetter[];
+const states = ownershipStates;
 
 describe('a peer in contact', () => {
-  const held = (letter: string) => `start-refused-held-by-peer letter=${letter}`;
-  it.each<[GroupLetter | 'none', string, string]>([
+  const held = (ownership: OwnershipState) => `start-refused-held-by-peer letter=${encodeOwnership(ownership)}`;
+  it.each<[OwnershipState | 'none', string, string]>([
     // said by the peer, to the owner, to the other node
     ['none', 'start-refused-unknown-to-peer', 'start-refused-unknown-to-peer'],
-    ['-', 'peerConfirmedStopped', 'start-refused-not-offered letter=-'],
-    ['o', 'peerConfirmedStopped', 'peerConfirmedStopped'],
-    ['x', 'peerConfirmedStopped', 'peerConfirmedStopped'],
-    ['s', held('s'), held('s')],
-    ['r', held('r'), held('r')],
-    ['p', held('p'), held('p')],
-    ['f', held('f'), held('f')],
-    ['u', held('u'), held('u')],
-  ])('that says %s lets the owner: %s; the other node: %s', (letter, toOwner, toOther) => {
-    const statement = letter === 'none' ? undefined : { letter, owner: node1 };
+    ['stopped', 'peerConfirmedStopped', 'start-refused-not-offered letter=-'],
+    ['offered', 'peerConfirmedStopped', 'peerConfirmedStopped'],
+    ['startFailed', 'peerConfirmedStopped', 'peerConfirmedStopped'],
+    ['starting', held('starting'), held('starting')],
+    ['running', held('running'), held('running')],
+    ['stopping', held('stopping'), held('stopping')],
+    ['stopFailed', held('stopFailed'), held('stopFailed')],
+    ['unknown', held('unknown'), held('unknown')],
+  ])('that says %s lets the owner: %s; the other node: %s', (ownership, toOwner, toOther) => {
+    const statement = ownership === 'none' ? undefined : { ownership, owner: node1 };
     expect(answer({ ownerByUs: node1 }, { statement })).toBe(toOwner);
     expect(answer({ ownerByUs: node2 }, { statement: statement && { ...statement, owner: node2 } })).toBe(toOther);
   });
 
   it('is quoted in the evidence: who said what, and in which version', () => {
     const result = evidenceFor(
-      facts({}, { generation: 7, reportVersion: 12, statement: { letter: 'o', owner: node1 } }),
+      facts({}, { generation: 7, reportVersion: 12, statement: { ownership: 'offered', owner: node1 } }),
     );
     expect(result).toEqual({
       ok: true,
@@ -52,24 +53,26 @@ describe('a peer in contact', () => {
     expect(answer({}, { fresh: false })).toBe('start-refused-no-fresh-report');
     expect(answer({ withdrawnAtVersion: 8 }, { ack: 7 })).toBe('start-refused-withdrawal-not-seen');
     expect(answer({ withdrawnAtVersion: 8 }, { ack: 8 })).toBe('peerConfirmedStopped');
-    expect(answer({ withdrawnAtVersion: 8 }, { ack: 7, statement: { letter: 'o', owner: node1 } })).toBe(
+    expect(answer({ withdrawnAtVersion: 8 }, { ack: 7, statement: { ownership: 'offered', owner: node1 } })).toBe(
       'start-refused-withdrawal-not-seen',
     );
   });
 
   it('needs no word about what may run on both nodes, where both go by the same configuration', () => {
-    const statement = { letter: 'r', owner: node2 } as const;
+    const statement = { ownership: 'running', owner: node2 } as const;
     const said = { statement, configuration: 'abc' };
     expect(answer({ sharedBy: 'abc' }, said)).toBe('shared');
     expect(answer({ sharedBy: 'abc' }, { ...said, presence: 'silent' })).toBe('shared');
-    expect(answer({ sharedBy: 'abc' }, { ...said, configuration: 'def' })).toBe(held('r'));
+    expect(answer({ sharedBy: 'abc' }, { ...said, configuration: 'def' })).toBe(held('running'));
     expect(answer({ sharedBy: 'abc' }, { ...said, fresh: false })).toBe('start-refused-no-fresh-report');
-    expect(answer({ sharedBy: 'abc', ownLetter: 'f' }, said)).toBe('start-refused-not-stopped-here letter=f');
-    expect(answer({}, said)).toBe(held('r'));
+    expect(answer({ sharedBy: 'abc', ownState: 'stopFailed' }, said)).toBe('start-refused-not-stopped-here letter=f');
+    expect(answer({}, said)).toBe(held('running'));
   });
 
   it('is not overruled by an operator: what it holds it holds', () => {
-    expect(answer({ operatorWord: 'root' }, { statement: { letter: 'f', owner: node1 } })).toBe(held('f'));
+    expect(answer({ operatorWord: 'root' }, { statement: { ownership: 'stopFailed', owner: node1 } })).toBe(
+      held('stopFailed'),
+    );
   });
 });
 
@@ -83,7 +86,7 @@ describe('a peer that is gone', () => {
     expect(answer({}, peer)).toBe(expected);
     // Its last letter, its freshness and its acknowledgements say nothing any more.
     expect(answer({ withdrawnAtVersion: 9 }, { ...peer, fresh: false, ack: 0 })).toBe(expected);
-    expect(answer({ ownerByUs: node2 }, { ...peer, statement: { letter: 'r', owner: node2 } })).toBe(expected);
+    expect(answer({ ownerByUs: node2 }, { ...peer, statement: { ownership: 'running', owner: node2 } })).toBe(expected);
     // S9
     const stuck = { ...peer, failedStop: true };
     const waits = expected === 'start-refused-peer-not-seen';
@@ -149,20 +152,20 @@ describe('a part of a group that is held here', () => {
   const first = { kind: 'peerShutDown', peerGeneration: 3 } as const;
 
   it('names what the first start rested on, also after many changes, and no more than that', () => {
-    const part = evidenceForPart('s', { sinceUs, first });
+    const part = evidenceForPart('starting', { sinceUs, first });
     expect(part).toEqual({ kind: 'heldHere', sinceUs, first: 'peerShutDown' });
-    expect(evidenceForPart('s', { sinceUs, first: part })).toEqual(part);
+    expect(evidenceForPart('starting', { sinceUs, first: part })).toEqual(part);
   });
 
   it('was adopted where this daemon has not started it', () => {
-    const part = evidenceForPart('s', { sinceUs, first: undefined });
+    const part = evidenceForPart('starting', { sinceUs, first: undefined });
     expect(part).toEqual({ kind: 'heldHere', sinceUs, first: 'adopted' });
-    expect(evidenceForPart('s', { sinceUs, first: part })).toEqual(part);
+    expect(evidenceForPart('starting', { sinceUs, first: part })).toEqual(part);
   });
 
   it('is not started once the group has been let go of', () => {
-    for (const letter of letters.filter((candidate) => candidate !== 's'))
-      expect(() => evidenceForPart(letter, { sinceUs, first }), letter).toThrow(BrokenInvariant);
+    for (const ownership of states.filter((candidate) => candidate !== 'starting'))
+      expect(() => evidenceForPart(ownership, { sinceUs, first }), ownership).toThrow(BrokenInvariant);
   });
 });
 
@@ -186,15 +189,15 @@ describe('two nodes in contact', () => {
     const version = fc.nat(6);
     fc.assert(
       fc.property(
-        fc.record({ letter: fc.constantFrom(...letters), owner, withdrawnAt: version, ack: version }),
-        fc.record({ letter: fc.constantFrom(...letters), owner, withdrawnAt: version, ack: version }),
+        fc.record({ ownership: fc.constantFrom(...states), owner, withdrawnAt: version, ack: version }),
+        fc.record({ ownership: fc.constantFrom(...states), owner, withdrawnAt: version, ack: version }),
         (one, two) => {
           const here = answer(
-            { self: node1, ownLetter: one.letter, ownerByUs: one.owner, withdrawnAtVersion: one.withdrawnAt },
+            { self: node1, ownState: one.ownership, ownerByUs: one.owner, withdrawnAtVersion: one.withdrawnAt },
             { ack: two.ack, statement: two },
           );
           const there = answer(
-            { self: node2, ownLetter: two.letter, ownerByUs: two.owner, withdrawnAtVersion: two.withdrawnAt },
+            { self: node2, ownState: two.ownership, ownerByUs: two.owner, withdrawnAtVersion: two.withdrawnAt },
             { ack: one.ack, statement: one },
           );
           expect([here, there]).not.toEqual(['peerConfirmedStopped', 'peerConfirmedStopped']);
@@ -209,14 +212,17 @@ describe('two nodes in contact', () => {
    * version of it, perhaps not the last. What it acknowledged in the report that we read is at most what it has read.
    */
   it('nor when each has read only an older letter of the other, as long as acknowledgements are true', () => {
-    const history = fc.array(fc.constantFrom<GroupLetter>('-', 'o', 's', 'x'), { minLength: 1, maxLength: 8 });
+    const history = fc.array(fc.constantFrom<OwnershipState>('stopped', 'offered', 'starting', 'startFailed'), {
+      minLength: 1,
+      maxLength: 8,
+    });
     const owner = fc.constantFrom(node1, node2);
     let oneHadIt = 0;
     fc.assert(
       fc.property(history, history, fc.nat(7), fc.nat(7), fc.nat(7), fc.nat(7), owner, (...drawn) => {
         const [before1, before2, readBy1, readBy2, ack1, ack2, ownerOf] = drawn;
-        const said1: GroupLetter[] = [...before1, '-'];
-        const said2: GroupLetter[] = [...before2, '-'];
+        const said1: OwnershipState[] = [...before1, 'stopped'];
+        const said2: OwnershipState[] = [...before2, 'stopped'];
         // Versions count from 1.
         const version2 = Math.min(readBy1 + 1, said2.length);
         const version1 = Math.min(readBy2 + 1, said1.length);
@@ -231,8 +237,8 @@ describe('two nodes in contact', () => {
   });
 
   it('do both have it once an acknowledgement is forged', () => {
-    expect(view(node1, node1, ['o', '-'], ['-'], 1, 2)).toBe('peerConfirmedStopped');
-    expect(view(node2, node1, ['-'], ['o', '-'], 1, 0)).toBe('peerConfirmedStopped');
+    expect(view(node1, node1, ['offered', 'stopped'], ['stopped'], 1, 2)).toBe('peerConfirmedStopped');
+    expect(view(node2, node1, ['stopped'], ['offered', 'stopped'], 1, 0)).toBe('peerConfirmedStopped');
   });
 });
 
@@ -346,14 +352,14 @@ describe('every order of reading, starting, offering, withdrawing and coming bac
     });
     const alone = (peer: PeerFacts): PeerFacts => ({
       ...peer,
-      statement: peer.statement && { letter: peer.statement.letter, owner: 'node9' },
+      statement: peer.statement && { ownership: peer.statement.ownership, owner: 'node9' },
     });
     expectDouble(explore({ ...real, facts: anybody }, oneLife));
   });
 
   it('does without rule 2, when a report counts that was meant for an earlier life', () => {
     expectDouble(explore({ ...real, believesEveryReport: true }, ownerReturns));
-    const nothingYet = { letter: '-', owner: node1 } as const;
+    const nothingYet = { ownership: 'stopped', owner: node1 } as const;
     const alwaysFresh = ({ peer, ...each }: OwnershipFacts) => ({
       ...each,
       peer: { ...peer, fresh: true, statement: peer.statement ?? nothingYet },
@@ -374,7 +380,7 @@ function expectDouble(explored: Exploration): void {
 function facts(changes: Partial<Omit<OwnershipFacts, 'peer'>> = {}, peer: Partial<PeerFacts> = {}): OwnershipFacts {
   return {
     mayAct: true,
-    ownLetter: '-',
+    ownState: 'stopped',
     withdrawnAtVersion: 0,
     ownerByUs: node1,
     self: node1,
@@ -386,7 +392,7 @@ function facts(changes: Partial<Omit<OwnershipFacts, 'peer'>> = {}, peer: Partia
       fresh: true,
       reportVersion: 9,
       ack: 4,
-      statement: { letter: '-', owner: node1 },
+      statement: { ownership: 'stopped', owner: node1 },
       failedStop: false,
       guardian: 'unknown',
       guardianIncarnation: '',
@@ -416,18 +422,18 @@ function answer(changes: Partial<Omit<OwnershipFacts, 'peer'>>, peer: Partial<Pe
 function view(
   self: typeof node1,
   ownerByUs: typeof node1,
-  ours: readonly GroupLetter[],
-  theirs: readonly GroupLetter[],
+  ours: readonly OwnershipState[],
+  theirs: readonly OwnershipState[],
   read: number,
   ack: number,
 ): string {
   let withdrawnAtVersion = 0;
-  ours.forEach((letter, index) => {
-    if (index > 0 && isOffered(ours[index - 1]!) && !isOffered(letter)) withdrawnAtVersion = index + 1;
+  ours.forEach((ownership, index) => {
+    if (index > 0 && isOffered(ours[index - 1]!) && !isOffered(ownership)) withdrawnAtVersion = index + 1;
   });
   return answer(
-    { self, ownerByUs, ownLetter: ours.at(-1)!, withdrawnAtVersion },
-    { ack, reportVersion: read, statement: { letter: theirs[read - 1]!, owner: ownerByUs } },
+    { self, ownerByUs, ownState: ours.at(-1)!, withdrawnAtVersion },
+    { ack, reportVersion: read, statement: { ownership: theirs[read - 1]!, owner: ownerByUs } },
   );
 }
 
@@ -435,10 +441,10 @@ function* everything(): Generator<OwnershipFacts> {
   const both = [true, false];
   const statements = [
     undefined,
-    ...letters.flatMap((letter) => [node1, node2].map((owner) => ({ letter, owner: owner as string }))),
+    ...states.flatMap((ownership) => [node1, node2].map((owner) => ({ ownership, owner: owner as string }))),
   ];
   for (const mayAct of both)
-    for (const ownLetter of letters)
+    for (const ownState of states)
       for (const withdrawnAtVersion of [0, 5])
         for (const ownerByUs of [node1, node2])
           for (const operatorWord of [undefined, 'root'])
@@ -448,11 +454,11 @@ function* everything(): Generator<OwnershipFacts> {
                   for (const failedStop of both)
                     for (const initdeadPassed of both)
                       yield facts(
-                        { mayAct, ownLetter, withdrawnAtVersion, ownerByUs, operatorWord },
+                        { mayAct, ownState, withdrawnAtVersion, ownerByUs, operatorWord },
                         { presence, fresh, statement, failedStop, initdeadPassed },
                       );
   for (const mayAct of both)
-    for (const ownLetter of letters)
+    for (const ownState of states)
       for (const operatorWord of [undefined, 'root'])
         for (const presence of ['never', 'up', 'silent', 'left'] as const)
           for (const statement of statements.slice(0, 9))
@@ -461,7 +467,7 @@ function* everything(): Generator<OwnershipFacts> {
                 for (const fencingRequired of both)
                   for (const proof of [undefined, deviceProof(5), deviceProof(4), deviceProof(0), operatorProof])
                     yield facts(
-                      { mayAct, ownLetter, operatorWord },
+                      { mayAct, ownState, operatorWord },
                       { presence, statement, failedStop, initdeadPassed, fencingRequired, proof },
                     );
 }
@@ -475,20 +481,20 @@ function deviceProof(peerGeneration: number): FenceProof {
 const operatorProof: FenceProof = { ...deviceProof(5), by: 'operator', name: 'admin', action: 'word', verified: false };
 
 /** The rules once more, in another shape: a list of objections in order of precedence. */
-function byTheBook({ mayAct, ownLetter, withdrawnAtVersion, ownerByUs, operatorWord, peer }: OwnershipFacts): string {
-  const letter = peer.statement?.letter ?? '-';
+function byTheBook({ mayAct, ownState, withdrawnAtVersion, ownerByUs, operatorWord, peer }: OwnershipFacts): string {
+  const ownership = peer.statement?.ownership ?? 'stopped';
   const up = peer.presence === 'up';
   const gone = peer.presence === 'silent' || peer.presence === 'never';
   const proven = gone && peer.proof !== undefined && (peer.presence === 'never' || peer.proof.peerGeneration === 5);
   const owns = [ownerByUs as string, peer.statement?.owner ?? ownerByUs].sort()[0] === 'node1';
   const objections: [boolean, string][] = [
     [!mayAct, 'start-refused-not-member'],
-    [ownLetter !== '-', `start-refused-not-stopped-here letter=${ownLetter}`],
+    [ownState !== 'stopped', `start-refused-not-stopped-here letter=${encodeOwnership(ownState)}`],
     [up && !peer.fresh, 'start-refused-no-fresh-report'],
     [up && withdrawnAtVersion > 4, 'start-refused-withdrawal-not-seen'],
     [up && peer.statement === undefined, 'start-refused-unknown-to-peer'],
-    [up && isHeld(letter), `start-refused-held-by-peer letter=${letter}`],
-    [up && !owns && !isOffered(letter), `start-refused-not-offered letter=${letter}`],
+    [up && isHeld(ownership), `start-refused-held-by-peer letter=${encodeOwnership(ownership)}`],
+    [up && !owns && !isOffered(ownership), `start-refused-not-offered letter=${encodeOwnership(ownership)}`],
     [gone && !proven && peer.presence === 'never' && !peer.initdeadPassed, 'start-refused-peer-not-seen'],
     [gone && !proven && peer.fencingRequired, 'start-refused-peer-not-fenced'],
     [!up && !proven && peer.failedStop && operatorWord === undefined, 'start-refused-failed-stop-at-peer'],

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { GuardianHold } from '../../../../src/core/transport/guardian-state.ts';
+import { holdOf } from '../../../../src/core/transport/guardian-state.ts';
 import { LoneNode } from '../lone-node.ts';
 
 /** The daemon of node1 has died, and its guardian says this of its groups. */
@@ -17,10 +18,10 @@ function told(node: LoneNode, holds: readonly GuardianHold[], certain = true): L
 }
 
 const standby = (): LoneNode => {
-  const node = LoneNode.settled({}, 'node2').says({ vip: 'r' }).forget();
+  const node = LoneNode.settled({}, 'node2').says({ vip: 'running' }).forget();
   return node;
 };
-const stopping: GuardianHold = { letter: 'p', key: 'vip' };
+const stopping: GuardianHold = holdOf('vip', 'stopping');
 
 describe('beside a dead daemon whose guardian speaks, a node', () => {
   it('waits while it is still stopping, however long, and starts at once what has stopped', () => {
@@ -35,7 +36,7 @@ describe('beside a dead daemon whose guardian speaks, a node', () => {
   });
 
   it('starts what has stopped while another group is still being stopped', () => {
-    const node = told(standby(), [{ letter: 'p', key: 'other' }]).silent();
+    const node = told(standby(), [holdOf('other', 'stopping')]).silent();
     expect(node.evidence[0]).toBe('vip#0 guardianStopped');
   });
 
@@ -46,13 +47,13 @@ describe('beside a dead daemon whose guardian speaks, a node', () => {
   });
 
   it('starts nothing that could not be stopped there, before an operator has spoken (S9)', () => {
-    const node = told(standby(), [{ letter: 'f', key: 'vip' }])
+    const node = told(standby(), [holdOf('vip', 'stopFailed')])
       .silent()
       .pass(60_000);
     expect(node.changes).toEqual([]);
     expect(node.persisted('stuck-at-peer.json')).toEqual(['{"groups":["vip"]}']);
     expect(node.command({ verb: 'cleanup', group: 'vip' }).evidence[0]).toBe('vip#0 operator');
-    told(node, [{ letter: 'f', key: 'vip' }]);
+    told(node, [holdOf('vip', 'stopFailed')]);
     expect(node.state.groups[0]?.stuckAtPeer).toBe(false);
   });
 
@@ -66,7 +67,7 @@ describe('beside a dead daemon whose guardian speaks, a node', () => {
   it('believes a newer incarnation, and forgets the word', () => {
     const node = told(standby(), [stopping]).silent();
     node.peerGeneration++;
-    node.heard().says({ vip: '-' });
+    node.heard().says({ vip: 'stopped' });
     expect(node.state.peer.guardian).toBeUndefined();
   });
 });

@@ -1,36 +1,33 @@
 import { describe, expect, it } from 'vitest';
-import { letterOfState } from '../../../../src/core/node/groups/group-machine.ts';
-import {
-  type GroupLetter,
-  isHeld,
-  isLetter,
-  isOffered,
-  letterMeaning,
-} from '../../../../src/core/node/holdings/letters.ts';
+import { ownershipOfMachineState } from '../../../../src/core/node/groups/group-machine.ts';
+import { isHeld, isOffered, ownershipStates } from '../../../../src/core/node/holdings/letters.ts';
+import { decodeOwnership, encodeOwnership } from '../../../../src/core/node/holdings/state-letters.ts';
 
-const letters = Object.keys(letterMeaning) as GroupLetter[];
-
-describe('letters', () => {
-  it('are held, offered, or neither: only a plain stop is neither', () => {
-    const classes = letters.map(
-      (letter) => `${letter} ${isHeld(letter) ? 'held' : ''}${isOffered(letter) ? 'offered' : ''}`,
-    );
-    const held = ['s', 'r', 'p', 'f', 'u', 'm', 'a'].map((letter) => `${letter} held`);
-    expect(classes).toEqual(['- ', 'o offered', 'x offered', ...held]);
+describe('ownership states', () => {
+  it('are either held or offered, except for stopped', () => {
+    const held = ['starting', 'running', 'stopping', 'stopFailed', 'unknown', 'migrating', 'migrated'];
+    expect(ownershipStates.filter(isHeld)).toEqual(held);
+    expect(ownershipStates.filter(isOffered)).toEqual(['offered', 'startFailed']);
+    expect(ownershipStates.filter((ownership) => !isHeld(ownership) && !isOffered(ownership))).toEqual(['stopped']);
   });
 
-  it('are recognised, and nothing else is, not even what every object has', () => {
-    expect(letters.every(isLetter)).toBe(true);
-    expect(['', 'R', 'rr', ' ', 'constructor', '__proto__', 'toString'].some(isLetter)).toBe(false);
+  it('keep the letters that released versions send', () => {
+    expect(ownershipStates.map(encodeOwnership).join('')).toBe('-oxsrpfuma');
+    expect([...'-oxsrpfuma'].map(decodeOwnership)).toEqual(ownershipStates);
   });
 
-  it('say of every state of a group in which something may run that it is held', () => {
-    const notHeld = Object.entries(letterOfState).filter(([, letter]) => !isHeld(letter));
+  it('are not decoded from any other text, including the names of built-in properties', () => {
+    for (const text of ['', 'R', 'rr', ' ', 'running', 'constructor', '__proto__', 'toString'])
+      expect(decodeOwnership(text)).toBeUndefined();
+  });
+
+  it('count as held in every machine state in which a resource may run', () => {
+    const notHeld = Object.entries(ownershipOfMachineState).filter(([, ownership]) => !isHeld(ownership));
     expect(notHeld).toEqual([
-      ['stopped', '-'],
-      ['offered', 'o'],
-      ['failed', 'x'],
+      ['stopped', 'stopped'],
+      ['offered', 'offered'],
+      ['failed', 'startFailed'],
     ]);
-    expect(new Set(Object.values(letterOfState))).toEqual(new Set(letters));
+    expect(new Set(Object.values(ownershipOfMachineState))).toEqual(new Set(ownershipStates));
   });
 });

@@ -18,12 +18,12 @@ import { nodeName } from '../../../../src/core/base/types.ts';
 import { evidenceFor, evidenceForArrival, type OwnershipFacts } from '../../../../src/core/node/holdings/gate.ts';
 
 /** `s` stands for everything that is held, but for what is migrating (`m`, `a`). */
-type ModelLetter = '-' | 'o' | 's' | 'm' | 'a';
+type ModelLetter = 'stopped' | 'offered' | 'starting' | 'migrating' | 'migrated';
 
 interface Report {
   readonly generation: number;
   readonly version: number;
-  readonly letter: ModelLetter;
+  readonly ownership: ModelLetter;
   readonly owner: 0 | 1;
   readonly shares: boolean;
   readonly ack: number;
@@ -46,7 +46,7 @@ interface Side {
   readonly heard: 'stopping' | 'stopped' | undefined;
   readonly generation: number;
   readonly version: number;
-  readonly letter: ModelLetter;
+  readonly ownership: ModelLetter;
   /** Who owns the group by what this node says. */
   readonly owner: 0 | 1;
   /** By the configuration of this node it may run on both. */
@@ -139,7 +139,7 @@ export function explore(rules: Rules, limits: Limits): Exploration {
 
 function runsTwice(world: World, { migrations }: Limits): boolean {
   if (migrations === true) return world.every(({ runs }) => runs !== false);
-  return world.every(({ letter }) => letter === 's') && world.some(({ open }) => !open);
+  return world.every(({ ownership }) => ownership === 'starting') && world.some(({ open }) => !open);
 }
 
 function newborn(generation: number): Side {
@@ -149,7 +149,7 @@ function newborn(generation: number): Side {
     heard: undefined,
     generation,
     version: 0,
-    letter: '-',
+    ownership: 'stopped',
     owner: 0,
     shares: false,
     open: false,
@@ -160,7 +160,7 @@ function newborn(generation: number): Side {
     view: undefined,
     sent: [],
   };
-  return publish(side, '-');
+  return publish(side, 'stopped');
 }
 
 function* successors(world: World, rules: Rules, limits: Limits): Generator<{ step: string; after: World }> {
@@ -174,7 +174,7 @@ function* successors(world: World, rules: Rules, limits: Limits): Generator<{ st
       const stopped: Side = {
         ...side,
         life: 'over',
-        letter: '-',
+        ownership: 'stopped',
         runs: false,
         words: [...words, { generation, to, held: false }],
       };
@@ -186,7 +186,7 @@ function* successors(world: World, rules: Rules, limits: Limits): Generator<{ st
         yield { step: `${name} comes back`, after: become(reborn(side)) };
       continue;
     }
-    if (limits.deaths === true && side.letter === 's' && side.life === 'up')
+    if (limits.deaths === true && side.ownership === 'starting' && side.life === 'up')
       yield { step: `${name}'s daemon dies`, after: become(dies(side, rules)) };
     for (const word of other.words) {
       const after = hear(side, word, rules);
@@ -198,19 +198,20 @@ function* successors(world: World, rules: Rules, limits: Limits): Generator<{ st
     }
     if (side.version < limits.versions[index]) {
       const evidence = evidenceFor(rules.facts(factsOf(side, index)));
-      if (evidence.ok) yield { step: `${name} starts`, after: become(publish({ ...side, runs: true }, 's')) };
-      if (side.letter === 's') yield { step: `${name} yields`, after: become(publish({ ...side, runs: false }, '-')) };
+      if (evidence.ok) yield { step: `${name} starts`, after: become(publish({ ...side, runs: true }, 'starting')) };
+      if (side.ownership === 'starting')
+        yield { step: `${name} yields`, after: become(publish({ ...side, runs: false }, 'stopped')) };
       if (limits.migrations === true) yield* migrations(side, other, index, rules);
       // Offers have been tried without these.
       const isPlain = limits.migrations !== true && limits.configurations !== true;
-      if (isPlain && side.letter !== 'o')
-        yield { step: `${name} offers`, after: become(publish({ ...side, runs: false }, 'o')) };
-      if (side.letter === 'o') yield { step: `${name} withdraws`, after: become(publish(side, '-')) };
+      if (isPlain && side.ownership !== 'offered')
+        yield { step: `${name} offers`, after: become(publish({ ...side, runs: false }, 'offered')) };
+      if (side.ownership === 'offered') yield { step: `${name} withdraws`, after: become(publish(side, 'stopped')) };
       if (limits.configurations === true)
         yield { step: `${name} goes by the other configuration`, after: become(reconfigured(side, rules)) };
       if (limits.owners === true) yield { step: `${name} names the other owner`, after: become(renamed(side, rules)) };
     }
-    const isHeld = side.letter !== '-' && side.letter !== 'o';
+    const isHeld = side.ownership !== 'stopped' && side.ownership !== 'offered';
     if (!isHeld && side.generation < limits.generations[index])
       yield { step: `${name} comes back`, after: become(reborn(side)) };
     // Without power nothing goes on here; what was on its way is on the other node.
@@ -219,49 +220,50 @@ function* successors(world: World, rules: Rules, limits: Limits): Generator<{ st
   }
 }
 
-const isMigrating = ({ letter }: Pick<Side, 'letter'>): boolean => letter === 'm' || letter === 'a';
+const isMigrating = ({ ownership }: Pick<Side, 'ownership'>): boolean =>
+  ownership === 'migrating' || ownership === 'migrated';
 
 /** As groups/migration.ts. What sets out is on the other node at once, and no longer here. */
 function* migrations(side: Side, other: Side, index: 0 | 1, rules: Rules): Generator<{ step: string; after: World }> {
   const name = names[index];
   const become = (changed: Side, there = other): World => (index === 0 ? [changed, there] : [there, changed]);
-  if (side.letter === 's' && side.runs === true) {
-    const after = publish(side, 'm');
+  if (side.ownership === 'starting' && side.runs === true) {
+    const after = publish(side, 'migrating');
     yield { step: `${name} is about to send it`, after: become({ ...after, announcedAt: after.version }) };
   }
   const isExpected = rules.leavesAtOnce === true || (side.view?.ack ?? 0) >= side.announcedAt;
-  if (side.letter === 'm' && isExpected) {
-    const sent = publish({ ...side, runs: false }, 'a');
+  if (side.ownership === 'migrating' && isExpected) {
+    const sent = publish({ ...side, runs: false }, 'migrated');
     const after = become({ ...sent, announcedAt: sent.version }, { ...other, runs: 'guest' });
     yield { step: `${name} sends it`, after };
   }
   // What has left is given up only before somebody who knows of it.
-  const isKnown = side.letter === 'a' && side.view !== undefined && side.view.ack >= side.announcedAt;
-  if (side.letter === 'm' || isKnown)
-    yield { step: `${name} stops it`, after: become(publish({ ...side, runs: false }, '-')) };
+  const isKnown = side.ownership === 'migrated' && side.view !== undefined && side.view.ack >= side.announcedAt;
+  if (side.ownership === 'migrating' || isKnown)
+    yield { step: `${name} stops it`, after: become(publish({ ...side, runs: false }, 'stopped')) };
   // Its agent says no where nothing has come: then it is held, and stopped again.
   if (evidenceForArrival(factsOf(side, index)).ok)
-    yield { step: `${name} takes it in`, after: become(publish({ ...side, runs: side.runs === 'guest' }, 's')) };
+    yield { step: `${name} takes it in`, after: become(publish({ ...side, runs: side.runs === 'guest' }, 'starting')) };
 }
 
 /** A guest is found when the daemon starts, and held until it is stopped. */
 function reborn(side: Side): Side {
   const fresh = newborn(side.generation + 1);
-  const anew = side.runs === false ? fresh : publish({ ...fresh, runs: side.runs }, 's');
+  const anew = side.runs === false ? fresh : publish({ ...fresh, runs: side.runs }, 'starting');
   return { ...anew, sent: [...side.sent, ...anew.sent], words: side.words };
 }
 
 /** As coordinator.ts and reconfigure.ts: what was said before may have permitted the other node to start it. */
 function renamed(side: Side, rules: Rules): Side {
   const owner = side.owner === 0 ? 1 : 0;
-  const after = publish({ ...side, owner }, side.letter);
+  const after = publish({ ...side, owner }, side.ownership);
   return rules.forgetsOwners === true ? after : { ...after, withdrawnAt: after.version };
 }
 
 /** As reconfigure.ts: the other node may be starting it because both could. */
 function reconfigured(side: Side, rules: Rules): Side {
   const shares = !side.shares;
-  const after = publish({ ...side, shares }, side.letter);
+  const after = publish({ ...side, shares }, side.ownership);
   return shares || rules.forgetsSharing === true ? after : { ...after, withdrawnAt: after.version };
 }
 
@@ -278,19 +280,19 @@ function hear(side: Side, word: Word, rules: Rules): Side {
   return heard === side.heard ? side : { ...side, heard };
 }
 
-function publish(side: Side, letter: ModelLetter): Side {
+function publish(side: Side, ownership: ModelLetter): Side {
   const version = side.version + 1;
-  const wasOffered = side.letter === 'o' || side.letter === 'm' || side.letter === 'a';
-  const isOver = wasOffered && letter !== 'o' && letter !== 'm' && letter !== 'a';
+  const wasOffered = side.ownership === 'offered' || side.ownership === 'migrating' || side.ownership === 'migrated';
+  const isOver = wasOffered && ownership !== 'offered' && ownership !== 'migrating' && ownership !== 'migrated';
   const withdrawnAt = isOver ? version : side.withdrawnAt;
-  const open = letter === 's' && (side.shares || (side.letter === 's' && side.open));
-  return said({ ...side, version, letter, withdrawnAt, open });
+  const open = ownership === 'starting' && (side.shares || (side.ownership === 'starting' && side.open));
+  return said({ ...side, version, ownership, withdrawnAt, open });
 }
 
 function said(side: Side): Side {
-  const { generation, version, letter, owner, shares, view, peerGeneration } = side;
+  const { generation, version, ownership, owner, shares, view, peerGeneration } = side;
   const ack = view?.version ?? 0;
-  const report = { generation, version, letter, owner, shares, ack, ackGeneration: peerGeneration };
+  const report = { generation, version, ownership, owner, shares, ack, ackGeneration: peerGeneration };
   return { ...side, sent: [...side.sent, report] };
 }
 
@@ -300,18 +302,19 @@ function read(side: Side, report: Report, rules: Rules): Side {
   if (side.heard !== undefined && report.generation <= side.peerGeneration) return side;
   if (report.generation < side.peerGeneration) return side;
   let after = side;
-  const wasComing = (side.view?.letter === 'm' || side.view?.letter === 'a') && rules.forgetsGuests !== true;
+  const wasComing =
+    (side.view?.ownership === 'migrating' || side.view?.ownership === 'migrated') && rules.forgetsGuests !== true;
   if (report.generation > side.peerGeneration) {
     const anew: Side = { ...side, peerGeneration: report.generation, view: undefined, heard: undefined };
-    after = wasComing && side.letter === '-' ? publish(anew, 's') : said(anew);
+    after = wasComing && side.ownership === 'stopped' ? publish(anew, 'starting') : said(anew);
   }
   if (report.ackGeneration !== after.generation && !rules.believesEveryReport) return after;
   const { view } = after;
   if (view !== undefined && (report.version < view.version || report.ack < view.ack)) return after;
   if (view?.version === report.version && view.ack === report.ack) return after;
   const isNews = view?.version !== report.version;
-  const isComing = report.letter === 'm' || report.letter === 'a';
-  if (wasComing && !isComing && after.letter === '-') return publish({ ...after, view: report }, 's');
+  const isComing = report.ownership === 'migrating' || report.ownership === 'migrated';
+  if (wasComing && !isComing && after.ownership === 'stopped') return publish({ ...after, view: report }, 'starting');
 
   return isNews ? said({ ...after, view: report }) : { ...after, view: report };
 }
@@ -320,7 +323,7 @@ function factsOf(side: Side, index: 0 | 1): OwnershipFacts {
   const { view } = side;
   return {
     mayAct: true,
-    ownLetter: side.letter,
+    ownState: side.ownership,
     withdrawnAtVersion: side.withdrawnAt,
     ownerByUs: names[side.owner],
     self: names[index],
@@ -333,7 +336,7 @@ function factsOf(side: Side, index: 0 | 1): OwnershipFacts {
       reportVersion: view?.version ?? 0,
       ack: view?.ack ?? 0,
       configuration: configurations[view?.shares === true ? 1 : 0],
-      statement: view === undefined ? undefined : { letter: view.letter, owner: names[view.owner] },
+      statement: view === undefined ? undefined : { ownership: view.ownership, owner: names[view.owner] },
       failedStop: false,
       guardian: side.heard ?? 'unknown',
       guardianIncarnation: '',

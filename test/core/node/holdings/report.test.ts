@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nodeName } from '../../../../src/core/base/types.ts';
 import { isSameCrmWord } from '../../../../src/core/node/holdings/crm-word.ts';
-import { type GroupLetter, letterMeaning } from '../../../../src/core/node/holdings/letters.ts';
+import { ownershipStates } from '../../../../src/core/node/holdings/letters.ts';
 import { decodeReport, encodeReport, reportContent } from '../../../../src/core/node/holdings/report.ts';
 import type { PingReport, Report } from '../../../../src/core/node/holdings/report-state.ts';
 import type { Field } from '../../../../src/core/transport/message.ts';
@@ -18,7 +18,7 @@ const reports: fc.Arbitrary<Report> = fc.record({
   groups: fc.array(
     fc.record({
       key: word,
-      letter: fc.constantFrom(...(Object.keys(letterMeaning) as GroupLetter[])),
+      ownership: fc.constantFrom(...ownershipStates),
       marked: fc.boolean(),
       owner,
     }),
@@ -35,8 +35,8 @@ const example: Report = {
   ackGeneration: 0x1f,
   stage: 'member',
   groups: [
-    { key: '10.0.0.1/24/eth0', letter: 'r', marked: false, owner: 'node1' },
-    { key: 'IPaddr::10.0.0.2', letter: 'o', marked: true, owner: 'node2' },
+    { key: '10.0.0.1/24/eth0', ownership: 'running', marked: false, owner: 'node1' },
+    { key: 'IPaddr::10.0.0.2', ownership: 'offered', marked: true, owner: 'node2' },
   ],
 };
 
@@ -85,8 +85,13 @@ describe('a report', () => {
       { ackGeneration: 3 },
       { groups: example.groups.slice(1) },
       { groups: [...example.groups].reverse() },
-      ...(['key', 'letter', 'marked', 'owner'] as const).map((name) => ({
-        groups: [{ ...example.groups[0]!, [name]: { key: 'a', letter: 'p', marked: true, owner: 'b' }[name] } as never],
+      ...(['key', 'ownership', 'marked', 'owner'] as const).map((name) => ({
+        groups: [
+          {
+            ...example.groups[0]!,
+            [name]: { key: 'migrated', ownership: 'stopping', marked: true, owner: 'b' }[name],
+          } as never,
+        ],
       })),
     ];
     const contents = changes.map((change) => reportContent({ ...example, ...change }));
@@ -156,7 +161,9 @@ describe('what is not a report', () => {
         expect(groups!.value).toBe(body);
         expect(decode(again!.value as string, body)).toEqual(report);
         expect(Number.isSafeInteger(report.version) && Number.isSafeInteger(report.ack)).toBe(true);
-        expect(report.groups.every(({ letter, owner }) => letter in letterMeaning && owner !== '')).toBe(true);
+        expect(report.groups.every(({ ownership, owner }) => ownershipStates.includes(ownership) && owner !== '')).toBe(
+          true,
+        );
       }),
       { numRuns: 3000 },
     );

@@ -19,12 +19,12 @@ describe('what a peer has said', () => {
   it('does not count while it is silent, or after it has said goodbye', () => {
     const silent = LoneNode.settled().silent();
     const { report } = silent.state.peer;
-    expect(silent.says({ web: 'f' }).state.peer).toMatchObject({ presence: 'silent', report });
-    expect(silent.letters).toBe('rr');
+    expect(silent.says({ web: 'stopFailed' }).state.peer).toMatchObject({ presence: 'silent', report });
+    expect(silent.states).toBe('running running');
     const left = LoneNode.settled().message(goodbye).forget();
     const { report: last } = left.state.peer;
-    expect(left.says({ web: 'f' }).state.peer).toMatchObject({ presence: 'left', report: last });
-    expect(left.letters).toBe('rr');
+    expect(left.says({ web: 'stopFailed' }).state.peer).toMatchObject({ presence: 'left', report: last });
+    expect(left.states).toBe('running running');
     left.message(goodbye);
     expect(left.logged).not.toContain('peer-left');
   });
@@ -32,7 +32,7 @@ describe('what a peer has said', () => {
   it('aloud, to an earlier life of ours, is kept in the order of its versions', () => {
     const node = boot().heard();
     const aloud = (version: number): LoneNode => {
-      const groups = [{ key: 'vip', letter: 'r', marked: false, owner: node1 }] as const;
+      const groups = [{ key: 'vip', ownership: 'running', marked: false, owner: node1 }] as const;
       const report = { version, ack: 0, ackGeneration: 7, stage: 'member', groups } as const;
       const status = messageOf('status', { st: 'active', pbver: '1', pbsees: 'dead', pbto: '7' });
       return node.message({ fields: [...status.fields, ...encodeReport(report)] });

@@ -13,7 +13,7 @@ describe('joining', () => {
     expect(node.says().stage).toBe('member');
     expect(node.logged).toContain('joined');
     expect(node.evidence).toEqual(['vip#0 peerConfirmedStopped', 'vip#1 peerConfirmedStopped']);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
   });
 
   it('goes alone after initdead and not before, and takes everything', () => {
@@ -21,7 +21,7 @@ describe('joining', () => {
     expect(node.stage).toBe('joining');
     node.pass(1);
     expect(node.logged).toContain('joined-alone');
-    expect(node.letters).toBe('rr');
+    expect(node.states).toBe('running running');
     expect(new Set(node.evidence.map((words) => words.split(' ')[1]))).toEqual(new Set(['unprotected']));
   });
 
@@ -35,14 +35,14 @@ describe('joining', () => {
     expect(node.operations.filter((words) => words.startsWith('start'))).toEqual([]);
     expect(node.alarms).toContain('peer-does-not-hear-us');
     expect(node.pass(499).stage).toBe('joining');
-    expect(node.pass(1).letters).toBe('rr');
+    expect(node.pass(1).states).toBe('running running');
   });
 
   it('ends that wait whichever microsecond the last such word came in', () => {
     for (let atUs = 424_001; atUs < 424_050; atUs++) {
       const node = boot().pass(atUs / 1000);
       node.give({ type: 'peerDoesNotHearUs', node: node2 });
-      expect(node.pass(1000).letters, `at ${atUs}`).toBe('rr');
+      expect(node.pass(1000).states, `at ${atUs}`).toBe('running running');
     }
   });
 
@@ -55,11 +55,11 @@ describe('joining', () => {
   });
 
   it('goes alone when the peer that was heard falls silent or says goodbye', () => {
-    expect(boot().heard().silent().letters).toBe('rr');
+    expect(boot().heard().silent().states).toBe('running running');
     const node = boot()
       .heard()
       .message({ fields: [{ name: 't', value: 'shutdone' }] });
-    expect(node.letters).toBe('rr');
+    expect(node.states).toBe('running running');
     expect(new Set(node.evidence.map((words) => words.split(' ')[1]))).toEqual(new Set(['peerShutDown']));
   });
 });
@@ -73,7 +73,7 @@ describe('silence', () => {
     ]);
     expect(node.logged).toContain('peer-silent');
     expect(node.evidence).toEqual(['web#0 unprotected']);
-    expect(node.letters).toBe('rr');
+    expect(node.states).toBe('running running');
   });
 
   it('declared on an older view of the links than is known by now counts for nothing', () => {
@@ -86,7 +86,7 @@ describe('silence', () => {
       linkViewVersion: node.state.peer.linkViewVersion - 1,
     });
     expect(node.state.peer.presence).toBe('up');
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
   });
 
   it('of a peer that had said goodbye is no news', () => {
@@ -98,7 +98,7 @@ describe('silence', () => {
 
   it('leaves nothing of what the peer still says afterwards, before it is heard again', () => {
     const node = LoneNode.settled().silent().forget();
-    node.says({ web: 'r' });
+    node.says({ web: 'running' });
     expect(node.state.peer.presence).toBe('silent');
     expect(node.logged).toEqual([]);
   });
@@ -121,7 +121,7 @@ describe('a peer that is heard again', () => {
     expect(node.logged).toContain('peer-heard');
     // Of its earlier life, still on the way.
     node.peerGeneration--;
-    node.says({ web: 'o' });
+    node.says({ web: 'offered' });
     expect(node.state.peer.report).toBeUndefined();
   });
 });
@@ -130,10 +130,10 @@ describe('reports', () => {
   it('that were overtaken are not read: neither an older version nor an older acknowledgement', () => {
     const node = LoneNode.settled();
     const { version, ack } = node.state.peer.report!;
-    node.says({ web: 'o' }, { version: version - 1 });
-    node.says({ web: 'o' }, { ack: ack - 1 });
-    expect(node.letters).toBe('r-');
-    expect(node.says({ web: 'o' }).letters).toBe('rr');
+    node.says({ web: 'offered' }, { version: version - 1 });
+    node.says({ web: 'offered' }, { ack: ack - 1 });
+    expect(node.states).toBe('running stopped');
+    expect(node.says({ web: 'offered' }).states).toBe('running running');
   });
 
   it('tell when the peer begins to leave, once', () => {
@@ -144,7 +144,7 @@ describe('reports', () => {
 
   it('tell it of one that has let go of everything before it could say so, once', () => {
     const left = { stage: 'left' } as const;
-    const node = LoneNode.settled().says({ web: 'o' }, left).says({}, left);
+    const node = LoneNode.settled().says({ web: 'offered' }, left).says({}, left);
     expect(node.logged.filter((code) => code === 'peer-leaving')).toHaveLength(1);
   });
 

@@ -34,18 +34,23 @@ describe('a node with a state directory from a backup', () => {
     expect(pair.members.node2.log).toContain('peer-silent');
     expect(pair.deeds.filter((deed) => deed.startsWith('node2 start'))).toEqual([]);
     pair.run(3000);
-    expect(pair.letters).toBe('r- -r');
+    expect(pair.states).toBe('running stopped | stopped running');
   });
 
   it('is not taken for dead by a peer that is restarted some days later', () => {
     const pair = pairOfDays();
     // Nobody was there to invite it: it runs alone, with what it found in the backup.
     pair.crash('node2').crash('node1').restore('node1', 101).run(3000);
-    expect(pair.letters.split(' ')[0]).toBe('rr');
+    expect(pair.states.split(' | ')[0]).toBe('running running');
     pair.restartDaemon('node2').run(5000);
     expect([...pair.ranTwice]).toEqual([]);
     expect([pair.stage('node1'), pair.stage('node2')]).toEqual(['member', 'member']);
-    expect(pair.letters).toMatch(/^(r- -r|rr --|-- rr|-r r-)$/);
+    expect([
+      'running stopped | stopped running',
+      'running running | stopped stopped',
+      'stopped stopped | running running',
+      'stopped running | running stopped',
+    ]).toContain(pair.states);
   });
 
   it('with the very generation that it had when it was set back counts as old', () => {
@@ -68,7 +73,7 @@ describe('one that is invited to a newer generation', () => {
   it('waits while something starts', () => {
     const node = LoneNode.settled();
     node.answer = () => 'hold';
-    expect(invite(node.says({ web: 'o' })).ofType('rejoin')).toEqual([]);
+    expect(invite(node.says({ web: 'offered' })).ofType('rejoin')).toEqual([]);
     node.result(node.held[0]!, 'done');
     expect(invite(node).ofType('rejoin')).toEqual([{ type: 'rejoin', atLeast: 200 }]);
   });
@@ -77,10 +82,10 @@ describe('one that is invited to a newer generation', () => {
     const node = new LoneNode();
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
     node.boot({}, { firstStart: true, peerNeverHeard: true }).heard().pass(60_000);
-    expect(node.letters).toBe('u-');
+    expect(node.states).toBe('unknown stopped');
     expect(invite(node).ofType('rejoin')).toEqual([{ type: 'rejoin', atLeast: 200 }]);
     node.forget().give({ type: 'rejoined', generation: 200 });
-    expect(node.heard().says().says().letters).toBe('r-');
+    expect(node.heard().says().says().states).toBe('running stopped');
     expect(node.changes.filter((change) => change.startsWith('stop'))).toEqual([]);
   });
 });

@@ -7,7 +7,7 @@
 import type { GroupState } from '../../groups/group-state.ts';
 import { isHandingOver } from '../../groups/handover-phase.ts';
 import { statementOf } from '../../holdings/facts.ts';
-import { isHeld } from '../../holdings/letters.ts';
+import { isHeld, isInTransition } from '../../holdings/letters.ts';
 import { isClassic, type NodeState, stageOf } from '../../state.ts';
 import { askStandby } from '../handover.ts';
 import { cannotGive } from './handover.ts';
@@ -17,7 +17,7 @@ import { classOf } from './peer.ts';
 export function settleFailedClass(state: NodeState): void {
   if (!isClassic(state)) return;
   const { peer } = state;
-  const failed = state.groups.filter((group) => group.letter === 'x');
+  const failed = state.groups.filter((group) => group.ownership === 'startFailed');
   const keys = new Set(failed.map((group) => group.configuration.key as string));
   peer.classic.triedToGive = new Set([...peer.classic.triedToGive].filter((key) => keys.has(key)));
   const group = failed.find((candidate) => mayGive(state, candidate));
@@ -34,7 +34,7 @@ function mayGive(state: NodeState, group: GroupState): boolean {
   const { peer } = state;
   if (peer.presence !== 'up' || !peer.fresh || peer.report?.stage !== 'member') return false;
   if (stageOf(state) !== 'member' || isHandingOver(state)) return false;
-  if (state.groups.some((other) => ['s', 'p', 'u'].includes(other.letter))) return false;
-  const theirs = statementOf(state, group)?.letter ?? 'u';
+  if (state.groups.some((other) => isInTransition(other.ownership))) return false;
+  const theirs = statementOf(state, group)?.ownership ?? 'unknown';
   return !isHeld(theirs) && !peer.classic.triedToGive.has(group.configuration.key);
 }

@@ -26,7 +26,7 @@ export function groupsToGive(state: NodeState, scope: StandbyScope): GroupState[
 
 /** Groups that come when the peer gives a scope: what haresources has of its classes and we do not run anyway. */
 export function groupsToTake(state: NodeState, scope: StandbyScope): GroupState[] {
-  return groupsOf(state, classesInScope(scope, 'peer')).filter((group) => group.letter !== 'r');
+  return groupsOf(state, classesInScope(scope, 'peer')).filter((group) => group.ownership !== 'running');
 }
 
 /** Why nothing of that scope can be given to a real Heartbeat now. */
@@ -34,7 +34,7 @@ export function cannotGive(state: NodeState, scope: StandbyScope): Problem | und
   const fields = { peer: state.options.peer, scope };
   if (state.options.legacyFailback === true) return { code: 'peer-legacy', fields };
   const groups = groupsToGive(state, scope);
-  const stuck = groups.find((group) => group.letter === 'f');
+  const stuck = groups.find((group) => group.ownership === 'stopFailed');
   if (stuck !== undefined) {
     const reason = stuck.lastFailure ?? '';
     return { code: 'group-stop-failed', fields: { group: stuck.configuration.key, reason } };
@@ -43,7 +43,7 @@ export function cannotGive(state: NodeState, scope: StandbyScope): Problem | und
   const unmanaged = groups.find((group) => group.unmanaged !== undefined);
   if (unmanaged !== undefined)
     return { code: 'class-unmanaged', fields: { ...fields, group: unmanaged.configuration.key } };
-  const holds = groups.some((group) => group.letter === 'r' || group.letter === 'x');
+  const holds = groups.some((group) => group.ownership === 'running' || group.ownership === 'startFailed');
   const classes = classesInScope(scope, 'us');
   const empty = (['ours', 'theirs'] as const).some((one) => classes[one] && holdsEmptyClass(state, one));
   return holds || empty ? undefined : { code: 'nothing-to-give', fields };
@@ -55,7 +55,7 @@ export function cannotGive(state: NodeState, scope: StandbyScope): Problem | und
  */
 export function canTake(state: NodeState, scope: StandbyScope): boolean {
   if (stageOf(state) !== 'member' || !state.hostReady || !state.peer.fresh || isTakingOver(state)) return false;
-  return groupsToTake(state, scope).every((group) => group.letter === '-' || group.letter === 'o');
+  return groupsToTake(state, scope).every((group) => group.ownership === 'stopped' || group.ownership === 'offered');
 }
 
 /** As taker: the peer has said that it is done with giving all of the scope. */
@@ -100,4 +100,5 @@ function groupsOf(state: NodeState, classes: ClassFlags): GroupState[] {
 }
 
 /** What nothing was said of counts as held. */
-const heldByPeer = (state: NodeState, group: GroupState): boolean => isHeld(statementOf(state, group)?.letter ?? 'u');
+const heldByPeer = (state: NodeState, group: GroupState): boolean =>
+  isHeld(statementOf(state, group)?.ownership ?? 'unknown');

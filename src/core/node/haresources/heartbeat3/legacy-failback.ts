@@ -29,8 +29,8 @@ export function readLegacyMessage(state: NodeState, { message }: MessageEvent): 
   const group = groupNamed(state, textOf(message, 'ipaddr'));
   if (group === undefined) return;
   const { key } = group.configuration;
-  if (type === 'ip-request') classic.wanted = new Map(classic.wanted).set(key, isHeld(group.letter));
-  if (type === 'ip-request-resp' && textOf(message, 'ok') === 'OK' && !isHeld(group.letter))
+  if (type === 'ip-request') classic.wanted = new Map(classic.wanted).set(key, isHeld(group.ownership));
+  if (type === 'ip-request-resp' && textOf(message, 'ok') === 'OK' && !isHeld(group.ownership))
     classic.released = new Set([...classic.released, key]);
 }
 
@@ -48,10 +48,10 @@ export function settleLegacyFailback(state: NodeState): void {
 function letGo(state: NodeState, group: GroupState, wasHeld: boolean): void {
   // Hands off: it asks again, and is answered when that is over.
   if (group.unmanaged !== undefined) return;
-  const letter = group.letter;
-  if (letter === 'r' || letter === 's') tellGiving(state, group.configuration.key);
-  if (letter === 'r' || letter === 's') stopGroup(state, group, 'stopped');
-  if (isHeld(group.letter)) return;
+  const ownership = group.ownership;
+  if (ownership === 'running' || ownership === 'starting') tellGiving(state, group.configuration.key);
+  if (ownership === 'running' || ownership === 'starting') stopGroup(state, group, 'stopped');
+  if (isHeld(group.ownership)) return;
   const { classic } = state.peer;
   const { key } = group.configuration;
   const rest = new Map(classic.wanted);
@@ -67,7 +67,8 @@ function askForOwn(state: NodeState): void {
   if (stageOf(state) !== 'member' || !state.hostReady) return;
   if (classic.requestedUs !== undefined && state.nowUs - classic.requestedUs < askAgainUs) return;
   const missing = state.groups.filter(
-    (group) => isOwnerOf(state, group) && group.letter === '-' && !classic.released.has(group.configuration.key),
+    (group) =>
+      isOwnerOf(state, group) && group.ownership === 'stopped' && !classic.released.has(group.configuration.key),
   );
   if (missing.length === 0) return;
   classic.requestedUs = state.nowUs;

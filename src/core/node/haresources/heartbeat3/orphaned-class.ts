@@ -42,6 +42,6 @@ function isOrphaned(state: NodeState): boolean {
   if (stageOf(state) !== 'member' || !state.hostReady || isHandingOver(state)) return false;
   if (state.options.legacyFailback === true || peer.classic.held.theirs || peer.classic.handed.theirs) return false;
   const theirs = state.groups.filter((group) => classOf(state, group) === 'theirs');
-  const idle = (group: GroupState): boolean => group.letter === '-';
+  const idle = (group: GroupState): boolean => group.ownership === 'stopped';
   return theirs.length > 0 && theirs.every(idle);
 }

@@ -6,7 +6,7 @@
 import { usPerMs } from '../../../base/types.ts';
 import type { GroupState } from '../../groups/group-state.ts';
 import { declarationGraceMs } from '../../heartbeat3-state.ts';
-import { type GroupLetter, isHeld } from '../../holdings/letters.ts';
+import { isHeld, type OwnershipState } from '../../holdings/letters.ts';
 import type { Report, ReportStage } from '../../holdings/report-state.ts';
 import type { NodeState } from '../../state.ts';
 import { classOf } from './peer.ts';
@@ -28,7 +28,7 @@ export function refreshClassicReport(state: NodeState): void {
     stage: stageOfPeer(state),
     groups: state.groups.map((group) => ({
       key: group.configuration.key,
-      letter: legacy ? legacyLetter(state, group) : classicLetter(state, group),
+      ownership: legacy ? legacyOwnership(state, group) : classicOwnership(state, group),
       marked: false,
       owner: group.configuration.owner,
     })),
@@ -54,21 +54,21 @@ function stageOfPeer({ peer, options }: NodeState): ReportStage {
   return peer.classic.stable ? 'member' : 'joining';
 }
 
-function classicLetter(state: NodeState, group: GroupState): GroupLetter {
+function classicOwnership(state: NodeState, group: GroupState): OwnershipState {
   const { held, handed, offered, lettingGo, stable } = state.peer.classic;
   const own = classOf(state, group);
-  if (handed[own]) return 's';
-  if (offered[own]) return 'o';
-  if (held[own]) return 'r';
-  if (lettingGo[own]) return 'p';
-  if (!stable && !startsKnowingUs(state)) return 'u';
-  return own === 'theirs' && isHeldHere(state) ? 'o' : '-';
+  if (handed[own]) return 'starting';
+  if (offered[own]) return 'offered';
+  if (held[own]) return 'running';
+  if (lettingGo[own]) return 'stopping';
+  if (!stable && !startsKnowingUs(state)) return 'unknown';
+  return own === 'theirs' && isHeldHere(state) ? 'offered' : 'stopped';
 }
 
 /** The peer's own class is here: by its accounting all of it, so that the peer starts none of it without our `done`. */
 function isHeldHere(state: NodeState): boolean {
   const theirs = state.groups.filter((group) => classOf(state, group) === 'theirs');
-  return theirs.some((group) => group.letter === 'x' || isHeld(group.letter));
+  return theirs.some((group) => group.ownership === 'startFailed' || isHeld(group.ownership));
 }
 
 /**
@@ -84,9 +84,9 @@ function startsKnowingUs({ peer }: NodeState): boolean {
  * Legacy failback has no claims: a node keeps to the groups that haresources gives it, and asks for them one by one. So
  * the peer's own groups count as running there, and ours too until it has said that it does not run them.
  */
-function legacyLetter(state: NodeState, group: GroupState): GroupLetter {
+function legacyOwnership(state: NodeState, group: GroupState): OwnershipState {
   const { classic, returnedUs } = state.peer;
-  if (classic.released.has(group.configuration.key)) return '-';
+  if (classic.released.has(group.configuration.key)) return 'stopped';
   // What we took while only we could not hear it has never stopped there.
-  return returnedUs !== undefined && group.marked ? 'r' : 'u';
+  return returnedUs !== undefined && group.marked ? 'running' : 'unknown';
 }

@@ -40,5 +40,5 @@ export function sayDoneForNothing(state: NodeState): void {
 /** Nothing of it runs here, or may run, or is about to. */
 function isFree(state: NodeState, wanted: ResourceClass): boolean {
   const groups = state.groups.filter((group) => classOf(state, group) === wanted);
-  return groups.every((group) => group.letter === '-' || group.letter === 'o');
+  return groups.every((group) => group.ownership === 'stopped' || group.ownership === 'offered');
 }

@@ -15,13 +15,13 @@ describe('a member that hears a real Heartbeat again', () => {
     expect(node.stage).toBe('member');
     node.pass(60_000);
     node.silent().pass(5000);
-    expect(node.letters).toBe('rr');
+    expect(node.states).toBe('running running');
     node.forget().heard(true);
     say('status', { st: 'active', dt: '12c', protocol: '1' });
     say('stonith', { node: node1, result: 'unneeded' });
     say('repnodes', { dest: node1, nodelist: 'node1 node2 ', delnodelist: ' ' });
     node.pass(3900);
     expect(node.said).not.toContain('starting');
-    expect(node.letters).toBe('rr');
+    expect(node.states).toBe('running running');
   });
 });

@@ -14,7 +14,7 @@ function mixedPair(): { node: LoneNode; say: Say } {
   say('status', { st: 'active', dt: '12c', protocol: '1' });
   say('repnodes', { dest: node2, nodelist: 'node1 node2 ', delnodelist: ' ' });
   say('resource', { rsc_hold: 'local', rtype: 'full', isstable: '1' });
-  expect(node.letters).toBe('r-');
+  expect(node.states).toBe('running stopped');
   node.forget();
   return { node, say };
 }
@@ -39,7 +39,7 @@ describe('a Heartbeat that gives back what already runs here', () => {
     isStableAgain(say);
     expect(handshake(node)).toEqual(['ask_resources other', 'ask_resources done']);
     expect(node.operations).toEqual([]);
-    expect(node.letters).toBe('r-');
+    expect(node.states).toBe('running stopped');
   });
 
   it.each(['before', 'after'])("delays an operator's standby that comes just %s its request", (when) => {
@@ -53,7 +53,7 @@ describe('a Heartbeat that gives back what already runs here', () => {
     isStableAgain(say);
     expect(handshake(node)).toEqual(['ask_resources me']);
     say('ask_resources', { rsc_hold: 'all', info: 'other' });
-    expect(node.letters).toBe('o-');
+    expect(node.states).toBe('offered stopped');
   });
 
   it('and never finishes has the delayed standby refused', () => {

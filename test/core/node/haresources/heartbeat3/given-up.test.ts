@@ -24,7 +24,7 @@ it('a handover that a real Heartbeat has given up is over, and the next one is a
   expect(node.state.handover).toBeDefined();
   node.pass(15_000);
   expect(node.state.handover).toBeUndefined();
-  expect(node.letters).toBe('--');
+  expect(node.states).toBe('stopped stopped');
   node.forget();
   say('ask_resources', { rsc_hold: 'foreign', info: 'me' });
   expect(node.said).toEqual(['ask_resources other']);

@@ -162,7 +162,7 @@ export class MixedPair {
     const running = [[...this.running.pairbeat].join(' '), [...this.running.heartbeat].join(' ')];
     return JSON.stringify({
       running,
-      letters: this.letters,
+      states: this.states,
       stage: node?.life.value,
       classic: node?.peer.classic,
       presence: node?.peer.presence,
@@ -171,8 +171,8 @@ export class MixedPair {
     });
   }
 
-  get letters(): string {
-    return this.engine?.node.groups.map(({ letter }) => letter).join('') ?? '';
+  get states(): string {
+    return this.engine?.node.groups.map(({ ownership }) => ownership).join(' ') ?? '';
   }
 
   tell(words: string): void {

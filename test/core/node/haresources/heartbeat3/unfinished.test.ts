@@ -13,12 +13,12 @@ it('its waiting is ended by a `done` for a class of which nothing is held here',
   say('status', { st: 'active', dt: '12c', protocol: '1' });
   say('repnodes', { dest: node2, nodelist: 'node1 node2 ', delnodelist: ' ' });
   say('resource', { rsc_hold: 'local', rtype: 'full', isstable: '1' });
-  expect(node.letters).toBe('r-');
+  expect(node.states).toBe('running stopped');
   node.command({ verb: 'standby', scope: 'all' });
   node.forget();
   say('ask_resources', { rsc_hold: 'all', info: 'other' });
   node.pass(1000);
-  expect(node.letters).toBe('f-');
+  expect(node.states).toBe('stopFailed stopped');
   const dones = node.effects.flatMap((effect) =>
     effect.type === 'send' && effect.message.fields.some(({ value }) => value === 'done')
       ? [effect.message.fields.find(({ name }) => name === 'rsc_hold')?.value]
