@@ -13,7 +13,6 @@ import { createOwnRunner } from '../io/agent-host/own-runner.ts';
 import { createNetworkTools } from '../io/netlink/network-tools.ts';
 import { createClock } from '../io/system/clock.ts';
 import type { AgentAction, OperationResult } from '../ports/agents.ts';
-import type { Directories } from '../protocol/directories.ts';
 
 export interface ResourceProbe {
   status(resource: ResourceConfiguration): Promise<OperationResult>;
@@ -24,7 +23,13 @@ const statusTimeoutMs = 30_000;
 /** As long as an administrator at a terminal waits for one script. */
 const stopTimeoutMs = 600_000;
 
-export function createResourceProbe({ haDir, runDir }: Directories): ResourceProbe {
+export function createResourceProbe({
+  haDir,
+  runDir,
+}: {
+  readonly haDir: string;
+  readonly runDir: string;
+}): ResourceProbe {
   const executor = executorFor(haDir, runDir);
   let id = 0;
   const perform = (resource: ResourceConfiguration, action: AgentAction, timeoutMs: number): Promise<OperationResult> =>

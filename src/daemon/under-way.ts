@@ -3,8 +3,8 @@
 import { usPerMs } from '../core/base/types.ts';
 import type { GroupState } from '../core/node/groups/group-state.ts';
 import { hostFiles } from '../io/agent-host/host-files.ts';
-import { inventoryKey, recordsLeftBehind } from '../io/agent-host/inventory.ts';
-import { readRecords } from '../io/agent-host/record-file.ts';
+import { inventoryKey } from '../io/agent-host/inventory-key.ts';
+import { readRecords, recordsLeftBehind } from '../io/agent-host/record-file.ts';
 import type { Operation } from '../ports/agents.ts';
 import type { GroupReport } from '../protocol/status.ts';
 

@@ -22,9 +22,11 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   'src/messages': ['src/core'],
   'src/protocol': ['src/messages', 'src/core'],
   'src/io': ['src/ports', 'src/core', 'resource-agents'],
+  // A program of its own. The daemon talks to it through the client in src/io/agent-host, and never imports it.
+  'src/agent-host': ['src/io', 'src/ports', 'src/core', 'resource-agents'],
   'src/daemon': ['src/io', 'src/ports', 'src/protocol', 'src/messages', 'src/core'],
   // The simulator runs the core with the product's own rules for disks and records; nobody below `bin` knows of it.
-  'src/simulator': ['src/daemon', 'src/io', 'src/ports', 'src/core'],
+  'src/simulator': ['src/agent-host', 'src/daemon', 'src/io', 'src/ports', 'src/core'],
   'src/prove': ['src/simulator', 'src/daemon', 'src/io', 'src/ports', 'src/protocol', 'src/messages', 'src/core'],
   // A program of its own: daemon and tools only talk to it.
   'src/planner': ['src/io', 'src/ports', 'src/protocol', 'src/messages', 'src/core'],
@@ -33,6 +35,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   'src/admin': ['src/client', 'src/protocol', 'src/messages', 'src/core'],
   'src/serve': ['src/client', 'src/protocol', 'src/messages', 'src/core'],
   'src/bin': [
+    'src/agent-host',
     'src/daemon',
     'src/planner',
     'src/io',

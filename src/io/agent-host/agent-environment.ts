@@ -7,7 +7,7 @@ import { instanceOf } from '../../core/config/crm-configuration.ts';
 import { limitForAgents } from '../../core/config/unset-limit.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { AgentCall } from '../../ports/planner.ts';
-import type { HostSettings } from './host-messages.ts';
+import type { HostSettings } from './host-settings.ts';
 
 const path = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 

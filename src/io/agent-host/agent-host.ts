@@ -31,7 +31,7 @@ import { connectHost } from './host-connect.ts';
 import { hostFiles } from './host-files.ts';
 import { builtHostEntry, killHost, recordedHost } from './host-launch.ts';
 import { type HostLine, openHostLine } from './host-line.ts';
-import type { HostSettings } from './host-messages.ts';
+import type { HostSettings } from './host-settings.ts';
 import { createOwnRunner } from './own-runner.ts';
 import { createPending } from './pending.ts';
 import { isStill, type ProcessIdentity, processRecord } from './process-identity.ts';

@@ -7,7 +7,7 @@ import { type LettingGoTable, withFormer } from '../../core/config/letting-go.ts
 import type { InventoryEntry } from '../../ports/agents.ts';
 import type { AgentCall } from '../../ports/planner.ts';
 import { readPlainFile, replacePlainFile } from '../files/plain-file.ts';
-import type { HostSettings } from './host-messages.ts';
+import type { HostSettings } from './host-settings.ts';
 
 interface Known {
   readonly calls: Readonly<Record<string, AgentCall>>;

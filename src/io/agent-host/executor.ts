@@ -8,7 +8,7 @@ import { instanceOf } from '../../core/config/crm-configuration.ts';
 import { saysGone } from '../../core/node/agents.ts';
 import type { Operation, OperationResult } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
-import type { HostSettings } from './host-messages.ts';
+import type { HostSettings } from './host-settings.ts';
 import type { Inventory } from './inventory.ts';
 import { normalOutOfMemoryScore } from './oom-score.ts';
 import { isStandIn } from './own-agents.ts';

@@ -8,7 +8,7 @@ import type { HookCall } from '../../ports/agents.ts';
 import type { LogLevel } from '../../ports/log.ts';
 import { agentEnvironment } from './agent-environment.ts';
 import { type AgentEnd, runAgentProcess } from './agent-process.ts';
-import type { HostSettings } from './host-messages.ts';
+import type { HostSettings } from './host-settings.ts';
 import { lastWords } from './last-words.ts';
 import { normalOutOfMemoryScore } from './oom-score.ts';
 

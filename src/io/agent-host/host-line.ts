@@ -21,14 +21,8 @@ import type { LogLevel } from '../../ports/log.ts';
 import { type HangWatch, hangLimits, samplerOf, watchForHang } from '../system/hang-watch.ts';
 import { credentialsOf } from '../system/peer-credentials.ts';
 import { Beats } from './beats.ts';
-import {
-  encodeLine,
-  type FromHost,
-  type HostSettings,
-  hostProtocolVersion,
-  lineReader,
-  type ToHost,
-} from './host-messages.ts';
+import { encodeLine, type FromHost, hostProtocolVersion, lineReader, type ToHost } from './host-messages.ts';
+import type { HostSettings } from './host-settings.ts';
 
 export interface HostLineHandlers {
   result(result: OperationResult, isFollowed: boolean): void;

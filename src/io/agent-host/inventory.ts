@@ -5,22 +5,11 @@
  * line torn by a crash is the last one and stands for a change that had not begun. No fsync: run-dir is a tmpfs, and a
  * record that outlives the process is all that is asked for; after a reboot nothing runs and the file is ignored.
  */
+
 import type { GroupRenamed, InventoryEntry, Operation, OperationOutcome } from '../../ports/agents.ts';
-import type { RecordFile } from './record-file.ts';
-
-export interface ProcessMark {
-  readonly pid: number;
-  readonly startTime: number;
-}
-
-/** One line of the file. */
-export interface InventoryRecord {
-  readonly key: string;
-  readonly entry?: InventoryEntry;
-  /** An operation is in flight, and its process if it has one. */
-  readonly token?: string;
-  readonly process?: ProcessMark;
-}
+import { inventoryKey } from './inventory-key.ts';
+import type { ProcessIdentity } from './process-identity.ts';
+import type { InventoryRecord, RecordFile } from './record-file.ts';
 
 export interface Inventory {
   entries(): InventoryEntry[];
@@ -37,7 +26,7 @@ export interface Inventory {
   keep(operation: Operation): void;
   /** Before an operation begins. */
   begin(operation: Operation, token: string): void;
-  processStarted(operation: Operation, token: string, process: ProcessMark): void;
+  processStarted(operation: Operation, token: string, process: ProcessIdentity): void;
   /** After it ended. `gone`: the agent made sure that a failed start left nothing behind, or a failed stop. */
   end(operation: Operation, outcome: OperationOutcome, gone: boolean): void;
 }
@@ -137,17 +126,6 @@ const isTakingUp = ({ action }: Operation): boolean => action === 'start' || act
 function leftBehind(entry: InventoryEntry): InventoryEntry {
   if (entry.state === 'stop-failed') return entry;
   return { ...entry, state: 'unknown', ...(entry.state === 'running' ? { wasRunning: true } : {}) };
-}
-
-/** Reads what an earlier host wrote: the entries it held, and operations that were in flight. */
-export function recordsLeftBehind(records: readonly InventoryRecord[]): InventoryRecord[] {
-  const last = new Map<string, InventoryRecord>();
-  for (const record of records) last.set(record.key, record);
-  return [...last.values()].filter((record) => record.entry !== undefined || record.token !== undefined);
-}
-
-export function inventoryKey(item: Pick<Operation, 'group' | 'resource'>): string {
-  return `${item.group} ${item.resource.written}`;
 }
 
 function stateAfter(

@@ -3,9 +3,8 @@ import type { Problem } from '../../core/base/result.ts';
 import type { InventoryEntry } from '../../ports/agents.ts';
 import type { LogLevel } from '../../ports/log.ts';
 import type { HostFiles } from './host-files.ts';
-import { type InventoryRecord, recordsLeftBehind } from './inventory.ts';
 import { ended, reap } from './reaper.ts';
-import { readRecords } from './record-file.ts';
+import { type InventoryRecord, readRecords, recordsLeftBehind } from './record-file.ts';
 
 export interface LeftBehind {
   readonly entries: readonly InventoryEntry[];

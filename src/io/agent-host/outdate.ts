@@ -5,7 +5,7 @@
 import type { OutdateCall } from '../../ports/agents.ts';
 import { agentEnvironment } from './agent-environment.ts';
 import { runAgentProcess } from './agent-process.ts';
-import type { HostSettings } from './host-messages.ts';
+import type { HostSettings } from './host-settings.ts';
 import { normalOutOfMemoryScore } from './oom-score.ts';
 
 /** DRBD's own patience with its handlers is about as long. */

@@ -9,8 +9,9 @@ import type { OwnAgent } from '../../../resource-agents/context.ts';
 import { ownAgent, spareAgent } from '../../../resource-agents/registry.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
-import { instanceOf as instanceOfRole } from '../../core/config/crm-configuration.ts';
-import type { HostSettings } from './host-messages.ts';
+import { instanceOf as instanceOfRole, promotedRole } from '../../core/config/crm-configuration.ts';
+import type { Operation } from '../../ports/agents.ts';
+import type { HostSettings } from './host-settings.ts';
 import { readOcfParameters } from './ocf-parameters.ts';
 import { findAgentFile } from './script-lookup.ts';
 
@@ -66,6 +67,10 @@ export function instanceOf({ kind, written, args, type }: ResourceConfiguration)
   if (kind === 'call') return instanceOfRole(written);
   return kind === 'ocf' ? `${type}-${args[0]}` : written;
 }
+
+/** Returns whether the operation concerns the Promoted role of an instance, and not the instance itself. */
+export const isRole = ({ resource }: Pick<Operation, 'resource'>): boolean =>
+  resource.kind === 'call' && resource.args[1] === promotedRole;
 
 function isProgram(path: string): boolean {
   const status = statSync(path, { throwIfNoEntry: false });

@@ -25,11 +25,10 @@ import type {
 import type { LogLevel } from '../../ports/log.ts';
 import { createPacketFilter } from '../netfilter/packet-filter.ts';
 import { agentEnvironment } from './agent-environment.ts';
-import type { HostSettings } from './host-messages.ts';
-import { inventoryKey } from './inventory.ts';
+import type { HostSettings } from './host-settings.ts';
+import { inventoryKey } from './inventory-key.ts';
 import { createMachineTools } from './machine-tools.ts';
-import { type AgentPlaces, instanceOf, ownAgentFor, parametersOf } from './own-agents.ts';
-import { isRole } from './role-runner.ts';
+import { type AgentPlaces, instanceOf, isRole, ownAgentFor, parametersOf } from './own-agents.ts';
 import { createShared, type Shared } from './shared-by-agents.ts';
 
 export interface OwnRunnerSystem {

@@ -5,8 +5,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { operationMarker } from './agent-environment.ts';
-import type { InventoryRecord } from './inventory.ts';
 import { allProcesses, type ProcessRecord, processRecord, signal } from './process-identity.ts';
+import type { InventoryRecord } from './record-file.ts';
 
 export interface Reaped {
   readonly token: string;

@@ -4,11 +4,22 @@
  * nothing runs: it says that it is not complete. So does one that could not be written for a while (a full run
  * directory): its first byte is overwritten, which takes no room, until the whole of it could be written anew.
  */
-import { closeSync, constants, openSync, readFileSync, renameSync, writeFileSync, writeSync } from 'node:fs';
+
+import { closeSync, constants, openSync, renameSync, writeFileSync, writeSync } from 'node:fs';
+import type { InventoryEntry } from '../../ports/agents.ts';
 import { verifiedJson, withChecksum } from '../files/checked-line.ts';
 import { readPlainFile } from '../files/plain-file.ts';
-import type { InventoryRecord } from './inventory.ts';
-import { processRecord } from './process-identity.ts';
+import { bootId } from '../system/boot-id.ts';
+import { type ProcessIdentity, processRecord } from './process-identity.ts';
+
+/** One line of the file. */
+export interface InventoryRecord {
+  readonly key: string;
+  readonly entry?: InventoryEntry;
+  /** An operation is in flight, and its process if it has one. */
+  readonly token?: string;
+  readonly process?: ProcessIdentity;
+}
 
 export interface RecordFile {
   append(record: InventoryRecord, present: () => readonly InventoryRecord[]): void;
@@ -45,6 +56,13 @@ export function readRecords(path: string, boot: string = bootId()): EarlierRecor
   const records = lines.slice(1).map((line) => read(line) as InventoryRecord | undefined);
   const good = records.filter((record) => typeof record?.key === 'string') as InventoryRecord[];
   return { records: good, complete: good.length === records.length && good.length >= header.atFirst };
+}
+
+/** Reads what an earlier host wrote: the entries it held, and operations that were in flight. */
+export function recordsLeftBehind(records: readonly InventoryRecord[]): InventoryRecord[] {
+  const last = new Map<string, InventoryRecord>();
+  for (const record of records) last.set(record.key, record);
+  return [...last.values()].filter((record) => record.entry !== undefined || record.token !== undefined);
 }
 
 /** `problem`: the file cannot be written (disk full). Agents go on: stopping must never wait for a disk. */
@@ -91,14 +109,6 @@ export function openRecordFile(
       }
     },
   };
-}
-
-export function bootId(): string {
-  try {
-    return readFileSync('/proc/sys/kernel/random/boot_id', 'latin1').trim();
-  } catch {
-    return 'unknown';
-  }
 }
 
 /** In place, so that even a full disk takes it. */

@@ -1,17 +1,9 @@
-/**
- * The Promoted role of an OCF instance: it is taken up with `promote`, given up with `demote`, and the exit code of `monitor` says
- * who has it. A demotion counts when the agent says so, or says afterwards that the instance runs without the role or not at all.
- */
-import { promotedRole } from '../../core/config/crm-configuration.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { AgentEnd } from './agent-process.ts';
 import { lastWords } from './last-words.ts';
 import type { ScriptResult } from './script-runner.ts';
 
 export type CallAgent = (action: 'promote' | 'demote' | 'monitor') => Promise<AgentEnd>;
-
-export const isRole = ({ resource }: Pick<Operation, 'resource'>): boolean =>
-  resource.kind === 'call' && resource.args[1] === promotedRole;
 
 /** Running promoted, also degraded. */
 const promotedCodes: readonly (number | undefined)[] = [8, 191];

@@ -15,7 +15,7 @@ import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import { standInFor } from '../../core/config/stand-in.ts';
 import type { AgentCall } from '../../ports/planner.ts';
 import { installedHere } from './installed.ts';
-import { unitName } from './unit-runner.ts';
+import { unitName } from './systemctl.ts';
 
 export interface AgentDirectories {
   readonly haDir: string;

@@ -11,12 +11,13 @@ import { actionVariable, agentEnvironment, ocfEnvironment } from './agent-enviro
 import { type AgentEnd, type AgentProcess, runAgentProcess } from './agent-process.ts';
 import { whyNotCallable } from './agent-reasons.ts';
 import { whyFirstLine } from './first-line.ts';
-import type { HostSettings } from './host-messages.ts';
+import type { HostSettings } from './host-settings.ts';
 import { lastWords } from './last-words.ts';
 import { maskedUnitOf } from './masked-unit.ts';
 import { readOcfParameters } from './ocf-parameters.ts';
+import { isRole } from './own-agents.ts';
 import { runReload } from './reload-runner.ts';
-import { isRole, runRole } from './role-runner.ts';
+import { runRole } from './role-runner.ts';
 import { type AgentFile, findAgentFile, findCalledAgent } from './script-lookup.ts';
 import { judgeStatus, type StatusVerdict } from './script-status.ts';
 import { heardFrom } from './status-witness.ts';

@@ -4,8 +4,8 @@
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { readPlainFile, replacePlainFile } from '../files/plain-file.ts';
+import { bootId } from '../system/boot-id.ts';
 import { isStill, type ProcessIdentity, processRecord, signal } from './process-identity.ts';
-import { bootId } from './record-file.ts';
 
 export interface ServiceRecord {
   /** With the processes that run now. A disk that is full costs the record, never the program. */

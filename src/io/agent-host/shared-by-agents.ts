@@ -1,7 +1,7 @@
 /** What the operations of own agents have in common in one process: their turns, what is held, and what they remember. */
 import type { AgentContext } from '../../../resource-agents/context.ts';
 import type { InventoryEntry, Operation } from '../../ports/agents.ts';
-import { inventoryKey } from './inventory.ts';
+import { inventoryKey } from './inventory-key.ts';
 import { type AgentPlaces, ownAgentFor, parametersOf } from './own-agents.ts';
 
 type Resource = Pick<Operation, 'group' | 'resource'>;

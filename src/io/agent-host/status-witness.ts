@@ -6,7 +6,7 @@
  */
 import { statSync } from 'node:fs';
 import type { Operation } from '../../ports/agents.ts';
-import { inventoryKey } from './inventory.ts';
+import { inventoryKey } from './inventory-key.ts';
 import type { StatusVerdict } from './script-status.ts';
 
 /** Resource to the script that said "running" of it last. */

@@ -2,6 +2,7 @@
  * systemd through its own command. `systemctl start` and `stop` come back when the job is done, and their exit code is
  * the job's; states are read with `show`, whose output is made for programs. No shell, a unit name can be no option.
  */
+import { isUnitName } from '../../core/config/parse-resource.ts';
 import type { JobEnd, ServiceManager, UnitState, UnitUnknown } from '../../ports/service-manager.ts';
 import type { AgentEnd } from './agent-process.ts';
 import { lastWords } from './last-words.ts';
@@ -67,4 +68,12 @@ export const loadStateQuestion = (unit: string): string[] => ['show', '--propert
 export function refusedLoadState(said: string): string | undefined {
   const state = said.trim();
   return /^(not.found|bad.setting|error|masked)$/.test(state) ? state.replace('-', ' ') : undefined;
+}
+
+const kinds = /\.(?:service|socket|mount|target|timer|path|swap|automount|slice|scope|device)$/;
+
+/** With `.service` where no kind is named; `undefined`: no name for a unit. */
+export function unitName(argument: string | undefined): string | undefined {
+  if (argument === undefined || !isUnitName(argument)) return undefined;
+  return kinds.test(argument) ? argument : `${argument}.service`;
 }

@@ -1,19 +1,6 @@
-/**
- * One operation on a unit of the service manager. A start has succeeded when the unit is active after its job, a stop when
- * nothing of it is left; what lies between two states is neither running nor stopped (docs/configure/systemd-units.md).
- */
-import { isUnitName } from '../../core/config/parse-resource.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { JobEnd, ServiceManager, UnitState, UnitUnknown } from '../../ports/service-manager.ts';
 import type { ScriptResult } from './script-runner.ts';
-
-const kinds = /\.(?:service|socket|mount|target|timer|path|swap|automount|slice|scope|device)$/;
-
-/** With `.service` where no kind is named; `undefined`: no name for a unit. */
-export function unitName(argument: string | undefined): string | undefined {
-  if (argument === undefined || !isUnitName(argument)) return undefined;
-  return kinds.test(argument) ? argument : `${argument}.service`;
-}
 
 export async function runUnit(operation: Operation, unit: string, manager: ServiceManager): Promise<ScriptResult> {
   switch (operation.action) {

@@ -12,7 +12,8 @@ import { groupKey } from '../../core/base/types.ts';
 import type { AgentAction, Operation } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
 import { createExecutor } from './executor.ts';
-import { encodeLine, type HostSettings, lineReader, type ToHost } from './host-messages.ts';
+import { encodeLine, lineReader, type ToHost } from './host-messages.ts';
+import type { HostSettings } from './host-settings.ts';
 import { createInventory } from './inventory.ts';
 import { createOwnRunner } from './own-runner.ts';
 

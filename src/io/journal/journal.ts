@@ -5,11 +5,13 @@
  *
  * A segment begins with a checkpoint, between two steps of the core: whoever writes the steps asks whether one is due.
  */
-import { mkdirSync, readFileSync } from 'node:fs';
+
+import { mkdirSync } from 'node:fs';
 import type { Problem } from '../../core/base/result.ts';
 import type { Microseconds } from '../../core/base/types.ts';
 import type { CheckpointRecord, JournalRecord } from '../../core/journal/records.ts';
 import { fileProblem } from '../files/file-operations.ts';
+import { bootId } from '../system/boot-id.ts';
 import { encodeLine } from './line.ts';
 import { createSegmentWriter } from './segment-writer.ts';
 import { listSegmentsSync, pruneSegments, segmentPath } from './segments.ts';
@@ -60,7 +62,7 @@ const gapPauseUs = 5_000_000;
 
 export function createJournal(options: JournalOptions): Journal {
   const { directory, nowUs, version = '' } = options;
-  const bootId = readBootId();
+  const boot = bootId();
   const writer = createSegmentWriter(options.onProblem ?? (() => {}));
   let checkpoint: (() => CheckpointContent) | undefined;
   let flushing = (): void => {};
@@ -94,7 +96,7 @@ export function createJournal(options: JournalOptions): Journal {
     const us = nowUs();
     gap = !withCheckpoint;
     begunUs = us;
-    put({ kind: 'segment', us, format: 1, number, bootId, wallSeconds: options.wallSeconds(), version });
+    put({ kind: 'segment', us, format: 1, number, bootId: boot, wallSeconds: options.wallSeconds(), version });
     if (withCheckpoint && checkpoint !== undefined) put({ kind: 'checkpoint', us, ...checkpoint() });
   };
   const rotate = (withCheckpoint: boolean): void => {
@@ -190,13 +192,5 @@ function firstFreeNumber({ directory, onProblem }: JournalOptions): number {
   } catch (error) {
     onProblem?.(fileProblem(error, directory));
     return 1;
-  }
-}
-
-function readBootId(): string {
-  try {
-    return readFileSync('/proc/sys/kernel/random/boot_id', 'latin1').trim();
-  } catch {
-    return 'unknown';
   }
 }

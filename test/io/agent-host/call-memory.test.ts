@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { groupKey } from '../../../src/core/base/types.ts';
 import { createCallMemory } from '../../../src/io/agent-host/call-memory.ts';
-import { unsetSettings } from '../../../src/io/agent-host/host-messages.ts';
+import { unsetSettings } from '../../../src/io/agent-host/host-settings.ts';
 import type { InventoryEntry } from '../../../src/ports/agents.ts';
 
 let directory = '';

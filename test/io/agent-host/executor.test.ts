@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { NetworkLink } from '../../../resource-agents/context.ts';
 import { groupKey } from '../../../src/core/base/types.ts';
 import { createExecutor, type Executor } from '../../../src/io/agent-host/executor.ts';
-import type { HostSettings } from '../../../src/io/agent-host/host-messages.ts';
+import type { HostSettings } from '../../../src/io/agent-host/host-settings.ts';
 import { createInventory, type Inventory } from '../../../src/io/agent-host/inventory.ts';
 import { createOwnRunner } from '../../../src/io/agent-host/own-runner.ts';
 import type { AgentAction, Operation, OperationResult } from '../../../src/ports/agents.ts';

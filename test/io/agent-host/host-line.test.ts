@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { openHostLine } from '../../../src/io/agent-host/host-line.ts';
-import { type HostSettings, hostProtocolVersion, unsetSettings } from '../../../src/io/agent-host/host-messages.ts';
+import { hostProtocolVersion } from '../../../src/io/agent-host/host-messages.ts';
+import { type HostSettings, unsetSettings } from '../../../src/io/agent-host/host-settings.ts';
 import { emptyHello } from '../../core/node/lone-node.ts';
 
 /** Whether a daemon with these settings takes a host with these abilities. */

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { groupKey } from '../../../src/core/base/types.ts';
-import { createInventory, recordsLeftBehind } from '../../../src/io/agent-host/inventory.ts';
-import { openRecordFile, readRecords } from '../../../src/io/agent-host/record-file.ts';
+import { createInventory } from '../../../src/io/agent-host/inventory.ts';
+import { openRecordFile, readRecords, recordsLeftBehind } from '../../../src/io/agent-host/record-file.ts';
 import type { AgentAction, Operation } from '../../../src/ports/agents.ts';
 
 let directory = '';

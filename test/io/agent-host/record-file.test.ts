@@ -3,7 +3,8 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { bootId, openRecordFile, readRecords } from '../../../src/io/agent-host/record-file.ts';
+import { openRecordFile, readRecords } from '../../../src/io/agent-host/record-file.ts';
+import { bootId } from '../../../src/io/system/boot-id.ts';
 
 vi.mock('node:fs', async (original) => {
   const real = await original<typeof fs>();
