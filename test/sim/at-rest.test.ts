@@ -37,7 +37,7 @@ function forgetful({ state, event }: { state: NodeState; event: NodeEvent }): No
     nowUs: event.nowUs,
     effects: [],
     rest: undefined,
-    reportSaid: undefined,
+    published: { ...state.published, report: undefined },
     listsMemo: undefined,
   });
 }

@@ -95,8 +95,8 @@ export function attributeText(state: NodeState): string {
 
 /** The peer has not been told yet. */
 export function attributesChanged(state: NodeState): boolean {
-  if (state.attributes.own.size === 0) return state.attributesSent !== '';
-  return attributeText(state) !== state.attributesSent;
+  if (state.attributes.own.size === 0) return state.published.attributes !== '';
+  return attributeText(state) !== state.published.attributes;
 }
 
 /** A keepalive of the peer. One without attributes has none, unless it tells them in messages of their own. */

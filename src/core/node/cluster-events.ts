@@ -13,7 +13,7 @@ import { stageOf } from './state.ts';
 /** A message of the peer. Its status messages are told as changes of its status, not one by one. */
 export function tellMessage(state: NodeState, message: Message, from: NodeName): void {
   if (textOf(message, 't') === 'status') return;
-  tell(state, { ...textFields(message), src: from }, state.peerStatusTold);
+  tell(state, { ...textFields(message), src: from }, state.published.peerStatus);
 }
 
 /** This node's own messages: hooks run on the node that sends as well. */
@@ -35,9 +35,9 @@ function isOurs(message: Message): boolean {
 export function tellStatusChanges(state: NodeState): void {
   const { peer, self } = state.options;
   const status = peerStatus(state);
-  if (status === state.peerStatusTold) return;
-  const former = state.peerStatusTold;
-  state.peerStatusTold = status;
+  if (status === state.published.peerStatus) return;
+  const former = state.published.peerStatus;
+  state.published.peerStatus = status;
   // The result of fencing: it was not needed, or there is no device.
   const result = state.peer.presence === 'left' ? 'unneeded' : 'n_stnth';
   if (status === 'dead') tell(state, { t: 'stonith', node: peer, result, src: self }, former);
@@ -47,12 +47,12 @@ export function tellStatusChanges(state: NodeState): void {
 }
 
 export function tellLink(state: NodeState, node: NodeName, link: LinkId, up: boolean): void {
-  tell(state, { t: 'ifstat', node, ifname: link, st: up ? 'up' : 'dead' }, state.peerStatusTold);
+  tell(state, { t: 'ifstat', node, ifname: link, st: up ? 'up' : 'dead' }, state.published.peerStatus);
 }
 
 /** A group is about to be given to the peer that asked for it, or agreed to take it: the hook `local_giveip`. */
 export function tellGiving(state: NodeState, key: string): void {
-  tell(state, { t: 'local_giveip', ipaddr: key, src: state.options.peer }, state.peerStatusTold);
+  tell(state, { t: 'local_giveip', ipaddr: key, src: state.options.peer }, state.published.peerStatus);
 }
 
 /** Fields in the words of a message. */

@@ -31,7 +31,9 @@ export function stopRequested(state: NodeState): void {
     record: { kind: 'handoverRequested', us: state.nowUs, reason: 'stop', from: self, to: peer },
   });
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'leaving', fields: {} } });
-  state.life = advance<undefined, typeof lifeMachine>(lifeMachine, state.life, { type: 'stopRequested' }).snapshot;
+  state.membership = advance<undefined, typeof lifeMachine>(lifeMachine, state.membership, {
+    type: 'stopRequested',
+  }).snapshot;
 }
 
 export function settleLeaving(state: NodeState, manager: Manager): void {
@@ -42,7 +44,9 @@ export function settleLeaving(state: NodeState, manager: Manager): void {
     if (held.every((group) => group.ownership === 'stopFailed')) refuseToLeave(state, held[0]?.configuration.key ?? '');
     return;
   }
-  state.life = advance<undefined, typeof lifeMachine>(lifeMachine, state.life, { type: 'emptied' }).snapshot;
+  state.membership = advance<undefined, typeof lifeMachine>(lifeMachine, state.membership, {
+    type: 'emptied',
+  }).snapshot;
   const groups = state.groups.filter(mayRunHere).map(({ key }) => key);
   if (groups.length > 0) {
     const message = { code: 'left-running', fields: { groups: groups.join(' ') } };

@@ -31,17 +31,21 @@ export function publish(state: NodeState, manager: Manager): void {
   const word = manager.word(state);
   const ack = state.peer.report?.version ?? 0;
   const status = wireStatus(state);
-  const before = state.reportSaid;
+  const before = state.published.report;
   const changed = !isStillTrue(state, word) && takeReport(state, word);
   const digest = state.options.configurationDigest;
-  const isNews = changed || ack !== state.ackSent || status !== state.statusSent || digest !== state.digestSent;
-  const isMoved = addressesToTell(state) !== (state.addressesSent ?? '');
+  const isNews =
+    changed ||
+    ack !== state.published.ack ||
+    status !== state.published.status ||
+    digest !== state.published.configurationDigest;
+  const isMoved = addressesToTell(state) !== (state.published.addresses ?? '');
   const isElse = isMoved || attributesChanged(state) || fencingWordText(state) !== state.fencing.wordTold;
   const isDue = isNews || isElse;
   if (!isDue && !isClassic(state)) return;
-  const fields = encodeReport(state.reportSaid!, { version: state.reportVersion, ack });
-  const isPassing = changed && ack === state.ackSent && isReleasingAddresses(state, before);
-  const immediately = isElse || status !== state.statusSent || !(isPassing || isLookingAround(state));
+  const fields = encodeReport(state.published.report!, { version: state.reportVersion, ack });
+  const isPassing = changed && ack === state.published.ack && isReleasingAddresses(state, before);
+  const immediately = isElse || status !== state.published.status || !(isPassing || isLookingAround(state));
   if (isDue) advertise(state, status, ack, fields, immediately);
   if ((changed && !isPassing) || isClassic(state)) sayResource(state, fields);
 }
@@ -49,16 +53,16 @@ export function publish(state: NodeState, manager: Manager): void {
 /** The report as it is now, for a message that must not be read without it. */
 export function presentReport(state: NodeState, manager: Manager): Field[] {
   takeReport(state, manager.word(state));
-  return encodeReport(state.reportSaid!, { version: state.reportVersion, ack: state.peer.report?.version ?? 0 });
+  return encodeReport(state.published.report!, { version: state.reportVersion, ack: state.peer.report?.version ?? 0 });
 }
 
 /** The report is put together anew; true: it says something else than the last one. */
 function takeReport(state: NodeState, word: CrmWord | undefined): boolean {
   const report = buildReport(state, word);
   const content = reportContent(report);
-  state.reportSaid = report;
+  state.published.report = report;
   // What was changed and changed back is said once more: a start waits until the peer has read this very change.
-  if (content === state.reportContent && !state.groups.some(isUnsaid)) return false;
+  if (content === state.published.reportContent && !state.groups.some(isUnsaid)) return false;
   takeNewVersion(state, content, report.lists);
   return true;
 }
@@ -72,7 +76,8 @@ const isUnsaid = ({ offeredAtVersion, claimedAtVersion, withdrawnAtVersion }: Gr
  * to tell when it has changed. Asked for in every step, and nearly always so.
  */
 function isStillTrue(state: NodeState, word: CrmWord | undefined): boolean {
-  const { reportSaid: said, groups } = state;
+  const { groups } = state;
+  const said = state.published.report;
   if (said === undefined || said.ackGeneration !== state.peer.generation || said.stage !== stageOf(state)) return false;
   if (said.groups.length !== groups.length || !isSameReach(said.pings, reachReport(state))) return false;
   if ((said.fenced ?? 0) !== fencedGeneration(state)) return false;
@@ -128,13 +133,13 @@ function advertise(
   fields: readonly Field[],
   immediately: boolean,
 ): void {
-  state.ackSent = ack;
-  state.statusSent = status;
-  state.digestSent = state.options.configurationDigest;
-  state.attributesSent = attributeText(state);
+  state.published.ack = ack;
+  state.published.status = status;
+  state.published.configurationDigest = state.options.configurationDigest;
+  state.published.attributes = attributeText(state);
   state.fencing.wordTold = fencingWordText(state);
   const addresses = addressesToTell(state);
-  if (addresses !== (state.addressesSent ?? '')) state.addressesSent = addresses;
+  if (addresses !== (state.published.addresses ?? '')) state.published.addresses = addresses;
   state.effects.push({
     type: 'advertise',
     status,
@@ -194,11 +199,11 @@ function statementFor(state: NodeState, group: GroupState, resources: GroupState
 
 function takeNewVersion(state: NodeState, content: string, lists: string | undefined): void {
   state.reportVersion++;
-  state.reportContent = content;
+  state.published.reportContent = content;
   if (state.reach.disputedAtVersion === unpublished) state.reach.disputedAtVersion = state.reportVersion;
-  if (lists !== undefined && lists !== state.listsSaid) {
-    state.listsSaid = lists;
-    state.listsAtVersion = state.reportVersion;
+  if (lists !== undefined && lists !== state.published.listsDigest) {
+    state.published.listsDigest = lists;
+    state.published.listsVersion = state.reportVersion;
   }
   for (const group of state.groups) {
     if (group.offeredAtVersion === unpublished) group.offeredAtVersion = state.reportVersion;
@@ -213,8 +218,8 @@ function sayResource(state: NodeState, fields: readonly Field[]): void {
   if (claim === undefined) return;
   const { hold, stable, info } = claim;
   const said = `${hold} ${stable ? 1 : 0} ${info ?? ''}`;
-  if (said === state.holdSent) return;
-  state.holdSent = said;
+  if (said === state.published.heldClasses) return;
+  state.published.heldClasses = said;
   const words = {
     rsc_hold: hold,
     rtype: 'full',

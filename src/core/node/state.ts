@@ -18,9 +18,10 @@ import { createGroup } from './groups/group-state.ts';
 import type { StandbyRequest } from './groups/vocabulary.ts';
 import { handoverMachine } from './haresources/handover-machine.ts';
 import type { Holding } from './holdings/holding.ts';
-import type { Report, ReportStage } from './holdings/report-state.ts';
+import type { ReportStage } from './holdings/report-state.ts';
 import { createMeaningExchange, type MeaningExchange } from './membership/exchange-state.ts';
 import { lifeMachine } from './membership/life-machine.ts';
+import { type LastPersisted, type LastPublished, nothingPersisted, nothingPublished } from './output-state.ts';
 import type { PeerState } from './peer-state.ts';
 import { unknownPeer } from './peer-state.ts';
 import { type CarrierState, createCarrier } from './ping/carrier-state.ts';
@@ -53,7 +54,7 @@ export interface NodeState {
   /** `initdead` counts from here: boot, or the rejoin after an own pause. */
   waitingSinceUs: Microseconds;
   waitMs: number;
-  life: StoredSnapshot<undefined>;
+  membership: StoredSnapshot<undefined>;
   hostReady: boolean;
   /** Neither node has left a trace on this disk: what runs here was running before there was a cluster. */
   firstStart: boolean;
@@ -66,12 +67,8 @@ export interface NodeState {
   deferredStandby?: { readonly request: StandbyRequest; readonly untilUs: Microseconds } | undefined;
   readonly questions: ClientQuestions;
   reportVersion: number;
-  /** The report as last said, without version and acknowledgement, and the text that it was compared by. */
-  reportSaid: Report | undefined;
-  reportContent: string;
-  /** The resource lists of this node as last said, and the report version that said them first. */
-  listsSaid: string;
-  listsAtVersion: number;
+  readonly published: LastPublished;
+  readonly persisted: LastPersisted;
   /** Of the last configurations: groups that had the same resource, by its short word (groups/resource-lists.ts). */
   twins?: readonly ReadonlyMap<string, ReadonlySet<string>>[];
   /** Groups that the configuration has ceased to name; the peer may still go by it (groups/former-names.ts). */
@@ -80,10 +77,6 @@ export interface NodeState {
   formerOrder?: LettingGoTable;
   /** The digest of these lists, which is asked for with every message. */
   listsMemo: { readonly present: readonly (readonly ResourceConfiguration[])[]; readonly digest: string } | undefined;
-  ackSent: number;
-  digestSent: string;
-  holdSent: string;
-  statusSent: string;
   nextOperationId: number;
   nextRecordId: number;
   /** Probes at boot by operation id: is this address configured although nobody started it? */
@@ -93,14 +86,8 @@ export interface NodeState {
   rejoinAsked: boolean;
   /** The new generation was asked for because the peer refuses this one: nothing is let go of for it. */
   renewing?: boolean;
-  /** Groups last written down as taken on silence. */
-  marksRecorded: string | undefined;
-  /** The same for groups whose stop failed at the peer. */
-  stuckRecorded: string | undefined;
   /** Of these the configuration is not known yet (crm mode): groups that it brings are held to it. */
   stuckUnnamed?: readonly string[];
-  /** The record of unmanaged groups as last written. */
-  unmanagedRecorded: string;
   split: SplitRecord | undefined;
   readonly reach: ReachState;
   readonly carrier: CarrierState;
@@ -111,12 +98,6 @@ export interface NodeState {
   readonly crm?: CrmState;
   /** Where this machine can be reached; absent until it was looked up, and in journals of releases that did not. */
   ownAddresses?: OwnAddresses;
-  /** What of it was last told to the peer. */
-  addressesSent?: string;
-  /** Attributes as last told to the peer. */
-  attributesSent: string;
-  /** Status of the peer as last told to listeners outside. */
-  peerStatusTold: string;
   readonly alarms: Map<string, Alarm>;
   readonly timers: Timers;
   /** Nothing followed from the last event, nor will from the same once more. */
@@ -129,13 +110,12 @@ export function createNode(options: NodeOptions, generation: number): NodeState 
   return {
     options,
     exchange: createMeaningExchange(),
-    digestSent: '',
     nowUs: 0,
     generation,
     bootUs: 0,
     waitingSinceUs: 0,
     waitMs: options.initdeadMs,
-    life: begin(lifeMachine, undefined),
+    membership: begin(lifeMachine, undefined),
     hostReady: false,
     firstStart: false,
     peer: unknownPeer(),
@@ -145,22 +125,14 @@ export function createNode(options: NodeOptions, generation: number): NodeState 
     pendingTakeover: undefined,
     questions: createClientQuestions(),
     reportVersion: 0,
-    reportSaid: undefined,
-    reportContent: '',
-    listsSaid: '',
-    listsAtVersion: 0,
+    published: nothingPublished(),
+    persisted: nothingPersisted(),
     listsMemo: undefined,
-    ackSent: 0,
-    holdSent: '',
-    statusSent: '',
     nextOperationId: 1,
     nextRecordId: 1,
     probes: new Map(),
     rejoinDue: false,
     rejoinAsked: false,
-    stuckRecorded: '',
-    unmanagedRecorded: '{"unmanaged":[]}',
-    marksRecorded: '',
     split: undefined,
     reach: createReach(options.reach),
     carrier: createCarrier(),
@@ -168,8 +140,6 @@ export function createNode(options: NodeOptions, generation: number): NodeState 
     dopd: createDopd(),
     fencing: createFencing(),
     ...(options.crm === undefined && options.unmanaged !== true ? {} : { crm: createCrm() }),
-    attributesSent: '',
-    peerStatusTold: 'init',
     alarms: new Map(),
     timers: createTimers(),
     rest: undefined,
@@ -177,7 +147,7 @@ export function createNode(options: NodeOptions, generation: number): NodeState 
   };
 }
 
-export const stageOf = (state: NodeState): ReportStage => state.life.value as ReportStage;
+export const stageOf = (state: NodeState): ReportStage => state.membership.value as ReportStage;
 
 /** When the wait for a peer that is not heard is over. Timer and rules go by this one sum: `waitMs` may have a fraction. */
 export const waitsUntilUs = ({ waitingSinceUs, waitMs }: NodeState): Microseconds =>

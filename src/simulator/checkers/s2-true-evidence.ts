@@ -28,7 +28,8 @@ export function createTrueEvidence(): Checker {
         check(world, daemon, effect, effect.evidence, left);
     },
     stepped(_world, daemon) {
-      if (daemon.engine.node.life.value === 'left') left.add(`${daemon.machine.name} ${daemon.engine.node.generation}`);
+      if (daemon.engine.node.membership.value === 'left')
+        left.add(`${daemon.machine.name} ${daemon.engine.node.generation}`);
     },
   };
 }

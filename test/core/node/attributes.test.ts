@@ -103,7 +103,7 @@ describe('attributes', () => {
     for (let at = 0; at < 1000; at++) wantAttribute(node, `a#${at}`, 'x'.repeat(100), 0);
     pair.run(1000);
     expect(Object.keys(told(pair))).toHaveLength(1002);
-    expect(node.attributesSent).toBe('');
+    expect(node.published.attributes).toBe('');
     pair.command('node1', { verb: 'attribute', name: 'a#7' });
     pair.command('node2', { verb: 'attribute', node: 'node1', name: 'a#8', value: 'new' });
     pair.run(200);

@@ -262,7 +262,7 @@ export class LoneNode {
   }
 
   get stage(): string {
-    return this.state.life.value;
+    return this.state.membership.value;
   }
 
   /** `start vip#0`, in order. */

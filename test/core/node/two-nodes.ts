@@ -180,7 +180,7 @@ export class TwoNodes {
   }
 
   stage(name: Name): string {
-    return this.members[name].engine.node.life.value;
+    return this.members[name].engine.node.membership.value;
   }
 
   /** What was done to resources, without times. */

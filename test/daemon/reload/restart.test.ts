@@ -7,7 +7,7 @@ async function restartAlone(initdeadMs: number) {
   const configuration = configurationOf('node1');
   const { timing } = configuration;
   const engine = engineOf({ ...configuration, timing: { ...timing, initdeadMs } });
-  engine.node.life = { ...engine.node.life, value: 'member' };
+  engine.node.membership = { ...engine.node.membership, value: 'member' };
   const [group] = engine.node.groups;
   group!.snapshot = { ...group!.snapshot, value: 'running' };
   group!.ownership = 'running';

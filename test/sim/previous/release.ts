@@ -1,16 +1,26 @@
 /** The core of the release before, for a node that has not been upgraded yet; what it does not know of is kept from it here. */
+import { formerNames } from '../../../src/core/journal/recording/former-names.ts';
 import type { NodeCommand } from '../../../src/core/node/events.ts';
 import { createFencing } from '../../../src/core/node/fencing/fencing-state.ts';
 import type { NodeOptions } from '../../../src/core/node/settings.ts';
 import type { Core } from '../../../src/simulator/world/versions.ts';
 import * as previous from './core.ts';
 
+/** Lets the checkers read the renamed fields of the node and of its peer under their present names. */
+function withPresentNames<Node extends { readonly peer: object }>(node: Node): Node {
+  const owners: Readonly<Record<string, object>> = { '': node, peer: node.peer };
+  for (const { in: path, property, from, to } of formerNames) {
+    const owner = owners[path];
+    if (owner === undefined || property !== undefined || to.includes('.')) continue;
+    Object.defineProperty(owner, to, { get: () => Reflect.get(owner, from) });
+  }
+  return node;
+}
+
 export const previousCore = {
   ...previous,
   // For who looks on: it has never fenced anybody.
-  createNode: (options: NodeOptions, generation: number) => ({
-    ...previous.createNode(options, generation),
-    fencing: createFencing(),
-  }),
+  createNode: (options: NodeOptions, generation: number) =>
+    withPresentNames({ ...previous.createNode(options, generation), fencing: createFencing() }),
   knows: ({ verb }: NodeCommand) => verb !== 'confirmOff',
 } as unknown as Core;

@@ -8,7 +8,7 @@ import type { NodeState } from '../../node/state.ts';
 
 /** Replaces the letters in place, which keeps shared objects shared. A state that already has named values is not changed. */
 export function replaceLetters(state: NodeState): void {
-  for (const report of [state.peer.report, state.peer.overheard, state.reportSaid])
+  for (const report of [state.peer.report, state.peer.overheard, state.published.report])
     for (const statement of report?.groups ?? []) replaceInStatement(statement);
   for (const group of state.groups) {
     const probeResult = decodeProbeResult(group.lettingGoOf ?? '');

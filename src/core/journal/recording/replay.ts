@@ -11,7 +11,13 @@ import type { NodeState } from '../../node/state.ts';
 import { stepNode } from '../../node/step.ts';
 import type { CheckpointRecord, JournalRecord, QuietStepsRecord, SegmentRecord, StepRecord } from '../records.ts';
 import { isStep, wallSecondsOf } from '../records.ts';
-import { digestOfCheckpoint, digestOfNode, restoreNode } from './checkpoint.ts';
+import {
+  digestInFormerNames,
+  digestOfCheckpoint,
+  namesVersionOf,
+  restoreNode,
+  settingsInPresentNames,
+} from './checkpoint.ts';
 import { digestOf } from './digest.ts';
 import { areQuiet, type LastStatus, noteStatus, unpackQuiet } from './quiet-steps.ts';
 import { unpackReconfigure } from './shared-groups.ts';
@@ -108,6 +114,8 @@ export function createReplay(options: ReplayOptions = {}): Replay {
   /** Of another release, whose state has other parts: only what it decided can be compared. */
   let isOwnShape = true;
   let otherRelease = false;
+  /** The version of the property names in the current segment (former-names.ts). */
+  let namesVersion = 0;
   const versions = new Set<string>();
   let fromWallSeconds: number | undefined;
   let untilWallSeconds: number | undefined;
@@ -165,7 +173,8 @@ export function createReplay(options: ReplayOptions = {}): Replay {
     if (record.step === undefined || record.digest === undefined || content?.node === undefined) return;
     const restored = tryRestore(content.node, record.digest);
     if (restored === undefined) return;
-    isOwnShape = digestOfNode(restored) === record.digest;
+    namesVersion = namesVersionOf(content.node);
+    isOwnShape = digestInFormerNames(restored, namesVersion) === record.digest;
     otherRelease ||= !isOwnShape;
     if (!goesOn) counts.daemons += record.step === 0 || counts.daemons === 0 ? 1 : 0;
     state = restored;
@@ -175,7 +184,7 @@ export function createReplay(options: ReplayOptions = {}): Replay {
 
   function compareState(us: Microseconds, digest: string): void {
     if (!isOwnShape) return;
-    if (digestOfNode(state!) !== digest)
+    if (digestInFormerNames(state!, namesVersion) !== digest)
       return diverge({ step: made, us, event: undefined, what: 'state', recorded: undefined, replayed: [] });
     counts.statesCompared += 1;
     agreedAtStep = made;
@@ -186,8 +195,7 @@ export function createReplay(options: ReplayOptions = {}): Replay {
     // In the state that the segment begins with.
     if (record.step === made && agreedAtStep === made) return;
     if (record.step !== made + 1) return gap('lost', record.us, Math.max(1, record.step - made - 1));
-    const plain = record.event as NodeEvent;
-    const event = plain.type === 'reconfigure' ? unpackReconfigure(state, plain) : plain;
+    const event = unpackEvent(state, record.event as NodeEvent, namesVersion);
     const unfinished = record.said === undefined && record.digest === undefined;
     const effects = make(event, record.effects, unfinished);
     noteStatus(last, event);
@@ -264,6 +272,11 @@ export function createReplay(options: ReplayOptions = {}): Replay {
       divergence,
     }),
   };
+}
+
+function unpackEvent(state: NodeState, event: NodeEvent, namesVersion: number): NodeEvent {
+  if (event.type !== 'reconfigure') return event;
+  return unpackReconfigure(state, { ...event, settings: settingsInPresentNames(event.settings, namesVersion) });
 }
 
 export function isDecision(effect: NodeEffect): boolean {

@@ -159,5 +159,5 @@ const decisive: ReadonlySet<NodeEffect['type']> = new Set([
 export function sayingOf(state: NodeState): string {
   const letters = state.groups.map((group) => encodeOwnership(group.ownership) + (group.marked ? '*' : '')).join('');
   const { presence, fresh } = state.peer;
-  return `${state.life.value} ${letters} ${state.handoverPhase.value} ${presence} ${fresh} ${state.reportVersion}`;
+  return `${state.membership.value} ${letters} ${state.handoverPhase.value} ${presence} ${fresh} ${state.reportVersion}`;
 }

@@ -136,7 +136,7 @@ function hasRead(state: NodeState): boolean {
   const { digest } = saidLists(state);
   if (theirs === digest) return true;
   const known = groups.every(({ resources }) => resources !== undefined);
-  return known && digest === state.listsSaid && ack >= state.listsAtVersion;
+  return known && digest === state.published.listsDigest && ack >= state.published.listsVersion;
 }
 
 /** Whether the peer has something by another name can be told: in crm mode, once it is known what its groups consist of. */

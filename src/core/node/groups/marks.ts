@@ -9,7 +9,7 @@ import type { GroupState } from './group-state.ts';
 import { persistSticky } from './groups.ts';
 
 export function adoptMarks(state: NodeState, keys: readonly string[]): void {
-  state.marksRecorded = keys.join(' ');
+  state.persisted.takenUnfenced = keys.join(' ');
   for (const group of state.groups) {
     group.marked = group.ownership === 'running' && keys.includes(group.configuration.key);
     group.claimedAtVersion = unpublished;
@@ -18,7 +18,7 @@ export function adoptMarks(state: NodeState, keys: readonly string[]): void {
 
 /** S9: a failed stop of the peer is remembered across a restart of this daemon, until the peer or an operator says more. */
 export function adoptStuck(state: NodeState, keys: readonly string[]): void {
-  state.stuckRecorded = keys.join(' ');
+  state.persisted.stopFailedAtPeer = keys.join(' ');
   for (const group of state.groups) group.stuckAtPeer = keys.includes(group.configuration.key);
   if (state.options.unmanaged === true) state.stuckUnnamed = keys;
 }
@@ -35,9 +35,9 @@ export function nameStuck(state: NodeState): void {
 export function writeRecordsAgain(state: NodeState): void {
   persistSticky(state);
   persist(state, 'split.json', state.split?.groups ?? []);
-  state.marksRecorded = undefined;
-  state.stuckRecorded = undefined;
-  state.unmanagedRecorded = '';
+  state.persisted.takenUnfenced = undefined;
+  state.persisted.stopFailedAtPeer = undefined;
+  state.persisted.unmanaged = '';
   if (state.crm !== undefined) state.crm.failuresRecorded = '';
   if (state.crm?.unmanagedAtPeerRecorded !== undefined) state.crm.unmanagedAtPeerRecorded = '';
   state.fencing.recorded = '';
@@ -49,15 +49,15 @@ export function writeRecordsAgain(state: NodeState): void {
 export function recordMarks(state: NodeState): void {
   const marked = keysOf(state, isMarked);
   const markedText = textOf(marked);
-  if (markedText !== state.marksRecorded) {
-    state.marksRecorded = markedText;
+  if (markedText !== state.persisted.takenUnfenced) {
+    state.persisted.takenUnfenced = markedText;
     persist(state, 'taken-on-silence.json', marked);
   }
   const { stuckUnnamed = none } = state;
   const stuck = stuckUnnamed.length === 0 ? keysOf(state, isStuck) : stuckUnnamed;
   const stuckText = textOf(stuck);
-  if (stuckText !== state.stuckRecorded) {
-    state.stuckRecorded = stuckText;
+  if (stuckText !== state.persisted.stopFailedAtPeer) {
+    state.persisted.stopFailedAtPeer = stuckText;
     persist(state, 'stuck-at-peer.json', stuck);
   }
 }

@@ -88,7 +88,7 @@ export function reconfigure(state: NodeState, settings: NodeSettings): void {
     arm(state.timers, 'wait', waitsUntilUs(state));
   }
   // Said at once, also where nothing of the report has changed: the deadtime, the digest.
-  state.ackSent = -1;
+  state.published.ack = -1;
 }
 
 /** The rules. Called after every event. */
@@ -287,8 +287,8 @@ function mustGiveUp(state: NodeState, group: GroupState, resource: ResourceConfi
 }
 
 /** The peer's lists and ours are not the same: then they are looked at again and again. */
-function disagrees({ peer, listsSaid }: NodeState): boolean {
-  return peer.presence === 'up' && peer.report?.lists !== undefined && peer.report.lists !== listsSaid;
+function disagrees({ peer, published }: NodeState): boolean {
+  return peer.presence === 'up' && peer.report?.lists !== undefined && peer.report.lists !== published.listsDigest;
 }
 
 function sayElsewhere(state: NodeState, group: GroupState, resource: ResourceConfiguration): void {

@@ -71,7 +71,7 @@ export function adoptUnmanaged(
     if (group?.ownership !== 'running') continue;
     for (const part of serviceOf(state, group)) if (part.ownership === 'running') part.unmanaged = { who, at };
   }
-  state.unmanagedRecorded = recordOf(entries);
+  state.persisted.unmanaged = recordOf(entries);
 }
 
 /** Called after every event. */
@@ -92,8 +92,8 @@ export function recordUnmanaged(state: NodeState): void {
         ),
       )
     : nothingUnmanaged;
-  if (content === state.unmanagedRecorded) return;
-  state.unmanagedRecorded = content;
+  if (content === state.persisted.unmanaged) return;
+  state.persisted.unmanaged = content;
   state.effects.push({ type: 'persist', recordId: state.nextRecordId++, name: 'unmanaged.json', content });
 }
 

@@ -6,7 +6,7 @@ import { type NodeState, waitsUntilUs } from '../state.ts';
 import type { LifeEvent } from './life-machine.ts';
 import { lifeMachine } from './life-machine.ts';
 export function sendToLife(state: NodeState, event: LifeEvent): void {
-  state.life = advance<undefined, typeof lifeMachine>(lifeMachine, state.life, event).snapshot;
+  state.membership = advance<undefined, typeof lifeMachine>(lifeMachine, state.membership, event).snapshot;
 }
 
 /** Nothing is started on the peer's silence before that is over. */

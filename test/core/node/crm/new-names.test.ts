@@ -434,7 +434,7 @@ describe('what is found running, beside a peer whose configuration calls it othe
     const node = new LoneNode(new Pair(cibOf(service('former'))).nodes.node2.state.options, 'node2');
     node.peerGeneration = 100;
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
-    const report = { ...peer.state.reportSaid!, version: 1000, ackGeneration: node.state.generation };
+    const report = { ...peer.state.published.report!, version: 1000, ackGeneration: node.state.generation };
     return node.boot().heard().says({}, report).pass(10_000);
   }
   const alone = (resources: string): Pair => new Pair(cibOf(resources)).cutPower('node2').rounds(20);

@@ -70,7 +70,7 @@ function introduce(state: NodeState): void {
   classic.startingSaidUs = state.nowUs;
   classic.introduced = true;
   // It takes us for unstable until it has heard what we hold.
-  if (!isJoining) state.holdSent = '';
+  if (!isJoining) state.published.heldClasses = '';
   state.effects.push({ type: 'send', message: messageOf('starting', {}) });
   arm(state.timers, 'classic starting', state.nowUs + pauseUs);
 }

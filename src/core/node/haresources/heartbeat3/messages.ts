@@ -74,7 +74,7 @@ function nodesAnswered(state: NodeState, event: MessageEvent): void {
 function peerStarts(state: NodeState, event: MessageEvent): void {
   state.peer.classic.introduced = true;
   state.peer.classic.startedSequence = sequenceOf(event);
-  state.holdSent = '';
+  state.published.heldClasses = '';
 }
 
 /**

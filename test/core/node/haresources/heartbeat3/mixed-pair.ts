@@ -163,7 +163,7 @@ export class MixedPair {
     return JSON.stringify({
       running,
       states: this.states,
-      stage: node?.life.value,
+      stage: node?.membership.value,
       classic: node?.peer.classic,
       presence: node?.peer.presence,
       fresh: node?.peer.fresh,

@@ -1,0 +1,57 @@
+/**
+ * Two parts of `NodeState` that remember the node's last output: what it has published to the peer and to hooks, and what it has
+ * written to disk. The end of each step compares the present state with them, and sends or writes only what has changed.
+ */
+import type { Report } from './holdings/report-state.ts';
+
+export interface LastPublished {
+  /** The ownership report, without its version and acknowledgement. */
+  report: Report | undefined;
+  /** The same report as text, by which two reports are compared. */
+  reportContent: string;
+  /** The digest of this node's resource lists. */
+  listsDigest: string;
+  /** The version of the first report that carried `listsDigest`. */
+  listsVersion: number;
+  /** The version of the peer's report that this node has acknowledged. */
+  ack: number;
+  configurationDigest: string;
+  /** The content of Heartbeat's `resource` message: the held classes, and whether they are stable. */
+  heldClasses: string;
+  /** This node's status, as Heartbeat names it: `up`, `active` or `dead`. */
+  status: string;
+  /** The `pbaddr` field. It is absent until this node has advertised an address. */
+  addresses?: string;
+  /** The `pbattr` field. */
+  attributes: string;
+  /** The peer's status, as last reported to the hooks. */
+  peerStatus: string;
+}
+
+export interface LastPersisted {
+  /** The keys of the groups that were taken over without fencing, joined by spaces. `undefined` forces a new write. */
+  takenUnfenced: string | undefined;
+  /** The keys of the groups whose stop failed on the peer, in the same form. */
+  stopFailedAtPeer: string | undefined;
+  /** The JSON record of the unmanaged groups. */
+  unmanaged: string;
+}
+
+export function nothingPublished(): LastPublished {
+  return {
+    report: undefined,
+    reportContent: '',
+    listsDigest: '',
+    listsVersion: 0,
+    ack: 0,
+    configurationDigest: '',
+    heldClasses: '',
+    status: '',
+    attributes: '',
+    peerStatus: 'init',
+  };
+}
+
+export function nothingPersisted(): LastPersisted {
+  return { takenUnfenced: '', stopFailedAtPeer: '', unmanaged: '{"unmanaged":[]}' };
+}
