@@ -5,7 +5,7 @@ import { ask } from '../client/connection.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import type { Cib } from '../core/cib/model.ts';
 import { readText } from '../core/config/decode-text.ts';
-import { formerNodeAttribute } from '../core/scheduler/facts/nodes.ts';
+import { formerNodeAttribute } from '../core/scheduler/cluster-state/nodes.ts';
 import type { Directories } from '../protocol/directories.ts';
 
 export interface NodeRemoved {

@@ -1,6 +1,6 @@
 /** Where things are, as the status of a configuration says it. */
 import type { Cib } from '../core/cib/model.ts';
-import { type Facts, promoted } from '../core/scheduler/model.ts';
+import { type ClusterState, promoted } from '../core/scheduler/model.ts';
 import { primitivesOf } from '../core/scheduler/resource-queries.ts';
 import { previewCluster } from './preview/preview.ts';
 
@@ -10,12 +10,12 @@ export interface ResourceLocation {
 }
 
 /** Of a group or clone: where its members are. Empty for what runs nowhere or is not there. */
-export function locationsOf({ resourceById, primitives }: Facts, id: string): readonly ResourceLocation[] {
+export function locationsOf({ resourceById, primitives }: ClusterState, id: string): readonly ResourceLocation[] {
   const whole = resourceById.get(id);
   const leaves = whole === undefined ? primitives.filter(({ name }) => name === id) : primitivesOf(whole);
   const locations = new Map<string, ResourceLocation>();
   for (const { active } of leaves)
-    for (const { node, rung } of active) {
+    for (const { node, role: rung } of active) {
       const isPromoted = rung === promoted || locations.get(node.name)?.isPromoted === true;
       locations.set(node.name, { node: node.name, isPromoted });
     }
@@ -24,7 +24,7 @@ export function locationsOf({ resourceById, primitives }: Facts, id: string): re
 
 export function activeNodesOf(cib: Cib, id: string): readonly string[] {
   const preview = previewCluster(cib);
-  return preview.ok ? locationsOf(preview.value.simulation.decision.facts, id).map(({ node }) => node) : [];
+  return preview.ok ? locationsOf(preview.value.simulation.decision.cluster, id).map(({ node }) => node) : [];
 }
 
 /** What a move is about: of a promotable clone the promoted role, as the others run on both nodes anyway. */
@@ -36,7 +36,7 @@ export interface MovableRole {
 export function movableRoleOf(cib: Cib, id: string): MovableRole {
   const preview = previewCluster(cib);
   if (!preview.ok) return { role: 'Started', nodes: [] };
-  const { facts } = preview.value.simulation.decision;
+  const { cluster: facts } = preview.value.simulation.decision;
   const resource = facts.resourceById.get(id);
   const isPromotable = resource?.kind === 'clone' && resource.promotable;
   const locations = locationsOf(facts, id).filter((location) => !isPromotable || location.isPromoted);

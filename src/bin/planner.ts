@@ -1,7 +1,7 @@
 /** The planner of crm mode. Started by the daemon, and by tools where no daemon runs; not a command for people. */
 import { hostname } from 'node:os';
+import { answerFromDisk } from '../planner/offline-request.ts';
 import { runPlanner } from '../planner/planner-process.ts';
-import { answerFromDisk } from '../planner/stored.ts';
 
 const [directory, node, peer] = process.argv.slice(2);
 if (directory === '--stored' && node !== undefined) {

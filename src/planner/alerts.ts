@@ -6,7 +6,7 @@ import type { AlertAgent } from '../core/config/configuration.ts';
 /** More would be a mistake, and each is a process at every event. */
 const agentsMax = 64;
 /** Pacemaker's. */
-const usualTimeoutMs = 30_000;
+const defaultTimeoutMs = 30_000;
 
 export function prepareAlerts({ configuration }: Cib): readonly AlertAgent[] {
   return childrenOf(configuration.alerts, 'alert')
@@ -31,25 +31,25 @@ function agentFor(alert: RawElement, recipient?: RawElement): AlertAgent | undef
     file,
     ...(address === undefined ? {} : { recipient: address }),
     parameters: { ...pairsIn(alert, 'instance_attributes'), ...pairsIn(recipient, 'instance_attributes') },
-    timeoutMs: parseDurationMs(meta['timeout']) || usualTimeoutMs,
+    timeoutMs: parseDurationMs(meta['timeout']) || defaultTimeoutMs,
     ...(format === undefined ? {} : { timestampFormat: format }),
-    ...(select === undefined ? {} : wishes(select)),
+    ...(select === undefined ? {} : eventFilter(select)),
     isOfCluster: true,
   };
 }
 
-function wishes(select: RawElement): Pick<AlertAgent, 'hears' | 'attributes'> {
+function eventFilter(select: RawElement): Pick<AlertAgent, 'hears' | 'attributes'> {
   const [attributes] = childrenOf(select, 'select_attributes');
   const kinds = { select_nodes: 'node', select_fencing: 'fencing', select_resources: 'resource' } as const;
   const hears = Object.entries(kinds).flatMap(([name, kind]) => (childrenOf(select, name).length > 0 ? [kind] : []));
   if (attributes === undefined) return { hears };
-  const names = childrenOf(attributes, 'attribute').flatMap((each) => each.attributes['name'] ?? []);
+  const names = childrenOf(attributes, 'attribute').flatMap((child) => child.attributes['name'] ?? []);
   return { hears: [...hears, 'attribute'], ...(names.length === 0 ? {} : { attributes: names }) };
 }
 
 function pairsIn(element: RawElement | undefined, set: string): Record<string, string> {
   const pairs: Record<string, string> = {};
-  for (const { attributes } of childrenOf(element, set).flatMap((each) => childrenOf(each, 'nvpair')))
+  for (const { attributes } of childrenOf(element, set).flatMap((child) => childrenOf(child, 'nvpair')))
     if (attributes['name'] !== undefined) pairs[attributes['name']] ??= attributes['value'] ?? '';
   return pairs;
 }

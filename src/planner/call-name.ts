@@ -6,11 +6,11 @@ import { createHash, scryptSync } from 'node:crypto';
 import type { RawElement } from '../core/cib/model.ts';
 import { isSecretName } from '../core/cib/secret.ts';
 
-const cost = { N: 4096, r: 8, p: 1 };
+const scryptCost = { N: 4096, r: 8, p: 1 };
 const nameDigits = 24;
 
 export class CallNames {
-  readonly #hidden = new Map<string, string>();
+  readonly #hashes = new Map<string, string>();
 
   /** @param definition - JSON whose objects with `name` and `value` are parameters. */
   name(definition: string): string {
@@ -22,7 +22,7 @@ export class CallNames {
   withoutSecrets(element: RawElement): RawElement {
     const { name, value } = element.attributes;
     const isSecret = element.name === 'nvpair' && name !== undefined && value !== undefined && isSecretName(name);
-    const attributes = isSecret ? { ...element.attributes, value: this.#hide(name, value) } : element.attributes;
+    const attributes = isSecret ? { ...element.attributes, value: this.#hashSecret(name, value) } : element.attributes;
     return { ...element, attributes, children: element.children.map((child) => this.withoutSecrets(child)) };
   }
 
@@ -30,13 +30,13 @@ export class CallNames {
     if (typeof part !== 'object' || part === null) return part;
     const { name, value } = part as { readonly name?: unknown; readonly value?: unknown };
     if (typeof name !== 'string' || typeof value !== 'string' || !isSecretName(name)) return part;
-    return { ...part, value: this.#hide(name, value) };
+    return { ...part, value: this.#hashSecret(name, value) };
   }
 
-  #hide(name: string, value: string): string {
+  #hashSecret(name: string, value: string): string {
     const key = JSON.stringify([name, value]);
-    const known = this.#hidden.get(key) ?? scryptSync(value, `pairbeat call ${name}`, 16, cost).toString('hex');
-    this.#hidden.set(key, known);
+    const known = this.#hashes.get(key) ?? scryptSync(value, `pairbeat call ${name}`, 16, scryptCost).toString('hex');
+    this.#hashes.set(key, known);
     return known;
   }
 }

@@ -3,9 +3,9 @@
  * an address with all that depends on it. So each ban is tried on the scheduler, and is dropped if it would stop or demote a resource.
  */
 import type { CrmNode, CrmQuestion } from '../core/node/crm-plan.ts';
-import { fateOf } from '../core/scheduler/explain/explain.ts';
+import { outcomeOf } from '../core/scheduler/explain/explain.ts';
 import type { Decision } from '../core/scheduler/model.ts';
-import { roleKey } from './things.ts';
+import { roleKey } from './resource-keys.ts';
 
 interface Ban {
   readonly node: string;
@@ -21,18 +21,18 @@ export function withHarmlessBans(question: CrmQuestion, decide: (question: CrmQu
   // Bans that keep an address where it is come first: a group with a lost carrier on each node has nothing to gain from a move.
   const bans = question.nodes.flatMap(bansOf).sort((one, other) => Number(one.runsThere) - Number(other.runsThere));
   if (bans.length === 0) return question;
-  const withoutBans = serviceOf(decide(withOnly(question, [])));
+  const withoutBans = runningCounts(decide(withOnly(question, [])));
   const isHarmless = (tried: readonly Ban[]): boolean => {
-    const service = serviceOf(decide(withOnly(question, tried)));
-    return [...withoutBans].every(([key, count]) => (service.get(key) ?? 0) >= count);
+    const counts = runningCounts(decide(withOnly(question, tried)));
+    return [...withoutBans].every(([key, count]) => (counts.get(key) ?? 0) >= count);
   };
   let splitsLeft = splitsMax;
   // Halving keeps the number of scheduler runs small when hundreds of addresses share one cable.
-  const add = (kept: readonly Ban[], open: readonly Ban[]): readonly Ban[] => {
-    if (isHarmless([...kept, ...open])) return [...kept, ...open];
-    if (open.length === 1 || --splitsLeft < 0) return kept;
-    const half = Math.ceil(open.length / 2);
-    return add(add(kept, open.slice(0, half)), open.slice(half));
+  const add = (kept: readonly Ban[], untried: readonly Ban[]): readonly Ban[] => {
+    if (isHarmless([...kept, ...untried])) return [...kept, ...untried];
+    if (untried.length === 1 || --splitsLeft < 0) return kept;
+    const half = Math.ceil(untried.length / 2);
+    return add(add(kept, untried.slice(0, half)), untried.slice(half));
   };
   return withOnly(question, add([], bans));
 }
@@ -56,11 +56,11 @@ function withOnly(question: CrmQuestion, bans: readonly Ban[]): CrmQuestion {
 }
 
 /** How many instances of each resource, and of its Promoted role, run when the transition is over. */
-function serviceOf(decision: Decision): ReadonlyMap<string, number> {
+function runningCounts(decision: Decision): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   const count = (key: string): void => void counts.set(key, (counts.get(key) ?? 0) + 1);
-  for (const primitive of decision.facts.primitives) {
-    const { to, promoted } = fateOf(decision, primitive);
+  for (const primitive of decision.cluster.primitives) {
+    const { to, promoted } = outcomeOf(decision, primitive);
     if (to !== undefined) count(primitive.name);
     if (promoted) count(roleKey(primitive.name));
   }

@@ -17,13 +17,13 @@ import {
   cibSocket,
   readCibQuestion,
 } from '../protocol/cib-messages.ts';
-import type { Reader } from './cib-desk.ts';
+import type { CibUser } from './cib-service.ts';
 
-export type CibHandler = (question: CibQuestion, reader: Reader) => Promise<Result<unknown>>;
+export type CibHandler = (request: CibQuestion, user: CibUser) => Promise<Result<unknown>>;
 
 const clientsMax = 32;
 /** For a whole question to arrive, and for an answer to be taken. */
-const patienceMs = 30_000;
+const idleTimeoutMs = 30_000;
 const newline = 0x0a;
 
 export async function serveCib(runDir: string, access: ClientAccess, handle: CibHandler): Promise<Result<Server>> {
@@ -38,11 +38,11 @@ export async function serveCib(runDir: string, access: ClientAccess, handle: Cib
     serve(client, access, handle);
   });
   // In its place from one moment to the next: without it, tools would take the cluster for stopped.
-  const fresh = `${path}.new`;
-  rmSync(fresh, { force: true });
-  const listening = await listenAt(server, fresh, cibSocket, groupIdOf(cibSocket.group));
+  const temporaryPath = `${path}.new`;
+  rmSync(temporaryPath, { force: true });
+  const listening = await listenAt(server, temporaryPath, cibSocket, groupIdOf(cibSocket.group));
   if (!listening.ok) return listening;
-  renameSync(fresh, path);
+  renameSync(temporaryPath, path);
   return { ok: true, value: server };
 }
 
@@ -50,7 +50,7 @@ function serve(client: Socket, access: ClientAccess, handle: CibHandler): void {
   const pieces: Buffer[] = [];
   let bytes = 0;
   client.on('error', () => {});
-  client.setTimeout(patienceMs, () => client.destroy());
+  client.setTimeout(idleTimeoutMs, () => client.destroy());
   client.on('data', (chunk) => {
     const end = chunk.indexOf(newline);
     pieces.push(end < 0 ? chunk : chunk.subarray(0, end));
@@ -60,18 +60,18 @@ function serve(client: Socket, access: ClientAccess, handle: CibHandler): void {
     client.removeAllListeners('data').resume();
     // A commit may wait longer for the other node than anybody may keep silent.
     client.setTimeout(0);
-    const question = readCibQuestion(Buffer.concat(pieces).toString('utf8'));
-    const admitted = question === undefined ? failure('frame-malformed', { bytes }) : admit(client, access, question);
+    const request = readCibQuestion(Buffer.concat(pieces).toString('utf8'));
+    const admitted = request === undefined ? failure('frame-malformed', { bytes }) : admit(client, access, request);
     if (!admitted.ok) return finish(client, admitted);
-    void handle(question!, admitted.value).then((result) => finish(client, result));
+    void handle(request!, admitted.value).then((result) => finish(client, result));
   });
 }
 
-function admit(client: Socket, access: ClientAccess, question: CibQuestion): Result<Reader> {
+function admit(client: Socket, access: ClientAccess, request: CibQuestion): Result<CibUser> {
   // net.Socket does not show its descriptor; its handle does.
   const handle = (client as unknown as { readonly _handle?: { readonly fd?: number } })._handle;
   const user = peerCredentials(handle?.fd ?? -1);
-  const { client: name = anonymousClient, ask: verb } = question;
+  const { client: name = anonymousClient, ask: verb } = request;
   const admitted = admitClient(access, { client: name, verb, reads: verb === 'read' }, user);
   if (!admitted.ok) return admitted;
   const uid = user?.uid;
@@ -80,7 +80,7 @@ function admit(client: Socket, access: ClientAccess, question: CibQuestion): Res
 }
 
 function finish(client: Socket, result: Result<unknown>): void {
-  client.setTimeout(patienceMs, () => client.destroy());
+  client.setTimeout(idleTimeoutMs, () => client.destroy());
   client.resume();
   client.end(`${JSON.stringify(result satisfies Result<unknown> as CibAnswer)}\n`);
 }

@@ -16,36 +16,44 @@ export interface ClonedAddress {
 }
 
 /** How often neighbours are told, and by which program: the own agent needs no advice there. */
-const withoutMeaning = /^(arp_\w+|send_arp_opts|run_arping|clusterip_mac_mangle|shares)$/;
+const ignoredParameters = /^(arp_\w+|send_arp_opts|run_arping|clusterip_mac_mangle|shares)$/;
 
 /** `undefined`: none, or more is wanted than the own agent can do. */
 export function clonedAddress(
   { class: standard, provider, type }: AgentName,
   parameters: Readonly<Record<string, string>>,
-  told: Readonly<Record<string, string>> = {},
+  cloneMeta: Readonly<Record<string, string>> = {},
 ): ClonedAddress | undefined {
   const isStock = provider === 'heartbeat' && (type === 'IPaddr2' || type === 'IPaddr');
-  const isOwn = provider === 'pairbeat' && type === clusterAddressType;
-  if (standard !== 'ocf' || !(isStock || isOwn) || told['globally_unique'] !== 'true') return undefined;
-  const { ip = '', cidr_netmask = '', nic = '', clusterip_hash, mac = '', unique_clone_address, ...more } = parameters;
-  if (Object.keys(more).some((name) => !withoutMeaning.test(name))) return undefined;
-  const [number, count] = [Number(told['clone']), Number(told['clone_max'])];
-  const placeOf = (address: string): string => `${address}/${cidr_netmask}/${nic}`;
+  const isBuiltIn = provider === 'pairbeat' && type === clusterAddressType;
+  if (standard !== 'ocf' || !(isStock || isBuiltIn) || cloneMeta['globally_unique'] !== 'true') return undefined;
+  const {
+    ip = '',
+    cidr_netmask = '',
+    nic = '',
+    clusterip_hash,
+    mac = '',
+    unique_clone_address,
+    ...otherParameters
+  } = parameters;
+  if (Object.keys(otherParameters).some((name) => !ignoredParameters.test(name))) return undefined;
+  const [number, count] = [Number(cloneMeta['clone']), Number(cloneMeta['clone_max'])];
+  const withPrefixAndDevice = (address: string): string => `${address}/${cidr_netmask}/${nic}`;
   if (parseBoolean(unique_clone_address) === true) {
-    const next = addressBehind(ip, number);
-    return next === undefined ? undefined : { address: placeOf(next).replace(/\/+$/, '') };
+    const next = offsetAddress(ip, number);
+    return next === undefined ? undefined : { address: withPrefixAndDevice(next).replace(/\/+$/, '') };
   }
   if (count < 2) return undefined;
-  const words = [
+  const options = [
     String(count),
     clusterip_hash ?? (isStock ? 'sourceip-sourceport' : 'sourceip'),
     ...(mac === '' ? [] : [mac === 'auto' ? 'mac' : `mac=${mac}`]),
     `share=${number + 1}${number === 0 && mac === '' ? '+director' : ''}`,
   ];
-  return { clusterAddress: [placeOf(ip), ...words].join('::') };
+  return { clusterAddress: [withPrefixAndDevice(ip), ...options].join('::') };
 }
 
-function addressBehind(address: string, distance: number): string | undefined {
+function offsetAddress(address: string, distance: number): string | undefined {
   if (!isIPv4Address(address)) return undefined;
   const value = address.split('.').reduce((sum, part) => sum * 256 + Number(part), 0) + distance;
   return [24, 16, 8, 0].map((bits) => Math.floor(value / 2 ** bits) % 256).join('.');

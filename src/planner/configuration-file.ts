@@ -7,22 +7,22 @@ import { parseCib, printCib } from '../core/cib/xml.ts';
 import { readText } from '../core/config/decode-text.ts';
 import { groupsMax } from '../core/node/holdings/report.ts';
 import { describe } from '../messages/catalogue.ts';
-import { prepare } from './calls.ts';
+import { prepareConfiguration } from './prepare-configuration.ts';
 
 export function readDocument(document: Uint8Array | string): Result<Cib> {
   const parsed = parseCib(typeof document === 'string' ? document : readText(document));
   if (!parsed.ok) return parsed;
   const { cib, positions } = parsed.value;
   const findings = validateCib(cib, positions);
-  if (!hasCibErrors(findings)) return runnable(cib);
+  if (!hasCibErrors(findings)) return checkRunnable(cib);
   const errors = findings.filter(({ severity }) => severity === 'error');
   return failure('crm-configuration-invalid', { errors: errors.length, first: describe(errors[0]!).what });
 }
 
 /** Tried here, so that what cannot be carried out is refused as a whole, and never reaches the daemons. */
-function runnable(cib: Cib): Result<Cib> {
+function checkRunnable(cib: Cib): Result<Cib> {
   try {
-    const { resources } = prepare(cib, '', '', {
+    const { resources } = prepareConfiguration(cib, '', '', {
       nowS: 0,
       md5: () => '',
       nameCall: (definition) => definition,
@@ -36,7 +36,7 @@ function runnable(cib: Cib): Result<Cib> {
 }
 
 /** What the nodes say of themselves and who wrote it last: made anew for each reader. */
-const passing: ReadonlySet<string> = new Set([
+const generatedAttributes: ReadonlySet<string> = new Set([
   'have-quorum',
   'dc-uuid',
   'execution-date',
@@ -48,6 +48,8 @@ const passing: ReadonlySet<string> = new Set([
 
 /** As it is committed: what somebody decided, one element a line, and nothing of what the nodes report. */
 export function committedText(cib: Cib): string {
-  const attributes = Object.fromEntries(Object.entries(cib.attributes).filter(([name]) => !passing.has(name)));
+  const attributes = Object.fromEntries(
+    Object.entries(cib.attributes).filter(([name]) => !generatedAttributes.has(name)),
+  );
   return printCib({ ...cib, attributes, status: { nodes: [], tickets: cib.status.tickets } });
 }

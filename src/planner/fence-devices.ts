@@ -13,7 +13,7 @@ import {
   servesPeer,
 } from '../core/config/fencing/fence-device.ts';
 import { noProofReason } from '../core/config/fencing/no-proof.ts';
-import type { Reading } from '../core/scheduler/facts/reading.ts';
+import type { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
 import type { ConfiguredFencing } from '../ports/planner.ts';
 import { agentOf, templateOf } from './agent-of.ts';
 
@@ -29,7 +29,7 @@ interface Pair {
 }
 
 /** One primitive, or a level of several, as `self` would use it against `peer`. */
-interface Candidate {
+interface UsableDevice {
   readonly device: FenceDevice;
   /** Before it strikes, whoever has more to lose. */
   readonly delayMs: number;
@@ -39,44 +39,47 @@ interface Candidate {
   readonly monitorMs: number;
 }
 
-export function prepareFencing(reading: Reading, self: string): PreparedFencing {
-  const primitives = fencePrimitives(reading.cib);
+export function prepareFencing(cibReader: CibReader, self: string): PreparedFencing {
+  const primitives = fencePrimitives(cibReader.cib);
   const leftOut = primitives.flatMap((primitive) => {
-    const why = whyNot(reading.cib, primitive);
+    const why = unusableReason(cibReader.cib, primitive);
     return why === undefined ? [] : [{ resource: primitive.id, why }];
   });
-  const peer = reading.cib.configuration.nodes.find(({ uname }) => uname !== undefined && uname !== self)?.uname;
+  const peer = cibReader.cib.configuration.nodes.find(({ uname }) => uname !== undefined && uname !== self)?.uname;
   const usable = primitives.filter(({ id }) => !leftOut.some(({ resource }) => resource === id));
-  const ours = peer === undefined ? [] : devicesFor(reading, usable, { self, peer });
-  const theirs = peer === undefined ? [] : devicesFor(reading, usable, { self: peer, peer: self });
-  const devices = ours.map(({ device }) => device);
-  return { fencing: { devices, peerCanFence: theirs.length > 0, ...settingsOf(reading, ours, theirs) }, leftOut };
+  const localDevices = peer === undefined ? [] : devicesFor(cibReader, usable, { self, peer });
+  const peerDevices = peer === undefined ? [] : devicesFor(cibReader, usable, { self: peer, peer: self });
+  const devices = localDevices.map(({ device }) => device);
+  return {
+    fencing: { devices, peerCanFence: peerDevices.length > 0, ...settingsOf(cibReader, localDevices, peerDevices) },
+    leftOut,
+  };
 }
 
-function whyNot(cib: Cib, primitive: Primitive): 'fence-no-proof' | 'fence-type' | undefined {
+function unusableReason(cib: Cib, primitive: Primitive): 'fence-no-proof' | 'fence-type' | undefined {
   const { type } = agentOf(primitive, templateOf(cib, primitive));
   if (fenceKindOf(type) === undefined) return 'fence-type';
   return noProofReason(type) === undefined ? undefined : 'fence-no-proof';
 }
 
 function settingsOf(
-  reading: Reading,
-  ours: readonly Candidate[],
-  theirs: readonly Candidate[],
+  cibReader: CibReader,
+  localDevices: readonly UsableDevice[],
+  peerDevices: readonly UsableDevice[],
 ): Omit<ConfiguredFencing, 'devices' | 'peerCanFence'> {
-  const { given: options } = reading;
-  const action = options.given('stonith-action');
-  const timeoutMs = parseDurationMs(options.given('stonith-timeout')) || undefined;
-  const [own = 0, other = 0] = [ours[0]?.delayMs, theirs[0]?.delayMs];
-  const priorityMs = parseDurationMs(options.given('priority-fencing-delay')) ?? 0;
-  const giveWayMs = Math.max(priorityMs, own, ...ours.map(({ delayMaxMs }) => delayMaxMs));
-  const monitorsMs = ours.map(({ monitorMs }) => monitorMs).filter((ms) => ms > 0);
+  const { clusterOptionReader: options } = cibReader;
+  const action = options.raw('stonith-action');
+  const timeoutMs = parseDurationMs(options.raw('stonith-timeout')) || undefined;
+  const [own = 0, other = 0] = [localDevices[0]?.delayMs, peerDevices[0]?.delayMs];
+  const priorityMs = parseDurationMs(options.raw('priority-fencing-delay')) ?? 0;
+  const loserDelayMs = Math.max(priorityMs, own, ...localDevices.map(({ delayMaxMs }) => delayMaxMs));
+  const monitorsMs = localDevices.map(({ monitorMs }) => monitorMs).filter((ms) => ms > 0);
   return {
     ...(action === undefined ? {} : { action: action === 'reboot' ? 'reset' : 'off' }),
     ...(timeoutMs === undefined ? {} : { timeoutMs }),
     // The same on both sides does not say who strikes first.
     ...(own === other ? {} : { fixedDelayMs: own }),
-    ...(giveWayMs === 0 ? {} : { delayMs: giveWayMs }),
+    ...(loserDelayMs === 0 ? {} : { delayMs: loserDelayMs }),
     ...(monitorsMs.length === 0 ? {} : { probeIntervalMs: Math.min(...monitorsMs) }),
   };
 }
@@ -93,19 +96,19 @@ function fencePrimitives(cib: Cib): Primitive[] {
 }
 
 /** Where there are levels for that node only these count. Otherwise each device by itself, in their order. */
-function devicesFor(reading: Reading, primitives: readonly Primitive[], pair: Pair): Candidate[] {
-  const candidates = primitives.flatMap((primitive) => candidateFor(reading, primitive, pair) ?? []);
-  const levels = levelsFor(reading, pair.peer);
+function devicesFor(cibReader: CibReader, primitives: readonly Primitive[], pair: Pair): UsableDevice[] {
+  const candidates = primitives.flatMap((primitive) => usableDeviceFor(cibReader, primitive, pair) ?? []);
+  const levels = levelsFor(cibReader, pair.peer);
   if (levels.length === 0) return candidates;
   return levels.flatMap((level) => {
     const names = level.devices.split(',').map((name) => name.trim());
     const parts = names.flatMap((name) => candidates.find(({ device }) => device.name === name) ?? []);
     // Without one of them the machine may keep its power.
-    return parts.length === names.length ? [together(parts)] : [];
+    return parts.length === names.length ? [combineLevel(parts)] : [];
   });
 }
 
-function together(parts: readonly Candidate[]): Candidate {
+function combineLevel(parts: readonly UsableDevice[]): UsableDevice {
   const [first] = parts;
   if (parts.length === 1) return first!;
   const devices = parts.map(({ device }) => device);
@@ -118,16 +121,16 @@ function together(parts: readonly Candidate[]): Candidate {
   };
 }
 
-function levelsFor(reading: Reading, target: string): FencingLevel[] {
-  const { fencingTopology, nodes } = reading.cib.configuration;
-  const attributes = reading.pairs(nodes.find(({ uname }) => uname === target)?.attributes ?? []);
+function levelsFor(cibReader: CibReader, target: string): FencingLevel[] {
+  const { fencingTopology, nodes } = cibReader.cib.configuration;
+  const attributes = cibReader.pairs(nodes.find(({ uname }) => uname === target)?.attributes ?? []);
   return fencingTopology
     .filter(({ target: name, targetPattern, targetAttribute, targetValue }) => {
       if (name !== undefined) return name.toLowerCase() === target.toLowerCase();
       if (targetPattern !== undefined) return matches(targetPattern, target);
       return targetAttribute !== undefined && attributes.get(targetAttribute) === targetValue;
     })
-    .sort((one, other) => Number(one.index) - Number(other.index));
+    .sort((left, other) => Number(left.index) - Number(other.index));
 }
 
 function matches(pattern: string, name: string): boolean {
@@ -138,19 +141,19 @@ function matches(pattern: string, name: string): boolean {
   }
 }
 
-function candidateFor(reading: Reading, primitive: Primitive, pair: Pair): Candidate | undefined {
-  const template = templateOf(reading.cib, primitive);
+function usableDeviceFor(cibReader: CibReader, primitive: Primitive, pair: Pair): UsableDevice | undefined {
+  const template = templateOf(cibReader.cib, primitive);
   const { type } = agentOf(primitive, template);
   const kind = fenceKindOf(type);
-  const { resourceDefaults } = reading.cib.configuration;
-  const meta = reading.pairs([...primitive.meta, ...(template?.meta ?? []), ...resourceDefaults]);
+  const { resourceDefaults } = cibReader.cib.configuration;
+  const meta = cibReader.pairs([...primitive.meta, ...(template?.meta ?? []), ...resourceDefaults]);
   if (kind === undefined || parseRole(meta.get('target-role')) === 'Stopped') return undefined;
-  if (isBanned(reading.cib, primitive.id, pair.self)) return undefined;
-  const values = Object.fromEntries(reading.pairs([...primitive.params, ...(template?.params ?? [])]));
+  if (isBanned(cibReader.cib, primitive.id, pair.self)) return undefined;
+  const values = Object.fromEntries(cibReader.pairs([...primitive.params, ...(template?.params ?? [])]));
   const parameters: FenceParameters = { form: 'named', values };
   const [self, peer] = [nodeName(pair.self), nodeName(pair.peer)];
-  if (!isFor(values, peer) || !servesPeer(parameters, self, peer)) return undefined;
-  const action = reading.options.fencingAction === 'reboot' ? 'reboot' : 'off';
+  if (!listsTarget(values, peer) || !servesPeer(parameters, self, peer)) return undefined;
+  const action = cibReader.options.fencingAction === 'reboot' ? 'reboot' : 'off';
   const timeoutMs = parseDurationMs(values[`pcmk_${action}_timeout`]) || undefined;
   const monitor = [...primitive.operations, ...(template?.operations ?? [])].find(({ name }) => name === 'monitor');
   return {
@@ -169,7 +172,7 @@ function candidateFor(reading: Reading, primitive: Primitive, pair: Pair): Candi
 }
 
 /** A device that lists its nodes is for no other one. */
-function isFor(values: Readonly<Record<string, string>>, peer: string): boolean {
+function listsTarget(values: Readonly<Record<string, string>>, peer: string): boolean {
   const listed = [values['pcmk_host_list'], values['pcmk_host_map']].filter((text) => text !== undefined).join(' ');
   const names = listed.toLowerCase().split(/[\s,;]+/);
   return listed.trim() === '' || names.some((name) => name === peer || name.startsWith(`${peer}:`));
@@ -178,7 +181,7 @@ function isFor(values: Readonly<Record<string, string>>, peer: string): boolean 
 /** `5s`, or `node1:0;node2:5s`. */
 function delayFor(text: string | undefined, target: string): number {
   if (text?.includes(':') !== true) return parseDurationMs(text) ?? 0;
-  const entry = text.split(/[\s;]+/).find((each) => each.toLowerCase().startsWith(`${target}:`));
+  const entry = text.split(/[\s;]+/).find((entryText) => entryText.toLowerCase().startsWith(`${target}:`));
   return parseDurationMs(entry?.slice(target.length + 1)) ?? 0;
 }
 

@@ -2,9 +2,9 @@
 import type { Operation, Primitive, Template } from '../core/cib/model.ts';
 import { parseDurationMs } from '../core/cib/values.ts';
 import type { CrmMonitor, CrmResource } from '../core/config/crm-configuration.ts';
-import { mergedOperations, readOperations } from '../core/scheduler/facts/operations.ts';
-import type { Reading } from '../core/scheduler/facts/reading.ts';
-import { promoted, type Rung, started } from '../core/scheduler/model.ts';
+import type { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
+import { mergedOperations, readOperations } from '../core/scheduler/cluster-state/operations.ts';
+import { promoted, type Role, started } from '../core/scheduler/model.ts';
 import type { AgentCall } from '../ports/planner.ts';
 
 type Times = Pick<CrmResource, 'startTimeoutMs' | 'stopTimeoutMs' | 'monitors'>;
@@ -17,27 +17,27 @@ export interface PreparedOperations {
 }
 
 /** Of an operation that nobody has configured. */
-const unwritten = (name: string): Operation => ({ name, interval: '0', attributes: {}, meta: [], params: [] });
+const implicitOperation = (name: string): Operation => ({ name, interval: '0', attributes: {}, meta: [], params: [] });
 
 export function prepareOperations(
   primitive: Primitive,
   template: Template | undefined,
-  reading: Reading,
-  isWatched: boolean,
+  cibReader: CibReader,
+  isMonitored: boolean,
 ): PreparedOperations {
   const written = mergedOperations(primitive.operations, template?.operations ?? []);
-  const usual = ['start', 'stop', 'promote', 'demote'].map(unwritten);
-  const settings = readOperations([...written, ...usual], reading);
+  const implicit = ['start', 'stop', 'promote', 'demote'].map(implicitOperation);
+  const settings = readOperations([...written, ...implicit], cibReader);
   const timeoutOf = (name: string): number => settings.find((setting) => setting.name === name)!.timeoutMs;
-  const monitorsFor = (wanted: Rung): Pick<Times, 'monitors'> => {
-    const monitors = written.flatMap((operation, at): CrmMonitor[] => {
-      const { name, intervalMs, timeoutMs, enabled, role = started } = settings[at]!;
-      if (name !== 'monitor' || !enabled || intervalMs === 0 || role !== wanted) return [];
+  const monitorsFor = (wantedRole: Role): Pick<Times, 'monitors'> => {
+    const monitors = written.flatMap((operation, index): CrmMonitor[] => {
+      const { name, intervalMs, timeoutMs, enabled, role = started } = settings[index]!;
+      if (name !== 'monitor' || !enabled || intervalMs === 0 || role !== wantedRole) return [];
       const startDelayMs = parseDurationMs(operation.attributes['start-delay']) || undefined;
       return [{ intervalMs, timeoutMs, ...(startDelayMs === undefined ? {} : { startDelayMs }) }];
     });
-    monitors.sort((one, other) => one.intervalMs - other.intervalMs);
-    return isWatched && monitors.length > 0 ? { monitors } : {};
+    monitors.sort((left, right) => left.intervalMs - right.intervalMs);
+    return isMonitored && monitors.length > 0 ? { monitors } : {};
   };
   return {
     times: { startTimeoutMs: timeoutOf('start'), stopTimeoutMs: timeoutOf('stop'), ...monitorsFor(started) },
@@ -47,9 +47,9 @@ export function prepareOperations(
       ...monitorsFor(promoted),
     },
     operations: Object.fromEntries(
-      written.flatMap((operation, at) => {
-        const parameters = Object.fromEntries(reading.pairs(operation.params));
-        const key = `${operation.name} ${settings[at]!.intervalMs}`;
+      written.flatMap((operation, index) => {
+        const parameters = Object.fromEntries(cibReader.pairs(operation.params));
+        const key = `${operation.name} ${settings[index]!.intervalMs}`;
         return Object.keys(parameters).length === 0 ? [] : [[key, parameters]];
       }),
     ),

@@ -8,41 +8,41 @@ import { isSecretName } from '../core/cib/secret.ts';
 import { cibFromTree, cibToTree } from '../core/cib/xml.ts';
 import { fencingAttribute } from '../core/node/attributes-state.ts';
 
-const hidden = '********';
+const mask = '********';
 
-export function asOperatorReads(cib: Cib): Cib {
+export function maskSecrets(cib: Cib): Cib {
   const hide = (element: RawElement): RawElement =>
-    isSecret(element) ? { ...element, attributes: { ...element.attributes, value: hidden } } : element;
-  return cibFromTree(changed(cibToTree(cib), hide), cib);
+    isSecret(element) ? { ...element, attributes: { ...element.attributes, value: mask } } : element;
+  return cibFromTree(mapTree(cibToTree(cib), hide), cib);
 }
 
 /** The configuration as it is to be, with its passwords; `undefined`: this takes root. */
-export function asOperatorWrites(current: Cib, wanted: Cib): Cib | undefined {
+export function checkOperatorChange(current: Cib, submitted: Cib): Cib | undefined {
   const before = cibToTree(current);
   const secrets = new Map<string, string>();
-  changed(before, (element) => {
+  mapTree(before, (element) => {
     const { id, value } = element.attributes;
     if (isSecret(element) && id !== undefined && value !== undefined) secrets.set(id, value);
     return element;
   });
-  const after = changed(cibToTree(wanted), (element) => {
+  const after = mapTree(cibToTree(submitted), (element) => {
     const secret = secrets.get(element.attributes['id'] ?? '');
-    if (secret === undefined || element.attributes['value'] !== hidden || !isSecret(element)) return element;
+    if (secret === undefined || element.attributes['value'] !== mask || !isSecret(element)) return element;
     return { ...element, attributes: { ...element.attributes, value: secret } };
   });
-  return fixedPartsOf(before) === fixedPartsOf(after) ? cibFromTree(after, wanted) : undefined;
+  return rootOnlyText(before) === rootOnlyText(after) ? cibFromTree(after, submitted) : undefined;
 }
 
 function isSecret({ name, attributes }: RawElement): boolean {
   return name === 'nvpair' && attributes['value'] !== undefined && isSecretName(attributes['name'] ?? '');
 }
 
-function changed(element: RawElement, change: (element: RawElement) => RawElement): RawElement {
-  return change({ ...element, children: element.children.map((child) => changed(child, change)) });
+function mapTree(element: RawElement, change: (element: RawElement) => RawElement): RawElement {
+  return change({ ...element, children: element.children.map((child) => mapTree(child, change)) });
 }
 
 /** Everything in `<configuration>` but meta attributes of resources, attributes of nodes, and where resources may run. */
-function fixedPartsOf(root: RawElement): string {
+function rootOnlyText(root: RawElement): string {
   const configuration = root.children.find(({ name }) => name === 'configuration');
   const fixed = configuration?.children.map((section) => {
     if (section.name === 'resources') return without(section, 'meta_attributes');
@@ -50,18 +50,18 @@ function fixedPartsOf(root: RawElement): string {
     return section.name === 'constraints' ? without(section, 'rsc_location') : section;
   });
   const nodes = configuration?.children.find(({ name }) => name === 'nodes')?.children ?? [];
-  const orders = nodes.flatMap((node) => ordersToFence(node, node.attributes['uname']));
-  return [...(fixed ?? []).map(canonicalText), ...orders].join('\n');
+  const fenceRequests = nodes.flatMap((node) => fenceRequestsIn(node, node.attributes['uname']));
+  return [...(fixed ?? []).map(canonicalText), ...fenceRequests].join('\n');
 }
 
-function ordersToFence({ attributes, children }: RawElement, node: string | undefined): readonly string[] {
+function fenceRequestsIn({ attributes, children }: RawElement, node: string | undefined): readonly string[] {
   const own = attributes['name'] === fencingAttribute ? [`${node} ${attributes['value']}`] : [];
-  return [...own, ...children.flatMap((child) => ordersToFence(child, node))];
+  return [...own, ...children.flatMap((child) => fenceRequestsIn(child, node))];
 }
 
-function without(element: RawElement, left: string): RawElement {
+function without(element: RawElement, omittedName: string): RawElement {
   // An operation says there what follows from its failure.
-  const isFixed = element.name === 'op';
-  const children = element.children.filter(({ name }) => (isFixed || name !== left) && name !== '#comment');
-  return { ...element, children: children.map((child) => without(child, left)) };
+  const isOperation = element.name === 'op';
+  const children = element.children.filter(({ name }) => (isOperation || name !== omittedName) && name !== '#comment');
+  return { ...element, children: children.map((child) => without(child, omittedName)) };
 }

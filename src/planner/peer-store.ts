@@ -14,94 +14,94 @@ import type { PairWord } from '../ports/planner.ts';
 export type Absence = 'alone' | 'weak-key' | 'silent';
 
 /** Calls back after a while, unless it is told not to. */
-export type Later = (delayMs: number, run: () => void) => () => void;
+export type Schedule = (delayMs: number, run: () => void) => () => void;
 
-const greetingMs = 500;
+const helloIntervalMs = 500;
 /** A planner that has just been started answers within this. */
-const meetingMs = 3000;
+const handshakeTimeoutMs = 3000;
 
 export class PeerStore {
   readonly #store: Pick<ConfigurationStore, 'state' | 'handle'>;
   readonly #send: (body: Uint8Array) => void;
   /** This node makes the versions while both are there. */
   readonly #leads: boolean;
-  #word: PairWord = { peerLife: '', isStrong: true, hasFenced: false, held: 0 };
-  #hasMet = false;
+  #status: PairWord = { peerLife: '', isStrong: true, hasFenced: false, held: 0 };
+  #isConnected = false;
   #waiting: (() => void)[] = [];
-  readonly #later: Later;
-  #endGreeting: (() => void) | undefined;
+  readonly #schedule: Schedule;
+  #cancelHello: (() => void) | undefined;
   /** There while the two stores have their time to meet. */
-  #endWait: (() => void) | undefined;
+  #cancelHandshakeTimeout: (() => void) | undefined;
 
   constructor(
     store: Pick<ConfigurationStore, 'state' | 'handle'>,
     leads: boolean,
     send: (body: Uint8Array) => void,
-    later = byTimer,
+    schedule = scheduleWithTimer,
   ) {
     this.#store = store;
     this.#leads = leads;
     this.#send = send;
-    this.#later = later;
+    this.#schedule = schedule;
   }
 
-  look(word: PairWord): void {
-    const before = this.#word;
-    this.#word = word;
-    this.#store.handle({ type: 'standing', standing: { fenced: word.hasFenced, quorum: true, held: word.held } });
-    if (word.peerLife === before.peerLife && word.isStrong === before.isStrong) return;
-    if (this.#hasMet) this.#store.handle({ type: 'peer', isMember: false, leads: this.#leads });
-    this.#hasMet = false;
-    this.#endGreeting?.();
-    this.#endMeeting();
-    if (word.peerLife === '' || !word.isStrong) return;
-    this.#endWait = this.#later(meetingMs, () => this.#endMeeting());
-    this.#greet();
+  setPeerStatus(status: PairWord): void {
+    const before = this.#status;
+    this.#status = status;
+    this.#store.handle({ type: 'standing', standing: { fenced: status.hasFenced, quorum: true, held: status.held } });
+    if (status.peerLife === before.peerLife && status.isStrong === before.isStrong) return;
+    if (this.#isConnected) this.#store.handle({ type: 'peer', isMember: false, leads: this.#leads });
+    this.#isConnected = false;
+    this.#cancelHello?.();
+    this.#endHandshake();
+    if (status.peerLife === '' || !status.isStrong) return;
+    this.#cancelHandshakeTimeout = this.#schedule(handshakeTimeoutMs, () => this.#endHandshake());
+    this.#sendHello();
   }
 
-  hear(body: Uint8Array): void {
-    if (this.#word.peerLife === '' || !this.#word.isStrong) return;
+  receive(body: Uint8Array): void {
+    if (this.#status.peerLife === '' || !this.#status.isStrong) return;
     const decoded = decodeNetstring(body, body.length);
     const message = decoded.ok ? fromMessage(decoded.value) : undefined;
     if (message === undefined) return;
-    if (!this.#hasMet) {
-      this.#hasMet = true;
-      this.#endGreeting?.();
+    if (!this.#isConnected) {
+      this.#isConnected = true;
+      this.#cancelHello?.();
       this.#store.handle({ type: 'peer', isMember: true, leads: this.#leads });
-      this.#endMeeting();
+      this.#endHandshake();
     }
     this.#store.handle({ type: 'message', message });
   }
 
-  say(message: StoreMessage): void {
+  send(message: StoreMessage): void {
     this.#send(encodeNetstringBody(toMessage(message)));
   }
 
   /** When the two stores have met, or have had their time to. */
-  whenMet(run: () => void): void {
-    if (this.#endWait === undefined) run();
+  whenHandshakeEnds(run: () => void): void {
+    if (this.#cancelHandshakeTimeout === undefined) run();
     else this.#waiting.push(run);
   }
 
   get absence(): Absence {
-    if (this.#word.peerLife === '') return 'alone';
-    return this.#word.isStrong ? 'silent' : 'weak-key';
+    if (this.#status.peerLife === '') return 'alone';
+    return this.#status.isStrong ? 'silent' : 'weak-key';
   }
 
   /** Again and again: its planner may be started at any time. */
-  #greet(): void {
-    this.say({ kind: 'head', head: headOf(this.#store.state), wantsAnswer: true });
-    this.#endGreeting = this.#later(greetingMs, () => this.#greet());
+  #sendHello(): void {
+    this.send({ kind: 'head', head: headOf(this.#store.state), wantsAnswer: true });
+    this.#cancelHello = this.#schedule(helloIntervalMs, () => this.#sendHello());
   }
 
-  #endMeeting(): void {
-    this.#endWait?.();
-    this.#endWait = undefined;
+  #endHandshake(): void {
+    this.#cancelHandshakeTimeout?.();
+    this.#cancelHandshakeTimeout = undefined;
     for (const run of this.#waiting.splice(0)) run();
   }
 }
 
-const byTimer: Later = (delayMs, run) => {
+const scheduleWithTimer: Schedule = (delayMs, run) => {
   const timer = setTimeout(run, delayMs).unref();
   return () => clearTimeout(timer);
 };

@@ -10,9 +10,9 @@ import { fileNameOf } from '../io/files/attribute-files.ts';
 export function writePermanentFiles(runDir: string, { configuration }: Cib): void {
   const known = join(runDir, 'known');
   const { nodes, properties } = configuration;
-  keep(join(known, 'crm_config'), pairsOf(properties));
-  for (const { uname, attributes } of nodes) keep(join(known, 'forever', uname), pairsOf(attributes));
-  keep(join(known, 'ids'), new Map(nodes.map(({ id, uname }) => [uname, id])));
+  syncFolder(join(known, 'crm_config'), pairsOf(properties));
+  for (const { uname, attributes } of nodes) syncFolder(join(known, 'forever', uname), pairsOf(attributes));
+  syncFolder(join(known, 'ids'), new Map(nodes.map(({ id, uname }) => [uname, id])));
 }
 
 /** What holds only now and then is for the policy. */
@@ -22,14 +22,14 @@ function pairsOf(sets: readonly NvSet[]): ReadonlyMap<string, string> {
 }
 
 /** Each file is old or new, never half. */
-function keep(folder: string, values: ReadonlyMap<string, string>): void {
+function syncFolder(folder: string, values: ReadonlyMap<string, string>): void {
   mkdirSync(folder, { recursive: true, mode: 0o755 });
   const files = new Map([...values].map(([name, value]) => [fileNameOf(name), value]));
   for (const [file, value] of files) {
     if (Buffer.byteLength(file) > fileNameMax) continue;
-    const fresh = join(folder, '.new');
-    writeFileSync(fresh, `${value}\n`);
-    renameSync(fresh, join(folder, file));
+    const temporary = join(folder, '.new');
+    writeFileSync(temporary, `${value}\n`);
+    renameSync(temporary, join(folder, file));
   }
   for (const file of readdirSync(folder)) if (!files.has(file)) rmSync(join(folder, file), { force: true });
 }

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { answerInside } from '../../src/cli/pacemaker/answer-inside.ts';
 import { failure, success } from '../../src/core/base/result.ts';
-import { hearQuestions, type ReadCib } from '../../src/planner/script-questions.ts';
+import { type ReadCib, serveAgentQueries } from '../../src/planner/agent-queries.ts';
 
 const script = join(import.meta.dirname, '../../src/commands/quick.sh');
 const cib = (id: string): string => `<cib crm_feature_set="3.16.1" epoch="1" admin_epoch="0" num_updates="0">
@@ -44,7 +44,7 @@ afterEach(() => {
 });
 
 const hear = (): void => {
-  close = hearQuestions({ runDir: folder, read: () => read(), answer: answerInside, failed: () => undefined });
+  close = serveAgentQueries({ runDir: folder, read: () => read(), answer: answerInside, failed: () => undefined });
 };
 
 function run(command: string, more: Readonly<Record<string, string>> = {}): Promise<string> {

@@ -1,9 +1,9 @@
 /** Clones and promotable clones, from the CIB to the tasks of a plan. */
 import { describe, expect, it } from 'vitest';
 import type { CrmNode, CrmPlan } from '../../src/core/node/crm-plan.ts';
-import { Adviser } from '../../src/planner/answer.ts';
 import { CallNames } from '../../src/planner/call-name.ts';
-import { prepare } from '../../src/planner/calls.ts';
+import { PlanService } from '../../src/planner/plan-service.ts';
+import { prepareConfiguration } from '../../src/planner/prepare-configuration.ts';
 import { ask, cibOf, dummy, environment, node, nowS } from './cluster.ts';
 
 const meta = (values: Record<string, string>): string =>
@@ -24,11 +24,11 @@ const promotable = (values: Record<string, string> = {}): string =>
 
 const names = new CallNames();
 const prepared = (resources: string, at = 'node1') =>
-  prepare(cibOf(resources), 'digest', at, { ...environment, nameCall: (text) => names.name(text) });
+  prepareConfiguration(cibOf(resources), 'digest', at, { ...environment, nameCall: (text) => names.name(text) });
 const inWords = ({ tasks }: CrmPlan): string[] =>
   tasks.map(({ task, resource, node: at }) => `${task} ${resource} ${at}`);
 const answer = (resources: string, ...nodes: readonly CrmNode[]): string[] =>
-  inWords(new Adviser(cibOf(resources), environment).answer(ask(...nodes), nowS));
+  inWords(new PlanService(cibOf(resources), environment).answer(ask(...nodes), nowS));
 
 it.each<[string, string[]]>([
   ['Started', []],

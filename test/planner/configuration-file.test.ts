@@ -1,10 +1,10 @@
 import { expect, it, vi } from 'vitest';
-import { prepare } from '../../src/planner/calls.ts';
 import { readDocument } from '../../src/planner/configuration-file.ts';
+import { prepareConfiguration } from '../../src/planner/prepare-configuration.ts';
 
-vi.mock('../../src/planner/calls.ts', async (original) => {
-  const real = await original<typeof import('../../src/planner/calls.ts')>();
-  return { ...real, prepare: vi.fn(real.prepare) };
+vi.mock('../../src/planner/prepare-configuration.ts', async (original) => {
+  const real = await original<typeof import('../../src/planner/prepare-configuration.ts')>();
+  return { ...real, prepareConfiguration: vi.fn(real.prepareConfiguration) };
 });
 
 const dummy = (id: string): string => `<primitive id="${id}" class="ocf" provider="pacemaker" type="Dummy"/>`;
@@ -22,7 +22,7 @@ it('refuses more resources than two nodes can tell each other of, and takes as m
 });
 
 it('refuses what cannot be carried out, in place of ending with it', () => {
-  vi.mocked(prepare).mockImplementationOnce(() => {
+  vi.mocked(prepareConfiguration).mockImplementationOnce(() => {
     throw new Error('a fault');
   });
   expect(readDocument(cibWith(dummy('d')))).toMatchObject({

@@ -1,7 +1,7 @@
 /** Fence devices are the daemon's, and for people they run like any other resource. */
 import { expect, it } from 'vitest';
 import { simulate } from '../../src/core/scheduler/simulate.ts';
-import { Adviser } from '../../src/planner/answer.ts';
+import { PlanService } from '../../src/planner/plan-service.ts';
 import { ask, cibOf, dummy, environment, node, nowS } from './cluster.ts';
 
 const device = (id: string, more = ''): string =>
@@ -12,7 +12,7 @@ it('runs where the policy has it, so that nothing is left to do', () => {
   const away = '<rsc_location id="l" rsc="f1" node="node1" score="-INFINITY"/>';
   const cib = cibOf(dummy('web') + device('f1') + device('f2', stopped), { 'stonith-enabled': 'true' }, away);
   const question = ask(node('node1', { web: 'running' }), node('node2', { web: 'stopped' }));
-  const { answer } = simulate(new Adviser(cib, environment).withStatus(cib, question, nowS), environment);
+  const { report: answer } = simulate(new PlanService(cib, environment).withStatus(cib, question, nowS), environment);
   expect(answer.actions).toEqual([]);
   expect(answer.current.resources['f1']).toEqual({ node2: 'Started' });
   expect(answer.current.resources['f2']).toEqual({});

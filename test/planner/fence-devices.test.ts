@@ -1,7 +1,7 @@
 /** Fence devices of a CIB as the daemon gets them: who may use which against whom, in which order, how patiently. */
 import { describe, expect, it } from 'vitest';
 import { CallNames } from '../../src/planner/call-name.ts';
-import { prepare } from '../../src/planner/calls.ts';
+import { prepareConfiguration } from '../../src/planner/prepare-configuration.ts';
 import { cibOf, environment } from './cluster.ts';
 
 const names = new CallNames();
@@ -22,7 +22,7 @@ function fencingOf(resources: string, options: Record<string, string> = {}, topo
     target: target!,
   }));
   const configuration = { ...cib.configuration, fencingTopology: levels };
-  return prepare({ ...cib, configuration }, 'd', self, planning);
+  return prepareConfiguration({ ...cib, configuration }, 'd', self, planning);
 }
 
 const usedBy = (self: string, resources: string, topology = ''): string[] =>

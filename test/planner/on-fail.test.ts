@@ -1,7 +1,7 @@
 /** What is done about a failure is what the configuration says, while it is new and once it was dealt with. */
 import { describe, expect, it } from 'vitest';
 import type { CrmFailure, CrmPresence } from '../../src/core/node/crm-plan.ts';
-import { Adviser } from '../../src/planner/answer.ts';
+import { PlanService } from '../../src/planner/plan-service.ts';
 import { ask, cibOf, dummy, environment, node, nowS } from './cluster.ts';
 
 /** `web` at home on node1, which has had this failure. */
@@ -24,7 +24,7 @@ function planFor(onFail: string, presence: CrmPresence, failure: Partial<CrmFail
     node('node1', { web: presence }, { failures: [said as CrmFailure] }),
     node('node2', { web: 'stopped' }),
   );
-  const { tasks, fence } = new Adviser(cib, environment).answer({ ...question, canFence: true }, nowS);
+  const { tasks, fence } = new PlanService(cib, environment).answer({ ...question, canFence: true }, nowS);
   return [...(fence ?? []).map((name) => `fence ${name}`), ...tasks.map(({ task, node: at }) => `${task} ${at}`)];
 }
 
@@ -69,7 +69,7 @@ describe('a start that failed', () => {
 
 it('a stop that was given up inside a container neither restarts that again and again nor holds it', () => {
   const inside = '<meta_attributes id="m"><nvpair id="c" name="container" value="box"/></meta_attributes>';
-  const adviser = new Adviser(cibOf(dummy('box') + dummy('web', inside)), environment);
+  const adviser = new PlanService(cibOf(dummy('box') + dummy('web', inside)), environment);
   const tasksWith = (attributes: Record<string, string>): string[] => {
     const question = ask(
       node('node1', { box: 'running', web: 'stop-failed' }, { attributes }),

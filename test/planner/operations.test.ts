@@ -1,11 +1,11 @@
 /** Operations as somebody configured them: what the daemon times by, and what an agent is told. */
 import { expect, it } from 'vitest';
-import { prepare } from '../../src/planner/calls.ts';
+import { prepareConfiguration } from '../../src/planner/prepare-configuration.ts';
 import { cibOf, dummy, environment } from './cluster.ts';
 
 const planning = { ...environment, nameCall: environment.md5 };
 const prepared = (operations: string, options: Record<string, string> = {}) =>
-  prepare(cibOf(dummy('web', `<operations>${operations}</operations>`), options), 'd', 'node1', planning);
+  prepareConfiguration(cibOf(dummy('web', `<operations>${operations}</operations>`), options), 'd', 'node1', planning);
 const resourceOf = (operations: string, options?: Record<string, string>) =>
   prepared(operations, options).configuration.resources[0]!;
 

@@ -10,7 +10,8 @@ function besideSilentPeer() {
     return () => void timers.delete(run);
   };
   const peer = new PeerStore(store as never, true, (body) => greetings.push(body), later);
-  const sees = (peerLife: string, isStrong = true) => peer.look({ peerLife, isStrong, hasFenced: false, held: 0 });
+  const sees = (peerLife: string, isStrong = true) =>
+    peer.setPeerStatus({ peerLife, isStrong, hasFenced: false, held: 0 });
   const greetsAgain = (): number => {
     const before = greetings.length;
     for (const run of [...timers]) if (timers.delete(run)) run();
@@ -24,7 +25,7 @@ describe('the store of the other node', () => {
     const { peer, sees, greetsAgain, greetings } = besideSilentPeer();
     for (const life of ['1', '2', '3']) sees(life);
     expect([greetsAgain(), greetsAgain()]).toEqual([1, 1]);
-    peer.hear(greetings[0]!);
+    peer.receive(greetings[0]!);
     expect(greetsAgain()).toBe(0);
   });
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { createPlainFiles } from '../../src/io/files/plain-files.ts';
-import { keepConfigured, lastConfigured } from '../../src/io/planner/last-configured.ts';
+import { lastConfigured, saveLastConfigured } from '../../src/io/planner/last-configured.ts';
 import type { FromPlanner } from '../../src/io/planner/messages.ts';
 import { PlannerProcess } from '../../src/planner/planner-process.ts';
 
@@ -18,7 +18,7 @@ it('leaves what it has told for a daemon that cannot wait for another planner, a
   const told: FromPlanner[] = [];
   const planner = new PlannerProcess(createPlainFiles(folder), { node: 'node1' }, (message) => void told.push(message));
   await planner.open();
-  const serving = planner.take({ type: 'serve', runDir: folder, access: { users: [], groups: [] } as never });
+  const serving = planner.handle({ type: 'serve', runDir: folder, access: { users: [], groups: [] } as never });
   const last = lastConfigured(folder);
   expect(told).toEqual([{ type: 'configured', configured: last }]);
   const [file] = readdirSync(folder).filter((name) => name.startsWith('crm-'));
@@ -31,10 +31,10 @@ it('leaves what it has told for a daemon that cannot wait for another planner, a
 
 it('leaves no earlier one where the present one cannot be written', () => {
   const folder = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
-  keepConfigured(folder, { calls: {} } as never);
+  saveLastConfigured(folder, { calls: {} } as never);
   expect(lastConfigured(folder)).toEqual({ calls: {} });
   mkdirSync(join(folder, 'crm-configured.json.new'));
-  expect(() => keepConfigured(folder, { calls: {} } as never)).toThrow();
+  expect(() => saveLastConfigured(folder, { calls: {} } as never)).toThrow();
   expect(lastConfigured(folder)).toBeUndefined();
   rmSync(folder, { recursive: true });
 });

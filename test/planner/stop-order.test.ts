@@ -1,11 +1,16 @@
 /** What has to stop first where nobody has a plan: what groups and mandatory orders say. */
 import { expect, it } from 'vitest';
-import { prepare } from '../../src/planner/calls.ts';
+import { prepareConfiguration } from '../../src/planner/prepare-configuration.ts';
 import { cibOf, dummy, environment } from './cluster.ts';
 
 const planning = { ...environment, nameCall: environment.md5 };
 const soonerOf = (resources: string, constraints = ''): Record<string, readonly string[]> => {
-  const { lettingGo = {} } = prepare(cibOf(resources, {}, constraints), 'd', 'node1', planning).configuration;
+  const { lettingGo = {} } = prepareConfiguration(
+    cibOf(resources, {}, constraints),
+    'd',
+    'node1',
+    planning,
+  ).configuration;
   return Object.fromEntries(
     Object.entries(lettingGo).flatMap(([key, { after }]) => (after.length > 0 ? [[key, after]] : [])),
   );
@@ -37,7 +42,12 @@ it('an instance is demoted before it stops', () => {
 });
 
 const groundsOf = (resources: string, constraints: string): Record<string, readonly string[]> => {
-  const { lettingGo = {} } = prepare(cibOf(resources, {}, constraints), 'd', 'node1', planning).configuration;
+  const { lettingGo = {} } = prepareConfiguration(
+    cibOf(resources, {}, constraints),
+    'd',
+    'node1',
+    planning,
+  ).configuration;
   return Object.fromEntries(
     Object.entries(lettingGo).flatMap(([key, { restsOn }]) => (restsOn === undefined ? [] : [[key, restsOn]])),
   );

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { outlookOf } from '../../src/core/network/outlook.ts';
 import type { NetworkView } from '../../src/core/network/view.ts';
 import { withResources } from '../../src/daemon/crm-mode.ts';
-import { prepare } from '../../src/planner/calls.ts';
+import { prepareConfiguration } from '../../src/planner/prepare-configuration.ts';
 import { cibOf, environment } from './cluster.ts';
 
 const view: NetworkView = {
@@ -21,7 +21,7 @@ function cablesOf(type: string, parameters: Readonly<Record<string, string>>): r
   );
   const cib = cibOf(`<primitive id="vip" class="ocf" provider="heartbeat" type="${type}">
     <instance_attributes id="p">${pairs.join('')}</instance_attributes></primitive>`);
-  const crm = prepare(cib, '', 'node1', { ...environment, nameCall: () => 'call' }).configuration;
+  const crm = prepareConfiguration(cib, '', 'node1', { ...environment, nameCall: () => 'call' }).configuration;
   const configuration = withResources({ localNode: 'node1', links: [], tuning: {} } as never, crm);
   return outlookOf(view, configuration).groups.map(({ key, device, cable }) => `${key} ${device} ${cable}`);
 }

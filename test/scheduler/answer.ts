@@ -1,2 +1,7 @@
 /** What a scheduler says about a CIB, in the one form in which all of them are compared: that of `pairbeat simulate --json`. */
-export type { ActionEntry, Answer, ResourceTable, TransitionEntry } from '../../src/core/scheduler/answer.ts';
+export type {
+  ActionEntry,
+  ResourceTable,
+  SimulationReport,
+  TransitionEntry,
+} from '../../src/core/scheduler/report/report.ts';

@@ -1,7 +1,7 @@
 /** The development cases of `scheduler-cases`, where that folder is there. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Answer } from './answer.ts';
+import type { SimulationReport } from './answer.ts';
 import { everyElement, parseXml, writeXml } from './xml-tree.ts';
 
 export interface SchedulerCase {
@@ -10,7 +10,7 @@ export interface SchedulerCase {
   xml: string;
   /** As `crm_simulate -t` takes it; undefined: the case does not depend on it. */
   now: string | undefined;
-  expected: Answer;
+  expected: SimulationReport;
 }
 
 /** `PAIRBEAT_SCHEDULER_CASES`, or the folder beside the checkout; undefined where there is none. */
@@ -27,7 +27,7 @@ export function loadCases(folder: string): SchedulerCase[] {
   const names = readdirSync(folder).filter((file) => file.endsWith('.expected.json'));
   return names.sort().map((file) => {
     const name = file.slice(0, -'.expected.json'.length);
-    const expected = JSON.parse(readFileSync(join(folder, file), 'utf8')) as Answer & {
+    const expected = JSON.parse(readFileSync(join(folder, file), 'utf8')) as SimulationReport & {
       title: string;
       options: string[];
     };

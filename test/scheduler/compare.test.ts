@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Answer } from './answer.ts';
+import type { SimulationReport } from './answer.ts';
 import { compare } from './compare.ts';
 
-const answer: Answer = {
+const answer: SimulationReport = {
   nodesBefore: {},
   nodes: { one: 'online+standby+unclean' },
   actions: [
@@ -15,13 +15,13 @@ const answer: Answer = {
 };
 
 test('order, reasons, instance numbers and flags do not count', () => {
-  const other: Answer = {
+  const other: SimulationReport = {
     ...answer,
     nodes: { one: 'online+unclean+standby' },
     actions: [
       answer.actions[1],
       { action: 'start', resource: 'db', instance: 'db:7', from: null, to: 'one' },
-    ] as Answer['actions'],
+    ] as SimulationReport['actions'],
     revised: { resources: { ip: {}, db: { two: 'Promoted', one: 'Unpromoted' } }, flags: { ip: ['failed'] } },
     transition: [...answer.transition].reverse(),
   };
@@ -34,13 +34,13 @@ test('order, reasons, instance numbers and flags do not count', () => {
 });
 
 test('a role, a blocked action, a node that is elsewhere: each is one difference with its two sides', () => {
-  const other: Answer = {
+  const other: SimulationReport = {
     ...answer,
     nodes: { one: 'online' },
     actions: [
       answer.actions[0],
       { action: 'stop', resource: 'ip', from: 'one', to: null, blocked: true },
-    ] as Answer['actions'],
+    ] as SimulationReport['actions'],
     revised: { resources: { db: { one: 'Promoted', two: 'Promoted' }, ip: {} }, flags: {} },
   };
   const found = compare(answer, other);

@@ -3,7 +3,7 @@
  * count), every resource in the same roles on the same nodes afterwards, the same states of the nodes. The strict measure
  * asks for the same multiset of operations of the transition as well.
  */
-import type { ActionEntry, Answer, TransitionEntry } from './answer.ts';
+import type { ActionEntry, SimulationReport, TransitionEntry } from './answer.ts';
 
 export interface Comparison {
   agrees: boolean;
@@ -13,7 +13,7 @@ export interface Comparison {
   transitionDifferences: string[];
 }
 
-export function compare(expected: Answer, actual: Answer): Comparison {
+export function compare(expected: SimulationReport, actual: SimulationReport): Comparison {
   const differences = [
     ...multisetDifferences('action', expected.actions.map(actionKey), actual.actions.map(actionKey)),
     ...multisetDifferences('after', placements(expected), placements(actual)),
@@ -43,14 +43,14 @@ export function operationKey(entry: TransitionEntry): string {
   return `${entry.op}${interval} ${subject}${subject === '' ? '' : ' '}on ${entry.node ?? '?'}`;
 }
 
-function placements(answer: Answer): string[] {
+function placements(answer: SimulationReport): string[] {
   return Object.entries(answer.revised.resources).map(([id, places]) => {
     const words = Object.entries(places).map(([node, role]) => `${role} on ${node}`);
     return `${id}: ${words.length === 0 ? 'stopped' : words.sort().join(', ')}`;
   });
 }
 
-function nodeStates(answer: Answer): string[] {
+function nodeStates(answer: SimulationReport): string[] {
   return Object.entries(answer.nodes).map(([node, state]) => `${node}: ${state.split('+').sort().join('+')}`);
 }
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { Answer, TransitionEntry } from './answer.ts';
+import type { SimulationReport, TransitionEntry } from './answer.ts';
 import { differOnlyInListing } from './listed-afterwards.ts';
 
-const answer = (ops: string, places: Record<string, string>): Answer => ({
+const answer = (ops: string, places: Record<string, string>): SimulationReport => ({
   nodesBefore: {},
   nodes: { one: 'online' },
   actions: [{ action: 'stop', resource: 'ip', from: 'one', to: null }],

@@ -2,11 +2,11 @@
  * The one difference in which Pairbeat tells the truth: when a resource is stopped and a monitor of it cancelled after that
  * in one transition, `crm_simulate` 2.1 takes the end of the monitor for a sign of life and lists the resource as running there.
  */
-import type { Answer } from './answer.ts';
+import type { SimulationReport } from './answer.ts';
 import { compare } from './compare.ts';
 
 /** Whether the answers would agree without the places that are listed for that reason and no other. */
-export function differOnlyInListing(expected: Answer, actual: Answer): boolean {
+export function differOnlyInListing(expected: SimulationReport, actual: SimulationReport): boolean {
   const resources = Object.entries(expected.revised.resources).map(([id, places]) => {
     const real = Object.entries(places).filter(([node, role]) => {
       const isOurs = actual.revised.resources[id]?.[node] !== undefined;
@@ -19,7 +19,7 @@ export function differOnlyInListing(expected: Answer, actual: Answer): boolean {
 }
 
 /** It was stopped there, and after that nothing but a monitor came to its end. */
-function endsInCancel({ transition }: Answer, resource: string, node: string): boolean {
+function endsInCancel({ transition }: SimulationReport, resource: string, node: string): boolean {
   const done = transition.flatMap((entry) =>
     'op' in entry && entry.resource === resource && entry.node === node ? [entry.op] : [],
   );

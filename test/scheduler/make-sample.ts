@@ -1,12 +1,12 @@
 /**
  * `tsx test/scheduler/make-sample.ts [COUNT]`: chooses small random CIBs that together contain every feature several times, and
  * everyday situations, and writes them, with what `crm_simulate` answers, to test/scheduler/sample: the unit test of the policy
- * against Pacemaker, for machines without it. Disagreements are kept out: `npm run test:policy-random` counts those.
+ * against Pacemaker, for machines without it. Disagreements are kept out: `npm run test:scheduler-random` counts those.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Answer } from './answer.ts';
+import type { SimulationReport } from './answer.ts';
 import { type Comparison, compare } from './compare.ts';
 import { everyday } from './everyday/generate.ts';
 import { askOracle, oracleTime } from './oracle.ts';
@@ -20,7 +20,7 @@ const wanted = Number(process.argv[2] ?? '40');
 const folder = fileURLToPath(new URL('sample', import.meta.url));
 
 /** What the oracle says, where Pairbeat says the same and there is something to do. */
-async function agreed(xml: string, agrees: (found: Comparison) => boolean): Promise<Answer | undefined> {
+async function agreed(xml: string, agrees: (found: Comparison) => boolean): Promise<SimulationReport | undefined> {
   if (xml.length > 11_000) return undefined;
   const expected = await askOracle(xml, oracleTime(nowS));
   const actual = askProduct(xml, nowS);
@@ -28,7 +28,7 @@ async function agreed(xml: string, agrees: (found: Comparison) => boolean): Prom
   return agrees(compare(expected.answer, actual)) ? expected.answer : undefined;
 }
 
-const candidates: { cib: RandomCib; answer: Answer }[] = [];
+const candidates: { cib: RandomCib; answer: SimulationReport }[] = [];
 for (let seed = 1; seed <= 500; seed++) {
   const cib = generate(seed);
   const answer = await agreed(cib.xml, (found) => found.agrees);
@@ -48,7 +48,7 @@ while (chosen.length < wanted && candidates.length > 0) {
 }
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
-const write = (name: string, xml: string, answer: Answer): void => {
+const write = (name: string, xml: string, answer: SimulationReport): void => {
   writeFileSync(join(folder, `${name}.xml`), xml);
   writeFileSync(join(folder, `${name}.json`), `${JSON.stringify(answer)}\n`);
 };

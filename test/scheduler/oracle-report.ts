@@ -1,8 +1,8 @@
 /** From the XML report of `crm_simulate -S` (Pacemaker 2.1) to the form of answer.ts. */
-import type { ActionEntry, Answer, ResourceTable, TransitionEntry } from './answer.ts';
+import type { ActionEntry, ResourceTable, SimulationReport, TransitionEntry } from './answer.ts';
 import { childNamed, childrenNamed, type Element, everyElement, parseXml } from './xml-tree.ts';
 
-export function readReport(xml: string): Answer {
+export function readReport(xml: string): SimulationReport {
   const report = parseXml(xml);
   const before = childNamed(report, 'cluster_status');
   const after = childNamed(report, 'revised_cluster_status');

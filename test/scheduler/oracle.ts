@@ -7,11 +7,11 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Answer } from './answer.ts';
+import type { SimulationReport } from './answer.ts';
 import { readReport } from './oracle-report.ts';
 
 export type OracleAnswer =
-  | { kind: 'answer'; answer: Answer }
+  | { kind: 'answer'; answer: SimulationReport }
   /** `invalid`: the CIB was refused. `loop`: the transition could not be executed. `abort`: the program died. */
   | { kind: 'rejected'; why: 'invalid' | 'loop' | 'abort' | 'timeout'; words: string };
 

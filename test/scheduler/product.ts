@@ -2,16 +2,16 @@
 import { createHash } from 'node:crypto';
 import { parseCib } from '../../src/core/cib/xml.ts';
 import { simulate } from '../../src/core/scheduler/simulate.ts';
-import type { Answer } from './answer.ts';
+import type { SimulationReport } from './answer.ts';
 
 const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
 
 /** Words where it has no answer: why the CIB cannot be read, or which exception there was. */
-export function askProduct(xml: string, nowS: number): Answer | string {
+export function askProduct(xml: string, nowS: number): SimulationReport | string {
   try {
     const parsed = parseCib(xml);
     if (!parsed.ok) return `cannot be read: ${JSON.stringify(parsed)}`;
-    return simulate(parsed.value.cib, { nowS, md5 }).answer;
+    return simulate(parsed.value.cib, { nowS, md5 }).report;
   } catch (error) {
     return `throws ${error instanceof Error ? (error.stack ?? error.message).split('\n').slice(0, 3).join(' ') : String(error)}`;
   }

@@ -1,12 +1,12 @@
 /**
- * `npm run test:policy-cases -- [--oracle] [--strict] [--show] [--class WORDS] [NAME...]`: the development cases
+ * `npm run test:scheduler-cases -- [--oracle] [--strict] [--show] [--class WORDS] [NAME...]`: the development cases
  * answered by Pairbeat (or by `crm_simulate`): the names of those that disagree, gathered by what differs, and the totals in
  * both measures. `--show` has every difference of each, `--class start` only those in whose class these words occur.
  * `--mutated N [--first S] [--jobs J] [--list]`: N of them changed from seeds, compared with `crm_simulate`;
  * `--seed S --show` prints one of those with both answers, `--seed S --shrink` a small CIB that disagrees in the same way.
  */
 import { parseArgs } from 'node:util';
-import type { Answer } from './answer.ts';
+import type { SimulationReport } from './answer.ts';
 import { caseNowS, casesFolder, inOlderVocabulary, loadCases, type SchedulerCase } from './cases.ts';
 import { classOf } from './classify.ts';
 import { type Comparison, compare } from './compare.ts';
@@ -69,7 +69,7 @@ async function main(folder: string): Promise<void> {
   process.exitCode = agreed === chosen.length ? 0 : 1;
 }
 
-async function answerTo(one: SchedulerCase): Promise<Answer | string> {
+async function answerTo(one: SchedulerCase): Promise<SimulationReport | string> {
   if (!values.oracle) return askProduct(one.xml, caseNowS(one));
   const answer = await askOracle(inOlderVocabulary(one.xml), one.now);
   return answer.kind === 'answer' ? answer.answer : `crm_simulate refuses it (${answer.why}) ${answer.words}`;

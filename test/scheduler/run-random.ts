@@ -1,5 +1,5 @@
 /**
- * `npm run test:policy-random -- [--seeds N] [--first S] [--jobs J] [--features] [--strict]`: random CIBs answered by
+ * `npm run test:scheduler-random -- [--seeds N] [--first S] [--jobs J] [--features] [--strict]`: random CIBs answered by
  * Pairbeat and by `crm_simulate`, with totals, classes of disagreement and, if asked, the table of features.
  * `--list` names the seeds that disagree, `--details` has every difference of theirs.
  * `--everyday`: ordinary clusters in which one ordinary thing happens, instead of random ones.

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import type { Answer } from './answer.ts';
+import type { SimulationReport } from './answer.ts';
 import { compare } from './compare.ts';
 import { askProduct } from './product.ts';
 import { nowS } from './random-cib/world.ts';
@@ -16,7 +16,7 @@ it('there is a sample', () => {
 });
 
 it.each(names)('%s is decided as Pacemaker decides it', (name) => {
-  const expected = JSON.parse(readFileSync(join(folder, name.replace('.xml', '.json')), 'utf8')) as Answer;
+  const expected = JSON.parse(readFileSync(join(folder, name.replace('.xml', '.json')), 'utf8')) as SimulationReport;
   const actual = askProduct(readFileSync(join(folder, name), 'utf8'), nowS);
   if (typeof actual === 'string') throw new Error(actual);
   const { differences, transitionDifferences } = compare(expected, actual);

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { parseCib } from '../../src/core/cib/xml.ts';
 import { explain } from '../../src/core/scheduler/explain/explain.ts';
-import { remarksOn } from '../../src/core/scheduler/explain/remarks.ts';
+import { clusterWarnings } from '../../src/core/scheduler/explain/warnings.ts';
 import { type Simulation, simulate } from '../../src/core/scheduler/simulate.ts';
 import { actionKey } from './compare.ts';
 
@@ -44,8 +44,8 @@ function decided(written: Written): Simulation {
   return simulate(parsed.value.cib, { nowS: 1_700_000_000, md5 });
 }
 
-const actions = (written: Written): string => decided(written).answer.actions.map(actionKey).join('; ');
-const remarks = (written: Written): string[] => remarksOn(decided(written).decision).map(({ code }) => code);
+const actions = (written: Written): string => decided(written).report.actions.map(actionKey).join('; ');
+const remarks = (written: Written): string[] => clusterWarnings(decided(written).decision).map(({ code }) => code);
 const why = (name: string, written: Written): string => explain(decided(written).decision, name)?.sentence ?? 'unknown';
 
 describe('options of old schemas hold as they did', () => {

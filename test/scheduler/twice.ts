@@ -1,7 +1,7 @@
 /** The first promise, held against a decision: its steps are taken one by one, and after each it is counted who runs where. */
-import type { Decision, Node, Primitive, Resource, Step } from '../../src/core/scheduler/model.ts';
+import type { Action, Decision, Node, Primitive, Resource } from '../../src/core/scheduler/model.ts';
+import { enclosingClone, needsFencing } from '../../src/core/scheduler/report/state-tables.ts';
 import { primitivesOf } from '../../src/core/scheduler/resource-queries.ts';
-import { cloneAround, needsFencing } from '../../src/core/scheduler/tables.ts';
 
 /** A line for each step that makes something run, or be promoted, once too often; in any order that the transition allows. */
 export function excessesOf(decision: Decision): string[] {
@@ -14,7 +14,7 @@ export function excessesOf(decision: Decision): string[] {
     const places = (primitive: Primitive): Node[] => placesOf(primitive, rung, over, decision);
     if (places(resource).includes(node)) return [];
     if (places(resource).length > 0) return [`${key}: also on ${places(resource)[0]?.name}`];
-    const clone = cloneAround(resource);
+    const clone = enclosingClone(resource);
     if (clone === undefined) return [];
     const isUp = (instance: Resource): boolean => primitivesOf(instance).some((each) => places(each).length > 0);
     const own = clone.instances.find((each) => primitivesOf(each).includes(resource)) as Resource;
@@ -31,17 +31,17 @@ export function excessesOf(decision: Decision): string[] {
 }
 
 /** All that is sure to be over when the step begins. */
-function stepsBefore({ after }: Decision, step: Step): Step[] {
+function stepsBefore({ after }: Decision, step: Action): Action[] {
   const over = new Set(after.get(step));
   for (const each of over) for (const earlier of after.get(each) ?? []) over.add(earlier);
   return [...over];
 }
 
 /** Where it still is on that rung or higher. What requires no fencing is said to be safe beside a node that is fenced. */
-function placesOf(primitive: Primitive, rung: number, over: readonly Step[], { facts }: Decision): Node[] {
+function placesOf(primitive: Primitive, rung: number, over: readonly Action[], { cluster: facts }: Decision): Node[] {
   const ends = rung === 1 ? ['stop'] : ['stop', 'demote'];
   return primitive.active
-    .filter((activity) => activity.rung >= rung)
+    .filter((activity) => activity.role >= rung)
     .map(({ node }) => node)
     .filter((node) => !(facts.options.fencing && node.unclean && !needsFencing(primitive.options)))
     .filter(

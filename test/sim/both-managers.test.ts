@@ -10,7 +10,7 @@ import { setProperty } from '../../src/core/cib/edit.ts';
 import type { Cib, Primitive } from '../../src/core/cib/model.ts';
 import { importHaresources } from '../../src/core/migration/import-cib.ts';
 import type { InstalledScripts } from '../../src/core/migration/resource.ts';
-import { Adviser } from '../../src/planner/answer.ts';
+import { PlanService } from '../../src/planner/plan-service.ts';
 import { nodeNames, type Setup } from '../../src/simulator/world/setup.ts';
 import type { World } from '../../src/simulator/world/world.ts';
 import { parseScenario, runScenario } from './scenario.ts';
@@ -78,7 +78,7 @@ it.each(stories)('%s: the same owners under both managers', (name) => {
   const scenario = parseScenario(readFileSync(join(import.meta.dirname, '../scenarios', `${name}.txt`), 'utf8'));
   const { setup } = scenario;
   const cib = imported(setup);
-  const adviser = new Adviser(cib, {
+  const adviser = new PlanService(cib, {
     nowS: 0,
     md5: (text) => createHash('md5').update(text).digest('hex'),
   });

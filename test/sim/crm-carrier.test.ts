@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { Adviser } from '../../src/planner/answer.ts';
+import { PlanService } from '../../src/planner/plan-service.ts';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
 import { missing } from '../../src/simulator/checkers/l1-recovers.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
@@ -17,7 +17,7 @@ const environment = { nowS: 0, md5: (text: string) => createHash('md5').update(t
 
 it.each([1, 2, 3, 4, 5, 6])('the address runs where clients reach it, seed %i', (seed) => {
   const [scene, address] = seed % 2 === 0 ? [chain(3), 'r0'] : [replicated(), 'vip'];
-  const adviser = new Adviser(cibOf(scene, false), environment);
+  const adviser = new PlanService(cibOf(scene, false), environment);
   const world = new World({
     seed,
     setup: { ...plainSetup, ...filesOf(scene), crm: true },

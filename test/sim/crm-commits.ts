@@ -7,7 +7,7 @@
 
 import { argv } from 'node:process';
 import { pathToFileURL } from 'node:url';
-import type { Adviser } from '../../src/planner/answer.ts';
+import type { PlanService } from '../../src/planner/plan-service.ts';
 import { phases } from '../../src/simulator/phase.ts';
 import type { Plan } from '../../src/simulator/plan.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
@@ -52,7 +52,7 @@ function editOf(begin: CrmScene): typeof editedChain {
 
 export function runCommits(plan: Plan, options: RunOptions = {}): Outcome {
   const begin = sceneOf(plan.seed);
-  const advisers = new Map<CrmScene, Adviser>();
+  const advisers = new Map<CrmScene, PlanService>();
   let stored: StoredConfigurations | undefined;
   return runPlan(plan, {
     ...options,

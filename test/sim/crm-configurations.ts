@@ -5,7 +5,7 @@ import { groupKey } from '../../src/core/base/types.ts';
 import { parseCib } from '../../src/core/cib/xml.ts';
 import type { GroupConfiguration } from '../../src/core/config/configuration.ts';
 import { CallNames } from '../../src/planner/call-name.ts';
-import { prepare } from '../../src/planner/calls.ts';
+import { prepareConfiguration } from '../../src/planner/prepare-configuration.ts';
 import { makeGroup, nodeNames, type ResourceKind, type Setup } from '../../src/simulator/world/setup.ts';
 
 export interface CrmScene {
@@ -112,6 +112,6 @@ export function filesOf(scene: CrmScene): Pick<Setup, 'groups' | 'orders' | 'let
   }));
   const names = new CallNames();
   const environment = { nowS: 0, md5: (text: string) => text, nameCall: (text: string) => names.name(text) };
-  const { lettingGo = {} } = prepare(cibOf(scene, false), '', nodeNames[0], environment).configuration;
+  const { lettingGo = {} } = prepareConfiguration(cibOf(scene, false), '', nodeNames[0], environment).configuration;
   return { groups, orders, lettingGo };
 }

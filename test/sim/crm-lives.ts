@@ -9,7 +9,7 @@ import { createHash } from 'node:crypto';
 import { argv } from 'node:process';
 import { pathToFileURL } from 'node:url';
 import type { CrmQuestion } from '../../src/core/node/crm-plan.ts';
-import { Adviser } from '../../src/planner/answer.ts';
+import { PlanService } from '../../src/planner/plan-service.ts';
 import type { FaultName } from '../../src/simulator/faults/kinds.ts';
 import type { Plan } from '../../src/simulator/plan.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
@@ -105,8 +105,8 @@ export function crmPlan(seed: number): Plan {
 
 const environment = { nowS: 0, md5: (text: string) => createHash('md5').update(text).digest('hex') };
 
-export function adviserFor(scene: CrmScene, { setup }: Pick<Plan, 'setup'>): Adviser {
-  return new Adviser(cibOf(scene, setup.fencing !== undefined), environment);
+export function adviserFor(scene: CrmScene, { setup }: Pick<Plan, 'setup'>): PlanService {
+  return new PlanService(cibOf(scene, setup.fencing !== undefined), environment);
 }
 
 export function runCrm(plan: Plan, options: RunOptions = {}): Outcome {
@@ -115,7 +115,7 @@ export function runCrm(plan: Plan, options: RunOptions = {}): Outcome {
 
 /** Each reload brings the next one. */
 export function runScenes(plan: Plan, scenes: readonly CrmScene[], options: RunOptions): Outcome {
-  const adviserOf = (scene: CrmScene): Adviser => adviserFor(scene, plan);
+  const adviserOf = (scene: CrmScene): PlanService => adviserFor(scene, plan);
   const first = adviserOf(sceneOf(plan.seed));
   const later = new Map(scenes.map((scene, at) => [digestOf(at), adviserOf(scene)]));
   const late = new Draw(plan.seed, 'late configurations');

@@ -5,8 +5,8 @@
 import { createHash } from 'node:crypto';
 import type { Cib } from '../../src/core/cib/model.ts';
 import { parseCib } from '../../src/core/cib/xml.ts';
-import { Adviser } from '../../src/planner/answer.ts';
-import { prepare } from '../../src/planner/calls.ts';
+import { PlanService } from '../../src/planner/plan-service.ts';
+import { prepareConfiguration } from '../../src/planner/prepare-configuration.ts';
 import type { Plan } from '../../src/simulator/plan.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
 import type { NodeMaintenance } from '../../src/simulator/world/maintenance.ts';
@@ -55,7 +55,7 @@ function cibWith(kind: MaintenanceKind, scene: CrmScene, hasFencing: boolean): C
 export function filesWith(kind: MaintenanceKind, scene: CrmScene): Pick<Setup, 'crmDigest' | 'maintenance'> {
   const cib = cibWith(kind, scene, false);
   const on = (node: string): NodeMaintenance => {
-    const { resources, maintenance } = prepare(cib, '', node, environment).configuration;
+    const { resources, maintenance } = prepareConfiguration(cib, '', node, environment).configuration;
     const unmanaged = resources.filter(({ isUnmanaged }) => isUnmanaged).map(({ id }) => id);
     return { unmanaged, ...(maintenance === undefined ? {} : { maintenance }) };
   };
@@ -64,10 +64,10 @@ export function filesWith(kind: MaintenanceKind, scene: CrmScene): Pick<Setup, '
 }
 
 export function plannerFor(scene: CrmScene, hasFencing: boolean): NonNullable<WorldOptions['planner']> {
-  const advisers = new Map<MaintenanceKind, Adviser>();
+  const advisers = new Map<MaintenanceKind, PlanService>();
   return (question, nowS) => {
     const kind = kinds.find((_, at) => digestOf(at) === question.configuration) ?? 'none';
-    const adviser = advisers.get(kind) ?? new Adviser(cibWith(kind, scene, hasFencing), environment);
+    const adviser = advisers.get(kind) ?? new PlanService(cibWith(kind, scene, hasFencing), environment);
     advisers.set(kind, adviser);
     return adviser.answer(question, nowS);
   };

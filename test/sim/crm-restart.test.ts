@@ -1,7 +1,7 @@
 /** Crm mode: a daemon that starts again over what runs stops nothing, whatever its planner does. */
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { Adviser } from '../../src/planner/answer.ts';
+import { PlanService } from '../../src/planner/plan-service.ts';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
 import { missing } from '../../src/simulator/checkers/l1-recovers.ts';
 import { plainSetup } from '../../src/simulator/world/setup.ts';
@@ -19,7 +19,7 @@ const inSeconds = (seconds: number): number => seconds * 1_000_000;
 
 function pairOf(scene: (typeof scenes)[keyof typeof scenes]) {
   const environment = { nowS: 0, md5: (text: string) => createHash('md5').update(text).digest('hex') };
-  const adviser = new Adviser(cibOf(scene, false), environment);
+  const adviser = new PlanService(cibOf(scene, false), environment);
   const ways = { answers: true, configuredInMs: 0 };
   const stops: string[] = [];
   const world = new World({

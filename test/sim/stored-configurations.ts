@@ -140,7 +140,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
       tool: 'crm configure',
     };
     const { life } = node;
-    peer.whenMet(() => {
+    peer.whenHandshakeEnds(() => {
       if (node.life !== life) return;
       const id = this.checker.asks(node, tokenIn(new TextEncoder().encode(document)), candidate.parent);
       this.#world.count('configuration changed');
@@ -199,9 +199,9 @@ export class StoredConfigurations implements Configurations, StoreWorld {
       planner: {
         pair: (word) => {
           place.word = word;
-          throughPipe(() => place.peer?.look(word));
+          throughPipe(() => place.peer?.setPeerStatus(word));
         },
-        fromPeer: (body) => throughPipe(() => place.peer?.hear(body)),
+        fromPeer: (body) => throughPipe(() => place.peer?.receive(body)),
       },
     });
     return place.link;
@@ -265,12 +265,12 @@ export class StoredConfigurations implements Configurations, StoreWorld {
         isWanted = false;
       };
     });
-    if (place.word !== undefined) place.peer.look(place.word);
+    if (place.word !== undefined) place.peer.setPeerStatus(place.word);
     if (state.current !== undefined) this.#configure(place, state.current.document, state.current.entry.digest);
   }
 
   send(from: StoreNode, message: StoreMessage): void {
-    this.#placeAt(from).peer?.say(message);
+    this.#placeAt(from).peer?.send(message);
   }
 
   told(node: StoreNode, effect: StoreEffect): void {

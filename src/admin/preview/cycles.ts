@@ -1,5 +1,5 @@
 /** Orders that contradict one another, in words: the steps of each circle, and which constraint to take out. */
-import type { Decision, Step } from '../../core/scheduler/model.ts';
+import type { Action, Decision } from '../../core/scheduler/model.ts';
 
 export interface OrderCycle {
   readonly actions: readonly string[];
@@ -7,11 +7,11 @@ export interface OrderCycle {
   readonly dropConstraint?: string;
 }
 
-export function orderCyclesIn({ cycles, needs }: Decision): OrderCycle[] {
+export function orderCyclesIn({ cycles, dependencies: needs }: Decision): OrderCycle[] {
   return cycles.map((steps) => {
     const members = new Set(steps);
     const closing = needs.filter(
-      ({ step, others, why }) =>
+      ({ action: step, others, why }) =>
         why.rule === 'order' && why.by !== undefined && members.has(step) && others.some((other) => members.has(other)),
     );
     const last = closing.at(-1)?.why.by;
@@ -20,12 +20,12 @@ export function orderCyclesIn({ cycles, needs }: Decision): OrderCycle[] {
 }
 
 /** `web_start_0` */
-export function operationKeyOf({ key, task, resource, intervalMs }: Step): string {
-  return task === 'mark' || resource === undefined ? key : `${resource.id}_${task}_${intervalMs}`;
+export function operationKeyOf({ key, task, resource, intervalMs }: Action): string {
+  return task === 'pseudo' || resource === undefined ? key : `${resource.id}_${task}_${intervalMs}`;
 }
 
-function nameOf(step: Step): string {
-  return step.task === 'mark' || step.node === undefined
+function nameOf(step: Action): string {
+  return step.task === 'pseudo' || step.node === undefined
     ? operationKeyOf(step)
     : `${operationKeyOf(step)} on ${step.node.name}`;
 }

@@ -9,11 +9,11 @@ import type { Cib } from '../../core/cib/model.ts';
 import { type CibFinding, validateCib } from '../../core/cib/validate.ts';
 import { parseCib } from '../../core/cib/xml.ts';
 import { readText } from '../../core/config/decode-text.ts';
-import { parseDateS } from '../../core/scheduler/facts/dates.ts';
-import { type Injection, inject } from '../../core/scheduler/inject/inject.ts';
-import { type OperationSpec, parseOperationSpec } from '../../core/scheduler/inject/operation-spec.ts';
+import { parseDateS } from '../../core/scheduler/cluster-state/dates.ts';
 import type { Environment } from '../../core/scheduler/model.ts';
 import { type Simulation, simulate } from '../../core/scheduler/simulate.ts';
+import { type Injection, inject } from '../../core/scheduler/simulation/inject.ts';
+import { type OperationSpec, parseOperationSpec } from '../../core/scheduler/simulation/operation-spec.ts';
 import { openCib } from '../open-cib.ts';
 
 export interface SimulationRequest {

@@ -2,10 +2,10 @@
 
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { Cib } from '../../core/cib/model.ts';
-import type { ActionEntry } from '../../core/scheduler/answer.ts';
-import { type Injection, inject } from '../../core/scheduler/inject/inject.ts';
-import type { OperationSpec } from '../../core/scheduler/inject/operation-spec.ts';
+import type { ActionEntry } from '../../core/scheduler/report/report.ts';
 import { type Simulation, simulate } from '../../core/scheduler/simulate.ts';
+import { type Injection, inject } from '../../core/scheduler/simulation/inject.ts';
+import type { OperationSpec } from '../../core/scheduler/simulation/operation-spec.ts';
 import { md5 } from './prepare-simulation.ts';
 
 export interface Preview {
@@ -35,7 +35,7 @@ export function previewCluster(cib: Cib, { injections = [], failures = [] }: Pre
   try {
     return success({
       simulation: simulate(happened.value, { nowS: atS, md5 }, failures),
-      assumesNodesUp: assumesNodesUp,
+      assumesNodesUp,
     });
   } catch (error) {
     if (error instanceof RangeError) return failure('simulate-too-entangled', {});
@@ -72,6 +72,6 @@ const keyOf = (entry: ActionEntry): string => JSON.stringify({ ...entry, reason:
 
 /** What a change brings about: what would have been done anyway is left out. */
 export function actionsCausedBy(before: Preview, after: Preview): readonly ActionEntry[] {
-  const known = new Set(before.simulation.answer.actions.map(keyOf));
-  return after.simulation.answer.actions.filter((entry) => !known.has(keyOf(entry)));
+  const known = new Set(before.simulation.report.actions.map(keyOf));
+  return after.simulation.report.actions.filter((entry) => !known.has(keyOf(entry)));
 }

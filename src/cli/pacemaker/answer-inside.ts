@@ -1,4 +1,4 @@
-/** A command of crm mode carried out in the process that has the configuration, with what it would print (src/planner/script-questions.ts). */
+/** A command of crm mode carried out in the process that has the configuration, with what it would print (src/planner/agent-queries.ts). */
 import type { CibReading, CibSource } from '../../client/cib-source.ts';
 import { failure, type Result } from '../../core/base/result.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';

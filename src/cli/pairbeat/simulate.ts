@@ -2,9 +2,9 @@
 import type { Command } from 'commander';
 import { operationKeyOf, orderCyclesIn } from '../../admin/preview/cycles.ts';
 import { prepareSimulation, type SimulationRequest } from '../../admin/preview/prepare-simulation.ts';
-import { dueTo } from '../../core/scheduler/explain/due.ts';
+import { dueTo } from '../../core/scheduler/explain/due-to.ts';
 import { explain } from '../../core/scheduler/explain/explain.ts';
-import { remarksOn } from '../../core/scheduler/explain/remarks.ts';
+import { clusterWarnings } from '../../core/scheduler/explain/warnings.ts';
 import type { Decision } from '../../core/scheduler/model.ts';
 import { fail, succeed } from '../common/report.ts';
 import type { CommonOptions, Session } from './command.ts';
@@ -75,9 +75,9 @@ export async function runSimulate(options: SimulateOptions, session: SimulateSes
     return fail(invocation, isMissing ? { code: 'usage', fields: { reason } } : prepared.problem);
   }
   const { original, simulation } = prepared.value;
-  const { decision, answer, played } = simulation;
+  const { decision, report: answer, applied: played } = simulation;
   const [subject, node] = options.why?.split('@') ?? [];
-  const nodes = decision.facts.nodes.map(({ name }) => name);
+  const nodes = decision.cluster.nodes.map(({ name }) => name);
   if (node !== undefined && !nodes.includes(node))
     return fail(invocation, { code: 'simulate-no-such-node', fields: { node, known: nodes.join(' ') } });
   const why = subject === undefined ? undefined : explain(decision, subject, node);
@@ -88,21 +88,21 @@ export async function runSimulate(options: SimulateOptions, session: SimulateSes
     });
   const cycles = orderCyclesIn(decision);
   const findings = prepared.value.findings.map(({ code, fields }) => ({ code, fields }));
-  const warnings = [...findings, ...remarksOn(decision)];
-  const { recheckAtS } = decision.facts;
+  const warnings = [...findings, ...clusterWarnings(decision)];
+  const { recheckAtS } = decision.cluster;
   const data = {
     ...answer,
     ...(why === undefined
       ? {}
       : {
-          why: contributionsOf(why.wishes, why.only),
+          why: contributionsOf(why.scoreEntries, why.primitiveId),
           verdict: { sentence: why.sentence, advice: why.advice, nodes: why.nodes },
         }),
     cycles,
     blocked: heldIn(decision),
     warnings,
     asPacemaker: asPacemaker ?? seriesOf(original),
-    left: played.left.map((step) => ({
+    left: played.skipped.map((step) => ({
       key: operationKeyOf(step),
       ...(step.node === undefined ? {} : { node: step.node.name }),
     })),
@@ -119,10 +119,10 @@ const rungs: ReadonlySet<string> = new Set(['start', 'stop', 'promote', 'demote'
 
 /** What would be done if something did not stand in its way. */
 function heldIn(decision: Decision): object[] {
-  return decision.steps.flatMap((step) => {
+  return decision.actions.flatMap((step) => {
     const { task, resource, node } = step;
     if (!rungs.has(task) || resource?.kind !== 'primitive' || node === undefined) return [];
-    if (decision.verdicts.get(step)?.outcome !== 'held') return [];
+    if (decision.resolutions.get(step)?.outcome !== 'blocked') return [];
     // What is left alone anyway is not to be started either.
     if (task !== 'stop' && (resource.blocked ?? resource.options.unmanaged) !== undefined) return [];
     const reason = dueTo(decision, step);

@@ -18,7 +18,7 @@ export interface InstalledScripts extends Installed {
 
 export interface TranslatedResource {
   readonly agent: Agent;
-  /** For the administrator: codes of remarks.ts. */
+  /** For the administrator: codes of warnings.ts. */
   readonly remark?: 'import-script' | 'import-service' | 'import-arguments-lost' | 'import-parameters-unread';
 }
 

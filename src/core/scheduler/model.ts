@@ -6,9 +6,9 @@
  * where that means nothing (nodes), in the order of names. So the same situation gives the same bytes, however it is written.
  */
 import type { Cib } from '../cib/model.ts';
-import type { Colocation, Location, Order, TicketDemand } from './rows.ts';
+import type { Colocation, Location, Order, TicketDependency } from './constraint-model.ts';
 
-export type { Colocation, Location, Order, OrderedAction, TicketDemand } from './rows.ts';
+export type { Colocation, Location, Order, OrderedAction, TicketDependency } from './constraint-model.ts';
 
 /** What the core does not have of its own. */
 export interface Environment {
@@ -19,7 +19,7 @@ export interface Environment {
 }
 
 /** The ladder of roles. Each step of a transition goes up or down by one. */
-export type Rung = 0 | 1 | 2;
+export type Role = 0 | 1 | 2;
 export const stopped = 0;
 export const started = 1;
 export const promoted = 2;
@@ -36,7 +36,7 @@ export interface Reason {
 
 // ---- Layer 1: facts ---------------------------------------------------------------------------------------------------
 
-export interface Facts {
+export interface ClusterState {
   readonly cib: Cib;
   readonly environment: Environment;
   readonly options: ClusterOptions;
@@ -52,7 +52,7 @@ export interface Facts {
   readonly locations: readonly Location[];
   readonly colocations: readonly Colocation[];
   readonly orders: readonly Order[];
-  readonly tickets: readonly TicketDemand[];
+  readonly tickets: readonly TicketDependency[];
   /** Is there a configured fence device that may run? Without one nothing that requires fencing starts. */
   readonly canFence: boolean;
   readonly warnings: readonly Warning[];
@@ -108,7 +108,7 @@ export interface Node {
   /** What the health attributes add to every score here, after the strategy. */
   readonly health: number;
   /** Why no resource can be placed here; undefined where one can. */
-  readonly closed?: Reason;
+  readonly unavailable?: Reason;
 }
 
 export type Resource = Primitive | Group | Clone;
@@ -128,7 +128,7 @@ export interface ResourceOptions {
   readonly priority: number;
   readonly critical: boolean;
   /** How high it may go; undefined: nothing is said. */
-  readonly targetRole?: Rung;
+  readonly targetRole?: Role;
   readonly stickiness: number;
   /** Hands off, and why: nothing is started, stopped or promoted. In maintenance nothing is monitored either. */
   readonly unmanaged?: Reason;
@@ -151,14 +151,14 @@ export interface Primitive extends ResourceBase {
   readonly type: string;
   /** A fence device. */
   readonly fenceDevice: boolean;
-  readonly demand: ReadonlyMap<string, number>;
+  readonly utilization: ReadonlyMap<string, number>;
   readonly operations: readonly OperationSetting[];
   /** Where it runs, by node name. More than one: it is active where it must not be, or is moving. */
-  readonly active: readonly Activity[];
+  readonly active: readonly Presence[];
   /** By node: what is remembered of it there. No entry: nothing; it must be probed before it starts anywhere. */
-  readonly records: ReadonlyMap<Node, NodeRecord>;
+  readonly records: ReadonlyMap<Node, NodeHistory>;
   /** By node: failures that count against it, or that were forgotten and are to be cleared. */
-  readonly failures: ReadonlyMap<Node, Failures>;
+  readonly failures: ReadonlyMap<Node, FailCount>;
   /** What was begun on a node and has not ended: `start`, `stop`, `monitor`, ... */
   readonly pending?: string;
   /** It failed, and on-fail=ignore says that this does not matter. */
@@ -205,20 +205,20 @@ export interface OperationSetting {
   readonly timeoutMs: number;
   readonly enabled: boolean;
   /** Only where the resource has this role; undefined: where it runs (a recurring one at `started`, on any rung above 0). */
-  readonly role?: Rung;
-  readonly onFail: Remedy;
+  readonly role?: Role;
+  readonly onFail: OnFail;
   /** The word that somebody wrote; `onFail` is another one where that is not possible for the operation. */
   readonly writtenOnFail?: string;
   /** The operation itself says on-fail=block, not a default: its counted failures are for a person to release. */
-  readonly lasting?: boolean;
+  readonly failuresNeverExpire?: boolean;
 }
 
 /** What a failure asks for, from the mildest to the strongest. */
-export type Remedy = 'ignore' | 'demote' | 'restart' | 'restart-container' | 'stop' | 'block' | 'standby' | 'fence';
+export type OnFail = 'ignore' | 'demote' | 'restart' | 'restart-container' | 'stop' | 'block' | 'standby' | 'fence';
 
-export interface Activity {
+export interface Presence {
   readonly node: Node;
-  readonly rung: Rung;
+  readonly role: Role;
   /** A failure that has not been dealt with; `remedy` is never `ignore`. */
   readonly failure?: Failure;
   /** A live migration is under way or was broken off: where it came from or went to. */
@@ -239,10 +239,10 @@ export interface Failure {
   readonly operation: string;
   readonly intervalMs: number;
   readonly code: number;
-  readonly remedy: Remedy;
+  readonly onFail: OnFail;
 }
 
-export interface Failures {
+export interface FailCount {
   /** Those that still count, over all operations. */
   readonly failCount: number;
   /** Those that status displays show: new parameters end their effect at once, but they stand until cleared. */
@@ -253,7 +253,7 @@ export interface Failures {
 }
 
 /** What a node remembers of a resource. */
-export interface NodeRecord {
+export interface NodeHistory {
   /** What the record is called: old ones of anonymous instances have numbers. */
   readonly id?: string;
   /** Recurring operations that run there, `name` and `intervalMs`; `stale`: with parameters that are no longer valid. */
@@ -261,7 +261,7 @@ export interface NodeRecord {
   /** Whether it runs with the parameters as they are configured; if not, what makes it so. `unseen`: nobody knows how it runs. */
   readonly definition: 'current' | 'reload' | 'restart' | 'unseen';
   /** The record is of no use any more and is to be deleted (another agent, a resource that is gone). */
-  readonly forget: boolean;
+  readonly obsolete: boolean;
   /** An answer that nothing but a change of the machine can mend: it is of no use to try `here`, or `anywhere`. */
   readonly refused?: { readonly where: 'here' | 'anywhere'; readonly why: Reason };
 }
@@ -269,27 +269,27 @@ export interface NodeRecord {
 // ---- Layer 2: wishes --------------------------------------------------------------------------------------------------
 
 /** One contribution to the placement of one resource. Minus infinity is a ban. */
-export interface Wish {
-  readonly who: Resource;
-  readonly where: Node;
-  readonly points: number;
+export interface ScoreEntry {
+  readonly resource: Resource;
+  readonly node: Node;
+  readonly score: number;
   /** Counts only for promotion. */
   readonly promotedOnly?: true;
   readonly why: Reason;
 }
 
 /** Where a primitive is to be, and how high. Without a node it is to be stopped. */
-export interface Seat {
+export interface Assignment {
   readonly node?: Node;
-  readonly rung: Rung;
+  readonly role: Role;
   /** Why it has no node, or is not promoted although it could be; undefined when it has all it may have. */
   readonly why?: Reason;
 }
 
 export interface Placement {
   /** An entry for every primitive of `facts.primitives`. */
-  readonly seats: ReadonlyMap<Primitive, Seat>;
-  readonly wishes: readonly Wish[];
+  readonly assignments: ReadonlyMap<Primitive, Assignment>;
+  readonly scoreEntries: readonly ScoreEntry[];
   /** The sums that decided, by resource (groups and clones too) and node. */
   readonly scores: ReadonlyMap<Resource, ReadonlyMap<Node, number>>;
   readonly promotionScores: ReadonlyMap<Primitive, number>;
@@ -313,10 +313,10 @@ export type Task =
   | 'fence'
   | 'shutdown'
   /** Nothing is done: a mark that others can wait for, such as `grp_running_0`. */
-  | 'mark';
+  | 'pseudo';
 
 /** Something that may have to be done in this transition. */
-export interface Step {
+export interface Action {
   /** Unique and stable: `web_start_0 node1`, `grp_running_0`. */
   readonly key: string;
   readonly task: Task;
@@ -325,7 +325,7 @@ export interface Step {
   /** Above 0: recurring. A probe is a `monitor` with 0. */
   readonly intervalMs: number;
   /** Wanted for its own sake; otherwise it is done only when a need asks for it. */
-  readonly wanted: boolean;
+  readonly required: boolean;
   /** Carried out by something else (a stop by fencing): it counts, but no node is asked. */
   readonly implied: boolean;
   /** Why it cannot be done at all, whatever the others do. */
@@ -342,32 +342,32 @@ export interface Step {
  * - `unless`: it is held back when they are needed.
  * - `together`: it is needed when they are; `instead`: when they are held back.
  */
-export interface Need {
-  readonly step: Step;
-  readonly others: readonly Step[];
+export interface Dependency {
+  readonly action: Action;
+  readonly others: readonly Action[];
   /** How many of the others must remain possible; one without a word. */
-  readonly enough?: number;
-  readonly bond: 'after' | 'given' | 'only-if' | 'unless' | 'together' | 'instead';
+  readonly minimum?: number;
+  readonly kind: 'after' | 'blocked-with' | 'requires' | 'unless' | 'triggered-by' | 'if-blocked';
   readonly why: Reason;
 }
 
-export interface Verdict {
-  readonly outcome: 'done' | 'unneeded' | 'held';
+export interface Resolution {
+  readonly outcome: 'scheduled' | 'unneeded' | 'blocked';
   /** The row that decided, or what the step brought along itself. */
-  readonly cause?: Need | Reason;
+  readonly cause?: Dependency | Reason;
 }
 
 /** What the policy says about a situation: all four layers, and the transition that comes out of them. */
 export interface Decision {
-  readonly facts: Facts;
+  readonly cluster: ClusterState;
   readonly placement: Placement;
-  readonly steps: readonly Step[];
-  readonly needs: readonly Need[];
-  readonly verdicts: ReadonlyMap<Step, Verdict>;
+  readonly actions: readonly Action[];
+  readonly dependencies: readonly Dependency[];
+  readonly resolutions: ReadonlyMap<Action, Resolution>;
   /** What is done, in one order that keeps to every need; what may run at the same time is by key. */
-  readonly transition: readonly Step[];
+  readonly transition: readonly Action[];
   /** For each step of the transition those that must be over before it begins. */
-  readonly after: ReadonlyMap<Step, readonly Step[]>;
+  readonly after: ReadonlyMap<Action, readonly Action[]>;
   /** Orders that contradict one another: the steps of each circle. None of them is done. */
-  readonly cycles: readonly (readonly Step[])[];
+  readonly cycles: readonly (readonly Action[])[];
 }

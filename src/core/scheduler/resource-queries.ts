@@ -1,9 +1,9 @@
 /** Small questions that every layer asks of a resource: what it is in, what is in it, where it is, whether to leave it. */
-import type { Activity, Primitive, Reason, Resource } from './model.ts';
+import type { Presence, Primitive, Reason, Resource } from './model.ts';
 
 /** What a resource belongs to in the end: itself, its group or its clone. */
-export function topOf(resource: Resource): Resource {
-  return resource.parent === undefined ? resource : topOf(resource.parent);
+export function topLevelOf(resource: Resource): Resource {
+  return resource.parent === undefined ? resource : topLevelOf(resource.parent);
 }
 
 /** The resource and what it is in: what is said of a group or clone is said of all that is inside. */
@@ -18,7 +18,7 @@ export function primitivesOf(resource: Resource): readonly Primitive[] {
 }
 
 /** Where a primitive is, as far as its place is concerned: what is half moved is still where it came from. */
-export function homeOf({ active }: Primitive): Activity | undefined {
+export function currentPresence({ active }: Primitive): Presence | undefined {
   return (
     active.find(({ migrating }) => migrating?.arrived === false) ??
     active.find(({ migrating }) => migrating === undefined)
@@ -26,4 +26,4 @@ export function homeOf({ active }: Primitive): Activity | undefined {
 }
 
 /** Why nothing may be done with it. */
-export const handsOff = ({ blocked, options }: Primitive): Reason | undefined => blocked ?? options.unmanaged;
+export const untouchableReason = ({ blocked, options }: Primitive): Reason | undefined => blocked ?? options.unmanaged;

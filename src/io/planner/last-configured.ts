@@ -12,7 +12,7 @@ const fileName = 'crm-configured.json';
 const format = 1;
 const bytesMax = 64 << 20;
 
-export function keepConfigured(runDir: string, configured: Configured): void {
+export function saveLastConfigured(runDir: string, configured: Configured): void {
   const file = join(runDir, fileName);
   try {
     replacePlainFile(file, `${JSON.stringify({ format, configured })}\n`, 0o600);
@@ -27,8 +27,8 @@ export function keepConfigured(runDir: string, configured: Configured): void {
 export function lastConfigured(runDir: string): Configured | undefined {
   try {
     const text = readPlainFile(join(runDir, fileName), bytesMax)?.toString() ?? 'null';
-    const kept = JSON.parse(text) as { readonly format?: unknown; readonly configured: Configured } | null;
-    return kept?.format === format ? kept.configured : undefined;
+    const saved = JSON.parse(text) as { readonly format?: unknown; readonly configured: Configured } | null;
+    return saved?.format === format ? saved.configured : undefined;
   } catch {
     return undefined;
   }

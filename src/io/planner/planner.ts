@@ -25,9 +25,9 @@ export interface PlannerOptions {
   readonly againAfterMs?: number;
 }
 
-const usualAnswerTimeoutMs = 20_000;
-const usualAgainAfterMs = 1000;
-const shortLifeMs = 10_000;
+const defaultAnswerTimeoutMs = 20_000;
+const defaultRestartDelayMs = 1000;
+const shortRunMs = 10_000;
 const longestPauseMs = 16_000;
 /** A plan of the largest configuration has about 1 MB. */
 const lineBytesMax = 64 << 20;
@@ -44,25 +44,25 @@ const nodeFlags = [
 ];
 
 export function createPlanner(options: PlannerOptions): Planner {
-  const { answerTimeoutMs = usualAnswerTimeoutMs, againAfterMs = usualAgainAfterMs } = options;
+  const { answerTimeoutMs = defaultAnswerTimeoutMs, againAfterMs = defaultRestartDelayMs } = options;
   const entry = options.entry ?? productFile('dist/bin/planner.js');
   let handlers: PlannerHandlers | undefined;
   let child: ChildProcess | undefined;
   /** Present while the planner owes an answer. */
-  let waiting: HangWatch | undefined;
-  const pause = createBackoff({
+  let hangWatch: HangWatch | undefined;
+  const backoff = createBackoff({
     none: againAfterMs,
     first: 2 * againAfterMs,
     most: longestPauseMs,
     free: 3,
     quietMs: 30_000,
   });
-  let again: NodeJS.Timeout | undefined;
+  let restartTimer: NodeJS.Timeout | undefined;
   let pair: PairWord | undefined;
   /** Asked while there was none to answer. */
-  let unheard: CrmQuestion | undefined;
-  let owed: readonly OwedAttribute[] = [];
-  let begunMs = 0;
+  let unsentQuestion: CrmQuestion | undefined;
+  let pendingAttributes: readonly OwedAttribute[] = [];
+  let startedAtMs = 0;
 
   const send = (message: ToPlanner): void => {
     if (child?.stdin == null) return;
@@ -72,13 +72,13 @@ export function createPlanner(options: PlannerOptions): Planner {
   };
 
   const stopWaiting = (): void => {
-    waiting?.stop();
-    waiting = undefined;
+    hangWatch?.stop();
+    hangWatch = undefined;
   };
 
-  const begin = (): void => {
-    again = undefined;
-    begunMs = performance.now();
+  const startChild = (): void => {
+    restartTimer = undefined;
+    startedAtMs = performance.now();
     const started = spawn(
       process.execPath,
       [...nodeFlags, entry, options.directory, options.node, ...(options.peer === undefined ? [] : [options.peer])],
@@ -92,44 +92,44 @@ export function createPlanner(options: PlannerOptions): Planner {
     // Also once it is up: a takeover waits for its answer.
     if (started.pid !== undefined) hurry(started.pid);
     started.stdin.on('error', () => undefined);
-    started.once('error', (error) => gone(started, error.message));
-    started.once('exit', (code, signal) => gone(started, signal ?? `exit code ${code}`));
+    started.once('error', (error) => onChildGone(started, error.message));
+    started.once('exit', (code, signal) => onChildGone(started, signal ?? `exit code ${code}`));
     let rest = '';
     started.stdout.setEncoding('utf8').on('data', (chunk: string) => {
       const lines = (rest + chunk).split('\n');
       rest = lines.pop() ?? '';
-      if (rest.length > lineBytesMax) return end(started, 'its answer has no end');
-      for (const line of lines) if (child === started) take(line, started);
+      if (rest.length > lineBytesMax) return killChild(started, 'its answer has no end');
+      for (const line of lines) if (child === started) parseLine(line, started);
     });
     send({ type: 'serve', runDir: options.runDir, access: options.access });
     if (pair !== undefined) send({ type: 'pair', pair });
-    if (owed.length > 0) send({ type: 'owed', owed });
-    if (unheard !== undefined) ask(unheard);
+    if (pendingAttributes.length > 0) send({ type: 'owed', owed: pendingAttributes });
+    if (unsentQuestion !== undefined) ask(unsentQuestion);
   };
 
   const ask = (question: CrmQuestion): void => {
-    const asked = child;
-    unheard = asked === undefined ? question : undefined;
-    if (asked === undefined) return;
-    waiting ??= watchForHang({
-      sample: samplerOf(asked.pid),
+    const current = child;
+    unsentQuestion = current === undefined ? question : undefined;
+    if (current === undefined) return;
+    hangWatch ??= watchForHang({
+      sample: samplerOf(current.pid),
       limits: hangLimits(answerTimeoutMs),
-      hangs: (reason) => end(asked, `no answer within ${answerTimeoutMs} ms: ${reason}`),
+      hangs: (reason) => killChild(current, `no answer within ${answerTimeoutMs} ms: ${reason}`),
     });
     send({ type: 'ask', question });
   };
 
-  const take = (line: string, from: ChildProcess): void => {
+  const parseLine = (line: string, from: ChildProcess): void => {
     let message: { readonly type?: unknown };
     try {
       message = JSON.parse(line) as typeof message;
     } catch {
-      return end(from, 'it answered what is no answer');
+      return killChild(from, 'it answered what is no answer');
     }
-    hear(message as FromPlanner);
+    dispatch(message as FromPlanner);
   };
 
-  const hear = (message: FromPlanner): void => {
+  const dispatch = (message: FromPlanner): void => {
     if (message.type === 'configured') handlers?.configured(message.configured);
     else if (message.type === 'problem') handlers?.problem(message.problem);
     else if (message.type === 'toPeer') handlers?.toPeer(Buffer.from(message.body, 'base64'));
@@ -143,42 +143,42 @@ export function createPlanner(options: PlannerOptions): Planner {
     }
   };
 
-  const end = (which: ChildProcess, reason: string): void => {
-    which.kill('SIGKILL');
-    gone(which, reason);
+  const killChild = (target: ChildProcess, reason: string): void => {
+    target.kill('SIGKILL');
+    onChildGone(target, reason);
   };
 
-  const gone = (which: ChildProcess, reason: string): void => {
-    if (child !== which) return;
+  const onChildGone = (target: ChildProcess, reason: string): void => {
+    if (child !== target) return;
     child = undefined;
     stopWaiting();
     if (handlers === undefined) return;
     // One that has lived for a while has not ended by its configuration.
-    const wasShort = performance.now() - begunMs < shortLifeMs;
-    if (wasShort) pause.setback();
-    again = setTimeout(begin, wasShort ? pause.value() : 0);
+    const wasShort = performance.now() - startedAtMs < shortRunMs;
+    if (wasShort) backoff.setback();
+    restartTimer = setTimeout(startChild, wasShort ? backoff.value() : 0);
     handlers.lost(reason);
   };
 
   return {
-    open(wanted) {
-      handlers = wanted;
-      begin();
+    open(newHandlers) {
+      handlers = newHandlers;
+      startChild();
     },
     ask,
     reload: () => send({ type: 'reload' }),
-    pair(word) {
-      pair = word;
+    pair(status) {
+      pair = status;
       send({ type: 'pair', pair });
     },
     owe(list) {
-      owed = list;
-      send({ type: 'owed', owed });
+      pendingAttributes = list;
+      send({ type: 'owed', owed: pendingAttributes });
     },
     fromPeer: (body) => send({ type: 'fromPeer', body: Buffer.from(body).toString('base64') }),
     close() {
       handlers = undefined;
-      clearTimeout(again);
+      clearTimeout(restartTimer);
       stopWaiting();
       child?.stdin?.end();
       child?.unref();

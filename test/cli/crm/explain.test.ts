@@ -7,8 +7,8 @@ import { explainPlacement, explanationText } from '../../../src/cli/crm/preview/
 import type { Cib } from '../../../src/core/cib/model.ts';
 import { writeXml } from '../../../src/core/cib/xml/write.ts';
 import { parseCib } from '../../../src/core/cib/xml.ts';
-import { type Injection, inject } from '../../../src/core/scheduler/inject/inject.ts';
-import { parseOperationSpec } from '../../../src/core/scheduler/inject/operation-spec.ts';
+import { type Injection, inject } from '../../../src/core/scheduler/simulation/inject.ts';
+import { parseOperationSpec } from '../../../src/core/scheduler/simulation/operation-spec.ts';
 
 const nowS = 1_700_000_000;
 const begun = [

@@ -16,8 +16,8 @@ import {
   importHaresources,
 } from '../../../src/core/migration/import-cib.ts';
 import type { InstalledScripts } from '../../../src/core/migration/resource.ts';
-import { inject } from '../../../src/core/scheduler/inject/inject.ts';
 import { simulate } from '../../../src/core/scheduler/simulate.ts';
+import { inject } from '../../../src/core/scheduler/simulation/inject.ts';
 
 const nodes = ['node1', 'node2'].map(nodeName);
 const facts = { nodeName: 'node1', directory: '/etc/ha.d', sha256: () => '' };
@@ -169,7 +169,7 @@ it('tells what has no equivalent', () => {
 type Places = Readonly<Record<string, string>>;
 
 function placesIn(cib: Cib): { readonly after: Cib; readonly places: Places } {
-  const { answer, played } = simulate(cib, {
+  const { report: answer, applied: played } = simulate(cib, {
     nowS: 1_700_000_000,
     md5: (text) => createHash('md5').update(text).digest('hex'),
   });

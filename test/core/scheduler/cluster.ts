@@ -1,13 +1,13 @@
 /** A two-node cluster as XML in a few words, for tests of facts and wishes. */
 import { createHash } from 'node:crypto';
 import { parseCib } from '../../../src/core/cib/xml.ts';
-import type { Answer } from '../../../src/core/scheduler/answer.ts';
-import { readFacts } from '../../../src/core/scheduler/facts/facts.ts';
-import type { Facts, Placement, Primitive } from '../../../src/core/scheduler/model.ts';
-import { plan } from '../../../src/core/scheduler/needs/plan.ts';
+import { readClusterState } from '../../../src/core/scheduler/cluster-state/read-cluster-state.ts';
+import type { ClusterState, Placement, Primitive } from '../../../src/core/scheduler/model.ts';
+import { assignResources } from '../../../src/core/scheduler/placement/assign.ts';
+import { actionEntries } from '../../../src/core/scheduler/report/action-entries.ts';
+import type { SimulationReport } from '../../../src/core/scheduler/report/report.ts';
 import { simulate } from '../../../src/core/scheduler/simulate.ts';
-import { actionEntries } from '../../../src/core/scheduler/steps/entries.ts';
-import { place } from '../../../src/core/scheduler/wishes/place.ts';
+import { buildTransition } from '../../../src/core/scheduler/transition/build-transition.ts';
 
 export const nowS = 1_700_000_000;
 export const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
@@ -35,22 +35,22 @@ export interface State {
   is?: string;
 }
 
-export function factsOf(cluster: Cluster): Facts {
+export function factsOf(cluster: Cluster): ClusterState {
   const parsed = parseCib(xmlOf(cluster));
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problem));
-  return readFacts(parsed.value.cib, { nowS, md5 });
+  return readClusterState(parsed.value.cib, { nowS, md5 });
 }
 
 export function seatsOf(cluster: Cluster): Record<string, string> {
   const facts = factsOf(cluster);
-  return seatsIn(facts, place(facts));
+  return seatsIn(facts, assignResources(facts));
 }
 
-export function seatsIn(facts: Facts, { seats }: Placement): Record<string, string> {
+export function seatsIn(facts: ClusterState, { assignments: seats }: Placement): Record<string, string> {
   return Object.fromEntries(
     facts.primitives.map((primitive) => {
       const seat = seats.get(primitive);
-      return [primitive.id, seat?.node === undefined ? '-' : `${seat.node.name}${seat.rung === 2 ? '+' : ''}`];
+      return [primitive.id, seat?.node === undefined ? '-' : `${seat.node.name}${seat.role === 2 ? '+' : ''}`];
     }),
   );
 }
@@ -58,14 +58,14 @@ export function seatsIn(facts: Facts, { seats }: Placement): Record<string, stri
 /** What is to become of whom, without reasons: `restart a one, start b one blocked`. */
 export function actionsOf(cluster: Cluster): string {
   const facts = factsOf(cluster);
-  return actionEntries(plan(facts, place(facts)))
+  return actionEntries(buildTransition(facts, assignResources(facts)))
     .map(({ action, resource, instance, node, from, to, blocked }) =>
       [action, instance ?? resource ?? node, ...new Set([from, to]), blocked && 'blocked'].filter(Boolean).join(' '),
     )
     .join(', ');
 }
 
-export const answerOf = (cluster: Cluster): Answer => simulate(factsOf(cluster).cib, { nowS, md5 }).answer;
+export const answerOf = (cluster: Cluster): SimulationReport => simulate(factsOf(cluster).cib, { nowS, md5 }).report;
 
 /** The operations of the transition: `stop a one, start a two`. */
 export const stepsOf = (cluster: Cluster): string =>
@@ -75,7 +75,7 @@ export const stepsOf = (cluster: Cluster): string =>
     )
     .join(', ');
 
-export function primitiveOf(facts: Facts, id: string): Primitive {
+export function primitiveOf(facts: ClusterState, id: string): Primitive {
   const found = facts.resourceById.get(id);
   if (found?.kind !== 'primitive') throw new Error(`no primitive ${id}`);
   return found;

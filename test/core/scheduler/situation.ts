@@ -1,17 +1,17 @@
 /** Situations in a few words, for tests of steps and needs: who runs where, who is wanted where, what is ordered. */
 import type {
-  Activity,
+  Assignment,
   Clone,
-  Facts,
+  ClusterState,
   Group,
   Node,
   Order,
   Placement,
+  Presence,
   Primitive,
   Resource,
   ResourceOptions,
-  Rung,
-  Seat,
+  Role,
 } from '../../../src/core/scheduler/model.ts';
 
 export interface Wanted {
@@ -28,7 +28,7 @@ export interface Wanted {
 }
 
 export interface Situation {
-  facts: Facts;
+  facts: ClusterState;
   placement: Placement;
 }
 
@@ -50,7 +50,7 @@ export class Scene {
   readonly nodes: Node[];
   readonly resources: Resource[] = [];
   readonly orders: Order[] = [];
-  readonly seats = new Map<Primitive, Seat>();
+  readonly seats = new Map<Primitive, Assignment>();
 
   constructor(...nodes: (string | Partial<Node>)[]) {
     this.nodes = nodes.map((node) => {
@@ -112,7 +112,7 @@ export class Scene {
     const row: Order = {
       id,
       first: firsts,
-      anyOne: firsts.length > 1,
+      anyOf: firsts.length > 1,
       then,
       firstAction: 'start',
       thenAction: 'start',
@@ -126,7 +126,7 @@ export class Scene {
     for (const each of firsts)
       this.orders.push({
         ...row,
-        anyOne: false,
+        anyOf: false,
         first: [then],
         then: each,
         firstAction: opposite[row.thenAction],
@@ -135,7 +135,7 @@ export class Scene {
       });
   }
 
-  end(more: Partial<Facts> = {}): Situation {
+  end(more: Partial<ClusterState> = {}): Situation {
     const options = {
       startupProbes: true,
       fencing: true,
@@ -165,8 +165,11 @@ export class Scene {
       tickets: [],
       warnings: [],
       ...more,
-    } as unknown as Facts;
-    return { facts, placement: { seats: this.seats, wishes: [], scores: new Map(), promotionScores: new Map() } };
+    } as unknown as ClusterState;
+    return {
+      facts,
+      placement: { assignments: this.seats, scoreEntries: [], scores: new Map(), promotionScores: new Map() },
+    };
   }
 
   #node(name: string): Node {
@@ -193,12 +196,12 @@ export class Scene {
     const active = runs
       .split(' ')
       .filter(Boolean)
-      .map((word): Activity => {
+      .map((word): Presence => {
         const node = this.#node(word.replace(/[*+]/g, ''));
-        const failure = { node, operation: 'monitor', intervalMs: 10_000, code: 1, remedy: 'restart' as const };
+        const failure = { node, operation: 'monitor', intervalMs: 10_000, code: 1, onFail: 'restart' as const };
         return {
           node,
-          rung: word.includes('+') ? 2 : 1,
+          role: word.includes('+') ? 2 : 1,
           ...(word.includes('*') ? { failure } : {}),
         };
       });
@@ -212,7 +215,7 @@ export class Scene {
     const known = this.nodes.filter(({ name }) => !unknownOn.split(' ').includes(name));
     const recurring =
       monitor === undefined ? [] : [{ name: 'monitor', intervalMs: operation.intervalMs, stale: false }];
-    const record = { definition: 'current' as const, forget: false, failCount: 0, expired: false };
+    const record = { definition: 'current' as const, obsolete: false, failCount: 0, expired: false };
     const primitive: Primitive = {
       kind: 'primitive',
       id,
@@ -222,7 +225,7 @@ export class Scene {
       provider: 'pacemaker',
       type: 'Dummy',
       fenceDevice: false,
-      demand: new Map(),
+      utilization: new Map(),
       operations: monitor === undefined ? [] : [operation],
       active,
       options: { ...noOptions, ...options },
@@ -237,8 +240,8 @@ export class Scene {
         ]),
       ),
     };
-    const rung: Rung = seat === '' ? 0 : seat.endsWith('+') ? 2 : 1;
-    this.seats.set(primitive, rung === 0 ? { rung } : { node: this.#node(seat.replace('+', '')), rung });
+    const rung: Role = seat === '' ? 0 : seat.endsWith('+') ? 2 : 1;
+    this.seats.set(primitive, rung === 0 ? { role: rung } : { node: this.#node(seat.replace('+', '')), role: rung });
     return primitive;
   }
 }

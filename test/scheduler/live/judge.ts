@@ -1,12 +1,12 @@
 /** Whether a pair at work does what a scheduler says about the same configuration and status. */
-import type { Answer } from '../answer.ts';
+import type { SimulationReport } from '../answer.ts';
 import type { Episode } from './pair-at-work.ts';
 import type { WalkStep } from './walk.ts';
 
 const operations = ['start', 'stop', 'promote', 'demote', 'notify', 'migrate_to', 'migrate_from'];
 
 /** `undefined`: it has no answer. */
-export type Scheduler = (xml: string) => Promise<Answer | undefined>;
+export type Scheduler = (xml: string) => Promise<SimulationReport | undefined>;
 
 export interface StepVerdict {
   readonly agrees: boolean;
@@ -16,7 +16,7 @@ export interface StepVerdict {
 
 export async function judgeStep({ episodes, running }: WalkStep, scheduler: Scheduler): Promise<StepVerdict> {
   const lines: string[] = [];
-  let last: Answer | undefined;
+  let last: SimulationReport | undefined;
   let owed: readonly string[] = [];
   for (const episode of episodes) {
     last = await scheduler(episode.xml);
@@ -32,7 +32,10 @@ export async function judgeStep({ episodes, running }: WalkStep, scheduler: Sche
 }
 
 /** What was done beyond the transition, and what of the transition was not done. */
-function held({ done }: Episode, { transition }: Answer): Readonly<Record<'surplus' | 'missing', readonly string[]>> {
+function held(
+  { done }: Episode,
+  { transition }: SimulationReport,
+): Readonly<Record<'surplus' | 'missing', readonly string[]>> {
   const wanted = transition.flatMap((entry) =>
     'pseudo' in entry || !operations.includes(entry.op)
       ? []
@@ -53,7 +56,7 @@ function without(list: readonly string[], others: readonly string[]): string[] {
 }
 
 /** At rest: what runs is what it would leave running. */
-function placementDifferences(running: readonly string[], { revised }: Answer): string[] {
+function placementDifferences(running: readonly string[], { revised }: SimulationReport): string[] {
   const wanted = Object.entries(revised.resources).flatMap(([id, places]) =>
     Object.entries(places).flatMap(([node, role]) => {
       if (role === 'Stopped') return [];

@@ -10,7 +10,7 @@ import type { Operation } from '../../../src/core/node/agents.ts';
 import { wantAttribute } from '../../../src/core/node/attributes.ts';
 import { situationOf } from '../../../src/core/node/crm/question.ts';
 import type { CrmQuestion } from '../../../src/core/node/crm-plan.ts';
-import { Adviser } from '../../../src/planner/answer.ts';
+import { PlanService } from '../../../src/planner/plan-service.ts';
 import { type Name, Pair } from '../../core/node/crm/pair.ts';
 import type { Answer } from '../../core/node/lone-node.ts';
 import { environment, nowS } from '../../planner/cluster.ts';
@@ -105,7 +105,7 @@ export class PairAtWork {
       this.#pair.rounds(1);
       quiet = this.#footprint() === before ? quiet + 1 : 0;
     }
-    const adviser = new Adviser(this.#cib, planning);
+    const adviser = new PlanService(this.#cib, planning);
     const episodes = this.#asked.map(({ question, done }, at): Episode => {
       const next = this.#asked[at + 1];
       return {

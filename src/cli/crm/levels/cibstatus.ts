@@ -5,7 +5,7 @@ import { type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { parseBoolean, parseDurationMs } from '../../../core/cib/values.ts';
 import { printCib } from '../../../core/cib/xml.ts';
-import { type Injection, inject } from '../../../core/scheduler/inject/inject.ts';
+import { type Injection, inject } from '../../../core/scheduler/simulation/inject.ts';
 import type { Call, Level } from '../context/command.ts';
 
 const nodeStates = { online: 'up', offline: 'down', unclean: 'failed' } as const;
@@ -66,7 +66,7 @@ export const cibstatus: Level = {
         const cib = await situationOf(call);
         const preview = cib.ok ? previewCluster(cib.value) : cib;
         if (!preview.ok) return call.refuse(preview.problem);
-        const { nodesBefore, current } = preview.value.simulation.answer;
+        const { nodesBefore, current } = preview.value.simulation.report;
         const nodes = Object.entries(nodesBefore).map(([name, state]) => `${name}: ${state.replaceAll('+', ', ')}\n`);
         const resources = Object.entries(current.resources).map(([id, places]) => {
           const where = Object.entries(places).map(([node, role]) => `${role} on ${node}`);
@@ -145,7 +145,7 @@ export const cibstatus: Level = {
         const cib = await situationOf(call);
         const preview = cib.ok ? previewCluster(cib.value) : cib;
         if (!preview.ok) return call.refuse(preview.problem);
-        const { actions } = preview.value.simulation.answer;
+        const { actions } = preview.value.simulation.report;
         const text = actions.length === 0 ? 'Nothing.\n' : actions.map((action) => `${actionText(action)}\n`).join('');
         return call.answer({ actions }, text);
       },

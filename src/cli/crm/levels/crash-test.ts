@@ -70,7 +70,7 @@ async function rehearse(call: Call): Promise<number> {
 function whyNotNow(cib: Cib): string | undefined {
   const preview = previewCluster(cib);
   if (!preview.ok) return 'the configuration cannot be judged';
-  const { nodesBefore, actions } = preview.value.simulation.answer;
+  const { nodesBefore, actions } = preview.value.simulation.report;
   const away = Object.entries(nodesBefore).find(([, state]) => state !== 'online');
   if (away !== undefined) return `${away[0]} is ${away[1].replaceAll('+', ', ')}`;
   const [open] = actions;
@@ -80,7 +80,7 @@ function whyNotNow(cib: Cib): string | undefined {
 function placesIn(cib: Cib): ReadonlyMap<string, string> {
   const preview = previewCluster(cib);
   if (!preview.ok) return new Map();
-  const { facts } = preview.value.simulation.decision;
+  const { cluster: facts } = preview.value.simulation.decision;
   const nodes = (id: string): string =>
     locationsOf(facts, id)
       .map(({ node }) => node)

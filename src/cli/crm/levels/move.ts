@@ -139,7 +139,7 @@ function targetOf(cib: Cib, id: string, node: string | undefined): Result<string
 
 function wouldRunOn(cib: Cib, id: string, node: string): boolean {
   const preview = previewCluster(cib);
-  return preview.ok && movableRoleOf(preview.value.simulation.played.cib, id).nodes.includes(node);
+  return preview.ok && movableRoleOf(preview.value.simulation.applied.cib, id).nodes.includes(node);
 }
 
 const bare = { kind: 'location', role: 'Started', sets: [], rules: [] } as const;

@@ -113,7 +113,7 @@ async function show(call: Call): Promise<number> {
   const preview = previewCluster(reading.value.cib);
   if (!preview.ok) return call.refuse(preview.problem);
   const [wanted] = call.words;
-  const { nodesBefore } = preview.value.simulation.answer;
+  const { nodesBefore } = preview.value.simulation.report;
   const nodes = reading.value.cib.configuration.nodes
     .filter(({ uname, id }) => wanted === undefined || uname === wanted || id === wanted)
     .map(({ uname, id, type, attributes }) => ({

@@ -5,7 +5,7 @@ import { locationsOf } from '../../../admin/resource-locations.ts';
 import { findById } from '../../../core/cib/edit.ts';
 import type { Constraint } from '../../../core/cib/model.ts';
 import { printScore } from '../../../core/cib/values.ts';
-import type { Facts, Resource } from '../../../core/scheduler/model.ts';
+import type { ClusterState, Resource } from '../../../core/scheduler/model.ts';
 import { Outline } from '../../pacemaker/crm-simulate/outline.ts';
 import { writeResources } from '../../pacemaker/crm-simulate/status-text.ts';
 import { statusView } from '../../pacemaker/crm-simulate/status-view.ts';
@@ -25,7 +25,7 @@ export async function list(call: Call): Promise<number> {
   if (call.words.length > 0) return locate(call);
   const preview = await outlookFor(call, []);
   if (typeof preview === 'number') return preview;
-  const { facts } = preview.simulation.decision;
+  const { cluster: facts } = preview.simulation.decision;
   const view = statusView(facts);
   const outline = new Outline();
   outline.list('Full List of Resources', () => writeResources(outline, view));
@@ -35,7 +35,7 @@ export async function list(call: Call): Promise<number> {
 export async function locate(call: Call): Promise<number> {
   const preview = await outlookFor(call, call.words);
   if (typeof preview === 'number') return preview;
-  const { facts } = preview.simulation.decision;
+  const { cluster: facts } = preview.simulation.decision;
   const ids = call.words.length > 0 ? call.words : facts.resources.map(({ id }) => id);
   const found = ids.map((resource) => ({ resource, nodes: locationsOf(facts, resource) }));
   const lines = found.flatMap(({ resource, nodes }) =>
@@ -51,7 +51,7 @@ export async function locate(call: Call): Promise<number> {
 export async function scores(call: Call): Promise<number> {
   const preview = await outlookFor(call, call.words);
   if (typeof preview === 'number') return preview;
-  const { facts, placement } = preview.simulation.decision;
+  const { cluster: facts, placement } = preview.simulation.decision;
   const wanted =
     call.words.length === 0 ? facts.resources : call.words.flatMap((id) => facts.resourceById.get(id) ?? []);
   const rows = wanted.flatMap((resource: Resource) =>
@@ -68,7 +68,7 @@ export async function operations(call: Call): Promise<number> {
   const [id, node] = call.words;
   const preview = await outlookFor(call, id === undefined ? [] : [id]);
   if (typeof preview === 'number') return preview;
-  const { cib }: Facts = preview.simulation.decision.facts;
+  const { cib }: ClusterState = preview.simulation.decision.cluster;
   const rows = cib.status.nodes.flatMap((state) =>
     state.history
       .filter((each) => id === undefined || each.id.replace(/:\d+$/, '') === id)
@@ -97,7 +97,7 @@ export async function constraints(call: Call): Promise<number> {
   if (id === undefined) return call.misuse('A resource is missing');
   const preview = await outlookFor(call, [id]);
   if (typeof preview === 'number') return preview;
-  const about = preview.simulation.decision.facts.cib.configuration.constraints.filter((each) =>
+  const about = preview.simulation.decision.cluster.cib.configuration.constraints.filter((each) =>
     names(each).includes(id),
   );
   const lines = about.map((each) => `  ${constraintText(each)}\n`);

@@ -94,7 +94,7 @@ async function explainResource(call: Call): Promise<number> {
   if (!reading.ok) return call.refuse(reading.problem);
   const preview = previewCluster(reading.value.cib);
   if (!preview.ok) return call.refuse(preview.problem);
-  const nodes = preview.value.simulation.decision.facts.nodes.map((each) => each.name);
+  const nodes = preview.value.simulation.decision.cluster.nodes.map((each) => each.name);
   if (node !== undefined && !nodes.includes(node))
     return call.refuse({ code: 'crm-no-such-object', fields: { id: node, kind: 'node' } });
   const why = explainPlacement(preview.value, name, node);

@@ -79,7 +79,7 @@ const isPassing = ({ status }: Cib, id: string): boolean =>
 function warning(cib: Cib, node: string): string {
   const preview = previewCluster(cib);
   if (!preview.ok || preview.value.assumesNodesUp) return '';
-  const others = Object.entries(preview.value.simulation.answer.nodesBefore).filter(([name]) => name !== node);
+  const others = Object.entries(preview.value.simulation.report.nodesBefore).filter(([name]) => name !== node);
   if (others.some(([, state]) => state === 'online')) return '';
   const list = others.map(([name, state]) => `${name} is ${state.replaceAll('+', ', ')}`).join(', ');
   return `Nothing runs anywhere now: ${list}.\n`;

@@ -49,9 +49,9 @@ export async function waitUntilSettled(call: Call, limitMs = defaultTimeoutMs): 
     const reading = await context.read();
     const preview = reading.ok ? previewCluster(reading.value.cib) : reading;
     if (!preview.ok) return call.refuse(preview.problem);
-    const { answer, decision } = preview.value.simulation;
+    const { report: answer, decision } = preview.value.simulation;
     const open = [
-      ...decision.facts.primitives.flatMap(({ name, pending }) =>
+      ...decision.cluster.primitives.flatMap(({ name, pending }) =>
         pending === undefined ? [] : `${name}: ${pending} under way`,
       ),
       ...answer.actions.filter(({ blocked }) => blocked !== true).map(actionText),

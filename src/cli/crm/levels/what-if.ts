@@ -5,7 +5,7 @@ import { locationsOf } from '../../../admin/resource-locations.ts';
 import { failure, type Result } from '../../../core/base/result.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
 import { readText } from '../../../core/config/decode-text.ts';
-import type { Injection } from '../../../core/scheduler/inject/inject.ts';
+import type { Injection } from '../../../core/scheduler/simulation/inject.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { load } from '../configure/load.ts';
 import { WorkingCopy } from '../configure/working-copy.ts';
@@ -29,14 +29,14 @@ export const whatIf: Command = {
     if (!now.ok) return call.refuse(now.problem);
     if (event === 'link-down') return linkDown(call, subject);
     // On a configuration without a status it happens to a cluster in which everything has been started.
-    const cib = now.value.assumesNodesUp ? now.value.simulation.played.cib : reading.value.cib;
+    const cib = now.value.assumesNodesUp ? now.value.simulation.applied.cib : reading.value.cib;
     const before = previewCluster(cib);
     if (!before.ok) return call.refuse(before.problem);
     const then = await thenFor(call, event, subject, { cib, root: reading.value.root });
     if (typeof then === 'number') return then;
     if (!then.ok) return call.refuse(then.problem);
     const actions = actionsCausedBy(before.value, then.value);
-    const { facts } = then.value.simulation.decision;
+    const { cluster: facts } = then.value.simulation.decision;
     const outages = outagesOf(cib, actions).map(outageText);
     const down = then.value.simulation.after.resources
       .map(({ id }) => id)
@@ -92,9 +92,9 @@ function failing(cib: Cib, subject: string): Result<Preview> {
   const now = previewCluster(cib);
   if (!now.ok) return now;
   const { decision } = now.value.simulation;
-  const [place] = locationsOf(decision.facts, resource);
+  const [place] = locationsOf(decision.cluster, resource);
   if (place === undefined) {
-    const isKnown = decision.facts.resourceById.has(resource);
+    const isKnown = decision.cluster.resourceById.has(resource);
     return isKnown
       ? failure('crm-runs-nowhere', { resource })
       : failure('crm-no-such-object', { id: resource, kind: 'resource' });

@@ -4,8 +4,8 @@ import type { Preview } from '../../../admin/preview/preview.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { infinity, printScore } from '../../../core/cib/values.ts';
 import { type Explanation, explain } from '../../../core/scheduler/explain/explain.ts';
-import { causeOf } from '../../../core/scheduler/explain/phrases.ts';
-import type { Decision, Reason, Wish } from '../../../core/scheduler/model.ts';
+import { describeReason } from '../../../core/scheduler/explain/reason-texts.ts';
+import type { Decision, Reason, ScoreEntry } from '../../../core/scheduler/model.ts';
 
 export interface PlacementExplanation {
   readonly resource: string;
@@ -23,7 +23,7 @@ export function explainPlacement(
   const { decision } = simulation;
   const own = explain(decision, name, only);
   if (own === undefined) return undefined;
-  const group = groupOf(decision.facts.cib, name);
+  const group = groupOf(decision.cluster.cib, name);
   const whole = group === undefined ? undefined : explain(decision, group, only);
   // A group is placed as a whole, unless it is one of its members that makes trouble.
   const isWhole = whole?.sentence.startsWith(`${group} `) === true;
@@ -50,21 +50,23 @@ export const explanationText = ({ sentence, advice, nodes }: PlacementExplanatio
 const neutral = 'nothing speaks for or against it';
 
 function nodeScoreText(
-  { facts }: Decision,
-  { resource, nodes, wishes }: Explanation,
+  { cluster: facts }: Decision,
+  { resource, nodes, scoreEntries: wishes }: Explanation,
   name: string,
 ): string | undefined {
   const { closed, score } = nodes.find(({ node }) => node === name) ?? {};
   const node = facts.nodes.find((each) => each.name === name);
   if (closed !== undefined) return closed.startsWith(name) ? `${closed}.` : `${name}: ${closed}.`;
   // What its own members wish of each other is no reason of its own.
-  const isOwn = ({ why }: Wish): boolean => /^(colocation|group)$/.test(why.rule) && why.by === resource;
-  const here = distinctEntries(wishes.filter((wish) => wish.where === node && wish.points !== 0 && !isOwn(wish)));
-  const forbidding = here.filter(({ points }) => points <= -infinity);
+  const isOwn = ({ why }: ScoreEntry): boolean => /^(colocation|group)$/.test(why.rule) && why.by === resource;
+  const here = distinctEntries(wishes.filter((wish) => wish.node === node && wish.score !== 0 && !isOwn(wish)));
+  const forbidding = here.filter(({ score: points }) => points <= -infinity);
   if (forbidding.length > 0)
     return `Not on ${name}: ${forbidding.map(({ why }) => banText(facts.cib, why)).join(', and ')}.`;
   if (here.length === 0) return undefined;
-  const reasons = here.map(({ points, why }) => `${points > 0 ? '+' : ''}${printScore(points)} ${sourceOf(why)}`);
+  const reasons = here.map(
+    ({ score: points, why }) => `${points > 0 ? '+' : ''}${printScore(points)} ${sourceOf(why)}`,
+  );
   const sum = score === undefined || here.length === 1 ? '' : `, together ${printScore(score)}`;
   return `${name}: ${reasons.join(', ')}${sum}.`;
 }
@@ -72,7 +74,7 @@ function nodeScoreText(
 /** Whoever reads it wants to know with whom. */
 function banText({ configuration }: Cib, why: Reason): string {
   const other = why.fields?.['with'];
-  if (why.rule !== 'colocation' || other === undefined) return causeOf(why);
+  if (why.rule !== 'colocation' || other === undefined) return describeReason(why);
   const constraint = configuration.constraints.find(({ id }) => id === why.by);
   const isApart = constraint?.kind === 'colocation' && constraint.score?.startsWith('-') === true;
   return `it ${isApart ? 'must not' : 'has to'} be with ${other} (${why.by})`;
@@ -84,11 +86,11 @@ function groupOf({ configuration }: Cib, id: string): string | undefined {
 }
 
 /** The same reason may come from each member of a group. */
-function distinctEntries(wishes: readonly Wish[]): readonly Wish[] {
-  const seen = new Map<string, Wish>();
+function distinctEntries(wishes: readonly ScoreEntry[]): readonly ScoreEntry[] {
+  const seen = new Map<string, ScoreEntry>();
   for (const wish of wishes) {
     const key = `${wish.why.rule} ${wish.why.by ?? ''}`;
-    if (!seen.has(key) || wish.points <= -infinity) seen.set(key, wish);
+    if (!seen.has(key) || wish.score <= -infinity) seen.set(key, wish);
   }
   return [...seen.values()];
 }

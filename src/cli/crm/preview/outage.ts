@@ -1,7 +1,7 @@
 /** How long a planned action keeps a service away: as its last stop and start took, and at most as long as they may take. */
 import type { Cib, Operation, Primitive } from '../../../core/cib/model.ts';
 import { parseDurationMs } from '../../../core/cib/values.ts';
-import type { ActionEntry } from '../../../core/scheduler/answer.ts';
+import type { ActionEntry } from '../../../core/scheduler/report/report.ts';
 
 export interface Outage {
   readonly resource: string;

@@ -3,21 +3,21 @@
 import { md5 } from '../../../admin/preview/prepare-simulation.ts';
 import type { CibSource } from '../../../client/cib-source.ts';
 import { type Result, success } from '../../../core/base/result.ts';
-import { readFacts } from '../../../core/scheduler/facts/facts.ts';
-import type { Facts } from '../../../core/scheduler/model.ts';
+import { readClusterState } from '../../../core/scheduler/cluster-state/read-cluster-state.ts';
+import type { ClusterState } from '../../../core/scheduler/model.ts';
 import { type ResourceView, type StatusView, statusView } from '../crm-simulate/status-view.ts';
 import { type OpenTree, readTree } from './cib-tree.ts';
 
 export interface ClusterView {
   readonly tree: OpenTree;
-  readonly facts: Facts;
+  readonly facts: ClusterState;
   readonly view: StatusView;
 }
 
 export async function readCluster(source: CibSource): Promise<Result<ClusterView>> {
   const tree = await readTree(source);
   if (!tree.ok) return tree;
-  const facts = readFacts(tree.value.cib, { nowS: Math.floor(Date.now() / 1000), md5 });
+  const facts = readClusterState(tree.value.cib, { nowS: Math.floor(Date.now() / 1000), md5 });
   return success({ tree: tree.value, facts, view: statusView(facts) });
 }
 

@@ -208,7 +208,7 @@ async function waitUntilDone(call: Call, isDone = isSettled): Promise<number> {
 }
 
 function isSettled({ tree, facts }: ClusterView): boolean {
-  const { answer } = simulate(tree.cib, facts.environment);
+  const { report: answer } = simulate(tree.cib, facts.environment);
   return (
     answer.actions.every(({ blocked }) => blocked) && facts.primitives.every(({ pending }) => pending === undefined)
   );

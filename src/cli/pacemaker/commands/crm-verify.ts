@@ -6,7 +6,7 @@ import type { Cib } from '../../../core/cib/model.ts';
 import { hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import { readText } from '../../../core/config/decode-text.ts';
-import { readFacts } from '../../../core/scheduler/facts/facts.ts';
+import { readClusterState } from '../../../core/scheduler/cluster-state/read-cluster-state.ts';
 import { describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
@@ -46,7 +46,7 @@ export const crmVerify: CrmCommand = {
 
 /** Nothing would start, here as with Pacemaker; scripts go by the exit code. The devices of a running pair may be those of its ha.cf. */
 async function lacksDevice(call: Call, cib: Cib): Promise<boolean> {
-  const { options, primitives } = readFacts(cib, { nowS: Math.floor(Date.now() / 1000), md5 });
+  const { options, primitives } = readClusterState(cib, { nowS: Math.floor(Date.now() / 1000), md5 });
   if (!options.fencing || primitives.some(({ fenceDevice }) => fenceDevice)) return false;
   const status = call.given.has('live-check') ? await ask(call.runDir, 'status', {}) : undefined;
   return status?.ok !== true || ((status.value as StatusReport).fencing?.devices.length ?? 0) === 0;

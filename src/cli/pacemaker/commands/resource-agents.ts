@@ -1,7 +1,7 @@
 /** Which agents this machine has, for `crm_resource --list-agents` and its sisters. */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { ocfWords } from '../../../core/scheduler/ocf-words.ts';
+import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { AgentsHere } from '../../common/terminal.ts';
 import { element } from '../crm-simulate/element.ts';
@@ -112,7 +112,7 @@ export async function callAgent(
   const here = await agentsHere(call);
   const command = here.command(provider, type);
   const tellCode = (code: number): void =>
-    call.say(`Operation ${name} for ${id} (${standard}:${provider}:${type}) returned ${code} (${ocfWords(code)})`);
+    call.say(`Operation ${name} for ${id} (${standard}:${provider}:${type}) returned ${code} (${ocfExitText(code)})`);
   if (command === undefined) {
     tellCode(exitCodes['not-installed']);
     call.complain(`${call.name}: there is no agent ocf:${provider}:${type} on this machine`);

@@ -3,7 +3,7 @@
  * variables `CRM_notify_*`. `<alerts>` of the configuration tell at once and miss nothing; this is for what is set up already.
  */
 import { spawn } from 'node:child_process';
-import { ocfWords } from '../../../core/scheduler/ocf-words.ts';
+import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
 import type { NodeHistory, ToldOperation } from './histories.ts';
 
 export interface Notification {
@@ -41,7 +41,7 @@ export function environmentOf({ node, resource, operation }: Notification, recip
     CRM_notify_node: node,
     CRM_notify_rsc: resource,
     CRM_notify_task: task === 'probe' ? 'monitor' : task,
-    CRM_notify_desc: ocfWords(rc),
+    CRM_notify_desc: ocfExitText(rc),
     CRM_notify_rc: String(rc),
     CRM_notify_target_rc: String(isExpected ? rc : 0),
     CRM_notify_status: isExpected ? '0' : '4',

@@ -1,8 +1,8 @@
 /** What was done with each resource on each node, and what of it went wrong. */
 import type { Cib, RecordedOperation, ResourceHistory } from '../../../core/cib/model.ts';
-import type { Facts, Primitive } from '../../../core/scheduler/model.ts';
-import { ocfWords } from '../../../core/scheduler/ocf-words.ts';
-import { knownName } from '../../../core/scheduler/tables.ts';
+import type { ClusterState, Primitive } from '../../../core/scheduler/model.ts';
+import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
+import { historyName } from '../../../core/scheduler/report/state-tables.ts';
 import { inOrder, statusWords } from '../commands/resource-listing.ts';
 import { ctime, failcountsIn } from '../crm-simulate/details.ts';
 
@@ -47,14 +47,14 @@ export interface Failure {
   readonly queueMs: string;
 }
 
-export function historiesIn(cib: Cib, facts: Facts): NodeHistory[] {
+export function historiesIn(cib: Cib, facts: ClusterState): NodeHistory[] {
   const counted = failcountsIn(facts);
   return cib.status.nodes.flatMap((state) => {
     const node = facts.nodes.find(({ id }) => id === state.id);
     if (node?.online !== true) return [];
     const resources = state.history.flatMap((history): ResourceOperations[] => {
       const primitive = primitiveOf(facts, history);
-      const id = primitive === undefined ? history.id : knownName(primitive);
+      const id = primitive === undefined ? history.id : historyName(primitive);
       const operations = inOrder(history).filter(isWorthTelling).map(toldOf);
       const failed = counted.find((each) => each.node === node.name && each.resource === id);
       if (operations.length === 0) return [];
@@ -74,9 +74,9 @@ export function historiesIn(cib: Cib, facts: Facts): NodeHistory[] {
 }
 
 /** Old histories number the instances of every clone. */
-const primitiveOf = ({ primitives }: Facts, { id }: ResourceHistory): Primitive | undefined =>
-  primitives.find((each) => each.id === id || knownName(each) === id) ??
-  primitives.find((each) => knownName(each) === id.replace(/:\d+$/, ''));
+const primitiveOf = ({ primitives }: ClusterState, { id }: ResourceHistory): Primitive | undefined =>
+  primitives.find((each) => each.id === id || historyName(each) === id) ??
+  primitives.find((each) => historyName(each) === id.replace(/:\d+$/, ''));
 
 const numberIn = ({ attributes }: RecordedOperation, name: string): number => Number(attributes[name] ?? '0') || 0;
 
@@ -188,7 +188,7 @@ export function failureText({
   const operation = intervalMs > 0 ? `${intervalText(intervalMs)}-interval ${task}` : task;
   const outcome =
     status === 'complete'
-      ? `returned '${ocfWords(code)}'${reason === '' ? '' : ` (${reason})`}`
+      ? `returned '${ocfExitText(code)}'${reason === '' ? '' : ` (${reason})`}`
       : `could not be executed (${status}${reason === '' ? '' : `: ${reason}`})`;
   const when = changedS > 0 ? ` at ${ctime(changedS)}` : '';
   const took = Number(execMs) > 0 ? ` after ${durationText(Number(execMs))}` : '';

@@ -1,7 +1,7 @@
 /** Everything that `crm_mon` can show, read from a configuration and its status: plain data for text, XML and HTML. */
 import type { Cib } from '../../../core/cib/model.ts';
 import { infinity } from '../../../core/cib/values.ts';
-import type { Facts } from '../../../core/scheduler/model.ts';
+import type { ClusterState } from '../../../core/scheduler/model.ts';
 import type { ClusterView } from '../commands/cluster-view.ts';
 import { pacemakerVersion } from '../commands/command.ts';
 import { ctime } from '../crm-simulate/details.ts';
@@ -22,7 +22,7 @@ export interface Snapshot {
     readonly client: string;
     readonly origin: string;
   };
-  readonly options: Facts['options'];
+  readonly options: ClusterState['options'];
   readonly histories: readonly NodeHistory[];
   readonly failures: readonly Failure[];
   readonly bans: readonly Ban[];
@@ -39,11 +39,11 @@ export interface Ban {
 }
 
 /** The last one first, rules as they hold now. */
-function bansIn({ locations, cib }: Facts): Ban[] {
+function bansIn({ locations, cib }: ClusterState): Ban[] {
   const named = locations.filter(
     ({ id, resource }) => !locations.some((other) => other.id === id && other.resource === resource.parent),
   );
-  return named.toReversed().flatMap(({ id, resource, promotedOnly, points }) =>
+  return named.toReversed().flatMap(({ id, resource, promotedOnly, scores: points }) =>
     [...points]
       .filter(([, weight]) => weight < 0)
       .map(([node, weight]) => {

@@ -1,6 +1,6 @@
 /** The status as `crm_mon -1` prints it: scripts and agents look for these words in these places. */
 
-import { ocfWords } from '../../../core/scheduler/ocf-words.ts';
+import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
 import { ctime } from '../crm-simulate/details.ts';
 import { Outline } from '../crm-simulate/outline.ts';
 import { headMarks, nodeWords, primitiveText, writeNodes, writeResource } from '../crm-simulate/status-text.ts';
@@ -224,7 +224,7 @@ function operationText(
     ...(execMs === undefined ? [] : [` exec-time="${execMs}"`]),
     ...(queueMs === undefined ? [] : [` queue-time="${queueMs}"`]),
   ].join('');
-  return `(${call}) ${task}:${every}${times} rc=${rc} (${ocfWords(rc)})`;
+  return `(${call}) ${task}:${every}${times} rc=${rc} (${ocfExitText(rc)})`;
 }
 
 function writeFailures(outline: Outline, { failures }: Snapshot, { detailed }: TextShow): void {
@@ -235,7 +235,7 @@ function writeFailures(outline: Outline, { failures }: Snapshot, { detailed }: T
       const when = changedS > 0 ? `, last-rc-change='${ctime(changedS)}', queued=${queueMs}ms, exec=${execMs}ms` : '';
       outline.item(
         detailed
-          ? `${key} on ${node} '${ocfWords(code)}' (${code}): call=${call}, status='${status}'${why}${when}`
+          ? `${key} on ${node} '${ocfExitText(code)}' (${code}): call=${call}, status='${status}'${why}${when}`
           : failureText(failure),
       );
     }

@@ -1,6 +1,6 @@
 /** The status as Pacemaker's XML has it. Agents and scripts rely on names, and some on the order of attributes. */
 import type { RawElement } from '../../../core/cib/model.ts';
-import { ocfWords } from '../../../core/scheduler/ocf-words.ts';
+import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
 import { element } from '../crm-simulate/element.ts';
 import { type NodeView, primitivesIn, type ResourceView } from '../crm-simulate/status-view.ts';
 import { nodeElement, resourceElement } from '../crm-simulate/status-xml.ts';
@@ -133,7 +133,7 @@ function historyElement({ node, resources }: Snapshot['histories'][number]): Raw
           call,
           task,
           rc,
-          rc_text: ocfWords(rc),
+          rc_text: ocfExitText(rc),
           interval: intervalMs > 0 ? `${intervalMs}ms` : undefined,
           'last-rc-change': changed,
           'exec-time': execMs,
@@ -153,7 +153,7 @@ function failureElement(failure: Failure): RawElement {
     // Histories of old releases have no key.
     ...(hasKey ? { op_key: key } : { id: key }),
     node,
-    exitstatus: ocfWords(code),
+    exitstatus: ocfExitText(code),
     exitreason: reason === '' && !hasReason ? 'none' : reason,
     exitcode: code,
     call,

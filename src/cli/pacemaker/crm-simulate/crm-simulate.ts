@@ -10,9 +10,9 @@ import { failure, type Problem, type Result, success } from '../../../core/base/
 import type { Cib } from '../../../core/cib/model.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
 import { printCib } from '../../../core/cib/xml.ts';
-import type { ActionEntry, TransitionEntry } from '../../../core/scheduler/answer.ts';
-import { readFacts } from '../../../core/scheduler/facts/facts.ts';
-import type { Facts, Resource } from '../../../core/scheduler/model.ts';
+import { readClusterState } from '../../../core/scheduler/cluster-state/read-cluster-state.ts';
+import type { ClusterState, Resource } from '../../../core/scheduler/model.ts';
+import type { ActionEntry, TransitionEntry } from '../../../core/scheduler/report/report.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { exitCodeOf, exitCodes } from '../../../protocol/exit-codes.ts';
 import { printProblem } from '../../common/report.ts';
@@ -93,12 +93,12 @@ async function answer(
 
 function findingsOf(options: CrmSimulateOptions, prepared: PreparedSimulation, errors: readonly string[]): Findings {
   const { original, environment, simulation, failures } = prepared;
-  const { answer: found, played, after, decision } = simulation;
+  const { report: found, applied: played, after, decision } = simulation;
   return {
-    before: readFacts(original, environment),
+    before: readClusterState(original, environment),
     scores: scoresOf(options, prepared),
-    actions: inOrderOfPriority(decision.facts, found.actions),
-    transition: underRecordedNames(decision.facts, found.transition),
+    actions: inOrderOfPriority(decision.cluster, found.actions),
+    transition: underRecordedNames(decision.cluster, found.transition),
     failed: played.failed.map((step) => ({
       id: decision.transition.indexOf(step) + 1,
       rc: failures.find((each) => each.task === step.task && each.node === step.node?.name)?.rc ?? 1,
@@ -109,7 +109,7 @@ function findingsOf(options: CrmSimulateOptions, prepared: PreparedSimulation, e
 }
 
 /** An instance of an anonymous clone is called as its history on the node is, by its number only where it has none. */
-function underRecordedNames({ cib }: Facts, transition: readonly TransitionEntry[]): TransitionEntry[] {
+function underRecordedNames({ cib }: ClusterState, transition: readonly TransitionEntry[]): TransitionEntry[] {
   const recorded = new Set(
     cib.status.nodes.flatMap(({ id, uname, history }) => history.map((each) => `${each.id} ${uname ?? id}`)),
   );
@@ -122,7 +122,7 @@ function underRecordedNames({ cib }: Facts, transition: readonly TransitionEntry
 }
 
 /** Fencing first; resources as they were placed. */
-function inOrderOfPriority({ resourceById }: Facts, actions: readonly ActionEntry[]): ActionEntry[] {
+function inOrderOfPriority({ resourceById }: ClusterState, actions: readonly ActionEntry[]): ActionEntry[] {
   const priorityOf = ({ action, instance, resource = '' }: ActionEntry): number => {
     const known = resourceById.get(instance ?? resource);
     return action === 'fence' || known === undefined ? Number.POSITIVE_INFINITY : topmost(known).options.priority;
@@ -156,7 +156,7 @@ function cycleText({ actions, dropConstraint }: OrderCycle): string {
 function filesOf(options: CrmSimulateOptions, prepared: PreparedSimulation, text: string): [string, string][] {
   const { save, input, inPlace, outputTo } = options;
   const { cib, simulation } = prepared;
-  const { decision, played } = simulation;
+  const { decision, applied: played } = simulation;
   const files: [string | undefined, () => string][] = [
     [save.input, () => printCib(cib)],
     [save.graph, () => graphXml(decision)],

@@ -1,8 +1,8 @@
 /** What -A, -c, -s and -U add: node attributes, fail counts, scores and capacities, as text and as elements. */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { printScore } from '../../../core/cib/values.ts';
-import type { Decision, Facts, Node, Placement, Primitive, Resource } from '../../../core/scheduler/model.ts';
-import { knownName } from '../../../core/scheduler/tables.ts';
+import type { ClusterState, Decision, Node, Placement, Primitive, Resource } from '../../../core/scheduler/model.ts';
+import { historyName } from '../../../core/scheduler/report/state-tables.ts';
 import { element } from './element.ts';
 import type { CrmSimulateOptions } from './options.ts';
 import type { Outline } from './outline.ts';
@@ -20,11 +20,11 @@ interface FailcountLine {
 }
 
 /** Those that a node counts, in the order of nodes and configuration. */
-export function failcountsIn({ nodes, primitives }: Facts): FailcountLine[] {
+export function failcountsIn({ nodes, primitives }: ClusterState): FailcountLine[] {
   return nodes.flatMap((node) => {
     const seen = new Set<string>();
     return primitives.flatMap((primitive) => {
-      const name = knownName(primitive);
+      const name = historyName(primitive);
       const { shownCount: count = 0, lastFailureS: lastS = 0 } = primitive.failures.get(node) ?? {};
       if (count === 0 || seen.has(name)) return [];
       seen.add(name);
@@ -124,11 +124,11 @@ export interface ScoreLine {
 }
 
 /** What the nodes can carry, and what is left of it when everything has its place. */
-export function capacityLines({ facts, placement }: Decision, comment: 'Original' | 'Remaining'): ScoreLine[] {
+export function capacityLines({ cluster: facts, placement }: Decision, comment: 'Original' | 'Remaining'): ScoreLine[] {
   return facts.nodes.map((node) => {
     const amounts = new Map(node.capacity);
     if (comment === 'Remaining') {
-      for (const [{ demand }, seat] of placement.seats)
+      for (const [{ utilization: demand }, seat] of placement.assignments)
         for (const [name, amount] of seat.node === node ? demand : [])
           if (amounts.has(name)) amounts.set(name, (amounts.get(name) ?? 0) - amount);
     }
@@ -143,7 +143,7 @@ const amountsText = (amounts: readonly (readonly [string, number])[]): string =>
   amounts.map(([name, amount]) => ` ${name}=${amount}`).join('');
 
 /** The scores with which each resource was assigned, and who was preferred for promotion. */
-export function scoreLines({ facts, placement }: Decision, show: Show): ScoreLine[] {
+export function scoreLines({ cluster: facts, placement }: Decision, show: Show): ScoreLine[] {
   return facts.resources.flatMap((resource) => linesOf(resource, { placement, nodes: facts.nodes, show }));
 }
 
@@ -187,11 +187,11 @@ function scoresOf(resource: Resource, { placement, nodes }: Asked): ScoreLine[] 
   });
 }
 
-function placedOf(resource: Primitive, { seats }: Placement): ScoreLine[] {
+function placedOf(resource: Primitive, { assignments: seats }: Placement): ScoreLine[] {
   const node = seats.get(resource)?.node;
   if (node === undefined) return [];
   const name = 'pcmk__finalize_assignment';
-  const amounts = [...resource.demand];
+  const amounts = [...resource.utilization];
   return [
     {
       text: `${name}: ${resource.id} utilization on ${node.name}:${amountsText(amounts)}`,
@@ -205,7 +205,7 @@ function placedOf(resource: Primitive, { seats }: Placement): ScoreLine[] {
   ];
 }
 
-function promotionOf(instance: Resource, { seats, promotionScores }: Placement): ScoreLine {
+function promotionOf(instance: Resource, { assignments: seats, promotionScores }: Placement): ScoreLine {
   const primitive =
     instance.kind === 'group' ? instance.members[0] : instance.kind === 'primitive' ? instance : undefined;
   const node = primitive === undefined ? undefined : seats.get(primitive)?.node?.name;

@@ -1,12 +1,12 @@
 /** The transition graph as files: XML in the form in which Pacemaker's controller reads it, and DOT for a picture. */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
-import type { Decision, Step } from '../../../core/scheduler/model.ts';
-import { knownName } from '../../../core/scheduler/tables.ts';
+import type { Action, Decision } from '../../../core/scheduler/model.ts';
+import { historyName } from '../../../core/scheduler/report/state-tables.ts';
 import { element } from './element.ts';
 
 interface Numbered {
-  readonly step: Step;
+  readonly step: Action;
   readonly id: number;
   readonly inputs: readonly Numbered[];
 }
@@ -39,19 +39,19 @@ export function graphXml(decision: Decision): string {
 }
 
 /** What nodes do about a resource; the rest is for the managers. */
-const clusterTasks: Partial<Record<Step['task'], string>> = {
+const clusterTasks: Partial<Record<Action['task'], string>> = {
   fence: 'stonith',
   shutdown: 'do_shutdown',
   clear_failcount: 'clear_failcount',
   delete: 'lrm_delete',
 };
 
-const isPseudo = ({ task, implied }: Step): boolean => task === 'mark' || implied;
+const isPseudo = ({ task, implied }: Action): boolean => task === 'pseudo' || implied;
 
-function keyOf({ key, task, resource, node, intervalMs }: Step): string {
-  if (task === 'mark') return key;
+function keyOf({ key, task, resource, node, intervalMs }: Action): string {
+  if (task === 'pseudo') return key;
   if (resource === undefined) return `${clusterTasks[task] ?? task}-${node?.name ?? ''}`;
-  return `${knownName(resource)}_${clusterTasks[task] ?? task}_${intervalMs}`;
+  return `${historyName(resource)}_${clusterTasks[task] ?? task}_${intervalMs}`;
 }
 
 function actionElement({ step, id }: Numbered, whole: boolean): RawElement {
@@ -62,7 +62,7 @@ function actionElement({ step, id }: Numbered, whole: boolean): RawElement {
   return element(name, head, whole ? contents(step) : []);
 }
 
-function contents({ task, resource, intervalMs }: Step): RawElement[] {
+function contents({ task, resource, intervalMs }: Action): RawElement[] {
   if (resource?.kind !== 'primitive') return [element('attributes')];
   const setting = resource.operations.find((each) => each.name === task && each.intervalMs === intervalMs);
   const attributes = {
@@ -71,7 +71,7 @@ function contents({ task, resource, intervalMs }: Step): RawElement[] {
     CRM_meta_timeout: setting?.timeoutMs ?? 20_000,
   };
   const { class: standard, provider, type, id } = resource;
-  const name = knownName(resource);
+  const name = historyName(resource);
   const primitive = { id: name, 'long-id': name === id ? undefined : id, class: standard, provider, type };
   return [element('primitive', primitive), element('attributes', attributes)];
 }
@@ -88,5 +88,5 @@ export function graphDot(decision: Decision): string {
   return ` digraph "g" {\n${[...points, ...arrows].sort().join('')}}\n`;
 }
 
-const dotName = (step: Step): string =>
+const dotName = (step: Action): string =>
   `"${`${keyOf(step)}${isPseudo(step) || step.node === undefined ? '' : ` ${step.node.name}`}`.replaceAll('"', "'")}"`;

@@ -1,8 +1,8 @@
 /** The two forms of everything that `crm_simulate` says: Pacemaker's text and Pacemaker's XML. */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
-import type { ActionEntry, TransitionEntry } from '../../../core/scheduler/answer.ts';
-import type { Facts } from '../../../core/scheduler/model.ts';
+import type { ClusterState } from '../../../core/scheduler/model.ts';
+import type { ActionEntry, TransitionEntry } from '../../../core/scheduler/report/report.ts';
 import { detailElements, failcountsIn, type ScoreLine, writeDetails } from './details.ts';
 import { element } from './element.ts';
 import { hasModifications, modificationsElement, writeModifications } from './modifications.ts';
@@ -16,12 +16,12 @@ import { actionsElement, stepElement } from './summary-xml.ts';
 
 export interface Findings {
   /** As it is, before the changes asked for; read from the CIB and not decided on. */
-  readonly before: Facts;
+  readonly before: ClusterState;
   readonly scores: readonly ScoreLine[];
   readonly actions: readonly ActionEntry[];
   readonly transition: readonly TransitionEntry[];
   readonly failed: readonly { readonly id: number; readonly rc: number }[];
-  readonly after: Facts;
+  readonly after: ClusterState;
   /** Words of errors that the exit code stands for. */
   readonly errors: readonly string[];
 }
@@ -98,7 +98,7 @@ export function xmlOf(options: CrmSimulateOptions, findings: Findings, request: 
   return resultXml(request, children, code, findings.errors);
 }
 
-function statusOf(name: string, { show }: CrmSimulateOptions, cluster: Facts): RawElement {
+function statusOf(name: string, { show }: CrmSimulateOptions, cluster: ClusterState): RawElement {
   const view = statusView(cluster);
   return statusElement(name, view, detailElements(show, view, show.failcounts ? failcountsIn(cluster) : []));
 }

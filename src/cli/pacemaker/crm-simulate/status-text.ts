@@ -1,5 +1,5 @@
 /** Nodes and resources in the layout of Pacemaker's text output. */
-import { pendingRoles } from '../../../core/scheduler/tables.ts';
+import { pendingRoles } from '../../../core/scheduler/report/state-tables.ts';
 import type { Outline } from './outline.ts';
 import type { CloneView, GroupView, NodeView, PrimitiveView, ResourceView, StatusView } from './status-view.ts';
 

@@ -2,7 +2,7 @@
 
 import {
   type Clone,
-  type Facts,
+  type ClusterState,
   type Group,
   type Node,
   type Primitive,
@@ -10,8 +10,14 @@ import {
   type Resource,
   started,
 } from '../../../core/scheduler/model.ts';
-import { ocfWords } from '../../../core/scheduler/ocf-words.ts';
-import { cloneAround, isLost, knownName, nodeHealth, showsStandby } from '../../../core/scheduler/tables.ts';
+import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
+import {
+  enclosingClone,
+  historyName,
+  isLost,
+  nodeHealth,
+  showsStandby,
+} from '../../../core/scheduler/report/state-tables.ts';
 
 export interface NodeView {
   readonly name: string;
@@ -86,7 +92,7 @@ export interface StatusView {
   readonly counts: { readonly instances: number; readonly disabled: number; readonly blocked: number };
 }
 
-export function statusView(facts: Facts): StatusView {
+export function statusView(facts: ClusterState): StatusView {
   const nodes = new Map(facts.nodes.map((node) => [node, nodeView(facts, node)]));
   const all = byPriority(facts.resources).map((resource) => resourceView(resource, nodes));
   const counted = all.flatMap(primitivesIn).filter(({ orphan, active }) => !orphan || active);
@@ -114,7 +120,7 @@ export function primitivesIn(view: ResourceView): readonly PrimitiveView[] {
 /** What is configured no more is worth a line only while it runs. */
 const isShown = (view: ResourceView): boolean => view.kind !== 'primitive' || !view.orphan || view.active;
 
-function nodeView(facts: Facts, node: Node): NodeView {
+function nodeView(facts: ClusterState, node: Node): NodeView {
   const state = facts.cib.status.nodes.find(({ id }) => id === node.id);
   return {
     name: node.name,
@@ -150,7 +156,7 @@ function resourceView(resource: Resource, nodes: Nodes): ResourceView {
 function common(resource: Resource): Common {
   const { id, options } = resource;
   const { targetRole, unmanaged, meta } = options;
-  const isClone = resource.kind === 'clone' ? resource.promotable : cloneAround(resource)?.promotable === true;
+  const isClone = resource.kind === 'clone' ? resource.promotable : enclosingClone(resource)?.promotable === true;
   const disabled =
     targetRole === 0 ||
     (targetRole === started && isClone && /^(slave|unpromoted)$/i.test(meta.get('target-role') ?? ''));
@@ -159,13 +165,13 @@ function common(resource: Resource): Common {
 
 function primitiveView(resource: Primitive, nodes: Nodes): PrimitiveView {
   const { class: standard, provider, type, active, blocked } = resource;
-  const rung = Math.max(0, ...active.map((activity) => activity.rung));
+  const rung = Math.max(0, ...active.map((activity) => activity.role));
   return {
     ...common(resource),
     // A failure that blocks it takes it out of the hands of the cluster.
     managed: resource.options.unmanaged === undefined && blocked === undefined,
     kind: 'primitive',
-    name: knownName(resource),
+    name: historyName(resource),
     agent: [standard, provider, type].filter((part) => part !== undefined && part !== '').join(':'),
     role: rung === promoted ? 'Promoted' : rung === 0 ? 'Stopped' : roleOfStarted(resource),
     isPromoted: rung === promoted,
@@ -176,12 +182,14 @@ function primitiveView(resource: Primitive, nodes: Nodes): PrimitiveView {
     failed: active.some(({ failure }) => failure !== undefined),
     failureIgnored: resource.failureIgnored,
     nodes: active.flatMap(({ node }) => nodes.get(node) ?? []),
-    probeFailures: Object.fromEntries([...resource.probeFailures].map(([node, code]) => [node.name, ocfWords(code)])),
+    probeFailures: Object.fromEntries(
+      [...resource.probeFailures].map(([node, code]) => [node.name, ocfExitText(code)]),
+    ),
   };
 }
 
 const roleOfStarted = (resource: Primitive): string =>
-  cloneAround(resource)?.promotable === true ? 'Unpromoted' : 'Started';
+  enclosingClone(resource)?.promotable === true ? 'Unpromoted' : 'Started';
 
 function groupView(resource: Group, nodes: Nodes): GroupView {
   const members = resource.members.map((child) => primitiveView(child, nodes));

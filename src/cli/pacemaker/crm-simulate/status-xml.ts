@@ -1,6 +1,6 @@
 /** Nodes and resources as elements of Pacemaker's XML output (api-result 2.25). */
 import type { RawElement } from '../../../core/cib/model.ts';
-import { pendingRoles } from '../../../core/scheduler/tables.ts';
+import { pendingRoles } from '../../../core/scheduler/report/state-tables.ts';
 import { element } from './element.ts';
 import type { NodeView, PrimitiveView, ResourceView, StatusView } from './status-view.ts';
 

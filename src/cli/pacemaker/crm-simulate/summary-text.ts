@@ -1,5 +1,5 @@
 /** What would be done and the steps that were played, in the layout of Pacemaker's text output. */
-import type { ActionEntry, TransitionEntry } from '../../../core/scheduler/answer.ts';
+import type { ActionEntry, TransitionEntry } from '../../../core/scheduler/report/report.ts';
 import type { Outline } from './outline.ts';
 
 export function writeActions(outline: Outline, actions: readonly ActionEntry[]): void {

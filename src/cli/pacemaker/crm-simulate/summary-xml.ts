@@ -1,6 +1,6 @@
 /** What would be done and the steps that were played, as elements of Pacemaker's XML output. */
 import type { RawElement } from '../../../core/cib/model.ts';
-import type { ActionEntry, TransitionEntry } from '../../../core/scheduler/answer.ts';
+import type { ActionEntry, TransitionEntry } from '../../../core/scheduler/report/report.ts';
 import { element } from './element.ts';
 import { clusterTasks } from './summary-text.ts';
 

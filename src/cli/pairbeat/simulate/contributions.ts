@@ -1,6 +1,6 @@
 /** The rows behind a placement, in the form that `--why --json` has always had. */
 import { addScores } from '../../../core/cib/values.ts';
-import type { Wish } from '../../../core/scheduler/model.ts';
+import type { ScoreEntry } from '../../../core/scheduler/model.ts';
 
 export interface Contribution {
   readonly resource: string;
@@ -19,9 +19,9 @@ export interface Contribution {
 
 const byConstraint = new Set(['location', 'colocation', 'discovery', 'order']);
 
-export function contributionsOf(wishes: readonly Wish[], as?: string): Contribution[] {
+export function contributionsOf(wishes: readonly ScoreEntry[], as?: string): Contribution[] {
   const sums = new Map<string, number>();
-  return wishes.map(({ who, where, points, promotedOnly, why }) => {
+  return wishes.map(({ resource: who, node: where, score: points, promotedOnly, why }) => {
     const phase = promotedOnly === true ? 'promotion' : 'placement';
     const resource = as ?? who.id;
     const key = `${resource} ${where.name} ${phase}`;

@@ -2,9 +2,9 @@
 
 import type { OrderCycle } from '../../../admin/preview/cycles.ts';
 import { printScore } from '../../../core/cib/values.ts';
-import type { ActionEntry, Answer, TransitionEntry } from '../../../core/scheduler/answer.ts';
 import type { Explanation } from '../../../core/scheduler/explain/explain.ts';
 import type { Warning } from '../../../core/scheduler/model.ts';
+import type { ActionEntry, SimulationReport, TransitionEntry } from '../../../core/scheduler/report/report.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { heading } from '../../common/report.ts';
 import type { Terminal } from '../../common/terminal.ts';
@@ -12,7 +12,7 @@ import { paint, type Tone, table, wrap } from '../../common/text.ts';
 import { contributionsOf } from './contributions.ts';
 
 export interface SimulationView {
-  readonly answer: Answer;
+  readonly answer: SimulationReport;
   readonly cycles: readonly OrderCycle[];
   readonly warnings: readonly Warning[];
   readonly steps: boolean;
@@ -48,7 +48,7 @@ function limited(texts: readonly string[]): string[] {
     : [...texts.slice(0, mostShown), `  and ${String(more)} more; --json has all of them\n`];
 }
 
-function nodesText(terminal: Terminal, { nodesBefore, nodes }: Answer): string {
+function nodesText(terminal: Terminal, { nodesBefore, nodes }: SimulationReport): string {
   const rows = Object.entries(nodesBefore).map(([name, words]) => {
     const after = nodes[name] ?? words;
     const text = after === words ? words : `${words}, then ${after}`;
@@ -58,7 +58,7 @@ function nodesText(terminal: Terminal, { nodesBefore, nodes }: Answer): string {
   return `${heading(terminal, 'Nodes')}${table(terminal, rows)}\n`;
 }
 
-function placesText(terminal: Terminal, { resources, flags }: Answer['current']): string {
+function placesText(terminal: Terminal, { resources, flags }: SimulationReport['current']): string {
   const rows = Object.entries(resources).map(([id, places]) => {
     const where = Object.entries(places).map(([node, role]) => `${role} on ${node}`);
     const marks = flags[id] ?? [];
@@ -114,7 +114,10 @@ function cycleText(terminal: Terminal, { actions, dropConstraint }: OrderCycle):
 }
 
 /** `--why web[@node1]`: the verdict, how each node stands, every contribution. An id is to be looked up: it is never cut. */
-export function whyText(terminal: Terminal, { sentence, advice, nodes, wishes, only }: Explanation): string {
+export function whyText(
+  terminal: Terminal,
+  { sentence, advice, nodes, scoreEntries: wishes, primitiveId: only }: Explanation,
+): string {
   const wide = { ...terminal, columns: Number.POSITIVE_INFINITY };
   const standings = nodes.map(({ node, score, closed }) => [
     { text: `  ${node}` },

@@ -216,7 +216,7 @@ function presenceAtPeer(state: NodeState, group: NodeState['groups'][number]): C
 
 /**
  * The scheduler would have the absent peer fenced for a managed resource that runs there. So it learns of a clone instance there only
- * while that is unmanaged or promoted, and all else that the peer left running is passed to it as unmanaged (planner/by-hand.ts).
+ * while that is unmanaged or promoted, and all else that the peer left running is passed to it as unmanaged (planner/unmanaged.ts).
  */
 function isLeftRunningAtPeer(state: NodeState, { key, isShared }: GroupState): boolean {
   const left = unmanagedAtPeer(state);

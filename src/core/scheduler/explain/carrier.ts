@@ -1,14 +1,14 @@
 /** The sentences that name a lost carrier as the reason why a resource is where it is. */
-import { noCarrierOf } from '../facts/carrier.ts';
-import type { Facts, Primitive, Resource } from '../model.ts';
-import { primitivesOf, topOf } from '../resource-queries.ts';
+import { noCarrierOf } from '../cluster-state/carrier.ts';
+import type { ClusterState, Primitive, Resource } from '../model.ts';
+import { primitivesOf, topLevelOf } from '../resource-queries.ts';
 
 /** One for each address without a carrier that is `resource` itself, in its group, or colocated with it. */
-export function carrierSentences(facts: Facts, resource: Resource): readonly string[] {
-  const isAffected = (primitive: Primitive): boolean => facts.nodes.some((node) => noCarrierOf(primitive, node));
-  if (!facts.primitives.some(isAffected)) return [];
-  return [...colocatedWith(facts, topOf(resource))].flatMap(primitivesOf).flatMap((address) =>
-    facts.nodes.flatMap((node) => {
+export function carrierSentences(cluster: ClusterState, resource: Resource): readonly string[] {
+  const isAffected = (primitive: Primitive): boolean => cluster.nodes.some((node) => noCarrierOf(primitive, node));
+  if (!cluster.primitives.some(isAffected)) return [];
+  return [...colocatedWith(cluster, topLevelOf(resource))].flatMap(primitivesOf).flatMap((address) =>
+    cluster.nodes.flatMap((node) => {
       const state = noCarrierOf(address, node);
       if (state === undefined) return [];
       const cause = `its network device on ${node.name} has lost its carrier`;
@@ -20,11 +20,11 @@ export function carrierSentences(facts: Facts, resource: Resource): readonly str
   );
 }
 
-function colocatedWith({ colocations }: Facts, first: Resource): ReadonlySet<Resource> {
+function colocatedWith({ colocations }: ClusterState, first: Resource): ReadonlySet<Resource> {
   const found = new Set([first]);
   for (const resource of found)
     for (const { dependent, primary } of colocations) {
-      const ends = [topOf(dependent), topOf(primary)];
+      const ends = [topLevelOf(dependent), topLevelOf(primary)];
       if (ends.includes(resource)) for (const end of ends) found.add(end);
     }
   return found;

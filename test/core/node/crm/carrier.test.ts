@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { situationNow } from '../../../../src/core/node/crm/question.ts';
 import { explain } from '../../../../src/core/scheduler/explain/explain.ts';
 import { decide } from '../../../../src/core/scheduler/simulate.ts';
-import { Adviser } from '../../../../src/planner/answer.ts';
+import { PlanService } from '../../../../src/planner/plan-service.ts';
 import { cibOf, dummy, environment, nowS } from '../../../planner/cluster.ts';
 import { type Name, Pair } from './pair.ts';
 
@@ -49,7 +49,7 @@ class Cables {
   /** What a tool on that node derives from the status section. */
   seenOn(node: Name) {
     const situation = situationNow(this.pair.nodes[node].state)!;
-    return decide(new Adviser(this.#cib, environment).withStatus(this.#cib, situation, nowS), environment);
+    return decide(new PlanService(this.#cib, environment).withStatus(this.#cib, situation, nowS), environment);
   }
 }
 

@@ -3,9 +3,9 @@ import type { CrmConfiguration } from '../../../../src/core/config/crm-configura
 import type { NodeOptions } from '../../../../src/core/node/settings.ts';
 import { messageOf } from '../../../../src/core/transport/message.ts';
 import { withResources } from '../../../../src/daemon/crm-mode.ts';
-import { Adviser } from '../../../../src/planner/answer.ts';
 import { CallNames } from '../../../../src/planner/call-name.ts';
-import { prepare } from '../../../../src/planner/calls.ts';
+import { PlanService } from '../../../../src/planner/plan-service.ts';
+import { prepareConfiguration } from '../../../../src/planner/prepare-configuration.ts';
 import { type cibOf, environment, nowS } from '../../../planner/cluster.ts';
 import { LoneNode, node1, node2, nodeOptions } from '../lone-node.ts';
 
@@ -16,7 +16,7 @@ const planning = { ...environment, nameCall: (description: string) => names.name
 export const other = (name: Name): Name => (name === 'node1' ? 'node2' : 'node1');
 
 function optionsOf(cib: Cib, digest: string, self: Name) {
-  const crm: CrmConfiguration = prepare(cib, digest, self, planning).configuration;
+  const crm: CrmConfiguration = prepareConfiguration(cib, digest, self, planning).configuration;
   const { monitoring: usual } = nodeOptions(self);
   const configuration = { localNode: self === 'node1' ? node1 : node2, tuning: { monitoring: usual } };
   const { groups, tuning } = withResources(configuration as never, crm);
@@ -104,7 +104,7 @@ export class Pair {
     if (question === undefined || question.id <= this.#answered[at] || this.off.has(at) || !this.answers.has(at))
       return;
     this.#answered[at] = question.id;
-    const plan = new Adviser(this.#cibs.get(question.configuration)!, planning).answer(question, nowS);
+    const plan = new PlanService(this.#cibs.get(question.configuration)!, planning).answer(question, nowS);
     this.nodes[at].give({ type: 'planned', plan });
   }
 }

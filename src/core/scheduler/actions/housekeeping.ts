@@ -1,0 +1,36 @@
+/** What goes on beside the resources: records that are deleted, failures that are forgotten, nodes that leave. */
+import { addAction, addDependency, addDependencyOnEach, type GraphBuilder, type Lifecycle } from './graph-builder.ts';
+
+export function addHistoryCleanup(graph: GraphBuilder, { primitive, stops, start }: Lifecycle): void {
+  for (const [node, { expired }] of primitive.failures) {
+    if (!expired || !node.online) continue;
+    const why = { rule: 'expired' };
+    const clear = addAction(graph, { task: 'clear_failcount', resource: primitive, node, required: true, why });
+    addDependency(graph, start, 'after', [clear], why);
+  }
+  for (const [node, { obsolete }] of primitive.records) {
+    // The record may be what keeps its node in standby.
+    if (
+      !obsolete ||
+      !node.online ||
+      node.standbyOnFail ||
+      (primitive.options.unmanaged !== undefined && stops.length > 0)
+    )
+      continue;
+    const why = { rule: 'removed' };
+    const deletion = addAction(graph, { task: 'delete', resource: primitive, node, required: true, why });
+    addDependencyOnEach(graph, deletion, 'requires', stops, why);
+    addDependency(graph, start, 'after', [deletion], why);
+  }
+}
+
+/** A node that leaves goes when everything on it has stopped. */
+export function addShutdowns(graph: GraphBuilder): void {
+  for (const node of graph.cluster.nodes) {
+    if (!node.leaving || !node.online || graph.fences.has(node)) continue;
+    const why = { rule: 'leaving', by: node.name };
+    const shutdown = addAction(graph, { task: 'shutdown', node, required: true, why });
+    for (const { stops } of graph.lifecycles.values())
+      for (const stop of stops) if (stop.node === node) addDependency(graph, shutdown, 'requires', [stop], why);
+  }
+}

@@ -1,0 +1,75 @@
+/** Clones with notify=true: every instance that runs is told before and after something happens to any of them. */
+import type { Action, Clone, Reason } from '../model.ts';
+import {
+  addAction,
+  addDependency,
+  addDependencyOnEach,
+  addPseudoAction,
+  type GraphBuilder,
+  type Lifecycle,
+  leavesOf,
+  type PseudoActions,
+} from './graph-builder.ts';
+
+/** Who runs at that moment: all that ran before, those that do not stop, or those that are up in the end. */
+type Recipients = 'before' | 'staying' | 'afterwards';
+
+const phases = [
+  ['demote', 'demoted', 'before', 'before'],
+  ['stop', 'stopped', 'before', 'staying'],
+  ['start', 'running', 'staying', 'afterwards'],
+  ['promote', 'promoted', 'afterwards', 'afterwards'],
+] as const;
+
+export function addNotifications(graph: GraphBuilder, clone: Clone, pseudoActions: PseudoActions): void {
+  const why: Reason = { rule: 'notify', by: clone.id };
+  let previousPhase: Action | undefined;
+  for (const [beginning, ending, preRecipients, postRecipients] of phases) {
+    const begin = pseudoActions[beginning];
+    const end = pseudoActions[ending];
+    if (begin === undefined || end === undefined) continue;
+    const before = addNotificationRound(graph, clone, `pre_notify_${beginning}`, begin, preRecipients);
+    const after = addNotificationRound(graph, clone, `post_notify_${ending}`, end, postRecipients);
+    addDependency(graph, begin, 'after', [before.over], why);
+    addDependencyOnEach(graph, after.first, 'after', [end, before.over], why);
+    if (previousPhase !== undefined) addDependency(graph, before.first, 'after', [previousPhase], why);
+    previousPhase = after.over;
+  }
+}
+
+/** A round of calls between two marks, when `occasion` comes about. */
+function addNotificationRound(
+  graph: GraphBuilder,
+  clone: Clone,
+  name: string,
+  trigger: Action,
+  recipients: Recipients,
+) {
+  const why: Reason = { rule: 'notify', by: clone.id };
+  const first = addPseudoAction(graph, clone, name);
+  const confirmed = addPseudoAction(graph, clone, `confirmed-${name}`);
+  addDependency(graph, confirmed, 'after', [first], why);
+  const calls = leavesOf(clone).flatMap((member) => {
+    const { primitive, assignment, start, stops } = graph.lifecycles.get(member) as Lifecycle;
+    const nodes = recipients === 'afterwards' ? [assignment.node] : primitive.active.map(({ node }) => node);
+    return nodes.flatMap((node) => {
+      if (node === undefined || !node.online || graph.fences.has(node)) return [];
+      const call = addAction(graph, {
+        task: 'notify',
+        resource: member,
+        node,
+        key: `${member.id}_${name}_0 ${node.name}`,
+      });
+      if (recipients === 'afterwards') addDependency(graph, call, 'requires', [start], why);
+      if (recipients === 'staying') addDependency(graph, call, 'unless', stops, why);
+      return [call];
+    });
+  });
+  for (const action of [first, confirmed, ...calls]) {
+    addDependency(graph, action, 'triggered-by', [trigger], why);
+    addDependency(graph, action, 'blocked-with', [trigger], why);
+  }
+  for (const call of calls) addDependency(graph, call, 'after', [first], why);
+  addDependencyOnEach(graph, confirmed, 'after', calls, why);
+  return { first, over: confirmed };
+}

@@ -1,0 +1,43 @@
+/** Probes: before a resource starts anywhere, every node is asked whether it already runs there. */
+import { append } from '../cluster-state/attribute-sets.ts';
+import type { Action, Node, Primitive, Resource } from '../model.ts';
+import { withParents } from '../resource-queries.ts';
+import { addAction, addDependency, cloneOf, type GraphBuilder } from './graph-builder.ts';
+
+const unknownState = { rule: 'unknown-state' };
+
+export function addProbes(graph: GraphBuilder): void {
+  const { cluster, lifecycles } = graph;
+  if (!cluster.options.startupProbes) return;
+  const probedNodes = cluster.nodes.filter(({ online, pending, unclean }) => (online || pending) && !unclean);
+  const forbidden = discoveryFilter(graph);
+  // One answer does for all anonymous instances of a clone.
+  const shared = new Map<string, Action>();
+  for (const { primitive, start } of lifecycles.values()) {
+    if (primitive.removed) continue;
+    const anonymous = cloneOf(primitive)?.unique === false;
+    for (const node of probedNodes) {
+      if (primitive.records.has(node) || forbidden(primitive, node)) continue;
+      const name = `${anonymous ? primitive.name : primitive.id} ${node.name}`;
+      const probe = shared.get(name) ?? addProbe(graph, primitive, node);
+      shared.set(name, probe);
+      addDependency(graph, start, primitive.active.length === 0 ? 'requires' : 'after', [probe], unknownState);
+    }
+  }
+}
+
+/** A node that has not joined yet gives no answer, and what runs nowhere else may run there: it does not start until it has. */
+function addProbe(graph: GraphBuilder, resource: Primitive, node: Node): Action {
+  const impossible = node.pending ? { rule: 'pending', by: node.name } : undefined;
+  return addAction(graph, { task: 'monitor', resource, node, required: true, impossible, why: unknownState });
+}
+
+/** Locations may forbid to look for a resource on a node: `never` on those they name, `exclusive` on all others. */
+function discoveryFilter({ cluster, placement }: GraphBuilder): (resource: Resource, node: Node) => boolean {
+  const forbidden = new Map<Resource, Node[]>();
+  for (const { resource, node, why } of placement.scoreEntries)
+    if (why.rule === 'discovery') append(forbidden, resource, node);
+  for (const { resource, scores, discovery } of cluster.locations)
+    if (discovery === 'never') append(forbidden, resource, ...scores.keys());
+  return (resource, node) => withParents(resource).some((each) => forbidden.get(each)?.includes(node));
+}

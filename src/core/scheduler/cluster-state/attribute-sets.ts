@@ -1,0 +1,69 @@
+/** Sets of name-value pairs: which of them hold, and which value wins. */
+import type { Cib, NvPair, NvSet, Rule } from '../../cib/model.ts';
+import { parseScore } from '../../cib/values.ts';
+import { type RuleContext, ruleHolds } from './rules.ts';
+
+/** What `id-ref` may point at, anywhere in the configuration. Found only when somebody asks: most never do. */
+export class References {
+  readonly #cib: Cib;
+  #index: Map<string, object> | undefined;
+
+  constructor(cib: Cib) {
+    this.#cib = cib;
+  }
+
+  get<Kind extends NvSet | NvPair | Rule>(id: string): Kind | undefined {
+    this.#index ??= indexed(this.#cib.configuration);
+    return this.#index.get(id) as Kind | undefined;
+  }
+}
+
+function indexed(root: object): Map<string, object> {
+  const index = new Map<string, object>();
+  const visit = (value: unknown): void => {
+    if (typeof value !== 'object' || value === null) return;
+    if ('id' in value && typeof value.id === 'string' && !index.has(value.id)) index.set(value.id, value);
+    for (const part of Object.values(value)) visit(part);
+  };
+  visit(root);
+  return index;
+}
+
+/**
+ * Adds what the sets say to `values`, without replacing what is there: the set with the highest score counts first, of
+ * equal ones the first.
+ */
+export function addPairs(
+  values: Map<string, string>,
+  sets: readonly NvSet[],
+  references: References,
+  context: RuleContext,
+): void {
+  const found = sets.flatMap((set) => (set.idRef === undefined ? set : (references.get<NvSet>(set.idRef) ?? [])));
+  for (const set of sortedBy(found, ({ score }) => [-(parseScore(score) ?? 0)])) {
+    if (set.rule !== undefined && !ruleHolds(set.rule, context)) continue;
+    for (const written of set.pairs) {
+      const pair = written.idRef === undefined ? written : references.get<NvPair>(written.idRef);
+      const name = written.name ?? pair?.name;
+      if (name !== undefined && pair?.value !== undefined && pair.value !== unset && !values.has(name))
+        values.set(name, pair.value);
+    }
+  }
+}
+
+/** An old way to say that the default holds. */
+const unset = '#default';
+
+export function append<Key, Value>(lists: Map<Key, Value[]>, key: Key, ...values: readonly Value[]): void {
+  const list = lists.get(key);
+  if (list === undefined) lists.set(key, [...values]);
+  else list.push(...values);
+}
+
+/** Sorted by several measures: the first that differs decides, the lower first. Equals stay in their order. */
+export function sortedBy<Item>(items: readonly Item[], keysOf: (item: Item) => readonly (number | boolean)[]): Item[] {
+  if (items.length < 2) return [...items];
+  const rows = items.map((item) => ({ item, rank: keysOf(item).map(Number) }));
+  rows.sort((one, other) => one.rank.reduce((found, each, index) => found || each - other.rank[index]!, 0));
+  return rows.map(({ item }) => item);
+}

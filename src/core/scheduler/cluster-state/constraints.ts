@@ -1,0 +1,357 @@
+/** Constraints with their sets, tags, patterns and rules worked out: rows about two resources, or one and the nodes. */
+
+import { primitivesIn } from '../../cib/ignored-settings.ts';
+import type {
+  ColocationConstraint,
+  Constraint,
+  LocationConstraint,
+  OrderConstraint,
+  ResourceSet,
+  Rule,
+  TicketConstraint,
+} from '../../cib/model.ts';
+import { infinity, parseBoolean, parseRole, parseScore } from '../../cib/values.ts';
+import type {
+  Colocation,
+  Location,
+  Node,
+  Order,
+  OrderedAction,
+  Primitive,
+  Resource,
+  Role,
+  TicketDependency,
+} from '../model.ts';
+import { promoted } from '../model.ts';
+import { enclosingClone } from '../report/state-tables.ts';
+import { untouchableReason } from '../resource-queries.ts';
+import { append } from './attribute-sets.ts';
+import { type CibReader, optional } from './cib-reader.ts';
+import { rolesByName } from './operations.ts';
+import { type RuleContext, resolveRule, ruleHolds } from './rules.ts';
+
+export interface Constraints {
+  readonly locations: Location[];
+  readonly colocations: Colocation[];
+  readonly orders: Order[];
+  readonly tickets: TicketDependency[];
+}
+
+export function readConstraints(
+  cibReader: CibReader,
+  nodes: readonly Node[],
+  resourceById: ReadonlyMap<string, Resource>,
+): Constraints {
+  const reader = new ConstraintReader(cibReader, nodes, resourceById);
+  for (const constraint of cibReader.cib.configuration.constraints) reader.read(constraint);
+  for (const resource of resourceById.values()) if (resource.kind === 'primitive') reader.contain(resource);
+  return reader.rows;
+}
+
+type ResolvedSet = ResourceSet & { readonly resources: readonly Resource[] };
+
+class ConstraintReader {
+  readonly rows: Constraints = { locations: [], colocations: [], orders: [], tickets: [] };
+  readonly #cibReader: CibReader;
+  readonly #nodes: readonly Node[];
+  readonly #resourceById: ReadonlyMap<string, Resource>;
+  readonly #tags: ReadonlyMap<string, readonly string[]>;
+
+  constructor(cibReader: CibReader, nodes: readonly Node[], resourceById: ReadonlyMap<string, Resource>) {
+    this.#cibReader = cibReader;
+    this.#nodes = nodes;
+    this.#resourceById = resourceById;
+    const { tags, resources } = cibReader.cib.configuration;
+    const named = new Map(tags.map(({ id, references }) => [id, [...references]]));
+    // A template stands for every primitive that is made from it.
+    for (const { id, template } of resources.flatMap(primitivesIn))
+      if (template !== undefined) append(named, template, id);
+    this.#tags = named;
+  }
+
+  read(constraint: Constraint): void {
+    const lifetime = 'lifetime' in constraint ? constraint.lifetime : undefined;
+    if (lifetime?.some((rule) => ruleHolds(rule, this.#cibReader.context)) === false) return;
+    if (constraint.kind === 'location') this.#readLocation(constraint);
+    else if (constraint.kind === 'colocation') this.#readColocation(constraint);
+    else if (constraint.kind === 'order') this.#readOrder(constraint);
+    else this.#readTicket(constraint);
+  }
+
+  /** What runs inside a container is where the container is. */
+  contain(resource: Primitive): void {
+    const container = this.#find(resource.options.meta.get('container') ?? '');
+    if (container === undefined || untouchableReason(resource) !== undefined) return;
+    const about = { kind: 'colocation', id: `${resource.id}-container`, influence: 'true', sets: [] } as const;
+    this.#addColocation(about, resource, undefined, container, undefined, infinity);
+  }
+
+  /** The resources that a reference stands for: one, or those of a tag or template. */
+  #resolve(reference: string | undefined): readonly Resource[] {
+    if (reference === undefined) return [];
+    const resource = this.#find(reference);
+    if (resource !== undefined) return [resource];
+    return (this.#tags.get(reference) ?? []).flatMap((id) => this.#find(id) ?? []);
+  }
+
+  /** What stands inside a clone is meant as the whole clone. */
+  #find(id: string): Resource | undefined {
+    const resource = this.#resourceById.get(id) ?? this.#resourceById.get(`${id}:0`);
+    if (resource === undefined || resource.removed) return undefined;
+    return enclosingClone(resource) ?? resource;
+  }
+
+  #set(written: ResourceSet): ResolvedSet {
+    const set =
+      written.idRef === undefined ? written : (this.#cibReader.references.get<never>(written.idRef) ?? written);
+    return { ...set, resources: set.members.flatMap((member) => this.#resolve(member)) };
+  }
+
+  // ---- Location
+
+  #readLocation(constraint: LocationConstraint): void {
+    const { resource, resourcePattern, role: roleName, sets } = constraint;
+    for (const each of [...this.#resolve(resource), ...this.#matching(resourcePattern)])
+      this.#addLocation(constraint, each, roleName);
+    for (const set of sets.map((each) => this.#set(each)))
+      for (const each of set.resources) this.#addLocation(constraint, each, set.role ?? roleName);
+  }
+
+  #matching(pattern: string | undefined): Resource[] {
+    if (pattern === undefined) return [];
+    const inverted = pattern.startsWith('!');
+    const expression = asPattern(inverted ? pattern.slice(1) : pattern);
+    if (expression === undefined) return [];
+    return [...this.#resourceById.values()].filter(
+      ({ id, parent, removed }) => parent === undefined && !removed && expression.test(id) !== inverted,
+    );
+  }
+
+  #addLocation(constraint: LocationConstraint, resource: Resource, roleName: string | undefined): void {
+    const { id, node, score, rules, resourceDiscovery } = constraint;
+    const discovery = resourceDiscovery === 'never' || resourceDiscovery === 'exclusive' ? resourceDiscovery : 'always';
+    const add = (score: Map<Node, number>, locationRole: string | undefined): void => {
+      const promotedOnly = parseRole(locationRole) === 'Promoted';
+      if (score.size > 0 || discovery === 'exclusive')
+        this.rows.locations.push({ id, resource, promotedOnly, scores: score, discovery });
+    };
+    if (rules.length === 0) {
+      const wanted = this.#nodes.filter(({ name }) => name.toLowerCase() === node?.toLowerCase());
+      add(new Map(wanted.map((each) => [each, parseScore(score) ?? 0])), roleName);
+      return;
+    }
+    const readParams = (): ReadonlyMap<string, string> => this.#params(resource);
+    for (const rule of rules.map((written) => resolveRule(written, this.#cibReader.context))) {
+      // Instances with roles are promoted or unpromoted, never just started.
+      if (rule.role === 'Started' && resource.kind === 'clone' && resource.promotable) continue;
+      const score = new Map<Node, number>();
+      for (const each of this.#nodes) {
+        const about: RuleContext = {
+          ...this.#cibReader.context,
+          attributes: each.attributes,
+          meta: resource.options.meta,
+          // Hardly any rule asks for them.
+          get params() {
+            return readParams();
+          },
+        };
+        if (ruleHolds(rule, about)) score.set(each, ruleScore(rule, about));
+      }
+      add(score, rule.role ?? roleName);
+    }
+  }
+
+  #params({ name }: Resource): ReadonlyMap<string, string> {
+    const written = this.#cibReader.cib.configuration.resources.flatMap(primitivesIn).find(({ id }) => id === name);
+    return this.#cibReader.pairs(written?.params ?? []);
+  }
+
+  // ---- Colocation
+
+  #readColocation(constraint: ColocationConstraint): void {
+    const score = parseScore(constraint.score) ?? 0;
+    if (constraint.sets.length === 0) {
+      const dependents = this.#resolve(constraint.dependent);
+      const primaries = this.#resolve(constraint.primary);
+      // Several with several would be everything with everything: for that there are sets.
+      if (dependents.length > 1 && primaries.length > 1) return;
+      for (const dependent of dependents)
+        for (const primary of primaries)
+          this.#addColocation(constraint, dependent, constraint.dependentRole, primary, constraint.primaryRole, score);
+      return;
+    }
+    const sets = constraint.sets.map((set) => this.#set(set));
+    for (const set of sets) {
+      const within = set.score === undefined ? score : (parseScore(set.score) ?? 0);
+      if (set.sequential !== undefined && parseBoolean(set.sequential) === false) continue;
+      for (const [index, resource] of set.resources.entries()) {
+        const before = set.resources[index - 1];
+        // The first of a set is the one that the others follow; what must not be together must not be in any pair.
+        if (within < 0)
+          for (const other of set.resources.slice(0, index))
+            this.#addColocation(constraint, resource, set.role, other, set.role, within);
+        else if (before !== undefined) this.#addColocation(constraint, resource, set.role, before, set.role, within);
+      }
+    }
+    for (const [index, set] of sets.entries()) {
+      const next = sets[index + 1];
+      if (next === undefined) continue;
+      // The later set is the one that must be there first.
+      for (const dependent of membersAtEnd(set, 'first'))
+        for (const primary of membersAtEnd(next, 'last'))
+          this.#addColocation(constraint, dependent, set.role, primary, next.role, score);
+    }
+  }
+
+  #addColocation(
+    constraint: ColocationConstraint,
+    dependent: Resource,
+    dependentRole: string | undefined,
+    primary: Resource,
+    primaryRole: string | undefined,
+    score: number,
+  ): void {
+    if (dependent === primary || score === 0) return;
+    this.rows.colocations.push({
+      id: constraint.id,
+      dependent,
+      primary,
+      ...optional('dependentRole', roleLimitOf(dependentRole)),
+      ...optional('primaryRole', roleLimitOf(primaryRole)),
+      score,
+      attribute: constraint.nodeAttribute ?? '#uname',
+      influence: parseBoolean(constraint.influence) ?? dependent.options.critical,
+    });
+  }
+
+  // ---- Order
+
+  #readOrder(constraint: OrderConstraint): void {
+    const kind = kindOf(constraint);
+    const symmetrical = parseBoolean(constraint.symmetrical) ?? kind !== 'serialize';
+    const about = { id: constraint.id, kind, symmetrical, anyOf: false };
+    if (constraint.sets.length === 0) {
+      const firstAction = actionOf(constraint.firstAction) ?? 'start';
+      const thenAction = actionOf(constraint.thenAction) ?? firstAction;
+      for (const then of this.#resolve(constraint.then))
+        for (const first of this.#resolve(constraint.first)) {
+          const cloneMin = first.kind === 'clone' ? first.min : 0;
+          const anyOf = cloneMin > 0 || (first.kind === 'clone' && parseBoolean(constraint.requireAll) === false);
+          this.#addOrder({ ...about, anyOf, cloneMin }, [first], firstAction, then, thenAction);
+        }
+      return;
+    }
+    const sets = constraint.sets.map((set) => this.#set(set));
+    for (const [index, set] of sets.entries()) {
+      const action = actionOf(set.action) ?? 'start';
+      const isSequential = parseBoolean(set.sequential) ?? true;
+      const within = { ...about, kind: set.kind === undefined ? kind : kindOf({ orderKind: set.kind }) };
+      if (isSequential)
+        for (const [position, then] of set.resources.entries())
+          if (position > 0) this.#addOrder(within, [set.resources[position - 1]!], action, then, action);
+      const before = sets[index - 1];
+      if (before === undefined) continue;
+      const earlierAction = actionOf(before.action) ?? 'start';
+      const anyOf = parseBoolean(before.requireAll) === false;
+      const firsts = !anyOf && parseBoolean(before.sequential) ? before.resources.slice(-1) : before.resources;
+      for (const then of !anyOf && parseBoolean(set.sequential) ? set.resources.slice(0, 1) : set.resources)
+        for (const first of anyOf ? [firsts] : firsts.map((each) => [each]))
+          this.#addOrder({ ...about, anyOf }, first, earlierAction, then, action);
+    }
+  }
+
+  #addOrder(
+    { symmetrical, ...about }: Pick<Order, 'id' | 'kind' | 'anyOf' | 'cloneMin'> & { readonly symmetrical: boolean },
+    first: readonly Resource[],
+    firstAction: OrderedAction,
+    then: Resource,
+    thenAction: OrderedAction,
+  ): void {
+    // Where so many are enough they must be there, whatever else the order says; only a group always is enough.
+    const bound = first.some(isGroup) ? 'optional' : 'mandatory';
+    const kind = about.anyOf && firstAction === 'start' ? bound : about.kind;
+    this.rows.orders.push({ ...about, kind, first, firstAction, then, thenAction, reverse: false });
+    if (!symmetrical) return;
+    for (const each of first)
+      this.rows.orders.push({
+        id: about.id,
+        first: [then],
+        firstAction: opposite[thenAction],
+        then: each,
+        thenAction: opposite[firstAction],
+        kind: about.anyOf && !about.cloneMin ? 'optional' : about.kind,
+        anyOf: false,
+        reverse: true,
+      });
+  }
+
+  // ---- Tickets
+
+  #readTicket(constraint: TicketConstraint): void {
+    const state = this.#cibReader.cib.status.tickets.find(({ id }) => id === constraint.ticket)?.attributes ?? {};
+    const add = (resource: Resource, roleName: string | undefined): void => {
+      const role = roleName === undefined ? undefined : rolesByName[parseRole(roleName) ?? 'Started'];
+      const policy = constraint.lossPolicy?.toLowerCase();
+      const canFence = policy === 'fence' && this.#cibReader.options.fencing;
+      const onLoss = canFence || policy === 'freeze' || policy === 'demote' ? policy : 'stop';
+      this.rows.tickets.push({
+        id: constraint.id,
+        ticket: constraint.ticket,
+        resource,
+        ...(role === undefined ? {} : { role }),
+        granted: parseBoolean(state['granted']) === true,
+        standby: parseBoolean(state['standby']) === true,
+        onLoss: policy === undefined && role === promoted ? 'demote' : onLoss,
+      });
+    };
+    for (const resource of this.#resolve(constraint.resource)) add(resource, constraint.role);
+    for (const set of constraint.sets.map((each) => this.#set(each)))
+      for (const resource of set.resources) add(resource, set.role);
+  }
+}
+
+const opposite: Readonly<Record<OrderedAction, OrderedAction>> = {
+  start: 'stop',
+  stop: 'start',
+  promote: 'demote',
+  demote: 'promote',
+};
+
+function actionOf(text: string | undefined): OrderedAction | undefined {
+  return text !== undefined && Object.hasOwn(opposite, text) ? (text as OrderedAction) : undefined;
+}
+
+function kindOf({ orderKind, score }: Pick<OrderConstraint, 'orderKind' | 'score'>): Order['kind'] {
+  const kind = orderKind?.toLowerCase();
+  if (kind === 'optional' || kind === 'serialize') return kind;
+  return kind === undefined && score !== undefined && (parseScore(score) ?? 0) <= 0 ? 'optional' : 'mandatory';
+}
+
+function ruleScore({ score, scoreAttribute }: Rule, about: RuleContext): number {
+  if (scoreAttribute === undefined) return parseScore(score) ?? 0;
+  const value = about.attributes?.get(about.params?.get(scoreAttribute) ?? scoreAttribute);
+  return value === undefined ? -infinity : (parseScore(value) ?? 0);
+}
+
+/** Resources of a sequential set that touch the next one; of another set all do. */
+function membersAtEnd(set: ResolvedSet, end: 'first' | 'last'): readonly Resource[] {
+  if (parseBoolean(set.sequential) === false) return set.resources;
+  return end === 'first' ? set.resources.slice(0, 1) : set.resources.slice(-1);
+}
+
+const isGroup = (resource: Resource): boolean =>
+  resource.kind === 'clone' ? resource.instances.some(isGroup) : resource.kind === 'group';
+
+/** `Started` limits nothing. */
+function roleLimitOf(roleName: string | undefined): Role | undefined {
+  const known = parseRole(roleName);
+  return known === undefined || known === 'Started' ? undefined : rolesByName[known];
+}
+
+function asPattern(text: string): RegExp | undefined {
+  try {
+    return new RegExp(text);
+  } catch {
+    return undefined;
+  }
+}

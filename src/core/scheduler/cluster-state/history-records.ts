@@ -1,0 +1,46 @@
+/** Records of resources by name, and a first look at whether they leave something running. */
+import { parseInteger } from '../../cib/values.ts';
+import { append } from './attribute-sets.ts';
+import type { CibReader } from './cib-reader.ts';
+import type { HistoryRecord } from './history.ts';
+import { isRemote, type NodeDraft } from './nodes.ts';
+
+export function historyRecordsByResource(nodes: readonly NodeDraft[]): Map<string, HistoryRecord[]> {
+  const records = new Map<string, HistoryRecord[]>();
+  for (const node of nodes)
+    for (const history of node.state?.history ?? []) {
+      if (history.operations.length === 0) continue;
+      const [, name = history.id, number] = /^(.+):(\d+)$/.exec(history.id) ?? [];
+      append(records, name, { node, history, ...(number === undefined ? {} : { number: Number(number) }) });
+    }
+  return records;
+}
+
+export function resourcesOnRemoteNodes(cibReader: CibReader): ReadonlyMap<string, string> {
+  const found = new Map<string, string>();
+  for (const state of cibReader.cib.status.nodes) {
+    if (!isRemote(state)) continue;
+    cibReader.warnings.push({ code: 'remote-node-not-run', fields: { node: state.uname ?? state.id } });
+    for (const history of state.history) if (mayBeRunning({ history })) found.set(history.id, state.uname ?? state.id);
+  }
+  return found;
+}
+
+/** A first look, before anything is known of the resource: whether the last thing recorded leaves it running. */
+export function mayBeRunning({ history: { operations } }: Pick<HistoryRecord, 'history'>): boolean {
+  let running = false;
+  let latest = -1;
+  for (const { attributes } of operations) {
+    const call = parseInteger(attributes['call-id']) ?? 0;
+    const operation = attributes['operation'];
+    const code = attributes['rc-code'];
+    const isProbe = operation === 'monitor' && (attributes['interval'] ?? '0') === '0';
+    // A probe without an answer says nothing.
+    if ((call !== -1 && call < latest) || (isProbe && attributes['op-status'] === '-1')) continue;
+    latest = call === -1 ? Number.MAX_SAFE_INTEGER : call;
+    if (operation === 'stop') running = code !== '0';
+    else if (isProbe) running = code !== '7' && code !== '5' && code !== '2';
+    else if (operation !== 'notify') running = true;
+  }
+  return running;
+}

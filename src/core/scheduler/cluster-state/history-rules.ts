@@ -1,0 +1,129 @@
+/** What a resource is expected to do according to its configuration, and what it means when it does not. */
+import type { Attributes, NvSet } from '../../cib/model.ts';
+import { addScores } from '../../cib/values.ts';
+import type { FailCount, OnFail, OperationSetting, Primitive, ResourceOptions, Role } from '../model.ts';
+import { promoted, started } from '../model.ts';
+import type { CibReader } from './cib-reader.ts';
+import type { NodeDraft } from './nodes.ts';
+import { defaultOnFail, readOperations } from './operations.ts';
+
+/** A primitive as far as its history must know it. */
+export interface PrimitiveConfiguration {
+  readonly id: string;
+  readonly name: string;
+  readonly agent: Pick<Primitive, 'class' | 'provider' | 'type'>;
+  readonly options: ResourceOptions;
+  readonly operations: readonly OperationSetting[];
+  readonly params: readonly NvSet[];
+  readonly removed: boolean;
+  readonly isCloned: boolean;
+  readonly isUnique: boolean;
+}
+
+/** What the configuration says about the resource whose history is read. */
+export class HistoryRules {
+  /** Nobody but the monitor knows whether it runs. */
+  readonly isUnmanaged: boolean;
+  readonly hasFencing: boolean;
+  readonly #primitive: PrimitiveConfiguration;
+  readonly #cibReader: CibReader;
+  readonly #perNode: boolean;
+  readonly #digests = new Map<string, string>();
+
+  constructor(primitive: PrimitiveConfiguration, cibReader: CibReader) {
+    this.isUnmanaged = primitive.options.unmanaged !== undefined;
+    this.hasFencing = cibReader.options.fencing;
+    this.#primitive = primitive;
+    this.#cibReader = cibReader;
+    this.#perNode = primitive.params.some(({ rule, idRef }) => rule !== undefined || idRef !== undefined);
+  }
+
+  /** What is to happen when that operation fails there. */
+  onFailOf(operation: string, intervalMs: number, rung: Role): OnFail {
+    const setting = this.#settingOf(operation, intervalMs, rung);
+    const configured = setting?.writtenOnFail === undefined ? this.#onFailOfDemote(operation) : setting.onFail;
+    const onFail = configured ?? defaultOnFail(operation, this.#cibReader.options.fencing);
+    // Whatever does not stop inside a container stops with it, unless something else was asked for.
+    const isContained = operation === 'stop' && this.#primitive.options.meta.has('container');
+    const isDefault = (onFail === 'block' || onFail === 'fence') && onFail !== setting?.writtenOnFail;
+    return isContained && isDefault ? 'restart-container' : onFail;
+  }
+
+  /** A failed demote is dealt with as the monitor of the promoted role says. */
+  #onFailOfDemote(operation: string): OnFail | undefined {
+    const promotedMonitor = this.#primitive.operations.find(
+      ({ name, role }) => name === 'monitor' && role === promoted,
+    );
+    return operation === 'demote' && promotedMonitor?.onFail !== 'demote' ? promotedMonitor?.onFail : undefined;
+  }
+
+  /** They are forgotten all together, once the last of them is old enough. */
+  failuresOn(node: NodeDraft): FailCount | undefined {
+    const counters = node.failures.get(this.#primitive.isUnique ? this.#primitive.id : this.#primitive.name);
+    if (counters === undefined) return undefined;
+    const count = counters.reduce((sum, counter) => addScores(sum, counter.count), 0);
+    const lastS = Math.max(0, ...counters.map((counter) => counter.lastS));
+    const neverExpires = counters.some(
+      ({ operation, intervalMs }) => this.#settingOf(operation, intervalMs, started)?.failuresNeverExpire,
+    );
+    const expired = (!neverExpires || this.#primitive.isCloned) && count > 0 && this.overdueS(lastS) > 0;
+    const failCount = expired ? 0 : count;
+    return { failCount, shownCount: failCount, expired, ...(lastS > 0 ? { lastFailureS: lastS } : {}) };
+  }
+
+  /** For how long the failure-timeout of something that happened then has been over; negative while it is not. */
+  overdueS(atS: number): number {
+    const { failureTimeoutMs } = this.#primitive.options;
+    return failureTimeoutMs > 0 && atS > 0 ? this.#cibReader.environment.nowS - atS - failureTimeoutMs / 1000 : -1;
+  }
+
+  #settingOf(operation: string, intervalMs: number, rung: Role): OperationSetting | undefined {
+    const candidates = this.#primitive.operations.filter(
+      (setting) => setting.name === operation && setting.intervalMs === intervalMs,
+    );
+    const written = candidates.find(({ role }) => role === undefined || role === rung) ?? candidates[0];
+    if (written !== undefined || this.#cibReader.cib.configuration.operationDefaults.length === 0) return written;
+    // Defaults of operations hold for those that nobody configured too.
+    const implicit = { name: operation, interval: `${intervalMs}ms`, attributes: {}, meta: [], params: [] };
+    return readOperations([implicit], this.#cibReader)[0];
+  }
+
+  /**
+   * Whether it was done with the present parameters. In a report passwords are masked; then only what is no secret
+   * could tell, and nobody has changed that.
+   */
+  isCurrent(recorded: Attributes, node: NodeDraft, intervalMs: number, operation: string): boolean {
+    if (recorded['op-digest'] === this.digestOf(node, intervalMs, operation)) return true;
+    const isMasked = this.#primitive.params.some(({ pairs }) => pairs.some(({ value }) => value === '****'));
+    return isMasked && recorded['op-secure-digest'] !== undefined;
+  }
+
+  /** The digest that an operation with the present parameters would leave; of a recurring one its timeout is a part. */
+  digestOf(
+    node: Pick<NodeDraft, 'name' | 'attributes'>,
+    intervalMs: number,
+    operation: string,
+    onlyNames?: string,
+  ): string {
+    const timeoutMs =
+      intervalMs === 0
+        ? undefined
+        : (this.#primitive.operations.find((setting) => setting.name === operation && setting.intervalMs === intervalMs)
+            ?.timeoutMs ?? 20_000);
+    const key = `${this.#perNode ? node.name : ''} ${timeoutMs ?? ''} ${onlyNames ?? ''}`;
+    const known = this.#digests.get(key);
+    if (known !== undefined) return known;
+    const values = this.#cibReader.pairs(this.#primitive.params, { attributes: node.attributes });
+    if (timeoutMs !== undefined) values.set('CRM_meta_timeout', String(timeoutMs));
+    const wanted = onlyNames?.split(/\s+/);
+    const names = [...values.keys()].filter((name) => wanted === undefined || wanted.includes(name)).sort();
+    const text = names.map((name) => ` ${name}="${escaped(values.get(name)!)}"`).join('');
+    const digest = this.#cibReader.digests.get(text) ?? this.#cibReader.environment.md5(` <parameters${text}/>\n`);
+    this.#cibReader.digests.set(text, digest);
+    this.#digests.set(key, digest);
+    return digest;
+  }
+}
+
+const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
+const escaped = (text: string): string => text.replace(/[&<>"]/g, (character) => entities[character]!);

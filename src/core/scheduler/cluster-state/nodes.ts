@@ -1,0 +1,195 @@
+/** What each node is to the cluster: there, gone, on its way, lost. */
+import type { NodeDefinition, NodeState } from '../../cib/model.ts';
+import { addScores, compareVersions, infinity, parseBoolean, parseInteger, parseScore } from '../../cib/values.ts';
+import type { ClusterOptions, Node, Reason } from '../model.ts';
+import { type CibReader, type Mutable, reason } from './cib-reader.ts';
+
+/** A cluster node while the facts are being collected: what resources did there can still change it. */
+export type NodeDraft = Mutable<Node> & {
+  readonly state?: NodeState;
+  /** By resource. */
+  readonly failures: ReadonlyMap<string, readonly FailureCounter[]>;
+};
+
+/** Failures of one operation. */
+export interface FailureCounter {
+  readonly operation: string;
+  readonly intervalMs: number;
+  count: number;
+  lastS: number;
+}
+
+/** Marks a node of the CIB that ha.cf does not name. It can never join, so clones get no instance for it. */
+export const formerNodeAttribute = '#former-node';
+
+export function readNodes(cibReader: CibReader): NodeDraft[] {
+  const { nodes: defined } = cibReader.cib.configuration;
+  const states = cibReader.cib.status.nodes.filter((state) => !isRemote(state));
+  const known = new Set(defined.flatMap(({ id, uname }) => [id, uname]));
+  // A node that joined before it was written down.
+  const unconfigured = states
+    .filter(({ id, uname }) => !known.has(id) && !known.has(uname ?? id))
+    .map(({ id, uname }): NodeDefinition => ({ id, uname: uname ?? id, attributes: [], utilization: [] }));
+  return [...defined, ...unconfigured]
+    .filter(({ type }) => type !== 'remote')
+    .sort((left, right) => (left.uname < right.uname ? -1 : Number(left.uname > right.uname)))
+    .map((definition) => {
+      const state = states.find(({ id, uname }) => id === definition.id || uname === definition.uname);
+      return readNode(definition, state, cibReader);
+    });
+}
+
+export function isRemote({ attributes }: Pick<NodeState, 'attributes'>): boolean {
+  return parseBoolean(attributes['remote_node']) === true;
+}
+
+function readNode(definition: NodeDefinition, state: NodeState | undefined, cibReader: CibReader): NodeDraft {
+  const { options } = cibReader;
+  const builtIn = new Map([
+    ['#uname', definition.uname],
+    ['#id', definition.id],
+    ['#kind', 'cluster'],
+  ]);
+  const name = cibReader.cib.configuration.properties
+    .flatMap(({ pairs }) => pairs)
+    .find((pair) => pair.name === 'cluster-name');
+  if (name?.value !== undefined) builtIn.set('#cluster-name', name.value);
+  const transient = cibReader.pairs(state?.transientAttributes ?? [], { attributes: builtIn }, new Map(builtIn));
+  const attributes = cibReader.pairs(definition.attributes, { attributes: builtIn }, transient);
+  const capacity = cibReader.pairs(
+    definition.utilization,
+    { attributes },
+    cibReader.pairs(state?.transientUtilization ?? []),
+  );
+  const leaving = isSet(attributes.get('shutdown'));
+  const membership = membershipOf(state, leaving, options);
+  const terminate = isSet(attributes.get('terminate')) || parseBoolean(attributes.get('terminate')) === true;
+  const maintenance = parseBoolean(attributes.get('maintenance')) === true;
+  const lost =
+    membership.lost ??
+    (terminate && membership.online && !leaving && options.fencing ? reason('terminate', definition.uname) : undefined);
+  return {
+    id: definition.id,
+    name: definition.uname,
+    online: membership.online,
+    unclean: lost !== undefined,
+    pending: membership.pending === true && lost === undefined,
+    standby: parseBoolean(attributes.get('standby')) === true,
+    maintenance,
+    leaving,
+    seen: state !== undefined,
+    attributes,
+    capacity: new Map([...capacity].map(([kind, amount]) => [kind, parseInteger(amount) ?? 0])),
+    health: healthOf(attributes, cibReader),
+    failures: failureCountersOf(
+      attributes,
+      compareVersions(cibReader.cib.attributes['crm_feature_set'] ?? '0', '3.0.13') < 0,
+    ),
+    ...(lost === undefined || !options.fencing ? {} : { fence: lost }),
+    ...(state === undefined ? {} : { state }),
+  };
+}
+
+interface Membership {
+  readonly online: boolean;
+  readonly pending?: true;
+  /** It must be assumed that it still runs what it ran. */
+  readonly lost?: Reason;
+}
+
+const offline: Membership = { online: false };
+
+/**
+ * A node is there when membership, controller and join say so. Without fencing that is all; with it a node that should be
+ * there and is not, or was never seen, is lost, and one that is half there is pending.
+ */
+function membershipOf(
+  state: NodeState | undefined,
+  leaving: boolean,
+  { fencing, startupFencing }: ClusterOptions,
+): Membership {
+  const { in_ccm, crmd, join, expected } = state?.attributes ?? {};
+  const member = in_ccm === undefined ? undefined : isTrueOrTime(in_ccm);
+  const controller = crmd === 'online' || (crmd !== undefined && isSet(crmd));
+  const isExpectedUp = expected === 'member';
+  const lostBecause = (rule: string): Membership => ({ online: false, lost: reason(rule) });
+  if (!fencing) {
+    if (member === true && controller && join === 'member') return { online: true };
+    return member === true && !controller && isExpectedUp && !leaving ? lostBecause('controller-lost') : offline;
+  }
+  if (leaving) return controller ? { online: true } : offline;
+  if (member === undefined) return startupFencing ? lostBecause('never-seen') : offline;
+  if (!member) {
+    if (isExpectedUp) return lostBecause('membership-lost');
+    return controller ? { online: false, pending: true } : offline;
+  }
+  if (!controller)
+    return isExpectedUp ? { online: true, lost: reason('controller-lost') } : { online: true, pending: true };
+  if (!isExpectedUp || (join !== 'member' && join !== undefined)) return { online: true, pending: true };
+  return join === 'member' ? { online: true } : { online: true, lost: reason('unknown-state') };
+}
+
+/** Newer versions record since when instead of whether. */
+function isTrueOrTime(text: string): boolean {
+  return parseBoolean(text) ?? isSet(text);
+}
+
+function isSet(text: string | undefined): boolean {
+  return (parseInteger(text) ?? 0) > 0;
+}
+
+/** `fail-count-web#monitor_10000` and `last-failure-...`; only old versions do not tell operations apart. */
+function failureCountersOf(attributes: ReadonlyMap<string, string>, isOld: boolean): Map<string, FailureCounter[]> {
+  const counters = new Map<string, FailureCounter[]>();
+  for (const [name, value] of attributes) {
+    const [, kind, resource = '', operation = '', interval] =
+      /^(fail-count|last-failure)-([^#]+)(?:#(.+)_(\d+))?$/.exec(name) ?? [];
+    if (kind === undefined || (interval === undefined && !isOld)) continue;
+    // What is known of an instance with a number counts for an anonymous clone as well.
+    for (const resourceName of new Set([resource, resource.replace(/:\d+$/, '')])) {
+      const known = counters.get(resourceName) ?? [];
+      counters.set(resourceName, known);
+      const intervalMs = Number(interval ?? 0);
+      const found = known.find((candidate) => candidate.operation === operation && candidate.intervalMs === intervalMs);
+      const counter = found ?? { operation, intervalMs, count: 0, lastS: 0 };
+      if (found === undefined) known.push(counter);
+      if (kind === 'fail-count') counter.count = addScores(counter.count, parseScore(value) ?? 0);
+      else counter.lastS = Math.max(counter.lastS, parseInteger(value) ?? 0);
+    }
+  }
+  return counters;
+}
+
+const colours = ['green', 'yellow', 'red'];
+
+/** The sum of what the attributes `#health...` say: a colour or a number. */
+function healthOf(
+  attributes: ReadonlyMap<string, string>,
+  { clusterOptionReader, options: { healthStrategy } }: CibReader,
+): number {
+  if (healthStrategy === 'none') return 0;
+  const values = [...attributes].filter(([name]) => name.startsWith('#health')).map(([, value]) => value.toLowerCase());
+  const scores = values.map((value) => {
+    if (!colours.includes(value)) return parseScore(value) ?? 0;
+    if (healthStrategy === 'migrate-on-red') return value === 'red' ? -infinity : 0;
+    if (healthStrategy === 'only-green') return value === 'green' ? 0 : -infinity;
+    return clusterOptionReader.score(`node-health-${value}`);
+  });
+  return scores.reduce(addScores, healthStrategy === 'progressive' ? clusterOptionReader.score('node-health-base') : 0);
+}
+
+/** Why nothing can be placed on a node. */
+export function unavailableReason(node: Node): Reason | undefined {
+  if (node.unclean) return reason('unclean', node.name);
+  if (!node.online) return reason('offline', node.name);
+  if (node.pending) return reason('pending', node.name);
+  if (node.standby) return reason('standby', node.name);
+  if (node.leaving) return reason('leaving', node.name);
+  return node.maintenance ? reason('node-maintenance', node.name) : undefined;
+}
+
+/** It must be fenced; until then nobody knows what it does. The first reason is the one that is told. */
+export function markForFencing(node: NodeDraft, why: Reason): void {
+  node.fence ??= why;
+  node.unclean = true;
+}

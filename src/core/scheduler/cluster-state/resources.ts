@@ -1,0 +1,320 @@
+/** The tree of resources: groups with their members, clones with their instances, and what runs without being configured. */
+
+import { primitivesIn } from '../../cib/ignored-settings.ts';
+import type {
+  Clone as CloneDefinition,
+  Group as GroupDefinition,
+  Operation,
+  Primitive as PrimitiveDefinition,
+  Template,
+} from '../../cib/model.ts';
+import { parseBoolean, parseInteger, parseRole, parseScore } from '../../cib/values.ts';
+import type {
+  Clone,
+  ClusterOptions,
+  ClusterState,
+  Group,
+  Primitive,
+  Reason,
+  Resource,
+  ResourceOptions,
+} from '../model.ts';
+import { type CibReader, type Mutable, OptionReader, optional, reason } from './cib-reader.ts';
+import type { HistoryRecord } from './history.ts';
+import { historyRecordsByResource, mayBeRunning, resourcesOnRemoteNodes } from './history-records.ts';
+import type { PrimitiveConfiguration } from './history-rules.ts';
+import type { NodeDraft } from './nodes.ts';
+import { formerNodeAttribute } from './nodes.ts';
+import { mergedOperations, readOperations, rolesByName } from './operations.ts';
+import { readPrimitiveStatus } from './primitive-status.ts';
+
+/** What an instance of a clone adds to the names inside it. */
+interface InstanceSlot {
+  readonly number: number;
+  readonly unique: boolean;
+  /** An anonymous instance is whatever runs on this node; undefined: it runs nowhere. */
+  readonly node?: NodeDraft;
+  /** Which of several that run there, from 0. */
+  readonly nth?: number;
+}
+
+/** Values and options as they apply to what stands inside an element. */
+interface Enclosing {
+  readonly meta: ReadonlyMap<string, string>;
+  readonly parent?: Group | Clone;
+  readonly instance?: InstanceSlot;
+  /** Nothing of it is configured any more. */
+  readonly removed?: boolean;
+}
+
+export class ResourceTreeReader {
+  readonly #cibReader: CibReader;
+  readonly #nodes: readonly NodeDraft[];
+  readonly #nodesInStatusOrder: readonly NodeDraft[];
+  readonly #records: Map<string, HistoryRecord[]>;
+  /** What runs on nodes that are no cluster nodes. */
+  readonly #onRemoteNode: ReadonlyMap<string, string>;
+  readonly #templates: ReadonlyMap<string, Template>;
+  readonly #primitives: Primitive[] = [];
+  readonly #byId = new Map<string, Resource>();
+  readonly #usedRecords = new Set<HistoryRecord>();
+
+  constructor(cibReader: CibReader, nodes: readonly NodeDraft[]) {
+    this.#cibReader = cibReader;
+    this.#nodes = nodes;
+    const states = cibReader.cib.status.nodes;
+    this.#nodesInStatusOrder = states.flatMap((state) => nodes.find((node) => node.state === state) ?? []);
+    this.#records = historyRecordsByResource(this.#nodesInStatusOrder);
+    this.#onRemoteNode = resourcesOnRemoteNodes(cibReader);
+    this.#templates = new Map(cibReader.cib.configuration.templates.map((template) => [template.id, template]));
+  }
+
+  read(): Pick<ClusterState, 'resources' | 'primitives' | 'resourceById'> {
+    const resources: Resource[] = [];
+    const bundleIds = new Set<string>();
+    const outside: Enclosing = { meta: new Map() };
+    for (const definition of this.#cibReader.cib.configuration.resources) {
+      if (definition.kind === 'primitive') resources.push(this.#primitive(definition, outside));
+      else if (definition.kind === 'group') resources.push(this.#group(definition, outside));
+      else if (definition.kind === 'clone') resources.push(this.#clone(definition));
+      else {
+        bundleIds.add(definition.id);
+        this.#cibReader.warnings.push({ code: 'bundle-not-run', fields: { resource: definition.id } });
+      }
+    }
+    for (const [name, records] of this.#records) {
+      // Containers and addresses of a bundle are called after it.
+      if ([...bundleIds].some((bundle) => name === bundle || name.startsWith(`${bundle}-`))) continue;
+      resources.push(...this.#orphans(name, records));
+    }
+    return { resources, primitives: this.#primitives, resourceById: this.#byId };
+  }
+
+  #base(id: string, name: string, { removed = false, parent }: Enclosing, options: ResourceOptions) {
+    return { id, name, options, removed, ...optional('parent', parent) };
+  }
+
+  #register<Kind extends Resource>(resource: Kind): Kind {
+    if (!this.#byId.has(resource.id)) this.#byId.set(resource.id, resource);
+    return resource;
+  }
+
+  #primitive(written: PrimitiveDefinition, enclosing: Enclosing): Primitive {
+    const template = this.#templates.get(written.template ?? '');
+    const agent = {
+      class: written.class ?? template?.class ?? '',
+      ...optional('provider', written.provider ?? template?.provider),
+      type: written.type ?? template?.type ?? '',
+    };
+    const meta = this.#cibReader.pairs(written.meta);
+    if (template !== undefined) this.#cibReader.pairs(template.meta, {}, meta);
+    const options = this.#options(inherit(meta, enclosing.meta), agent, enclosing);
+    const id = enclosing.instance === undefined ? written.id : `${written.id}:${enclosing.instance.number}`;
+    const own = mergedOperations(
+      this.#operationsOf(written),
+      template === undefined ? [] : this.#operationsOf(template),
+    );
+    const utilization = [...written.utilization, ...(template?.utilization ?? [])];
+    const configuration: PrimitiveConfiguration = {
+      name: written.id,
+      id,
+      agent,
+      options,
+      operations: readOperations(own, this.#cibReader),
+      params: [...written.params, ...(template?.params ?? [])],
+      removed: enclosing.removed === true,
+      isCloned: enclosing.instance !== undefined,
+      isUnique: enclosing.instance?.unique === true,
+    };
+    const status = readPrimitiveStatus(
+      configuration,
+      this.#takeRecords(written.id, enclosing.instance),
+      this.#nodes,
+      this.#cibReader,
+    );
+    const remoteNode = this.#onRemoteNode.get(written.id);
+    const effectiveOptions =
+      remoteNode === undefined ? options : { ...options, unmanaged: reason('remote-node', remoteNode) };
+    // Not the spread first: V8 would give each resource a shape of its own, and every later look at one would be slow.
+    const primitive: Mutable<Primitive> = {
+      kind: 'primitive',
+      ...this.#base(id, written.id, enclosing, effectiveOptions),
+      ...agent,
+      fenceDevice: agent.class === 'stonith',
+      utilization: utilization.length === 0 ? noUtilization : parseAmounts(this.#cibReader.pairs(utilization)),
+      operations: configuration.operations,
+      ...status,
+    };
+    this.#primitives.push(primitive);
+    return this.#register(primitive);
+  }
+
+  #operationsOf({ operations, operationsIdRef }: PrimitiveDefinition | Template): readonly Operation[] {
+    if (operationsIdRef === undefined) return operations;
+    const { resources, templates } = this.#cibReader.cib.configuration;
+    const primitives = resources.flatMap(primitivesIn);
+    const same = [...primitives, ...templates].find(({ operationsId }) => operationsId === operationsIdRef);
+    return same?.operations ?? operations;
+  }
+
+  #group(written: GroupDefinition, enclosing: Enclosing): Group {
+    const own = this.#cibReader.pairs(written.meta);
+    const reader = new OptionReader('group', own);
+    const meta = inherit(own, enclosing.meta);
+    const id = enclosing.instance === undefined ? written.id : `${written.id}:${enclosing.instance.number}`;
+    const members: Primitive[] = [];
+    const group: Group = {
+      kind: 'group',
+      ...this.#base(id, written.id, enclosing, this.#options(meta, undefined, enclosing)),
+      members,
+      ordered: parseBoolean(reader.raw('ordered')) ?? true,
+      collocated: parseBoolean(reader.raw('collocated')) ?? true,
+    };
+    this.#register(group);
+    const inside = { ...enclosing, meta, parent: group };
+    for (const member of written.members) members.push(this.#primitive(member, inside));
+    return group;
+  }
+
+  #clone(written: CloneDefinition): Clone {
+    const meta = this.#cibReader.pairs(written.meta);
+    const child = written.child;
+    const options = this.#options(meta, undefined, { meta, instance: anyInstance });
+    const reader = new OptionReader('clone', options.meta);
+    const nodeMax = Math.max(0, reader.count('clone-node-max'));
+    // Only agents with parameters can tell one instance on a node from another.
+    const canBeUnique = (child.kind === 'group' ? child.members : [child]).every(
+      (each) => !withoutParameters.includes(each.class ?? this.#templates.get(each.template ?? '')?.class ?? ''),
+    );
+    const unique = canBeUnique && (parseBoolean(reader.raw('globally-unique')) ?? nodeMax > 1);
+    const members = this.#nodes.filter(({ attributes }) => !attributes.has(formerNodeAttribute)).length;
+    const max = this.#boundedCloneMax(written.id, parseInteger(reader.raw('clone-max')) ?? Math.max(1, members));
+    const promotable = written.legacyMaster || reader.flag('promotable');
+    const instances: (Primitive | Group)[] = [];
+    const clone: Clone = {
+      kind: 'clone',
+      ...this.#base(written.id, written.id, { meta }, options),
+      instances,
+      max,
+      nodeMax: unique ? nodeMax : Math.min(1, nodeMax),
+      min: reader.count('clone-min'),
+      unique,
+      notify: reader.flag('notify'),
+      ordered: reader.flag('ordered'),
+      interleave: reader.flag('interleave'),
+      promotable,
+      promotedMax: promotable ? reader.count('promoted-max') : 0,
+      promotedNodeMax: promotable ? reader.count('promoted-node-max') : 0,
+    };
+    this.#register(clone);
+    for (const instance of this.#instanceSlots(child, max, unique)) {
+      const enclosing = { meta, parent: clone, instance };
+      instances.push(child.kind === 'group' ? this.#group(child, enclosing) : this.#primitive(child, enclosing));
+    }
+    return clone;
+  }
+
+  #boundedCloneMax(clone: string, wanted: number): number {
+    if (wanted > instancesMax)
+      this.#cibReader.warnings.push({ code: 'clone-max-too-large', fields: { clone, limit: instancesMax } });
+    return Math.max(0, Math.min(wanted, instancesMax));
+  }
+
+  /**
+   * The instances of a clone: first those that run, in the order in which their nodes have reported, then as many more as there
+   * may be. Numbers in old records of anonymous ones mean nothing: a second one on a node is one too many.
+   */
+  #instanceSlots(child: PrimitiveDefinition | GroupDefinition, max: number, unique: boolean): InstanceSlot[] {
+    const members = child.kind === 'group' ? child.members : [child];
+    const running = unique ? [] : members.map(({ id }) => (this.#records.get(id) ?? []).filter(mayBeRunning));
+    const slots = this.#nodesInStatusOrder.flatMap((node) => {
+      const length = Math.max(0, ...running.map((records) => records.filter((each) => each.node === node).length));
+      return Array.from({ length }, (_, nth) => ({ node, nth }));
+    });
+    const first = slots.filter(({ nth }) => nth === 0);
+    const regular = Array.from({ length: Math.max(1, max, first.length) }, (_, number) => first[number]);
+    return [...regular, ...slots.filter(({ nth }) => nth > 0)].map((slot, number) => ({ number, unique, ...slot }));
+  }
+
+  /** The records of a resource; what nobody has taken at the end belongs to nothing that is configured. */
+  #takeRecords(name: string, instance: InstanceSlot | undefined): readonly HistoryRecord[] {
+    const all = this.#records.get(name) ?? [];
+    const records = instance?.unique ? all.filter(({ number }) => (number ?? 0) === instance.number) : all;
+    for (const record of records) this.#usedRecords.add(record);
+    if (instance === undefined || instance.unique) return records;
+    const onNode = records.filter(({ node }) => node === instance.node);
+    const own = onNode.filter(mayBeRunning)[instance.nth ?? 0] ?? onNode.find((each) => !mayBeRunning(each));
+    return records.map((record) => (record === own ? record : { ...record, bystander: true }));
+  }
+
+  /** What is recorded without being configured is read as if it were, with nothing but its agent. */
+  #orphans(name: string, all: readonly HistoryRecord[]): Primitive[] {
+    const records = all.filter((record) => !this.#usedRecords.has(record));
+    const emptyDefinition = { meta: [], params: [], utilization: [], operations: [] };
+    return [...new Set(records.map(({ number }) => number))].map((number) => {
+      const { class: agentClass, provider, type } = records.find((record) => record.number === number)!.history;
+      const agent = { ...optional('class', agentClass), ...optional('provider', provider), ...optional('type', type) };
+      const instance = number === undefined ? undefined : { number, unique: true };
+      const enclosing: Enclosing = { meta: new Map(), removed: true, ...optional('instance', instance) };
+      return this.#primitive({ kind: 'primitive', id: name, ...agent, ...emptyDefinition }, enclosing);
+    });
+  }
+
+  #options(
+    meta: ReadonlyMap<string, string>,
+    agent: PrimitiveConfiguration['agent'] | undefined,
+    enclosing: Enclosing,
+  ): ResourceOptions {
+    const defaults = this.#cibReader.cib.configuration.resourceDefaults;
+    // A group or clone has no agent; what holds for it holds inside it, after what is said of the agent there.
+    const agents = agent === undefined ? [{}] : enclosing.parent === undefined ? [agent] : [agent, {}];
+    const all = new Map(meta);
+    for (const each of agents) this.#cibReader.pairs(defaults, { agent: each }, all);
+    const reader = new OptionReader('resource', all);
+    const clusterOptions = this.#cibReader.options;
+    const roleName = parseRole(reader.raw('target-role'));
+    const maintenance = clusterOptions.maintenance || reader.flag('maintenance');
+    const isKept = enclosing.removed === true && !clusterOptions.stopRemovedResources;
+    const unmanaged = isKept ? reason('removed') : unmanagedReason(clusterOptions, reader);
+    const requires = reader.raw('requires') as ResourceOptions['requires'] | undefined;
+    const defaultRequires = clusterOptions.fencing && agent?.class !== 'stonith' ? 'fencing' : 'quorum';
+    return {
+      priority: reader.score('priority'),
+      critical: reader.flag('critical'),
+      ...(roleName === undefined || roleName === 'Started' ? {} : { targetRole: rolesByName[roleName] }),
+      stickiness: parseScore(reader.raw('resource-stickiness')) ?? (enclosing.instance === undefined ? 0 : 1),
+      ...(unmanaged === undefined ? {} : { unmanaged }),
+      maintenance,
+      requires: requires === 'fencing' && !clusterOptions.fencing ? 'quorum' : (requires ?? defaultRequires),
+      migrationThreshold: reader.score('migration-threshold'),
+      failureTimeoutMs: reader.durationMs('failure-timeout'),
+      multipleActive: reader.choice('multiple-active'),
+      allowMigrate: reader.flag('allow-migrate'),
+      allowUnhealthy: reader.flag('allow-unhealthy-nodes'),
+      meta: all,
+    };
+  }
+}
+
+const noUtilization: ReadonlyMap<string, number> = new Map();
+const withoutParameters: readonly string[] = ['lsb', 'systemd', 'upstart', 'service'];
+/** More than anybody runs on a few nodes; each costs time and memory. */
+const instancesMax = 1000;
+const anyInstance: InstanceSlot = { number: 0, unique: false };
+
+function unmanagedReason(clusterOptions: ClusterOptions, reader: OptionReader): Reason | undefined {
+  if (clusterOptions.maintenance) return reason('maintenance-mode');
+  if (reader.flag('maintenance')) return reason('maintenance');
+  return reader.flag('is-managed') ? undefined : reason('is-managed');
+}
+
+/** Options of the element itself before those of what is around it. */
+function inherit(own: Map<string, string>, outer: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+  if (own.size === 0) return outer;
+  for (const [name, value] of outer) if (!own.has(name)) own.set(name, value);
+  return own;
+}
+
+function parseAmounts(values: ReadonlyMap<string, string>): ReadonlyMap<string, number> {
+  return new Map([...values].map(([name, value]) => [name, parseInteger(value) ?? 0]));
+}

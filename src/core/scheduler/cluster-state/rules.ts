@@ -1,0 +1,138 @@
+/** Whether a rule holds, for a node, a resource, an operation, at a moment. */
+import type { AttributeExpression, Attributes, DateExpression, Rule, RuleExpression } from '../../cib/model.ts';
+import { compareVersions, parseDurationMs } from '../../cib/values.ts';
+import { addDurationS, parseDateS, partsOfDate } from './dates.ts';
+
+/** What a rule may ask about. What is absent is unknown: an expression about it does not hold. */
+export interface RuleContext {
+  readonly nowS: number;
+  readonly ruleById: { get(id: string): Rule | undefined };
+  /** Attributes of the node. */
+  readonly attributes?: ReadonlyMap<string, string>;
+  /** For `value-source`: parameters and meta attributes of the resource. */
+  readonly params?: ReadonlyMap<string, string>;
+  readonly meta?: ReadonlyMap<string, string>;
+  readonly agent?: { readonly class?: string; readonly provider?: string; readonly type?: string };
+  readonly operation?: { readonly name: string; readonly intervalMs: number };
+  /** Told of each later moment at which the answer may be another one. */
+  readonly recheck?: (atS: number) => void;
+}
+
+export function ruleHolds(rule: Rule, context: RuleContext): boolean {
+  const { expressions, booleanOp } = resolveRule(rule, context);
+  if (expressions.length === 0) return true;
+  const holds = (expression: RuleExpression): boolean => expressionHolds(expression, context);
+  return booleanOp?.toLowerCase() === 'or' ? expressions.some(holds) : expressions.every(holds);
+}
+
+/** The rule itself, or the one it refers to. */
+export function resolveRule(rule: Rule, { ruleById }: Pick<RuleContext, 'ruleById'>): Rule {
+  return rule.idRef === undefined ? rule : (ruleById.get(rule.idRef) ?? rule);
+}
+
+function expressionHolds(expression: RuleExpression, context: RuleContext): boolean {
+  switch (expression.kind) {
+    case 'rule':
+      return ruleHolds(expression, context);
+    case 'attribute':
+      return attributeHolds(expression, context);
+    case 'date':
+      return dateHolds(expression, context);
+    case 'resource': {
+      const { agent } = context;
+      const matches = (wanted: string | undefined, actual: string | undefined) =>
+        wanted === undefined || wanted === actual;
+      return (
+        agent !== undefined &&
+        matches(expression.class, agent.class) &&
+        // Without a provider agents are meant that have none.
+        expression.provider === agent.provider &&
+        matches(expression.type, agent.type)
+      );
+    }
+    case 'operation': {
+      const { operation } = context;
+      if (operation === undefined || (expression.name !== undefined && expression.name !== operation.name))
+        return false;
+      return expression.interval === undefined || parseDurationMs(expression.interval) === operation.intervalMs;
+    }
+  }
+}
+
+function attributeHolds(expression: AttributeExpression, context: RuleContext): boolean {
+  const { attributes } = context;
+  if (attributes === undefined) return false;
+  const left = attributes.get(expression.attribute);
+  const right = wantedValue(expression, context);
+  const operation = expression.operation.toLowerCase();
+  if (operation === 'defined') return left !== undefined;
+  if (operation === 'not_defined') return left === undefined;
+  if (left === undefined || right === undefined) return operation === 'ne' && left !== right;
+  const order = compareAs(expression.type?.toLowerCase() ?? defaultType(operation, left, right), left, right);
+  return comparisons[operation]?.(order) ?? false;
+}
+
+const comparisons: Readonly<Record<string, (order: number) => boolean>> = {
+  eq: (order) => order === 0,
+  ne: (order) => order !== 0,
+  lt: (order) => order < 0,
+  lte: (order) => order <= 0,
+  gt: (order) => order > 0,
+  gte: (order) => order >= 0,
+};
+
+function wantedValue({ value, valueSource }: AttributeExpression, context: RuleContext): string | undefined {
+  if (value === undefined || valueSource === undefined || valueSource === 'literal') return value;
+  return (valueSource === 'param' ? context.params : context.meta)?.get(value);
+}
+
+/** Only "more" and "less" compare numbers without being told to. */
+function defaultType(operation: string, left: string, right: string): string {
+  if (operation === 'eq' || operation === 'ne') return 'string';
+  return left.includes('.') || right.includes('.') ? 'number' : 'integer';
+}
+
+/** What is no number is compared as text. */
+function compareAs(type: string, left: string, right: string): number {
+  if (type === 'version') return compareVersions(left, right);
+  if (type === 'integer' || type === 'number') {
+    const numbers = [left, right].map((text) =>
+      /^\s*[+-]?(\d|\.\d)/.test(text) ? Number.parseFloat(text) : Number.NaN,
+    );
+    const [first, second] = type === 'integer' ? numbers.map(Math.trunc) : numbers;
+    if (!Number.isNaN(first) && !Number.isNaN(second)) return Math.sign(first! - second!);
+  }
+  const [first, second] = [left.toLowerCase(), right.toLowerCase()];
+  return first < second ? -1 : Number(first > second);
+}
+
+function dateHolds(expression: DateExpression, { nowS, recheck }: RuleContext): boolean {
+  if (expression.operation === 'date_spec' || (expression.operation === undefined && expression.dateSpec !== undefined))
+    return matchesSpec(expression.dateSpec ?? {}, nowS);
+  const startS = parseDateS(expression.start);
+  const endS =
+    parseDateS(expression.end) ??
+    (startS === undefined || expression.duration === undefined ? undefined : addDurationS(startS, expression.duration));
+  for (const edgeS of [startS, endS]) if (edgeS !== undefined && edgeS >= nowS) recheck?.(edgeS + 1);
+  switch (expression.operation ?? 'in_range') {
+    case 'gt':
+      return startS !== undefined && nowS > startS;
+    case 'lt':
+      return endS !== undefined && nowS < endS;
+    default:
+      return (startS !== undefined || endS !== undefined) && nowS >= (startS ?? nowS) && nowS <= (endS ?? nowS);
+  }
+}
+
+/** `hours="9-16" weekdays="1-5" years="2026-"`: all of them. */
+function matchesSpec(spec: Attributes, nowS: number): boolean {
+  const now = partsOfDate(nowS);
+  return Object.entries(spec).every(([part, range]) => {
+    const value = now[part];
+    const match = /^\s*(\d+)?\s*(-)?\s*(\d+)?\s*$/.exec(range);
+    if (value === undefined || match === null) return true;
+    const low = Number(match[1] ?? 0);
+    const high = match[2] === undefined ? low : Number(match[3] ?? Number.POSITIVE_INFINITY);
+    return value >= low && value <= high;
+  });
+}

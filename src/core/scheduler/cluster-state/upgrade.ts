@@ -1,0 +1,33 @@
+/** Configurations of older schemas say some things in other places; Pacemaker carries them over when it loads one, and so do we. */
+import type { Cib, NvPair, NvSet } from '../../cib/model.ts';
+import { compareVersions } from '../../cib/values.ts';
+
+/** Cluster properties that became defaults of resources. */
+const movedToResourceDefaults: Readonly<Record<string, (value: string) => NvPair | undefined>> = {
+  'default-resource-stickiness': (value) => ({ name: 'resource-stickiness', value }),
+  'is-managed-default': (value) => ({ name: 'is-managed', value }),
+  'default-resource-failure-stickiness': (value) =>
+    /^-inf/i.test(value) ? { name: 'migration-threshold', value: '1' } : undefined,
+};
+
+export function upgradeOldOptions(cib: Cib): Cib {
+  const schema = /^pacemaker-(\d.*)$/.exec(cib.attributes['validate-with'] ?? '')?.[1];
+  if (schema !== undefined && compareVersions(schema, '3.0') >= 0) return cib;
+  const { configuration } = cib;
+  const properties = configuration.properties.map(withDashes);
+  const pairs = properties
+    .flatMap((set) => set.pairs)
+    .flatMap(({ name, value }) => {
+      const pair = name === undefined || value === undefined ? undefined : movedToResourceDefaults[name]?.(value);
+      return pair === undefined ? [] : [pair];
+    });
+  const resourceDefaults = [...configuration.resourceDefaults];
+  if (pairs.length > 0) resourceDefaults.push({ pairs });
+  return { ...cib, configuration: { ...configuration, properties, resourceDefaults } };
+}
+
+/** `stonith_enabled` is `stonith-enabled`. */
+function withDashes(set: NvSet): NvSet {
+  const dashed = (pair: NvPair): NvPair => (pair.name ? { ...pair, name: pair.name.replaceAll('_', '-') } : pair);
+  return { ...set, pairs: set.pairs.map(dashed) };
+}

@@ -1,0 +1,67 @@
+/** `due to ...`: why something is done or held back, in the words that readers of crm_simulate know. */
+
+import type { Action, Decision } from '../model.ts';
+import type { ActionEntry } from '../report/report.ts';
+import { describeReason } from './reason-texts.ts';
+
+const ruleTexts: Readonly<Record<string, string>> = {
+  'no-quorum': 'no quorum',
+  definition: 'resource definition change',
+  'multiple-active': 'being multiply active',
+};
+
+const fencingTexts: Readonly<Record<string, string>> = {
+  'never-seen': 'node is unclean',
+  'membership-lost': 'peer is no longer part of the cluster',
+  'controller-lost': 'peer process is no longer available',
+};
+
+/** Everything that speaks against a place; which it is says `--why`. */
+const noNodeText = 'node availability';
+
+/** Starts and moves speak for themselves; who stops, restarts or is held back wants to know why. */
+export function withReasons(decision: Decision, entries: readonly ActionEntry[]): ActionEntry[] {
+  const actions = new Map<string, Action>();
+  for (const action of decision.actions)
+    if (action.task !== 'monitor' && action.resource?.kind === 'primitive')
+      actions.set(`${action.task} ${action.resource.id} ${action.node?.name ?? ''}`, action);
+  return entries.map((entry) => {
+    const { blocked, ...rest } = entry;
+    const { action: entryAction, node, instance, resource = '', from, to } = rest;
+    if (entryAction === 'fence') {
+      const fence = decision.cluster.nodes.find(({ name }) => name === node)?.fence;
+      return fence === undefined ? entry : { ...entry, reason: fencingTexts[fence.rule] ?? describeReason(fence) };
+    }
+    const id = instance ?? resource;
+    const isStop = entryAction === 'stop' || entryAction === 'restart';
+    const action = isStop ? actions.get(`stop ${id} ${from}`) : blocked ? actions.get(`start ${id} ${to}`) : undefined;
+    const reason = action === undefined ? undefined : dueTo(decision, action);
+    return reason === undefined ? entry : { ...rest, reason, ...(blocked ? { blocked } : {}) };
+  });
+}
+
+/** Undefined where a step is done for its own sake, such as the start of something that is to run. */
+export function dueTo({ resolutions, cluster }: Decision, action: Action): string | undefined {
+  let cause = resolutions.get(action)?.cause ?? action.why;
+  const seen = new Set<object>();
+  while (cause !== undefined && 'kind' in cause && !seen.has(cause)) {
+    seen.add(cause);
+    const [other]: readonly Action[] = cause.others;
+    if (other === undefined) return ruleTexts[cause.why.rule] ?? noNodeText;
+    if (other.task === 'fence') return 'node offline';
+    const description = describeAction(other);
+    if (description !== undefined)
+      return `${resolutions.get(other)?.outcome === 'blocked' ? 'unrunnable' : 'required'} ${description}`;
+    cause = resolutions.get(other)?.cause;
+  }
+  if (cause === undefined || 'kind' in cause) return undefined;
+  if (cause.rule === 'no-quorum' && cluster.options.noQuorumPolicy === 'freeze') return 'quorum freeze';
+  return ruleTexts[cause.rule] ?? noNodeText;
+}
+
+/** `web start`, `web-clone running`; undefined for a mark that only serves the solver. */
+function describeAction({ key, task, resource }: Action): string | undefined {
+  if (task !== 'pseudo') return `${resource?.id ?? key} ${task}`;
+  const [, name, event] = /^(\S+)_([a-z]+)_0$/.exec(key) ?? [];
+  return name === undefined ? undefined : `${name} ${event}`;
+}

@@ -1,0 +1,127 @@
+/** Each rule as the end of a sentence (`vip stays stopped: ...`) and what can be done about it. `{name}` comes from the reason. */
+import { infinity } from '../../cib/values.ts';
+import type { Reason } from '../model.ts';
+import { ocfExitText } from '../ocf-exit-text.ts';
+
+interface ReasonText {
+  readonly cause: string;
+  readonly advice?: string;
+}
+
+const cleanupAdvice = 'Mend the cause, then run "crm resource cleanup {by}".';
+const fenceDeviceAdvice =
+  'Configure a fence device. Without one nobody can be sure that a lost node has stopped its resources.';
+
+const reasonTexts: Readonly<Record<string, ReasonText>> = {
+  // What keeps hands off.
+  'is-managed': {
+    cause: 'it is not managed (is-managed=false)',
+    advice: 'Set is-managed=true when the cluster may act again.',
+  },
+  maintenance: { cause: 'it is in maintenance', advice: 'Set maintenance=false for it when you are done.' },
+  'maintenance-mode': {
+    cause: 'nothing is managed while the cluster is in maintenance (maintenance-mode=true)',
+    advice: 'Set maintenance-mode=false when you are done.',
+  },
+  'node-maintenance': { cause: '{by} is in maintenance', advice: 'Run "crm node ready {by}" when you are done.' },
+  failure: { cause: 'its {operation} failed[ on {node}][ with exit code {code}]', advice: cleanupAdvice },
+  'multiple-active': {
+    cause: 'it is active on more than one node',
+    advice: 'Stop it by hand where it does not belong.',
+  },
+  // What is true of a node.
+  standby: { cause: '{by} is in standby', advice: 'Run "crm node online {by}" to use it again.' },
+  offline: { cause: '{by} is offline' },
+  unclean: { cause: '{by} is lost and has not been fenced yet' },
+  pending: { cause: '{by} is still joining the cluster' },
+  leaving: { cause: '{by} is shutting down' },
+  // What is true of the cluster.
+  'no-quorum': { cause: 'the cluster has no quorum', advice: 'Bring the other node back, or see no-quorum-policy.' },
+  'no-fence-device': {
+    cause: 'fencing is on (stonith-enabled), but no fence device can be used',
+    advice: fenceDeviceAdvice,
+  },
+  'stop-all': {
+    cause: 'everything is to be stopped (stop-all-resources=true)',
+    advice: 'Set stop-all-resources=false.',
+  },
+  fencing: { cause: 'a node must be fenced first' },
+  'fencing-off': { cause: 'fencing is switched off', advice: fenceDeviceAdvice },
+  // What speaks for or against a place.
+  'remote-node': { cause: 'it runs on {by}, and remote nodes are not supported here' },
+  'opt-in': {
+    cause: 'the cluster is opt-in (symmetric-cluster=false), and no location constraint allows it there',
+    advice: 'Add a location constraint with a score of 0 or more, or set symmetric-cluster=true.',
+  },
+  'target-role': { cause: 'its target-role is {role}', advice: 'Run "crm resource start {by}" to have it started.' },
+  location: {
+    cause: 'the location constraint {by} forbids it',
+    advice: 'Remove the constraint {by} if it is left over ("crm configure delete {by}").',
+  },
+  colocation: { cause: 'the colocation {by} forbids it' },
+  failures: {
+    cause: 'it has failed {times} on {node}, and {allowed} allowed (migration-threshold)',
+    advice: cleanupAdvice,
+  },
+  'failed-for-good': {
+    cause: 'it has failed on {node}, and is not tried there again before a cleanup',
+    advice: cleanupAdvice,
+  },
+  refused: {
+    cause: 'its agent says that it cannot run on {node}[ (exit code {code}, {codeWords})]',
+    advice: cleanupAdvice,
+  },
+  'no-carrier': {
+    cause: 'its network device on {by} has lost its carrier',
+    advice: 'Check the cable of {by} and the switch port at its other end.',
+  },
+  health: { cause: 'the health of {by} is too bad' },
+  capacity: { cause: 'no node has enough capacity left', advice: 'See the utilization of nodes and resources.' },
+  'shutdown-lock': { cause: 'it waits for {by} to come back (shutdown-lock)' },
+  'clone-node-max': { cause: 'there are as many instances on a node as clone-node-max allows' },
+  discovery: { cause: '{by} keeps it from being looked for there (resource-discovery)' },
+  'ticket-standby': { cause: 'the ticket {by} is in standby' },
+  ticket: { cause: 'the ticket {by} is not granted here' },
+  removed: { cause: 'it is no longer in the configuration' },
+  definition: { cause: 'its parameters have changed' },
+  'no-node': { cause: 'no node can run it' },
+  'not-promoted': { cause: 'no node has a promotion score of 0 or more for it' },
+  'promotion-score': { cause: 'its agent has set no promotion score (crm_attribute --promotion)' },
+  // Why a node has to be fenced.
+  'membership-lost': { cause: 'it has left the cluster without a word' },
+  'controller-lost': { cause: 'its cluster manager no longer answers' },
+  'never-seen': { cause: 'it has not been seen since this cluster started' },
+  'unknown-state': { cause: 'nobody can tell what it is doing' },
+  terminate: { cause: 'somebody asked for it (terminate)' },
+  'active-there': { cause: '{by} may still run there' },
+  'failed-there': { cause: '{by} failed there' },
+};
+
+export function describeReason(reason: Reason): string {
+  // Some failures count as INFINITY, which is 1,000,000: nobody has seen a service fail that often.
+  const rule =
+    reason.rule === 'failures' && Number(reason.fields?.['count']) >= infinity ? 'failed-for-good' : reason.rule;
+  return fillTemplate(reasonTexts[rule]?.cause ?? `${reason.rule.replaceAll('-', ' ')}[ ({by})]`, reason);
+}
+
+export function adviceFor(reason: Reason): string | undefined {
+  const advice = reasonTexts[reason.rule]?.advice;
+  return advice === undefined ? undefined : fillTemplate(advice, reason);
+}
+
+/** `[ on {node}]` is left out where there is no node. */
+function fillTemplate(template: string, { by, fields }: Reason): string {
+  const { count, limit, code } = fields ?? {};
+  const values: Readonly<Record<string, unknown>> = {
+    by,
+    ...fields,
+    times: count === 1 ? 'once' : `${count} times`,
+    allowed: limit === 1 ? '1 is' : `${limit} are`,
+    codeWords: code === undefined ? undefined : ocfExitText(Number(code)),
+  };
+  const hasAllValues = (part: string): boolean =>
+    [...part.matchAll(/\{(\w+)\}/g)].every(([, name]) => values[name ?? ''] !== undefined);
+  return template
+    .replace(/\[([^[\]]*)\]/g, (_, part: string) => (hasAllValues(part) ? part : ''))
+    .replace(/\{(\w+)\}/g, (_, name: string) => String(values[name] ?? '?'));
+}

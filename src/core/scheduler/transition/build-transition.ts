@@ -1,0 +1,61 @@
+/** Layers 3 and 4 together: from what is and what is wanted to the transition between them. */
+
+import { addFencing, addUnfencing } from '../actions/fencing.ts';
+import { createGraphBuilder, type GraphBuilder } from '../actions/graph-builder.ts';
+import { addHistoryCleanup, addShutdowns } from '../actions/housekeeping.ts';
+import { addLifecycle, markImpliedStarts } from '../actions/lifecycle.ts';
+import { addMonitors } from '../actions/monitors.ts';
+import { addNotifications } from '../actions/notifications.ts';
+import { addProbes } from '../actions/probes.ts';
+import { addPseudoActions } from '../actions/pseudo-actions.ts';
+import type { ClusterState, Decision, Placement, Resource } from '../model.ts';
+import { addColocationDependencies, unnecessaryStopDependencies } from './colocations.ts';
+import { addContainerDependencies } from './containers.ts';
+import { addGroupOrder } from './groups.ts';
+import { addMigration, withMigrationOrdering } from './migration.ts';
+import { addOrderDependencies } from './orders.ts';
+import { resolveActions } from './resolve.ts';
+import { sortTransition } from './sort.ts';
+
+export function buildTransition(cluster: ClusterState, placement: Placement): Decision {
+  const graph = createGraphBuilder(cluster, placement);
+  addFencing(graph);
+  for (const primitive of cluster.primitives) {
+    const lifecycle = addLifecycle(graph, primitive);
+    addMigration(graph, lifecycle);
+    addMonitors(graph, lifecycle);
+    addHistoryCleanup(graph, lifecycle);
+  }
+  addProbes(graph);
+  addUnfencing(graph);
+  addContainerDependencies(graph);
+  for (const resource of cluster.resources) addCollective(graph, resource);
+  addOrderDependencies(graph);
+  addColocationDependencies(graph);
+  addShutdowns(graph);
+  const { actions, dependencies } = graph;
+  let resolutions = resolveActions(actions, dependencies);
+  const unnecessary = unnecessaryStopDependencies(graph, resolutions);
+  if (unnecessary.size > 0) {
+    for (const dependency of unnecessary) dependencies.splice(dependencies.indexOf(dependency), 1);
+    resolutions = resolveActions(actions, dependencies);
+  }
+  markImpliedStarts(graph, resolutions);
+  const finalDependencies = withMigrationOrdering(graph, resolutions);
+  return {
+    cluster,
+    placement,
+    actions,
+    dependencies: finalDependencies,
+    resolutions,
+    ...sortTransition(actions, finalDependencies, resolutions),
+  };
+}
+
+function addCollective(graph: GraphBuilder, resource: Resource): void {
+  if (resource.kind === 'primitive') return;
+  if (resource.kind === 'clone') for (const instance of resource.instances) addCollective(graph, instance);
+  const pseudoActions = addPseudoActions(graph, resource);
+  if (resource.kind === 'group') addGroupOrder(graph, resource);
+  else if (resource.notify) addNotifications(graph, resource, pseudoActions);
+}

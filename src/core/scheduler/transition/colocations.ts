@@ -1,0 +1,59 @@
+/** Where one must be with another, it does not start while the other is held back, and stops when the other has to. */
+import { infinity } from '../../cib/values.ts';
+import { beginningOf, completionOf, undoActionsOf } from '../actions/endpoints.ts';
+import { addDependency, type GraphBuilder, leavesOf } from '../actions/graph-builder.ts';
+import { type Action, type Colocation, type Dependency, promoted, type Resolution, type Role } from '../model.ts';
+import { topLevelOf, untouchableReason } from '../resource-queries.ts';
+
+export function addColocationDependencies(graph: GraphBuilder): void {
+  for (const colocation of graph.cluster.colocations)
+    if (colocation.score >= infinity) addMandatoryColocation(graph, colocation);
+}
+
+function addMandatoryColocation(
+  graph: GraphBuilder,
+  { id, dependent, primary, primaryRole, dependentRole }: Colocation,
+): void {
+  // Of a group only the place counts; its members have rows of their own.
+  if (topLevelOf(primary).kind === 'group') return;
+  const why = { rule: 'colocation', by: id };
+  const task = taskFor(dependentRole);
+  // Without a place it has had its say when places were given. Of a clone the first member of one instance is enough.
+  const instances = primary.kind === 'clone' ? primary.instances : [primary];
+  const firstMembers = instances.flatMap((member) => leavesOf(member).slice(0, 1));
+  // With one that runs and may not be touched others can be.
+  if (firstMembers.some(untouchableReason)) return;
+  const primaryActions = firstMembers.flatMap((member) => completionOf(graph, member, taskFor(primaryRole)));
+  if (primaryActions.length === 0) return;
+  for (const action of beginningOf(graph, dependent, task))
+    addDependency(graph, action, 'blocked-with', primaryActions, why);
+  if (task === 'start')
+    for (const action of undoActionsOf(graph, dependent, task))
+      addDependency(graph, action, 'if-blocked', primaryActions, why);
+}
+
+const taskFor = (role: Role | undefined): 'start' | 'promote' => (role === promoted ? 'promote' : 'start');
+
+/**
+ * The rows that stop a dependent although its primary stays on the node: the primary's restart is held back because it cannot
+ * be stopped there.
+ */
+export function unnecessaryStopDependencies(
+  { dependencies, lifecycles }: GraphBuilder,
+  resolutions: ReadonlyMap<Action, Resolution>,
+): ReadonlySet<Dependency> {
+  const isBlocked = (action: Action): boolean => resolutions.get(action)?.outcome === 'blocked';
+  const staysOn = (node: Action['node'], { task, resource, node: target }: Action): boolean =>
+    task === 'start' &&
+    target === node &&
+    resource?.kind === 'primitive' &&
+    lifecycles.get(resource)?.stops.some((stop) => stop.node === node && isBlocked(stop)) === true;
+  return new Set(
+    dependencies.filter(
+      ({ kind, why, action, others }) =>
+        kind === 'if-blocked' &&
+        why.rule === 'colocation' &&
+        others.some((primaryAction) => staysOn(action.node, primaryAction)),
+    ),
+  );
+}

@@ -1,0 +1,36 @@
+/** Members of a group start one after the other, stop the other way round, and stand on the ones before them. */
+
+import { addDependency, addDependencyOnEach, type GraphBuilder, type Lifecycle } from '../actions/graph-builder.ts';
+import type { Group, Reason } from '../model.ts';
+import { blockMigrationOnRestart, restartTriggerOf } from './migration.ts';
+
+export function addGroupOrder(graph: GraphBuilder, group: Group): void {
+  if (!group.ordered) return;
+  const why: Reason = { rule: 'group', by: group.id };
+  let previous: Lifecycle | undefined;
+  for (const member of group.members) {
+    const lifecycle = graph.lifecycles.get(member) as Lifecycle;
+    if (previous !== undefined) addMemberOrder(graph, lifecycle, previous, why);
+    previous = lifecycle;
+  }
+}
+
+/** `upper` needs `lower` below it. */
+function addMemberOrder(graph: GraphBuilder, later: Lifecycle, earlier: Lifecycle, why: Reason): void {
+  addDependency(graph, later.start, 'requires', [earlier.start], why);
+  blockMigrationOnRestart(graph, later.primitive, earlier.primitive, why);
+  for (const stop of later.stops) {
+    addDependency(
+      graph,
+      stop,
+      'triggered-by',
+      [graph.migrations.has(later.primitive) ? restartTriggerOf(graph, earlier) : earlier.start],
+      why,
+    );
+    addDependency(graph, stop, 'if-blocked', [earlier.start], why);
+  }
+  for (const stop of earlier.stops) addDependencyOnEach(graph, stop, 'requires', later.stops, why);
+  for (const demote of earlier.demotes) addDependencyOnEach(graph, demote, 'after', later.demotes, why);
+  if (later.promote !== undefined && earlier.promote !== undefined)
+    addDependency(graph, later.promote, 'after', [earlier.promote], why);
+}

@@ -1,0 +1,75 @@
+/** What is done, in an order that keeps to every row; and the circles of rows that contradict one another. */
+import type { Action, Decision, Dependency, Resolution } from '../model.ts';
+
+type SortedTransition = Pick<Decision, 'transition' | 'after' | 'cycles'>;
+
+export function sortTransition(
+  actions: readonly Action[],
+  dependencies: readonly Dependency[],
+  resolutions: ReadonlyMap<Action, Resolution>,
+): SortedTransition {
+  const scheduled = actions.filter((action) => resolutions.get(action)?.outcome === 'scheduled');
+  const prerequisites = new Map<Action, Set<Action>>(scheduled.map((action) => [action, new Set()]));
+  for (const { kind, action, others } of dependencies) {
+    if (kind !== 'after' && kind !== 'requires') continue;
+    const earlier = prerequisites.get(action);
+    if (earlier === undefined) continue;
+    for (const other of others) if (prerequisites.has(other) && other !== action) earlier.add(other);
+  }
+  return sortTopologically(scheduled, prerequisites);
+}
+
+/** The smallest key goes first among those that wait for nothing. What is left over in the end waits for itself. */
+function sortTopologically(
+  scheduled: readonly Action[],
+  prerequisites: ReadonlyMap<Action, ReadonlySet<Action>>,
+): SortedTransition {
+  const successors = new Map<Action, Action[]>(scheduled.map((action) => [action, []]));
+  const unmetCount = new Map<Action, number>();
+  for (const [action, earlier] of prerequisites) {
+    unmetCount.set(action, earlier.size);
+    for (const other of earlier) successors.get(other)?.push(action);
+  }
+  const transition: Action[] = [];
+  let ready = scheduled.filter((action) => unmetCount.get(action) === 0);
+  while (ready.length > 0) {
+    ready.sort(byKey);
+    transition.push(...ready);
+    const next: Action[] = [];
+    for (const action of ready)
+      for (const successor of successors.get(action) ?? []) {
+        const remaining = (unmetCount.get(successor) as number) - 1;
+        unmetCount.set(successor, remaining);
+        if (remaining === 0) next.push(successor);
+      }
+    ready = next;
+  }
+  const after = new Map([...prerequisites].map(([action, earlier]) => [action, [...earlier].sort(byKey)]));
+  const unsorted = new Set(
+    transition.length === scheduled.length ? [] : scheduled.filter((action) => (unmetCount.get(action) as number) > 0),
+  );
+  return { transition, after, cycles: findCycles(unsorted, prerequisites) };
+}
+
+const byKey = (one: Action, other: Action): number => (one.key < other.key ? -1 : one.key > other.key ? 1 : 0);
+
+/** From each step that is stuck back along what it waits for, until one comes twice: the way between is a circle. */
+function findCycles(
+  unsorted: ReadonlySet<Action>,
+  prerequisites: ReadonlyMap<Action, ReadonlySet<Action>>,
+): Action[][] {
+  const cycles: Action[][] = [];
+  const seen = new Set<Action>();
+  for (const begin of [...unsorted].sort(byKey)) {
+    const path: Action[] = [];
+    let action: Action | undefined = begin;
+    while (action !== undefined && !seen.has(action)) {
+      seen.add(action);
+      path.push(action);
+      action = [...(prerequisites.get(action) ?? [])].filter((other) => unsorted.has(other)).sort(byKey)[0];
+    }
+    const from = action === undefined ? -1 : path.indexOf(action);
+    if (from >= 0) cycles.push(path.slice(from).reverse());
+  }
+  return cycles;
+}

@@ -1,0 +1,185 @@
+/**
+ * Answers tools that read or change the configuration of the cluster. What they read has a status section, made for each reader
+ * from what the daemon knows; what they commit is checked before the store has it.
+ *
+ * Whoever may write a configuration has root on both nodes: its agents run as root. So operators who are not root read it without
+ * its passwords, and change only what starts nothing new (operator-change.ts).
+ */
+
+import { createHmac, randomBytes } from 'node:crypto';
+import { failure, type Problem, type Result, success } from '../core/base/result.ts';
+import { emptyCibText } from '../core/cib/empty.ts';
+import type { Cib } from '../core/cib/model.ts';
+import type { LoadedVersion } from '../core/cib/store/load.ts';
+import { activeVersion, type Candidate, type Committed } from '../core/cib/store/state.ts';
+import { runningVersion } from '../core/cib/store/store.ts';
+import { versionText } from '../core/cib/store/version.ts';
+import { parseCib, printCib } from '../core/cib/xml.ts';
+import type { CrmQuestion } from '../core/node/crm-plan.ts';
+import type { ConfigurationStore } from '../io/files/configuration-store.ts';
+import type { CibCommit, CibQuestion, CibRead } from '../protocol/cib-messages.ts';
+import { withNodes } from './cib-nodes.ts';
+import { committedText, readDocument } from './configuration-file.ts';
+import { checkOperatorChange, maskSecrets } from './operator-change.ts';
+
+/** Somebody may commit at the same time. */
+const confirmAttempts = 5;
+
+export interface CibUser {
+  /** For the history: `root`, `alice`. */
+  readonly name: string;
+  /** Root, or the user who runs the cluster. */
+  readonly isRoot: boolean;
+}
+
+export interface CibServiceOptions {
+  readonly store: Pick<ConfigurationStore, 'state'>;
+  readonly commit: (candidate: Candidate) => Promise<Result<Committed>>;
+  /** Of a configuration that is there for now: until it is taken back. */
+  readonly confirmationLeftMs: () => number;
+  /** What the daemon knows now; `undefined` where none runs. */
+  readonly situation: () => Promise<CrmQuestion | undefined>;
+  /** The status section for that. */
+  readonly withStatus: (cib: Cib, situation: CrmQuestion) => Cib;
+  /** Names of the nodes, for a configuration that does not name them yet. */
+  readonly nodes: readonly string[];
+  /** Wall clock, for people. */
+  readonly now: () => string;
+}
+
+export class CibService {
+  readonly #options: CibServiceOptions;
+  /** Of a document whose passwords somebody may not see he gets no digest either: he could try them out on it. */
+  readonly #key = randomBytes(32);
+
+  constructor(options: CibServiceOptions) {
+    this.#options = options;
+  }
+
+  answer(question: CibQuestion, user: CibUser): Promise<Result<CibRead | CibCommit>> {
+    if (question.ask === 'read') return this.read(user);
+    return question.ask === 'confirm' ? this.#confirm(question, user) : this.#commit(question, user);
+  }
+
+  async read(user: CibUser): Promise<Result<CibRead>> {
+    const { state } = this.#options.store;
+    if (state.condition === 'unreadable' && state.unwritten === undefined) return failure('configuration-unreadable');
+    const situation = await this.#options.situation();
+    const fields = { base: this.#baseFor(user), ...this.#pendingConfirmation() };
+    const document = this.#active?.document ?? state.rejected;
+    const text = document === undefined ? emptyCibText : new TextDecoder().decode(document);
+    const parsed = parseCib(text);
+    // Whoever mends it has to see it as it is.
+    if (!parsed.ok) return user.isRoot ? success({ text, ...fields }) : parsed;
+    const named = withNodes(parsed.value.cib, this.#options.nodes);
+    const cib = situation === undefined ? named : this.#options.withStatus(named, situation);
+    const complete: Cib = { ...cib, attributes: { ...cib.attributes, ...this.#originAttributes() } };
+    return success({ text: printCib(user.isRoot ? complete : maskSecrets(complete)), ...fields });
+  }
+
+  get #active(): LoadedVersion | undefined {
+    return activeVersion(this.#options.store.state);
+  }
+
+  #pendingConfirmation(): Pick<CibRead, 'pending'> {
+    const { version, tool, trial } = this.#active?.entry ?? {};
+    if (trial === undefined) return {};
+    const { beforeVersion, who } = trial;
+    const versions = { version: versionText(version), before: versionText(beforeVersion) };
+    return { pending: { leftMs: this.#options.confirmationLeftMs(), ...versions, who, tool: tool ?? '' } };
+  }
+
+  /** What is there stays, as a version that is not on trial any more. */
+  async #confirm({ tool }: CibQuestion & { readonly ask: 'confirm' }, user: CibUser): Promise<Result<CibCommit>> {
+    for (let attempt = 1; ; attempt++) {
+      const current = this.#active;
+      const { trial, digest } = current?.entry ?? {};
+      if (current === undefined || trial === undefined || digest === undefined)
+        return failure('crm-nothing-to-confirm');
+      if (!user.isRoot && user.name !== trial.who) return rootNeeded;
+      const committed = await this.#options.commit({
+        document: new TextDecoder().decode(current.document),
+        parent: digest,
+        who: user.name,
+        when: this.#options.now(),
+        tool,
+        endsTrial: true,
+      });
+      if (committed.ok) return success(commitOf(committed.value));
+      if (committed.problem.code !== 'configuration-stale' || attempt === confirmAttempts) return committed;
+    }
+  }
+
+  #baseFor({ isRoot }: CibUser): string {
+    const digest = this.#active?.entry.digest ?? '';
+    return isRoot || digest === '' ? digest : createHmac('sha256', this.#key).update(digest).digest('hex');
+  }
+
+  #originAttributes(): Record<string, string> {
+    const { state } = this.#options.store;
+    const current = this.#active;
+    if (current === undefined) return {};
+    const { who, when, tool, node } = current.entry;
+    const fields = { 'cib-last-written': when, 'update-origin': node, 'update-client': tool, 'update-user': who };
+    return {
+      num_updates: String(runningVersion(state)?.numUpdates ?? 0),
+      ...Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== '')),
+    };
+  }
+
+  async #commit(question: CibQuestion & { readonly ask: 'commit' }, user: CibUser): Promise<Result<CibCommit>> {
+    const { store, commit, now } = this.#options;
+    const read = readDocument(question.text);
+    if (!read.ok) return read;
+    const permitted = user.isRoot ? read : this.#checkOperatorChange(read.value);
+    if (!permitted.ok) return permitted;
+    const isBasedOnActive = question.base === this.#baseFor(user);
+    const isFirst = isBasedOnActive && question.confirmWithinMs !== undefined && this.#active === undefined;
+    const before = isFirst ? await this.#commitBaseline(question, user) : undefined;
+    if (before?.ok === false) return before;
+    const candidate: Candidate = {
+      document: committedText(permitted.value),
+      parent: isBasedOnActive ? (this.#active?.entry.digest ?? '') : question.base,
+      who: user.name,
+      when: now(),
+      tool: question.tool,
+      adopts: store.state.condition === 'foreign',
+      ...(question.confirmWithinMs === undefined ? {} : { confirmWithinMs: question.confirmWithinMs }),
+    };
+    const committed = await commit(candidate);
+    if (!committed.ok) return committed;
+    const done = commitOf(committed.value);
+    const trial = this.#active?.entry.trial;
+    if (trial === undefined || question.confirmWithinMs !== undefined) return success(done);
+    // Of all that there is to say of it this matters most.
+    const fields = { who: trial.who, seconds: Math.ceil(this.#options.confirmationLeftMs() / 1000) };
+    return success({ ...done, notice: { code: 'configuration-on-trial', fields } });
+  }
+
+  /** What comes back if nobody confirms the first version of all: nothing, or a file that could not be taken up yet. */
+  async #commitBaseline(
+    { tool }: CibQuestion & { readonly ask: 'commit' },
+    { name }: CibUser,
+  ): Promise<Result<Committed>> {
+    const { store, commit, now } = this.#options;
+    const { rejected, condition } = store.state;
+    const found = rejected === undefined ? success(emptyCibText) : readDocument(rejected);
+    if (!found.ok) return found;
+    const document = typeof found.value === 'string' ? found.value : committedText(found.value);
+    return commit({ document, parent: '', who: name, when: now(), tool, adopts: condition === 'foreign' });
+  }
+
+  #checkOperatorChange(submitted: Cib): Result<Cib> {
+    const current = this.#active;
+    const now = current === undefined ? undefined : parseCib(new TextDecoder().decode(current.document));
+    if (now?.ok !== true) return rootNeeded;
+    const changed = checkOperatorChange(withNodes(now.value.cib, this.#options.nodes), submitted);
+    return changed === undefined ? rootNeeded : success(changed);
+  }
+}
+
+const rootNeeded = failure('cib-root-needed');
+
+function commitOf({ version, notice }: Committed): CibCommit {
+  return { version: versionText(version), ...(notice === undefined ? {} : { notice: notice satisfies Problem }) };
+}

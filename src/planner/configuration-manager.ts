@@ -1,0 +1,263 @@
+/**
+ * The store of the configuration as the planner runs it: what is in force, and what becomes of a `cib.xml` that somebody has put
+ * there. Such a file is taken up as a commit, at a start and when a reload is asked for, so that it can be gone back from; one that
+ * cannot be run changes nothing, and is kept.
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import { failure, type Problem, type Result, success } from '../core/base/result.ts';
+import type { Cib } from '../core/cib/model.ts';
+import { currentFile, rejectedFile } from '../core/cib/store/file-layout.ts';
+import { fileBytesMax } from '../core/cib/store/parts.ts';
+import { activeDigest, activeVersion, type Candidate, type Committed } from '../core/cib/store/state.ts';
+import { versionText } from '../core/cib/store/version.ts';
+import { decodeVersionFile, hasEntry } from '../core/cib/store/version-file.ts';
+import { type ConfigurationStore, nodeSha256, openConfigurationStore } from '../io/files/configuration-store.ts';
+import type { PlainFiles } from '../ports/plain-files.ts';
+import type { PairWord } from '../ports/planner.ts';
+import { committedText, readDocument } from './configuration-file.ts';
+import { PeerStore } from './peer-store.ts';
+import { RollbackTimer } from './rollback-timer.ts';
+
+export interface ConfigurationHooks {
+  /** This is in force from now on. */
+  readonly changed: (cib: Cib) => void;
+  readonly problem: (problem: Problem) => void;
+  /** To the store of the other node. */
+  readonly send: (body: Uint8Array) => void;
+}
+
+export interface NodeNames {
+  readonly node: string;
+  /** The other node's; absent where nobody knows it. */
+  readonly peer?: string;
+}
+
+/** Who the two nodes are, for tools that commit while no cluster runs: each node makes versions with numbers of its own. */
+const namesFile = 'nodes.json';
+
+const pollMs = 5;
+
+/** What the store says of a file that is about to be taken up. */
+const foreignFileCodes: ReadonlySet<string> = new Set(['configuration-foreign', 'configuration-file-changed']);
+
+const peerProblemCodes: ReadonlySet<string> = new Set([
+  'configuration-committed-here',
+  'configuration-committed-at-peer',
+  'configuration-peer-refuses',
+  'configuration-unwritten',
+]);
+
+export class ConfigurationManager {
+  readonly #files: PlainFiles;
+  readonly #hooks: ConfigurationHooks;
+  #store: ConfigurationStore | undefined;
+  #peer: PeerStore | undefined;
+  #rollbackTimer: RollbackTimer | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #names: NodeNames | undefined;
+
+  constructor(files: PlainFiles, hooks: ConfigurationHooks) {
+    this.#files = withForeignFileBackup(files);
+    this.#hooks = hooks;
+  }
+
+  /** `undefined` until it has been opened, or where the directory cannot be used. */
+  get store(): ConfigurationStore | undefined {
+    return this.#store;
+  }
+
+  /** Until the configuration is taken back, if nobody confirms it. */
+  get confirmationLeftMs(): number {
+    return this.#rollbackTimer?.leftMs ?? 0;
+  }
+
+  async open(names: NodeNames): Promise<void> {
+    const { node, peer } = await this.#resolveNames(names);
+    this.#names = peer === undefined ? { node } : { node, peer };
+    const leads = peer === undefined || node < peer;
+    const found: Problem[] = [];
+    let isOpening = true;
+    const opened = await openConfigurationStore(
+      this.#files,
+      { node, parity: leads ? 0 : 1 },
+      {
+        nowUs,
+        send: (message) => this.#peer?.send(message),
+        onChanged: ({ document }) => {
+          this.#activate(document);
+          this.#rollbackTimer?.update();
+        },
+        onProblem: (problem) =>
+          isOpening ? void found.push(problem) : this.#hooks.problem(this.#withNodeNames(problem)),
+        wakeUpAt: (dueUs) => this.#wakeUpAt(dueUs),
+      },
+    );
+    if (!opened.ok) return this.#hooks.problem(opened.problem);
+    this.#store = opened.value;
+    this.#peer = new PeerStore(opened.value, leads, this.#hooks.send);
+    this.#rollbackTimer = new RollbackTimer({
+      store: opened.value,
+      commit: (candidate) => this.commit(candidate),
+      problem: this.#hooks.problem,
+      leads,
+      now: () => new Date().toISOString(),
+    });
+    this.#rollbackTimer.update();
+    const { condition, current, rejected } = opened.value.state;
+    if (current !== undefined) await this.#activateOrFallBack(current.document);
+    // One that we wrote and that does not verify has rotted, or was edited in place: which of the two, nobody can say.
+    const isForeignFile = rejected !== undefined && (condition === 'foreign' || !hasEntry(rejected));
+    const isImported = isForeignFile && (await this.#importFile(rejected));
+    isOpening = false;
+    for (const problem of found) if (!isImported || !foreignFileCodes.has(problem.code)) this.#hooks.problem(problem);
+    if (condition === 'empty') this.#hooks.problem({ code: 'crm-configuration-missing', fields: {} });
+  }
+
+  async #resolveNames(names: NodeNames): Promise<NodeNames> {
+    const read = await this.#files.read(namesFile, 1000);
+    const written = read.ok && read.value !== undefined ? new TextDecoder().decode(read.value) : '';
+    if (names.peer === undefined) return parseNames(written) ?? names;
+    const text = `${JSON.stringify(names)}\n`;
+    if (text !== written) await this.#files.replace(namesFile, new TextEncoder().encode(text));
+    return names;
+  }
+
+  /** Somebody says that there is another cib.xml. */
+  async reload(): Promise<void> {
+    const read = await this.#files.read(currentFile, fileBytesMax);
+    if (!read.ok) return this.#hooks.problem(read.problem);
+    const { current } = this.#store?.state ?? {};
+    if (read.value === undefined) {
+      if (current === undefined) this.#hooks.problem({ code: 'crm-configuration-missing', fields: {} });
+      return;
+    }
+    const file = decodeVersionFile(read.value, nodeSha256);
+    if (file !== undefined && file.entry.digest === current?.entry.digest) return;
+    if (file !== undefined && this.#store?.versions().some(({ entry }) => entry.digest === file.entry.digest)) {
+      // The current version may have found no room there: that is no reason to go back to an older one.
+      const fields = { found: versionText(file.entry.version), used: versionText(current?.entry.version) };
+      return this.#hooks.problem({ code: 'configuration-file-older', fields });
+    }
+    await this.#importFile(file?.document ?? read.value);
+  }
+
+  /** How it stands between the nodes. */
+  setPeerStatus(status: PairWord): void {
+    this.#peer?.setPeerStatus(status);
+  }
+
+  fromPeer(body: Uint8Array): void {
+    this.#peer?.receive(body);
+  }
+
+  /**
+   * Where the other node is there and would not believe it, the two would go by different configurations and start nothing any more.
+   * The end of a trial is no change that somebody waits for on both.
+   */
+  async commit(candidate: Candidate): Promise<Result<Committed>> {
+    const isRefused = candidate.endsTrial !== true && this.#peer?.absence === 'weak-key';
+    return isRefused ? failure('configuration-weak-key') : this.#commit(candidate);
+  }
+
+  async #commit(candidate: Candidate): Promise<Result<Committed>> {
+    const store = this.#store;
+    if (store === undefined) return failure('configuration-unreadable');
+    await new Promise<void>((resolve) =>
+      this.#peer === undefined ? resolve() : this.#peer.whenHandshakeEnds(resolve),
+    );
+    const committed = await store.commit(candidate);
+    const notice = committed.ok ? committed.value.notice : undefined;
+    if (!committed.ok || notice === undefined) return committed;
+    const absence = notice.fields['why'] === 'alone' ? { why: this.#peer?.absence ?? 'alone' } : {};
+    const fields = { ...notice.fields, ...absence };
+    return success({ ...committed.value, notice: this.#withNodeNames({ ...notice, fields }) });
+  }
+
+  /** The store does not know the name of its peer. */
+  #withNodeNames({ code, fields }: Problem): Problem {
+    return { code, fields: peerProblemCodes.has(code) ? { ...this.#names, ...fields } : fields };
+  }
+
+  /** When nothing is being written: a process that ended before would leave a repair undone. */
+  async close(): Promise<void> {
+    while (this.#store?.state.job !== undefined) await delay(pollMs);
+    clearTimeout(this.#timer);
+    this.#rollbackTimer?.close();
+  }
+
+  async #importFile(bytes: Uint8Array): Promise<boolean> {
+    const store = this.#store;
+    const read = readDocument(bytes);
+    if (store === undefined || !read.ok) {
+      if (!read.ok) this.#hooks.problem(read.problem);
+      return false;
+    }
+    const committed = await this.#commit({
+      document: committedText(read.value),
+      parent: activeDigest(store.state),
+      who: 'root',
+      when: '',
+      tool: currentFile,
+      adopts: true,
+      keepsVersion: true,
+    });
+    if (committed.ok) return true;
+    this.#hooks.problem(committed.problem);
+    // A full disk is no reason to run nothing.
+    if (activeVersion(store.state) === undefined) this.#hooks.changed(read.value);
+    return false;
+  }
+
+  #activate(document: Uint8Array): boolean {
+    const read = readDocument(document);
+    if (read.ok) this.#hooks.changed(read.value);
+    else this.#hooks.problem(read.problem);
+    return read.ok;
+  }
+
+  /** The last good one holds as long as there is no other good one. */
+  async #activateOrFallBack(document: Uint8Array): Promise<void> {
+    const store = this.#store;
+    if (this.#activate(document) || store === undefined) return;
+    for (const { entry, place } of store.versions()) {
+      if (place !== 'earlier') continue;
+      const file = await store.read(entry.digest);
+      const read = file.ok ? readDocument(file.value.document) : file;
+      if (!read.ok) continue;
+      this.#hooks.changed(read.value);
+      return this.#hooks.problem({ code: 'configuration-earlier-used', fields: { used: versionText(entry.version) } });
+    }
+  }
+
+  #wakeUpAt(dueUs: number): void {
+    clearTimeout(this.#timer);
+    if (!Number.isFinite(dueUs)) return;
+    const waitMs = Math.max(1, Math.ceil((dueUs - nowUs()) / 1000));
+    this.#timer = setTimeout(() => this.#store?.handle({ type: 'tick' }), waitMs);
+    this.#timer.unref();
+  }
+}
+
+function parseNames(text: string): NodeNames | undefined {
+  const match = /^\{"node":"([^"\\]{1,255})","peer":"([^"\\]{1,255})"\}\n$/.exec(text);
+  return match === null ? undefined : { node: match[1]!, peer: match[2]! };
+}
+
+const nowUs = (): number => Math.round(performance.now() * 1000);
+
+/** Nothing that somebody has put in the place of cib.xml is overwritten before it lies somewhere else. */
+function withForeignFileBackup(files: PlainFiles): PlainFiles {
+  return {
+    ...files,
+    async replace(name, bytes) {
+      if (name !== currentFile) return files.replace(name, bytes);
+      const found = await files.read(name, fileBytesMax);
+      const foreign = found.ok ? found.value : undefined;
+      if (foreign !== undefined && decodeVersionFile(foreign, nodeSha256) === undefined) {
+        const kept = await files.replace(rejectedFile, foreign);
+        if (!kept.ok) return kept;
+      }
+      return files.replace(name, bytes);
+    },
+  };
+}

@@ -1,0 +1,111 @@
+/**
+ * Why an agent has failed, for tools on the other node. Keepalives carry exit codes alone: what an agent says is long, and may hold what
+ * nobody on the network is to read. So it is asked for when somebody reads the status, over the encrypted way between the planners.
+ */
+import { sanitizeText } from '../core/cib/store/version-file.ts';
+import type { CrmFailure, CrmQuestion } from '../core/node/crm-plan.ts';
+import { type Message, messageOf, textOf } from '../core/transport/message.ts';
+import { decodeNetstring, encodeNetstringBody } from '../core/transport/netstring.ts';
+
+const requestType = 'pbwhyask';
+const replyType = 'pbwhy';
+/** The other planner answers at once or, in an earlier version, never. */
+const replyTimeoutMs = 300;
+const reasonLengthMax = 300;
+const reasonsMax = 64;
+
+interface ExitReasonOptions {
+  readonly node: string;
+  readonly send: (body: Uint8Array) => void;
+  /** What this node knows now. */
+  readonly situation: () => Promise<CrmQuestion | undefined>;
+}
+
+export class ExitReasonExchange {
+  readonly #options: ExitReasonOptions;
+  /** By failure; empty: the other node has nothing to say to it. */
+  #peerReasons: ReadonlyMap<string, string> = new Map();
+  #waiting: (() => void)[] = [];
+
+  constructor(options: ExitReasonOptions) {
+    this.#options = options;
+  }
+
+  /** The same, with the words of the other node's agents. */
+  async withPeerReasons(situation: CrmQuestion): Promise<CrmQuestion> {
+    const peers = situation.nodes.filter(({ name, state }) => name !== this.#options.node && state === 'member');
+    const peerFailures = peers.flatMap(({ failures }) => failures);
+    const keys = peerFailures.filter(({ reason }) => reason === undefined).map(failureKey);
+    if (keys.some((key) => !this.#peerReasons.has(key))) {
+      await this.#request();
+      // Nobody is asked twice about the same failure.
+      this.#peerReasons = new Map(keys.map((key) => [key, this.#peerReasons.get(key) ?? '']));
+    }
+    const withReason = (failure: CrmFailure): CrmFailure => {
+      const reason = failure.reason ?? this.#peerReasons.get(failureKey(failure));
+      return reason === undefined || reason === '' ? failure : { ...failure, reason };
+    };
+    const nodes = situation.nodes.map((node) =>
+      node.name === this.#options.node ? node : { ...node, failures: node.failures.map(withReason) },
+    );
+    return { ...situation, nodes };
+  }
+
+  /** @returns whether it was about this. */
+  receive(body: Uint8Array): boolean {
+    const decoded = decodeNetstring(body, body.length);
+    const type = decoded.ok ? textOf(decoded.value, 't') : undefined;
+    if (!decoded.ok || (type !== requestType && type !== replyType)) return false;
+    if (type === requestType) void this.#reply();
+    else {
+      this.#peerReasons = new Map([...this.#peerReasons, ...parseReasons(textOf(decoded.value, 'words') ?? '')]);
+      for (const resolve of this.#waiting.splice(0)) resolve();
+    }
+    return true;
+  }
+
+  #request(): Promise<void> {
+    return new Promise((resolve) => {
+      const timer = setTimeout(resolve, replyTimeoutMs);
+      this.#waiting.push(() => {
+        clearTimeout(timer);
+        resolve();
+      });
+      this.#send(messageOf(requestType));
+    });
+  }
+
+  async #reply(): Promise<void> {
+    const situation = await this.#options.situation();
+    const own = situation?.nodes.find(({ name }) => name === this.#options.node)?.failures ?? [];
+    const reasons = own.flatMap((failure) =>
+      failure.reason === undefined ? [] : [[failureKey(failure), sanitizeText(failure.reason, reasonLengthMax)]],
+    );
+    const value = JSON.stringify(reasons.slice(-reasonsMax));
+    this.#send(messageOf(replyType, { words: value }));
+  }
+
+  #send(message: Message): void {
+    this.#options.send(encodeNetstringBody(message));
+  }
+}
+
+/** The same failure once more may have another reason. */
+const failureKey = ({ resource, task, intervalMs, exitCode, count }: CrmFailure): string =>
+  [resource, task, intervalMs, exitCode, count].join('/');
+
+function parseReasons(text: string): (readonly [string, string])[] {
+  let pairs: unknown;
+  try {
+    pairs = JSON.parse(text);
+  } catch {
+    return [];
+  }
+  const isPair = (pair: unknown): pair is readonly [string, string] =>
+    Array.isArray(pair) && pair.length === 2 && pair.every((part) => typeof part === 'string');
+  if (!Array.isArray(pairs)) return [];
+  return pairs
+    .filter(isPair)
+    .slice(0, reasonsMax)
+    .map(([key, reason]) => [key, sanitizeText(reason, reasonLengthMax)]);
+}

@@ -1,0 +1,72 @@
+/** What the agents of a clone with notify=true are told: which of its instances are where, and what is about to happen to them. */
+import type { CrmNotice, CrmNotify } from '../core/node/crm-plan.ts';
+import { type Action, type Clone, type Decision, type Primitive, promoted } from '../core/scheduler/model.ts';
+import { primitivesOf } from '../core/scheduler/resource-queries.ts';
+import { resourceKeyOf } from './resource-keys.ts';
+
+/** By the key of each instance, for all that a clone consists of. */
+export function notificationsOf({ cluster, transition }: Decision): Record<string, CrmNotice> {
+  const clones = cluster.resources.filter(
+    (resource) => resource.kind === 'clone' && resource.notify,
+  ) as readonly Clone[];
+  const notifications: Record<string, CrmNotice> = {};
+  for (const clone of clones) {
+    const primitives = primitivesOf(clone);
+    for (const key of new Set(primitives.map(resourceKeyOf)))
+      notifications[key] = notificationOf(
+        primitives.filter((primitive) => resourceKeyOf(primitive) === key || clone.unique),
+        transition,
+        cluster.nodes.filter(({ online }) => online).map(({ name }) => name),
+        clone.promotable,
+      );
+  }
+  return notifications;
+}
+
+function notificationOf(
+  instances: readonly Primitive[],
+  transition: readonly Action[],
+  nodes: readonly string[],
+  hasRoles: boolean,
+): CrmNotice {
+  const instancesWithTask = (task: Action['task']): string[] =>
+    transition.flatMap((action) => {
+      const instance = instances.find((candidate) => candidate === action.resource);
+      return action.task !== task || instance === undefined || action.node === undefined
+        ? []
+        : [`${instance.id}@${action.node.name}`];
+    });
+  const running = (isWanted: (role: number) => boolean): string[] =>
+    instances.flatMap(({ id, active }) =>
+      active.filter(({ role }) => isWanted(role)).map(({ node }) => `${id}@${node.name}`),
+    );
+  return {
+    start: instancesWithTask('start'),
+    stop: instancesWithTask('stop'),
+    promote: instancesWithTask('promote'),
+    demote: instancesWithTask('demote'),
+    active: running(() => true),
+    inactive: instances.filter(({ active }) => active.length === 0).map(({ id }) => `${id}@`),
+    promoted: running((role) => role === promoted),
+    unpromoted: running((role) => hasRoles && role < promoted),
+    available: nodes.map((name) => `@${name}`),
+  };
+}
+
+const operationsByEvent: Readonly<Record<string, CrmNotify['operation']>> = {
+  start: 'start',
+  running: 'start',
+  stop: 'stop',
+  stopped: 'stop',
+  promote: 'promote',
+  promoted: 'promote',
+  demote: 'demote',
+  demoted: 'demote',
+};
+
+/** From the key of the step: `db:0_post_notify_running_0 node1`. */
+export function notifyOf({ key }: Action): CrmNotify | undefined {
+  const [, type, event = ''] = /_(pre|post)_notify_([a-z]+)_0 /.exec(key) ?? [];
+  const operation = operationsByEvent[event];
+  return operation === undefined ? undefined : { type: type === 'pre' ? 'pre' : 'post', operation };
+}

@@ -1,0 +1,53 @@
+/** Where no cluster runs: one question about the configuration that this node has stored, on standard input, and the answer. */
+import { createInterface } from 'node:readline';
+import { failure, type Result } from '../core/base/result.ts';
+import { lockDirectory } from '../io/files/directory-lock.ts';
+import { createPlainFiles } from '../io/files/plain-files.ts';
+import { preparePrivateDirectory } from '../io/files/private-directory.ts';
+import { findUserName } from '../io/system/users.ts';
+import { readCibQuestion } from '../protocol/cib-messages.ts';
+import { CibService } from './cib-service.ts';
+import { ConfigurationManager } from './configuration-manager.ts';
+
+/** A cluster that is just ending, or another tool. */
+const lockTimeoutMs = 5000;
+
+export async function answerFromDisk(directory: string, node: string): Promise<void> {
+  const lines = createInterface({ input: process.stdin });
+  for await (const line of lines) {
+    const result = await answerOne(directory, node, line);
+    process.stdout.write(`${JSON.stringify(result)}\n`);
+    break;
+  }
+}
+
+async function answerOne(directory: string, node: string, line: string): Promise<Result<unknown>> {
+  const request = readCibQuestion(line);
+  if (request === undefined) return failure('frame-malformed', { bytes: line.length });
+  const prepared = preparePrivateDirectory(directory);
+  if (!prepared.ok) return prepared;
+  const lock = await lockDirectory(directory, lockTimeoutMs);
+  if (lock === undefined) return failure('configuration-locked', { directory });
+  const ignore = (): void => {};
+  const manager = new ConfigurationManager(createPlainFiles(directory), {
+    changed: ignore,
+    problem: ignore,
+    send: ignore,
+  });
+  await manager.open({ node });
+  if (manager.store === undefined) return failure('configuration-unreadable');
+  const service = new CibService({
+    store: manager.store,
+    commit: (candidate) => manager.commit(candidate),
+    confirmationLeftMs: () => manager.confirmationLeftMs,
+    situation: () => Promise.resolve(undefined),
+    withStatus: (cib) => cib,
+    nodes: [],
+    now: () => new Date().toISOString(),
+  });
+  const uid = process.geteuid?.() ?? 0;
+  // Whoever can write into the directory may.
+  const answer = await service.answer(request, { name: findUserName(uid) ?? `uid ${uid}`, isRoot: true });
+  await manager.close();
+  return answer;
+}

@@ -1,0 +1,42 @@
+/** Who is asked whether something runs there, and what waits for the answer. Each line was asked of crm_simulate. */
+import { expect, test } from 'vitest';
+import { assignResources } from '../../../../src/core/scheduler/placement/assign.ts';
+import { buildTransition } from '../../../../src/core/scheduler/transition/build-transition.ts';
+import { actionsOf, type Cluster, dummy, factsOf, order } from '../cluster.ts';
+
+const probesOf = (cluster: Cluster): string[] => {
+  const facts = factsOf(cluster);
+  return buildTransition(facts, assignResources(facts)).transition.flatMap(({ task, key }) =>
+    task === 'monitor' ? key : [],
+  );
+};
+
+test('in maintenance nodes are asked what they run, so that it is known when they begin anew', () => {
+  const both = ['a_monitor_0 one', 'a_monitor_0 two'];
+  expect(probesOf({ resources: dummy('a'), options: { 'maintenance-mode': 'true' } })).toEqual(both);
+  expect(probesOf({ resources: dummy('a'), one: { attributes: { maintenance: 'true' } } })).toEqual(both);
+});
+
+test('a joining node holds back what may run there, in maintenance too', () => {
+  const options = { 'stonith-enabled': 'true' };
+  const resources = `<primitive id="f" class="stonith" type="fence_dummy"/>${dummy('a')}`;
+  const two = { is: 'in_ccm="true" crmd="online" join="down" expected="member"', attributes: { maintenance: 'true' } };
+  expect(actionsOf({ resources, options, two })).toBe('start f one blocked, start a one blocked');
+});
+
+test('what runs on a joining node is nothing to stand on yet', () => {
+  const actions = (join: string): string =>
+    actionsOf({
+      resources: `<primitive id="f" class="stonith" type="fence_dummy"/>${dummy('a')}${dummy('b')}`,
+      constraints: order('a', 'b'),
+      options: { 'stonith-enabled': 'true' },
+      one: { did: { f: 'monitor=7', a: 'monitor=7', b: 'start=0' } },
+      two: {
+        did: { f: 'monitor=7', a: 'start=0', b: 'monitor=7' },
+        is: `in_ccm="true" crmd="online" join="${join}" expected="member"`,
+        attributes: { maintenance: 'true' },
+      },
+    });
+  expect(actions('member')).toBe('start f one');
+  expect(actions('down')).toBe('start f one, stop b one');
+});

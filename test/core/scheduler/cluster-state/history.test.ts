@@ -1,0 +1,130 @@
+import { expect, test } from 'vitest';
+import { actionsOf, clone, dummy, factsOf, location, meta, primitiveOf, seatsOf } from '../cluster.ts';
+
+const operations = (...written: string[]): string =>
+  `<operations>${written.map((more, index) => `<op id="op-${index}" ${more}/>`).join('')}</operations>`;
+
+test('what is not installed keeps off its node, even where failures are ignored', () => {
+  const resources = dummy('a', operations('name="monitor" interval="0" on-fail="ignore"'));
+  expect(seatsOf({ resources, one: { did: { a: 'monitor=5' } } })).toEqual({ a: 'two' });
+  expect(seatsOf({ resources, one: { did: { a: 'monitor=4' } } })).toEqual({ a: 'one' });
+});
+
+test('what is still starting with old parameters starts again, for no agent takes in new ones meanwhile', () => {
+  const parameters = '<instance_attributes id="p"><nvpair id="p-x" name="x" value="new"/></instance_attributes>';
+  const facts = factsOf({ resources: dummy('a', parameters), one: { did: { a: 'start=-1' } } });
+  const [record] = primitiveOf(facts, 'a').records.values();
+  expect(record?.definition).toBe('restart');
+});
+
+test('a failed demote is dealt with as the monitor of the promoted role says', () => {
+  const watch = (onFail: string) =>
+    actionsOf({
+      resources: clone('c', dummy('a', operations(`name="monitor" interval="9" role="Promoted" ${onFail}`)), {
+        promotable: 'true',
+        'clone-max': '1',
+      }),
+      one: { did: { a: 'start=0 promote=0 demote=1' } },
+      two: { did: { a: 'monitor=7' } },
+    });
+  expect(watch('')).toBe('recover a:0 one');
+  expect(watch('on-fail="block"')).toBe('');
+});
+
+test('what has failed with on-fail=stop stays stopped everywhere until somebody cleans up', () => {
+  const resources = dummy('a', operations('name="monitor" interval="10s" on-fail="stop"'));
+  const two = { did: { a: 'monitor=7' } };
+  expect(seatsOf({ resources, one: { did: { a: 'start=0 monitor/10000=1 stop=0' } }, two })).toEqual({ a: '-' });
+  expect(seatsOf({ resources, one: { did: { a: 'start=0 stop=0' } }, two })).toEqual({ a: 'one' });
+});
+
+test('failures with other parameters than today do not count', () => {
+  const parameters = '<instance_attributes id="p"><nvpair id="p-x" name="x" value="new"/></instance_attributes>';
+  const limit = '<meta_attributes id="m"><nvpair id="m-t" name="migration-threshold" value="1"/></meta_attributes>';
+  const one = { did: { a: 'start=1' }, attributes: { 'fail-count-a#start_0': '1' } };
+  expect(seatsOf({ resources: dummy('a', limit), one })).toEqual({ a: 'two' });
+  expect(seatsOf({ resources: dummy('a', limit + parameters), one })).toEqual({ a: 'one' });
+  const unkept = { ...one, did: { a: 'start=1!' } };
+  expect(seatsOf({ resources: dummy('a', limit + parameters), one: unkept })).toEqual({ a: 'two' });
+});
+
+test('a resource with a failure that was ignored is kept from no node by the number of its failures', () => {
+  const limit = '<meta_attributes id="m"><nvpair id="m-t" name="migration-threshold" value="1"/></meta_attributes>';
+  const resources = dummy('a', limit + operations('name="start" interval="0" on-fail="ignore"'));
+  const having = (did: string) =>
+    seatsOf({ resources, one: { did: { a: did }, attributes: { 'fail-count-a#start_0': '1' } } });
+  expect(having('start=1')).toEqual({ a: 'one' });
+  expect(having('start=0')).toEqual({ a: 'two' });
+});
+
+test('a probe whose failure is ignored has found nothing', () => {
+  const ignored = operations('name="monitor" interval="0" on-fail="ignore"');
+  const one = { did: { a: 'monitor=1' } };
+  expect(actionsOf({ resources: dummy('a', ignored), one, two: { did: { a: 'monitor=7' } } })).toBe('start a one');
+});
+
+test('what nobody manages is stopped when its monitor says so, even where failures are ignored', () => {
+  const watched = operations('name="monitor" interval="10s" on-fail="ignore"');
+  const one = { did: { a: 'start=0 monitor/10000=7' } };
+  const facts = factsOf({ resources: dummy('a', watched), one, options: { 'maintenance-mode': 'true' } });
+  expect(primitiveOf(facts, 'a').active).toEqual([]);
+});
+
+test('with other parameters a monitor that found nothing does not count either, but an anonymous clone stays away', () => {
+  const parameters = '<instance_attributes id="p"><nvpair id="p-x" name="x" value="new"/></instance_attributes>';
+  const one = { did: { a: 'start=0 monitor/10000=7' }, attributes: { 'fail-count-a#monitor_10000': 'INFINITY' } };
+  const single = dummy('a', parameters);
+  expect(seatsOf({ resources: single, one })).toEqual({ a: 'one' });
+  expect(seatsOf({ resources: clone('c', single, { 'clone-max': '1' }), one })).toEqual({ 'a:0': 'two' });
+});
+
+test('what is blocked by a failed demote is still promoted', () => {
+  const inside = dummy('a', operations('name="demote" interval="0" on-fail="block"'));
+  const facts = factsOf({ resources: clone('c', inside, { promotable: 'true' }), one: { did: { a: 'demote=1' } } });
+  expect(primitiveOf(facts, 'a:0').active[0]?.role).toBe(2);
+});
+
+test('with stop-orphan-resources=false a unique instance beyond clone-max is left running', () => {
+  const resources = clone('c', dummy('a'), { 'globally-unique': 'true', 'clone-max': '1' });
+  const cluster = { resources, one: { did: { 'a:0': 'start=0' } }, two: { did: { 'a:1': 'start=0' } } };
+  expect(actionsOf(cluster)).toBe('stop a:1 two');
+  expect(actionsOf({ ...cluster, options: { 'stop-orphan-resources': 'false' } })).toBe('');
+});
+
+test('a constraint means the clone, not the primitive of its name that a node remembers', () => {
+  const cluster = { resources: clone('c', dummy('a')), constraints: location('c', 'two', '-INFINITY') };
+  expect(actionsOf({ ...cluster, one: { did: { c: 'stop=0' } } })).toBe('start a:0 one');
+});
+
+test('defaults of operations that say nothing of on-fail leave a failed demote to the monitor', () => {
+  const inside = dummy('a', operations('name="monitor" interval="9" role="Promoted" on-fail="block"'));
+  const defaults = `<op_defaults>${meta('ops', { timeout: '30s' })}</op_defaults>`;
+  const resources = clone('c', inside, { promotable: 'true' });
+  expect(primitiveOf(factsOf({ resources, defaults, one: { did: { a: 'demote=1' } } }), 'a:0').blocked).toBeDefined();
+});
+
+test('a stop that finds nothing installed blocks where it asks for fencing and there is none', () => {
+  const resources = dummy('a', operations('name="stop" interval="0" on-fail="fence"'));
+  expect(actionsOf({ resources, one: { did: { a: 'start=0 stop=1' } } })).toBe('stop a one');
+  expect(actionsOf({ resources, one: { did: { a: 'start=0 stop=5' } } })).toBe('');
+});
+
+test('what is not managed and was found stopped on the target of a migration does not run there', () => {
+  const resources = dummy('a', meta('a', { 'is-managed': 'false' }));
+  const facts = factsOf({ resources, one: { did: { a: 'migrate_to=0' } }, two: { did: { a: 'migrate_from=7' } } });
+  expect(primitiveOf(facts, 'a').active.map(({ node }) => node.name)).toEqual(['one']);
+});
+
+test('defaults for what has no provider hold for a group or clone, and so inside it', () => {
+  const defaults = `<rsc_defaults><meta_attributes id="d"><rule id="r" score="0"><rsc_expression id="e"/></rule>
+    <nvpair id="n" name="target-role" value="Stopped"/></meta_attributes></rsc_defaults>`;
+  const resources = dummy('a') + clone('c', dummy('b'));
+  expect(actionsOf({ resources, defaults, nodes: ['one'] })).toBe('start a one');
+});
+
+test('without a fence device the instance on an unhealthy node is the one too many', () => {
+  const options = { 'stonith-enabled': 'true', 'node-health-strategy': 'migrate-on-red' };
+  const one = { did: { a: 'start=0' }, attributes: { '#health-disk': 'red' } };
+  const resources = clone('c', dummy('a'), { 'clone-max': '1' });
+  expect(actionsOf({ resources, options, one, two: { did: { a: 'start=0' } } })).toBe('stop a:0 one');
+});

@@ -1,0 +1,149 @@
+import { describe, expect, it } from 'vitest';
+import { parseCib } from '../../../../src/core/cib/xml.ts';
+import { upgradeOldOptions } from '../../../../src/core/scheduler/cluster-state/upgrade.ts';
+import { type Cluster, dummy, factsOf, md5, meta, nowS, primitiveOf } from '../cluster.ts';
+
+const web = (did: string, inside = '', more: Partial<Cluster> = {}) =>
+  primitiveOf(factsOf({ resources: dummy('web', inside), one: { did: { web: did } }, ...more }), 'web');
+
+describe('what a recorded answer means', () => {
+  it.each([
+    ['start=0', 'one 1'],
+    ['monitor=0', 'one 1'],
+    ['monitor=7', ''],
+    ['monitor=5', ''],
+    ['monitor=8', 'one 2'],
+    ['monitor=1', 'one 1 restart'],
+    ['start=0 monitor/10000=7', 'one 1 restart'],
+    ['start=0 monitor/10000=0', 'one 1'],
+    ['start=1', 'one 1 restart'],
+    ['start=0 stop=0', ''],
+    ['start=0 stop=1', 'one 1 block'],
+    ['start=0 promote=0', 'one 2'],
+    ['start=0 promote=0 demote=0', 'one 1'],
+    ['start=-1', 'one 1 (start)'],
+  ])('%s: %s', (did, expected) => {
+    const seen = web(did).active.map(({ node, role: rung, failure, pending }) =>
+      [node.name, rung, failure?.onFail, pending && `(${pending})`].filter(Boolean).join(' '),
+    );
+    expect(seen.join()).toBe(expected);
+  });
+
+  it('keeps a program that is not installed off the node, without calling it a failure', () => {
+    const { active, records } = web('monitor=5');
+    expect(active).toEqual([]);
+    expect([...records.values()][0]?.refused?.where).toBe('here');
+  });
+
+  it('forgets failures after failure-timeout, except counted ones that on-fail=block of the operation holds', () => {
+    const old = `start=0 monitor/10000=1@${nowS - 100}`;
+    const timeout = meta('web', { 'failure-timeout': '60s' });
+    const operations = (onFail: string) =>
+      `${timeout}<operations><op id="m" name="monitor" interval="10s" on-fail="${onFail}"/></operations>`;
+    expect(web(old, timeout).active[0]?.failure).toBeUndefined();
+    expect(web(old, operations('restart')).active[0]?.failure).toBeUndefined();
+    const attributes = { 'fail-count-web#monitor_10000': '1', 'last-failure-web#monitor_10000': `${nowS - 100}` };
+    const one = { did: { web: old }, attributes };
+    const defaults = `<op_defaults>${meta('ops', { 'on-fail': 'block' })}</op_defaults>`;
+    expect(web(old, operations('block'), { one }).blocked).toBeDefined();
+    expect(web(old, operations('block')).blocked).toBeUndefined();
+    expect(web(old, timeout, { one, defaults }).blocked).toBeUndefined();
+  });
+
+  it('believes what a forgotten failure has told of a promoted role', () => {
+    const timeout = meta('web', { 'failure-timeout': '60s' });
+    const { active } = web(`start=0 monitor/10000=9@${nowS - 100}`, timeout);
+    expect(active.map(({ role: rung, failure }) => [rung, failure])).toEqual([[2, undefined]]);
+  });
+
+  it('knows whether parameters have changed since the start', () => {
+    const changed = '<instance_attributes id="i"><nvpair id="p" name="port" value="80"/></instance_attributes>';
+    const definition = (inside: string) => [...web('start=0', inside).records.values()][0]?.definition;
+    expect(definition('')).toBe('current');
+    expect(definition(changed)).toBe('restart');
+  });
+
+  it('expects on the target what has left the source', () => {
+    const active = (one: string, two: string) => {
+      const resources = dummy('vm', meta('vm', { 'allow-migrate': 'true' }));
+      const facts = factsOf({ resources, one: { did: { vm: one } }, two: { did: { vm: two } } });
+      return primitiveOf(facts, 'vm').active.map(({ node, migrating }) =>
+        `${node.name} ${migrating?.arrived ?? ''}`.trim(),
+      );
+    };
+    const before = `monitor=7@${nowS - 100}`;
+    expect(active('start=0 migrate_to=0', before)).toEqual(['two', 'one false']);
+    expect(active('start=0 migrate_to=0', `${before} migrate_from=0`)).toEqual(['two', 'one true']);
+    expect(active('start=0 migrate_to=0 stop=0', `${before} migrate_from=0`)).toEqual(['two']);
+    expect(active('start=0 migrate_to=-1', before)).toEqual(['one']);
+  });
+});
+
+describe('what a node is', () => {
+  const node = (is: string, fencing: string) => {
+    const options = { 'stonith-enabled': fencing };
+    const [, two] = factsOf({ resources: '', options, two: { is } }).nodes;
+    return [two?.online && 'online', two?.unclean && 'unclean', two?.pending && 'pending'].filter(Boolean).join(' ');
+  };
+  it.each([
+    ['in_ccm="true" crmd="online" join="member" expected="member"', 'online', 'online'],
+    ['in_ccm="1700000000" crmd="1700000000" join="member" expected="member"', 'online', 'online'],
+    ['in_ccm="false" crmd="offline" join="down" expected="down"', '', ''],
+    ['in_ccm="false" crmd="offline" join="down" expected="member"', 'unclean', ''],
+    ['in_ccm="true" crmd="online" join="pending" expected="member"', 'online pending', ''],
+  ])('%s', (is, withFencing, without) => {
+    expect([node(is, 'true'), node(is, 'false')]).toEqual([withFencing, without]);
+  });
+});
+
+it('keeps a node in standby for a failure that asked for it, also when the resource has stopped', () => {
+  const resources = dummy('a', '<operations><op id="m" name="monitor" interval="10s" on-fail="standby"/></operations>');
+  const [one] = factsOf({ resources, one: { did: { a: 'start=0 monitor/10000=1 stop=0' } } }).nodes;
+  expect(one?.standbyOnFail).toBe(true);
+});
+
+it('does not fence a node that is to be terminated once it has left', () => {
+  const down = 'in_ccm="false" crmd="offline" join="down" expected="down"';
+  const fence = (is?: string) =>
+    factsOf({
+      resources: dummy('a'),
+      options: { 'stonith-enabled': 'true' },
+      one: { attributes: { terminate: 'true' }, ...(is === undefined ? {} : { is }) },
+    }).nodes[0]?.fence?.rule;
+  expect([fence(), fence(down)]).toEqual(['terminate', undefined]);
+});
+
+it('takes a lost ticket that asks for fencing as one that asks for a stop where fencing is off', () => {
+  const constraints = '<rsc_ticket id="t" rsc="a" ticket="T" loss-policy="fence"/>';
+  const onLossWith = (fencing: string) =>
+    factsOf({ resources: dummy('a'), constraints, options: { 'stonith-enabled': fencing } }).tickets[0]?.onLoss;
+  expect([onLossWith('false'), onLossWith('true')]).toEqual(['stop', 'fence']);
+});
+
+it('leaves alone what runs without its ticket and is frozen', () => {
+  const constraints = '<rsc_ticket id="t" rsc="a" ticket="T" loss-policy="freeze"/>';
+  const facts = factsOf({ resources: dummy('a'), constraints, one: { did: { a: 'start=0' } } });
+  expect(primitiveOf(facts, 'a').options.unmanaged).toEqual({ rule: 'ticket', by: 'T' });
+});
+
+it('reads options of old schemas where they stand there', () => {
+  const old = parseCib(`<cib validate-with="pacemaker-1.2"><configuration><crm_config><cluster_property_set id="s">
+    <nvpair id="a" name="stonith_enabled" value="false"/><nvpair id="b" name="default-resource-stickiness" value="7"/>
+    </cluster_property_set></crm_config><nodes/><resources/><constraints/></configuration><status/></cib>`);
+  if (!old.ok) throw new Error('unreadable');
+  const { properties, resourceDefaults } = upgradeOldOptions(old.value.cib).configuration;
+  expect(properties[0]?.pairs[0]?.name).toBe('stonith-enabled');
+  expect(resourceDefaults[0]?.pairs).toEqual([{ name: 'resource-stickiness', value: '7' }]);
+});
+
+it('bounds the instances of a clone, and says so', () => {
+  const facts = factsOf({
+    resources: `<clone id="c">${meta('c', { 'clone-max': '100000000' })}${dummy('web')}</clone>`,
+  });
+  expect(facts.primitives).toHaveLength(1000);
+  expect(facts.warnings[0]?.code).toBe('clone-max-too-large');
+});
+
+it('gives the digest that an agent host records', () => {
+  expect(web('start=0').digestOf(factsOf({ resources: '' }).nodes[0]!, 0, 'start')).toBe(md5(' <parameters/>\n'));
+});

@@ -1,0 +1,689 @@
+import { describe, expect, it } from 'vitest';
+import { assignResources } from '../../../../src/core/scheduler/placement/assign.ts';
+import { actionsOf, type Cluster, dummy, factsOf, location, meta, seatsIn, seatsOf, together } from '../cluster.ts';
+
+const both = dummy('a') + dummy('b');
+const clone = (id: string, child: string, options: Record<string, string> = {}) =>
+  `<clone id="${id}">${meta(id, options)}${child}</clone>`;
+const group = `<group id="g">${both}</group>`;
+const runsOnOne = { one: { did: { a: 'start=0' } } };
+const running = { a: 'start=0', b: 'start=0' };
+const promotable = { promotable: 'true' };
+
+describe('where a resource is seated', () => {
+  const table: [string, Cluster, Record<string, string>][] = [
+    ['the load is spread', { resources: both }, { a: 'one', b: 'two' }],
+    ['a location decides', { resources: both, constraints: location('a', 'two', 5) }, { a: 'two', b: 'one' }],
+    [
+      'nothing is placed where the score is negative',
+      { resources: dummy('a'), constraints: location('a', 'one', -1) + location('a', 'two', -2) },
+      { a: '-' },
+    ],
+    [
+      'it stays where it runs',
+      {
+        resources: dummy('a', meta('a', { 'resource-stickiness': '10' })),
+        constraints: location('a', 'two', 5),
+        ...runsOnOne,
+      },
+      { a: 'one' },
+    ],
+    [
+      'an attribute that is no number says nothing',
+      {
+        resources: dummy('a'),
+        constraints: `<rsc_location id="l" rsc="a"><rule id="r" score-attribute="weight">
+          <expression id="e" attribute="weight" operation="defined"/></rule></rsc_location>`,
+        one: { attributes: { weight: 'heavy' } },
+        two: { attributes: { weight: '-1' } },
+      },
+      { a: 'one' },
+    ],
+    [
+      'standby closes a node',
+      { resources: dummy('a'), one: { ...runsOnOne.one, attributes: { standby: 'on' } } },
+      { a: 'two' },
+    ],
+    [
+      'too many failures keep it away',
+      {
+        resources: dummy('a', meta('a', { 'migration-threshold': '2' })),
+        one: { attributes: { 'fail-count-a#monitor_10000': '2' } },
+      },
+      { a: 'two' },
+    ],
+    [
+      'an opt-in cluster needs a location',
+      { resources: both, constraints: location('a', 'two', 0), options: { 'symmetric-cluster': 'false' } },
+      { a: 'two', b: '-' },
+    ],
+    [
+      'a health strategy keeps it off a red node',
+      {
+        resources: dummy('a'),
+        options: { 'node-health-strategy': 'migrate-on-red' },
+        one: { attributes: { '#health-disk': 'red' } },
+      },
+      { a: 'two' },
+    ],
+  ];
+  it.each(table)('%s', (_, cluster, expected) => {
+    expect(seatsOf(cluster)).toEqual(expected);
+  });
+});
+
+describe('who is seated together', () => {
+  const table: [string, Cluster, Record<string, string>][] = [
+    [
+      'the dependent has its say in where both go',
+      { resources: both, constraints: together('a', 'b') + location('a', 'two', 50) + location('b', 'one', 40) },
+      { a: 'two', b: 'two' },
+    ],
+    [
+      'whoever can run nowhere is not heard',
+      {
+        resources: both,
+        constraints:
+          together('a', 'b') +
+          location('a', 'one', '-INFINITY') +
+          location('a', 'two', '-INFINITY') +
+          location('b', 'two', 1),
+      },
+      { a: '-', b: 'two' },
+    ],
+    [
+      'apart is apart',
+      { resources: both, constraints: together('a', 'b', '-INFINITY') + location('a', 'one', 5) },
+      { a: 'one', b: 'two' },
+    ],
+    [
+      'a preference never keeps anything from running',
+      {
+        resources: both,
+        constraints: together('a', 'b', -100) + location('a', 'two', '-INFINITY') + location('b', 'one', 200),
+      },
+      { a: 'one', b: 'one' },
+    ],
+    [
+      'of two to go with, each is heard for itself',
+      {
+        resources: both + dummy('c'),
+        constraints:
+          together('c', 'a') + together('c', 'b', 100) + location('a', 'one', 100) + location('b', 'two', 50),
+      },
+      { a: 'one', b: 'two', c: 'one' },
+    ],
+    [
+      'a follower of a follower counts by its own constraint',
+      {
+        resources: both + dummy('c'),
+        constraints: together('b', 'a', 1) + together('c', 'b') + location('a', 'one', 100) + location('c', 'two', 200),
+      },
+      { a: 'two', b: 'two', c: 'two' },
+    ],
+    [
+      'what it must do for others comes before what its followers want',
+      {
+        resources: both + dummy('c'),
+        constraints:
+          together('b', 'a', '-INFINITY') +
+          together('c', 'b', -9) +
+          location('a', 'one', 100) +
+          location('c', 'two', 9),
+      },
+      { a: 'one', b: 'two', c: 'one' },
+    ],
+    [
+      'of followers that contradict one another clones are heard first, then groups, then the others by name',
+      {
+        resources: both + dummy('d') + clone('c', dummy('e')),
+        constraints:
+          together('a', 'd', '-INFINITY') +
+          together('b', 'd', '-INFINITY') +
+          together('c', 'd', '-INFINITY') +
+          location('a', 'one', 'INFINITY') +
+          location('b', 'one', 'INFINITY') +
+          location('c', 'two', 'INFINITY'),
+      },
+      { a: 'two', b: 'two', d: 'one', 'e:0': 'two', 'e:1': '-' },
+    ],
+    [
+      'what it would like to be with counts in the same order as what it must be with',
+      {
+        resources: both + dummy('c'),
+        constraints:
+          together('c', 'b') + together('c', 'a', -200) + location('b', 'two', 500) + location('a', 'two', 500),
+      },
+      { a: 'two', b: 'two', c: '-' },
+    ],
+    [
+      'an instance that is nowhere takes its points from every node',
+      {
+        resources: dummy('b') + dummy('d') + clone('c', dummy('a')),
+        constraints:
+          together('d', 'c', 200) +
+          together('d', 'b') +
+          location('b', 'two', 'INFINITY') +
+          location('c', 'two', '-INFINITY'),
+      },
+      { b: 'two', d: '-', 'a:0': 'one', 'a:1': '-' },
+    ],
+    [
+      'a preference does not cut off the rest of a group',
+      {
+        resources: group + dummy('c'),
+        constraints: together('g', 'c', -200) + location('b', 'one', '-INFINITY') + location('c', 'two', 'INFINITY'),
+      },
+      { a: 'two', b: 'two', c: 'two' },
+    ],
+    [
+      'a follower is heard whatever role the constraint is about',
+      {
+        resources: clone('c', dummy('a'), { promotable: 'true' }) + dummy('b'),
+        constraints: together('c', 'b', 'INFINITY', 'rsc-role="Promoted"') + location('c', 'two', 50),
+      },
+      { 'a:0': 'two+', 'a:1': 'one', b: 'two' },
+    ],
+    [
+      'a preference that would close all nodes alike closes none',
+      { resources: both, constraints: together('b', 'a', -100, 'node-attribute="site"') + location('a', 'two', 5) },
+      { a: 'two', b: 'one' },
+    ],
+    [
+      'an instance that cannot be stopped is no company where another one is',
+      {
+        resources: dummy('d') + clone('c', dummy('a')),
+        constraints: together('d', 'c') + location('d', 'one', 10),
+        one: { did: { a: 'start=0 stop=1' } },
+        two: { did: { a: 'start=0' } },
+        options: { 'stonith-enabled': 'false' },
+      },
+      { 'a:0': 'one', 'a:1': 'two', d: 'two' },
+    ],
+    [
+      'those that one resource depends on meet where it can be with both',
+      {
+        resources: both + dummy('c'),
+        constraints: together('a', 'b') + together('a', 'c') + location('b', 'one', 10) + location('c', 'two', 10),
+      },
+      { a: 'one', b: 'one', c: 'one' },
+    ],
+    [
+      'a container goes with what is in it, however little that matters',
+      {
+        resources: dummy('a') + dummy('b', meta('b', { container: 'a', critical: 'false' })),
+        constraints: location('b', 'two', 1),
+        ...runsOnOne,
+      },
+      { a: 'two', b: 'two' },
+    ],
+    [
+      'of several constraints between the same two the last one counts first',
+      {
+        resources: dummy('b') + clone('c', dummy('a')),
+        constraints:
+          together('b', 'c', -100) + together('b', 'c', 100).replace('c-b-c', 'c-later') + location('b', 'one', 1),
+      },
+      { b: 'one', 'a:0': 'two', 'a:1': 'one' },
+    ],
+    [
+      'a cloned group is where its first member is',
+      {
+        resources:
+          dummy('d') +
+          clone('c', `<group id="g">${dummy('a')}${dummy('b', meta('b', { 'target-role': 'Stopped' }))}</group>`),
+        constraints: together('d', 'c'),
+      },
+      { 'a:0': 'one', 'a:1': 'two', 'b:0': '-', 'b:1': '-', d: 'one' },
+    ],
+    [
+      'whoever may not run for want of a ticket is not heard',
+      {
+        resources: both,
+        constraints: `${together('a', 'b')}${location('a', 'two', 50)}<rsc_ticket id="t" rsc="a" ticket="T"/>`,
+      },
+      { a: '-', b: 'one' },
+    ],
+    [
+      'a pattern names groups, not their members',
+      {
+        resources: group,
+        constraints: '<rsc_location id="l" rsc-pattern="^b$" node="two" score="100"/>',
+      },
+      { a: 'one', b: 'one' },
+    ],
+    [
+      'a group moves as one when a member must leave',
+      { resources: group, constraints: location('b', 'one', '-INFINITY'), one: { did: running } },
+      { a: 'two', b: 'two' },
+    ],
+    [
+      'a group goes on without its last member',
+      {
+        resources: group,
+        constraints: location('b', 'one', '-INFINITY') + location('b', 'two', '-INFINITY'),
+        one: { did: running },
+      },
+      { a: 'one', b: '-' },
+    ],
+  ];
+  it.each(table)('%s', (_, cluster, expected) => {
+    expect(seatsOf(cluster)).toEqual(expected);
+  });
+});
+
+it('moves nobody for the sake of a follower without influence', () => {
+  const cluster = {
+    resources: both,
+    constraints: together('a', 'b', 'INFINITY', 'influence="false"') + location('a', 'two', 5),
+  };
+  expect(seatsOf(cluster)).toEqual({ a: 'two', b: 'two' });
+  expect(seatsOf({ ...cluster, one: { did: { b: 'start=0' } } })).toEqual({ a: 'one', b: 'one' });
+});
+
+it('starts what has not stopped in a container where it was: the container restarts', () => {
+  const one = { did: { a: 'start=0', b: 'start=0 stop=1' } };
+  const resources = dummy('a') + dummy('b', meta('b', { container: 'a' }));
+  expect(seatsOf({ resources, one })).toEqual({ a: 'one', b: 'one' });
+});
+
+it('has no place for what is to be stopped when it runs twice, except on the way from one node to the other', () => {
+  const resources = dummy('a', meta('a', { 'multiple-active': 'stop_only', 'allow-migrate': 'true' }));
+  const two = { did: { a: 'migrate_from=0' } };
+  expect(seatsOf({ resources, one: { did: { a: 'start=0' } }, two: { did: { a: 'start=0' } } })).toEqual({ a: '-' });
+  expect(seatsOf({ resources, one: { did: { a: 'migrate_to=0' } }, two })).toEqual({ a: 'two' });
+});
+
+it('starts nothing again where it could not be stopped', () => {
+  const stop = '<operations><op id="s" name="stop" interval="0" on-fail="restart"/></operations>';
+  const one = { did: { a: 'start=0 stop=1' } };
+  expect(seatsOf({ resources: dummy('a', stop), one })).toEqual({ a: 'two' });
+});
+
+it('packs everything together where the strategy is minimal', () => {
+  const options = { 'placement-strategy': 'minimal' };
+  expect(seatsOf({ resources: both, options, two: { did: running } })).toEqual({ a: 'one', b: 'one' });
+});
+
+it('counts the health of a node once for all of a group', () => {
+  const options = { 'node-health-strategy': 'custom' };
+  const one = { attributes: { '#health-disk': '30' } };
+  expect(seatsOf({ resources: group, options, one, constraints: location('g', 'two', 40) })).toEqual({
+    a: 'two',
+    b: 'two',
+  });
+});
+
+describe('clones', () => {
+  it('have no instance where an agent has refused, whichever instance it was', () => {
+    const cluster = { resources: clone('c', dummy('a')), one: { did: { a: 'monitor=5' } } };
+    expect(Object.values(seatsOf(cluster)).sort()).toEqual(['-', 'two']);
+  });
+
+  it('an instance goes to a node that is better and free, but not for the sake of others', () => {
+    const cluster = { resources: clone('c', dummy('a')) + dummy('b'), ...runsOnOne };
+    expect(seatsOf({ ...cluster, constraints: location('c', 'two', 50) })['a:0']).toBe('two');
+    expect(seatsOf({ ...cluster, constraints: location('b', 'two', 50) + together('b', 'c') })['a:0']).toBe('one');
+  });
+
+  it('stop the last of too many instances, and the least fit where nothing can be fenced', () => {
+    const resources = clone('c', dummy('a'), { 'clone-max': '1' });
+    const cluster = { resources, one: { did: { a: 'start=0 monitor/10000=1' } }, two: { did: { a: 'start=0' } } };
+    expect(actionsOf(cluster)).toBe('recover a:0 one, stop a:1 two');
+    expect(actionsOf({ ...cluster, options: { 'stonith-enabled': 'true' } })).toBe('stop a:0 one');
+  });
+
+  it('have an instance on each node, and one that runs keeps its place', () => {
+    const cluster = { resources: clone('c', dummy('a')), two: { did: { a: 'start=0' } } };
+    expect(seatsOf(cluster)).toEqual({ 'a:0': 'two', 'a:1': 'one' });
+  });
+
+  it('promote where the agent finds it fittest, and nowhere without a word from it', () => {
+    const promotable = (one: string, two: string) =>
+      seatsOf({
+        resources: clone('c', dummy('a'), { promotable: 'true' }),
+        one: { did: { a: 'start=0' }, attributes: { 'master-a': one } },
+        two: { did: { a: 'start=0' }, attributes: { 'master-a': two } },
+      });
+    expect(promotable('5', '10')).toEqual({ 'a:0': 'one', 'a:1': 'two+' });
+    expect(promotable('-1', '-1')).toEqual({ 'a:0': 'one', 'a:1': 'two' });
+  });
+
+  const everywhere = { one: { did: running }, two: { did: running } };
+
+  it('keep an instance where it would rather not be, if there is no other place', () => {
+    const cluster = { resources: clone('c', dummy('a')) + dummy('b'), ...everywhere };
+    const constraints = together('c', 'b', -20) + location('b', 'one', 100);
+    expect(seatsOf({ ...cluster, constraints })).toEqual({ 'a:0': 'one', 'a:1': 'two', b: 'one' });
+  });
+
+  it('spread unique instances that are as well off elsewhere', () => {
+    const options = { 'globally-unique': 'true', 'clone-node-max': '2', 'resource-stickiness': '0' };
+    const one = { did: { 'a:0': 'start=0', 'a:1': 'start=0' } };
+    expect(seatsOf({ resources: clone('c', dummy('a'), options), one })).toEqual({ 'a:0': 'one', 'a:1': 'two' });
+    const constraints = location('c', 'one', 5);
+    expect(seatsOf({ resources: clone('c', dummy('a'), options), one, constraints })['a:1']).toBe('one');
+  });
+
+  it('stop as a whole when a failure asks for that', () => {
+    const monitor = '<operations><op id="m" name="monitor" interval="10s" on-fail="stop"/></operations>';
+    const cluster = { one: { did: { a: 'start=0 monitor/10000=1' } }, two: { did: { a: 'start=0' } } };
+    expect(seatsOf({ ...cluster, resources: clone('c', dummy('a', monitor)) })).toEqual({ 'a:0': '-', 'a:1': '-' });
+    const unique = clone('c', dummy('a', monitor), { 'globally-unique': 'true' });
+    const did = { one: { did: { 'a:0': 'start=0 monitor/10000=1' } }, two: { did: { 'a:1': 'start=0' } } };
+    expect(seatsOf({ resources: unique, ...did })).toEqual({ 'a:0': '-', 'a:1': 'two' });
+  });
+
+  it('are nowhere where the clone is not wanted, however they stick there', () => {
+    const resources = clone('c', dummy('a'), { 'resource-stickiness': '10' });
+    expect(seatsOf({ resources, constraints: location('c', 'one', -5), ...runsOnOne })).toEqual({
+      'a:0': 'two',
+      'a:1': '-',
+    });
+  });
+
+  it('move an instance that others drive away, and stop one that may not be there itself', () => {
+    const resources = dummy('b') + clone('c', dummy('a'));
+    const apart = together('c', 'b', '-INFINITY') + location('b', 'one', 1);
+    expect(seatsOf({ resources, constraints: apart, ...runsOnOne })).toEqual({ 'a:0': 'two', 'a:1': '-', b: 'one' });
+    const banned = location('c', 'one', '-INFINITY');
+    expect(seatsOf({ resources, constraints: banned, ...runsOnOne })).toMatchObject({ 'a:0': '-', 'a:1': 'two' });
+  });
+
+  it('leave alone who is promoted when the ticket for that is lost and frozen', () => {
+    const resources = clone('c', dummy('a'), promotable);
+    const ticket = '<rsc_ticket id="t" rsc="c" ticket="T" rsc-role="Promoted" loss-policy="freeze"/>';
+    const states = { one: { did: { a: 'start=0 promote=0' } }, two: { did: { a: 'start=0' } } };
+    const seats = seatsOf({ resources, constraints: ticket + location('c', 'one', '-INFINITY'), ...states });
+    expect(seats).toEqual({ 'a:0': 'one+', 'a:1': 'two' });
+  });
+
+  it('count no instance that is one too many, also where nobody may stop it', () => {
+    const left = clone('c', dummy('a'), { 'clone-max': '0', 'is-managed': 'false' });
+    expect(seatsOf({ resources: left + dummy('b'), ...runsOnOne })['b']).toBe('one');
+  });
+
+  it('have room beside an instance that could not be stopped', () => {
+    const cluster = { resources: clone('c', dummy('a'), { 'clone-max': '2' }), nodes: ['one'] as const };
+    const having = (did: string) => seatsOf({ ...cluster, one: { did: { a: did } } });
+    expect(having('start=0')).toEqual({ 'a:0': 'one', 'a:1': '-' });
+    expect(having('start=0 stop=1')).toEqual({ 'a:0': 'one', 'a:1': 'one' });
+  });
+
+  it('promote another instance when a promotion has failed', () => {
+    const attributes = (points: string) => ({ 'master-a': points });
+    const cluster = {
+      resources: clone('c', dummy('a'), promotable),
+      two: { did: { a: 'start=0' }, attributes: attributes('5') },
+    };
+    const having = (did: string) => seatsOf({ ...cluster, one: { did: { a: did }, attributes: attributes('10') } });
+    expect(having('start=0')).toEqual({ 'a:0': 'one+', 'a:1': 'two' });
+    expect(having('start=0 promote=1')).toEqual({ 'a:0': 'one', 'a:1': 'two+' });
+  });
+
+  it('promote even where those that want to come along cannot', () => {
+    const resources = clone('c', dummy('a'), promotable) + dummy('b');
+    const one = { did: { a: 'start=0' }, attributes: { 'master-a': '5' } };
+    const constraints = together('b', 'c', 20, 'with-rsc-role="Promoted"') + location('b', 'one', '-INFINITY');
+    expect(seatsOf({ resources, constraints, one })['a:0']).toBe('one+');
+  });
+
+  it('with names of their own have failures of their own', () => {
+    const options = { 'migration-threshold': '2', 'clone-max': '1' };
+    const one = { attributes: { 'fail-count-a:1#monitor_10000': '2' } };
+    const seat = (more: Record<string, string>) =>
+      seatsOf({ resources: clone('c', dummy('a'), { ...options, ...more }), one })['a:0'];
+    expect([seat({}), seat({ 'globally-unique': 'true' })]).toEqual(['two', 'one']);
+  });
+
+  it('of groups go by what agents say only when one is promoted', () => {
+    const attributes = { 'master-a': '1000000', 'master-b': '-INFINITY' };
+    const cluster = { resources: clone('c', group, { ...promotable, 'clone-max': '1' }), two: { attributes } };
+    expect(seatsOf(cluster)).toEqual({ 'a:0': 'one', 'b:0': 'one' });
+    // Their members' scores are added up as plain numbers.
+    const there = { ...cluster, two: { attributes, did: running } };
+    expect(seatsOf(there)).toEqual({ 'a:0': 'two+', 'b:0': 'two+' });
+  });
+
+  it('promote by what is said of a role, and not only for the sake of others', () => {
+    const resources = clone('c', dummy('a'), promotable) + dummy('b');
+    const at = location('b', 'one', 1000);
+    const promotedAt = (constraints: string, fitness: string | undefined) => {
+      const attributes = (points: string | undefined) => (points === undefined ? {} : { 'master-a': points });
+      const states = {
+        one: { did: running, attributes: attributes(fitness) },
+        two: { did: running, attributes: attributes(fitness && '6') },
+      };
+      const seats = seatsOf({ resources, constraints: at + constraints, ...states });
+      return [seats['a:0'], seats['a:1']].find((seat) => seat?.endsWith('+'));
+    };
+    expect(promotedAt(together('c', 'b', -5, 'rsc-role="Promoted"'), '8')).toBe('two+');
+    expect(promotedAt(together('c', 'b', -5, 'rsc-role="Unpromoted"'), '5')).toBe('one+');
+    expect(promotedAt(together('c', 'b', 20, 'rsc-role="Unpromoted"'), '8')).toBe('one+');
+    expect(promotedAt(together('b', 'c', 'INFINITY', 'with-rsc-role="Promoted"'), undefined)).toBeUndefined();
+  });
+
+  it('promote where another one wants to be that is to be with the promoted one', () => {
+    const resources = clone('c', dummy('a'), promotable) + dummy('b');
+    const constraints = together('c', 'b', 20, 'rsc-role="Promoted"') + location('b', 'one', '-INFINITY');
+    const states = { one: { attributes: { 'master-a': '10' } }, two: { attributes: { 'master-a': '5' } } };
+    expect(seatsOf({ resources, constraints, ...states })).toEqual({ 'a:0': 'one', 'a:1': 'two+', b: 'two' });
+  });
+
+  it('promote beside the promoted one of another where both must be together', () => {
+    const resources = clone('c', dummy('a'), promotable) + clone('d', dummy('b'), promotable);
+    const constraints = together('d', 'c', 'INFINITY', 'rsc-role="Promoted" with-rsc-role="Promoted"');
+    const one = { attributes: { 'master-b': '10' } };
+    const two = { attributes: { 'master-a': '10', 'master-b': '5' } };
+    const seats = Object.values(seatsOf({ resources, constraints, one, two }));
+    expect(seats.sort()).toEqual(['one', 'one', 'two+', 'two+']);
+  });
+
+  it('let only the promoted instance have company where the constraint asks for that', () => {
+    const resources = clone('c', dummy('a'), { promotable: 'true' }) + dummy('b');
+    const constraints = together('b', 'c', 'INFINITY', 'with-rsc-role="Promoted"');
+    expect(seatsOf({ resources, constraints, two: { attributes: { 'master-a': '5' } } })['b']).toBe('two');
+  });
+});
+
+describe('the order of instances', () => {
+  const standby = { standby: 'on' };
+
+  it('one that runs goes first, also when it has failed, but not where its clone may not be', () => {
+    const resources = clone('c', dummy('a'));
+    const failed = { did: { a: 'start=0 monitor/1000=1' }, attributes: standby };
+    expect(seatsOf({ resources, one: failed })).toEqual({ 'a:0': 'two', 'a:1': '-' });
+    const one = { ...runsOnOne.one, attributes: standby };
+    expect(seatsOf({ resources, one, constraints: location('c', 'one', -2) })).toEqual({ 'a:0': '-', 'a:1': 'two' });
+  });
+
+  it('the fittest for promotion on an open node goes before one that runs', () => {
+    const one = { ...runsOnOne.one, attributes: { ...standby, 'master-a': '100' } };
+    const two = { attributes: { 'master-a': '5' } };
+    expect(seatsOf({ resources: clone('c', dummy('a'), promotable), one, two })).toEqual({ 'a:0': '-', 'a:1': 'two+' });
+  });
+
+  it('a cloned group whose first member could not be stopped keeps its node', () => {
+    const seats = seatsOf({ resources: clone('c', group), one: { did: { a: 'start=0 stop=1' } } });
+    expect(seats).toMatchObject({ 'a:0': 'one', 'a:1': 'two', 'b:1': 'two' });
+  });
+
+  it('one that has failed keeps its node only if anything speaks for that', () => {
+    const resources = dummy('b') + clone('c', dummy('a'), { 'clone-max': '1', 'resource-stickiness': '0' });
+    const having = (did: string) => seatsOf({ resources, one: { did: { a: did } } })['a:0'];
+    expect([having('start=0'), having('start=0 monitor/1000=1')]).toEqual(['one', 'two']);
+  });
+
+  it('of equals one that has failed is promoted last', () => {
+    const attributes = { 'master-a': '5' };
+    const one = { did: { a: 'start=0 monitor/1000=1' }, attributes };
+    const cluster = { resources: clone('c', dummy('a'), promotable), one, two: { did: { a: 'start=0' }, attributes } };
+    expect(seatsOf(cluster)).toEqual({ 'a:0': 'one', 'a:1': 'two+' });
+  });
+
+  it('who would avoid them all avoids the best to be promoted', () => {
+    const resources = clone('c', dummy('a'), promotable) + dummy('b');
+    const two = { did: { a: 'start=0 promote=0' }, attributes: { 'master-a': '5' } };
+    expect(seatsOf({ resources, constraints: together('b', 'c', -5), ...runsOnOne, two })['b']).toBe('one');
+  });
+});
+
+it('hears the agent of a unique instance only where that is known, once it is known anywhere', () => {
+  const resources = clone('c', dummy('a'), { ...promotable, 'globally-unique': 'true', 'clone-max': '1' });
+  const two = { attributes: { 'master-a:0': '5' } };
+  expect(seatsOf({ resources, two })).toEqual({ 'a:0': 'two+' });
+  expect(seatsOf({ resources, two, one: { did: { 'a:0': 'monitor=7' } } })).toEqual({ 'a:0': 'one' });
+});
+
+it('has instances only beside a clone that their unpromoted role must be with, and promotes them there', () => {
+  const resources = clone('c', dummy('a'), promotable) + clone('d', dummy('b'));
+  const constraints = together('c', 'd', 'INFINITY', 'rsc-role="Unpromoted"') + location('d', 'one', '-INFINITY');
+  const seats = seatsOf({ resources, constraints, two: { attributes: { 'master-a': '5' } } });
+  expect(seats).toMatchObject({ 'a:0': 'two+', 'a:1': '-' });
+});
+
+it('seats instances away from what one of their roles would rather avoid', () => {
+  const resources = dummy('b') + clone('c', dummy('a'), { ...promotable, 'clone-max': '1' });
+  const constraints = together('c', 'b', -5, 'rsc-role="Promoted"') + location('c', 'one', 2) + location('b', 'one', 9);
+  expect(seatsOf({ resources, constraints })).toEqual({ 'a:0': 'two', b: 'one' });
+});
+
+describe('who is heard', () => {
+  it('a clone without its ticket all the same', () => {
+    const ticket = '<rsc_ticket id="t" rsc="c" ticket="T"/>';
+    const constraints = ticket + together('c', 'b', 20) + location('c', 'two', 5);
+    expect(seatsOf({ resources: dummy('b') + clone('c', dummy('a')), constraints })['b']).toBe('two');
+  });
+
+  it('not a follower that would leave only closed nodes to a clone', () => {
+    const resources = clone('c', dummy('a'), { 'clone-max': '1' }) + dummy('b');
+    const constraints = together('b', 'c', '-INFINITY') + location('b', 'two', 30);
+    expect(seatsOf({ resources, constraints, one: { attributes: { standby: 'on' } } })).toEqual({
+      'a:0': 'two',
+      b: '-',
+    });
+  });
+
+  it('not those behind a follower that would leave no place', () => {
+    const nowhere = location('b', 'one', -1) + location('b', 'two', -1);
+    const constraints = together('b', 'a') + together('c', 'b') + nowhere + location('c', 'two', 5);
+    expect(seatsOf({ resources: both + dummy('c'), constraints })['a']).toBe('one');
+  });
+
+  it('the members of a group before other followers', () => {
+    const constraints = together('A', 'g', '-INFINITY') + location('A', 'two', 3) + location('b', 'one', '-INFINITY');
+    const resources = group + dummy('A', meta('A', { priority: '1' }));
+    expect(seatsOf({ resources, constraints })).toEqual({ a: 'two', b: 'two', A: 'one' });
+  });
+
+  it('a promotable clone before another clone, and a member of a group like any primitive', () => {
+    const single = { 'clone-max': '1' };
+    const clones = clone('c', dummy('a'), single) + clone('d', dummy('b'), { ...single, ...promotable });
+    const avoids = (...others: string[]) => others.map((other) => together('e', other, -5)).join('');
+    const apart = location('c', 'one', 9) + location('d', 'two', 9);
+    expect(seatsOf({ resources: clones + dummy('e'), constraints: apart + avoids('c', 'd') })['e']).toBe('one');
+    const resources = `${dummy('a')}<group id="g">${dummy('b')}</group>${dummy('e')}`;
+    const constraints = location('a', 'one', 9) + location('b', 'two', 9) + avoids('a', 'b');
+    expect(seatsOf({ resources, constraints })['e']).toBe('two');
+  });
+});
+
+describe('capacities', () => {
+  const needing = (id: string, cpu: number, more = '') =>
+    dummy(id, `${more}<utilization id="u-${id}"><nvpair id="u-${id}-c" name="cpu" value="${cpu}"/></utilization>`);
+  const seatsWith = (cpus: number[], cluster: Cluster) => {
+    const facts = factsOf({ ...cluster, options: { 'placement-strategy': 'utilization' } });
+    for (const [index, node] of facts.nodes.entries())
+      Object.assign(node, { capacity: new Map([['cpu', cpus[index]]]) });
+    return seatsIn(facts, assignResources(facts));
+  };
+
+  it('a group that fits nowhere as a whole begins where there is most room', () => {
+    const resources = `<group id="g">${needing('a', 1)}${needing('b', 5)}</group>`;
+    expect(seatsWith([2, 3], { resources })).toEqual({ a: 'two', b: '-' });
+  });
+
+  it('leaves room for an instance of a clone that must come along', () => {
+    const resources = dummy('b') + clone('c', needing('a', 2));
+    expect(seatsWith([1, 2], { resources, constraints: together('c', 'b') })).toMatchObject({ b: 'two', 'a:0': 'two' });
+  });
+
+  it('a cloned group moves as a whole to where it fits', () => {
+    const resources = clone('c', `<group id="g">${needing('a', 4)}${needing('b', 1)}</group>`, { 'clone-max': '1' });
+    expect(seatsWith([3, 5], { resources, one: { did: running } })).toEqual({ 'a:0': 'two', 'b:0': 'two' });
+  });
+
+  it('what is frozen without its ticket is not seated earlier for that', () => {
+    const constraints = '<rsc_ticket id="t" rsc="g" ticket="T" loss-policy="freeze"/>';
+    const resources = `${needing('a', 4)}<group id="g">${needing('b', 4)}${dummy('d')}</group>`;
+    const one = { did: { ...running, d: 'start=0' } };
+    expect(seatsWith([7, 0], { resources, constraints, one })).toEqual({ a: 'one', b: 'one', d: 'one' });
+  });
+
+  it('nothing is used up of a capacity that a node does not have', () => {
+    const resources = needing('a', 2, meta('a', { 'is-managed': 'false' })) + dummy('b');
+    const facts = factsOf({ resources, options: { 'placement-strategy': 'balanced' }, ...runsOnOne });
+    Object.assign(facts.nodes[0]!, { capacity: new Map([['memory', 1]]) });
+    expect(seatsIn(facts, assignResources(facts))).toEqual({ a: 'one', b: 'one' });
+  });
+
+  it('an instance that is one too many and left alone takes room all the same', () => {
+    const resources = clone('c', needing('a', 2), { 'clone-max': '0', 'is-managed': 'false' }) + needing('b', 2);
+    expect(seatsWith([3], { resources, nodes: ['one'], ...runsOnOne })['b']).toBe('-');
+  });
+
+  it('what asks for 0 of a capacity does not fit on a node that is overfull', () => {
+    const resources = needing('a', 2, meta('a', { 'is-managed': 'false' })) + needing('b', 0);
+    expect(seatsWith([1], { resources, nodes: ['one'], ...runsOnOne })).toEqual({ a: 'one', b: '-' });
+  });
+
+  it('what runs on a closed node has its turn like what may stay', () => {
+    const one = { ...runsOnOne.one, attributes: { standby: 'on' } };
+    const cluster = { resources: needing('a', 2) + needing('b', 2), one, two: { did: { b: 'start=0' } } };
+    expect(seatsWith([3, 3], cluster)).toEqual({ a: 'two', b: '-' });
+  });
+});
+
+it('leaves out what no node has room for, the least important first', () => {
+  const needs = (id: string, priority: string) =>
+    dummy(
+      id,
+      `${meta(id, { priority })}<utilization id="u-${id}"><nvpair id="u-${id}-c" name="cpu" value="2"/></utilization>`,
+    );
+  const facts = factsOf({
+    resources: needs('a', '1') + needs('b', '2'),
+    options: { 'placement-strategy': 'utilization' },
+    nodes: ['one'],
+  });
+  const [one] = facts.nodes;
+  const roomy = { ...facts, nodes: [Object.assign(one!, { capacity: new Map([['cpu', 3]]) })] };
+  expect(seatsIn(roomy, assignResources(roomy))).toEqual({ a: '-', b: 'one' });
+});
+
+it('seats those first that want most to stay, where capacities count', () => {
+  const needing = (id: string) =>
+    dummy(id, `<utilization id="u-${id}"><nvpair id="u-${id}-c" name="cpu" value="2"/></utilization>`);
+  const cluster = { resources: needing('a') + needing('b'), options: { 'placement-strategy': 'utilization' } };
+  const seatsWith = (constraints: string, did: Record<string, string>) => {
+    const facts = factsOf({ ...cluster, constraints, nodes: ['one'], one: { did } });
+    const [one] = facts.nodes;
+    const narrow = { ...facts, nodes: [Object.assign(one!, { capacity: new Map([['cpu', 3]]) })] };
+    return seatsIn(narrow, assignResources(narrow));
+  };
+  expect(seatsWith('', {})).toEqual({ a: 'one', b: '-' });
+  expect(seatsWith('', { b: 'start=0' })).toEqual({ a: '-', b: 'one' });
+  expect(seatsWith(location('b', 'one', 1), {})).toEqual({ a: '-', b: 'one' });
+});
+
+it('does not care in which order nodes and constraints are written', () => {
+  const constraints = [
+    together('a', 'b', 10),
+    location('a', 'two', 5),
+    location('b', 'one', 5),
+    location('c', 'one', 1),
+  ];
+  const resources = both + dummy('c') + clone('d', dummy('e'));
+  const written = seatsOf({ resources, constraints: constraints.join('') });
+  const turned = seatsOf({ resources, constraints: constraints.reverse().join(''), nodes: ['two', 'one'] });
+  expect(turned).toEqual(written);
+});

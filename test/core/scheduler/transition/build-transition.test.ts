@@ -1,0 +1,197 @@
+import { expect, test } from 'vitest';
+import type { Clone } from '../../../../src/core/scheduler/model.ts';
+import { actionEntries, transitionEntries } from '../../../../src/core/scheduler/report/action-entries.ts';
+import { buildTransition } from '../../../../src/core/scheduler/transition/build-transition.ts';
+import { Scene, type Situation } from '../situation.ts';
+
+/** `stop b one, start b one`: what becomes of whom, without reasons. */
+function actions({ facts, placement }: Situation): string {
+  return actionEntries(buildTransition(facts, placement))
+    .map(({ action, resource, instance, node, from, to, blocked }) =>
+      [action, instance ?? resource ?? node, ...new Set([from, to].filter(Boolean)), blocked ? 'blocked' : '']
+        .filter(Boolean)
+        .join(' '),
+    )
+    .join(', ');
+}
+
+function steps({ facts, placement }: Situation): string[] {
+  return transitionEntries(buildTransition(facts, placement)).map((entry) =>
+    'pseudo' in entry
+      ? entry.pseudo
+      : [entry.op, entry.instance ?? entry.resource, entry.node].filter(Boolean).join(' '),
+  );
+}
+
+test('what failed is stopped and started, and what stands on it too', () => {
+  const scene = new Scene('one', 'two');
+  const a = scene.primitive({ id: 'a', runs: 'one*', seat: 'one' });
+  const b = scene.primitive({ id: 'b', runs: 'one', seat: 'one' });
+  scene.order('o', a, b);
+  expect(actions(scene.end())).toBe('recover a one, restart b one');
+  expect(steps(scene.end())).toEqual(['stop b one', 'stop a one', 'start a one', 'start b one']);
+});
+
+test('the foundation does not care for what stands on it', () => {
+  const scene = new Scene('one', 'two');
+  const a = scene.primitive({ id: 'a', runs: 'one', seat: 'one' });
+  const b = scene.primitive({ id: 'b', runs: 'one*', seat: 'one' });
+  scene.order('o', a, b);
+  expect(actions(scene.end())).toBe('recover b one');
+});
+
+test('without its foundation a resource stops, or does not start', () => {
+  for (const [runs, expected] of [
+    ['one', 'stop b one'],
+    ['', 'start b one blocked'],
+  ] as const) {
+    const scene = new Scene('one', 'two');
+    const a = scene.primitive({ id: 'a' });
+    const b = scene.primitive({ id: 'b', runs, seat: 'one' });
+    scene.order('o', a, b);
+    expect(actions(scene.end())).toBe(expected);
+  }
+});
+
+test('an order for one direction, or an optional one, moves nothing that runs', () => {
+  for (const more of [{ symmetrical: false }, { kind: 'optional' as const }]) {
+    const scene = new Scene('one', 'two');
+    const a = scene.primitive({ id: 'a', runs: 'one*', seat: 'one' });
+    const b = scene.primitive({ id: 'b', runs: 'one', seat: 'one' });
+    scene.order('o', a, b, more);
+    expect(actions(scene.end())).toBe('recover a one');
+  }
+});
+
+test('a group falls from the failed member upwards', () => {
+  const scene = new Scene('one', 'two');
+  scene.group(
+    'g',
+    { id: 'a', runs: 'one', seat: 'one' },
+    { id: 'b', runs: 'one*', seat: 'one' },
+    { id: 'c', runs: 'one', seat: 'one' },
+  );
+  expect(actions(scene.end())).toBe('recover b one, restart c one');
+  expect(steps(scene.end())).toEqual([
+    'g_stop_0',
+    'stop c one',
+    'stop b one',
+    'g_stopped_0',
+    'g_start_0',
+    'start b one',
+    'start c one',
+    'g_running_0',
+  ]);
+});
+
+test('one that must not be stopped holds those before it in its group', () => {
+  const scene = new Scene('one', 'two');
+  const unmanaged = { unmanaged: { rule: 'unmanaged' } };
+  scene.group(
+    'g',
+    { id: 'a', runs: 'one' },
+    { id: 'b', runs: 'one', seat: 'one', options: unmanaged },
+    { id: 'c', runs: 'one', seat: 'one' },
+  );
+  expect(actions(scene.end())).toBe('stop a one blocked, stop c one');
+});
+
+test('a clone concerns a single resource only by the instance beside it, another clone as a whole', () => {
+  for (const [interleave, expected] of [
+    [false, 'recover p:1 two, restart q:0 one, restart q:1 two'],
+    [true, 'recover p:1 two, restart q:1 two'],
+  ] as const) {
+    const scene = new Scene('one', 'two');
+    const p = scene.clone('ps', {}, { id: 'p:0', runs: 'one', seat: 'one' }, { id: 'p:1', runs: 'two*', seat: 'two' });
+    const q = scene.clone(
+      'qs',
+      { interleave },
+      { id: 'q:0', runs: 'one', seat: 'one' },
+      { id: 'q:1', runs: 'two', seat: 'two' },
+    );
+    const r = scene.primitive({ id: 'r', runs: 'one', seat: 'one' });
+    scene.order('o', p, q);
+    scene.order('o2', p, r);
+    expect(actions(scene.end())).toBe(expected);
+  }
+});
+
+test('a promoted instance changes places by demotion and promotion', () => {
+  const scene = new Scene('one', 'two');
+  const promotable: Partial<Clone> = { promotable: true };
+  const p = scene.clone(
+    'ps',
+    promotable,
+    { id: 'p:0', runs: 'one', seat: 'one+' },
+    { id: 'p:1', runs: 'two+', seat: 'two' },
+  );
+  const r = scene.primitive({ id: 'r', runs: 'two', seat: 'one' });
+  scene.order('o', p, r, { firstAction: 'promote' });
+  expect(actions(scene.end())).toBe('promote p:0 one, demote p:1 two, move r two one');
+  expect(steps(scene.end())).toEqual([
+    'stop r two',
+    'ps_demote_0',
+    'demote p:1 two',
+    'ps_demoted_0',
+    'ps_promote_0',
+    'promote p:0 one',
+    'ps_promoted_0',
+    'start r one',
+  ]);
+});
+
+test('what a lost node ran starts after it is fenced', () => {
+  const scene = new Scene('one', { name: 'two', online: false, unclean: true, fence: { rule: 'lost' } });
+  scene.primitive({ id: 'a', runs: 'two', seat: 'one' });
+  expect(actions(scene.end())).toBe('fence two, move a two one');
+  expect(steps(scene.end())).toEqual(['fence two', 'a_stop_0', 'start a one']);
+  expect(actions(scene.end({ canFence: false }))).toBe('stop a two blocked');
+});
+
+test('migration gives way when the resource below is stopped and started', () => {
+  for (const [allowMigrate, expected] of [
+    [true, 'migrate a one two, migrate b one two'],
+    [false, 'move a one two, move b one two'],
+  ] as const) {
+    const scene = new Scene('one', 'two');
+    const a = scene.primitive({ id: 'a', runs: 'one', seat: 'two', options: { allowMigrate } });
+    const b = scene.primitive({ id: 'b', runs: 'one', seat: 'two', options: { allowMigrate: true } });
+    scene.order('o', a, b);
+    expect(actions(scene.end())).toBe(expected);
+  }
+});
+
+test('a resource is looked for everywhere before it starts, and watched from then on', () => {
+  const scene = new Scene('one', 'two');
+  scene.primitive({ id: 'a', seat: 'one', unknownOn: 'one two', monitor: 10 });
+  expect(steps(scene.end())).toEqual(['monitor a one', 'monitor a two', 'start a one', 'monitor a one']);
+});
+
+test('of several foundations any one is enough, and none of them makes the resource begin anew', () => {
+  for (const [seat, expected] of [
+    ['one', 'recover a one'],
+    ['', 'recover a one'],
+  ] as const) {
+    const scene = new Scene('one', 'two');
+    const a = scene.primitive({ id: 'a', runs: 'one*', seat: 'one' });
+    const b = scene.primitive({ id: 'b', runs: seat, seat });
+    const c = scene.primitive({ id: 'c', runs: 'one', seat: 'one' });
+    scene.order('o', [a, b], c);
+    expect(actions(scene.end())).toBe(expected);
+  }
+  const scene = new Scene('one', 'two');
+  const c = scene.primitive({ id: 'c', runs: 'one', seat: 'one' });
+  scene.order('o', [scene.primitive({ id: 'a' }), scene.primitive({ id: 'b' })], c);
+  expect(actions(scene.end())).toBe('stop c one');
+});
+
+test('orders in a circle are found, and name the steps that wait for each other', () => {
+  const scene = new Scene('one', 'two');
+  const [a, b] = [scene.primitive({ id: 'a', seat: 'one' }), scene.primitive({ id: 'b', seat: 'one' })];
+  scene.order('o', a, b);
+  scene.order('p', b, a);
+  const { facts, placement } = scene.end();
+  const { cycles, transition } = buildTransition(facts, placement);
+  expect(cycles.map((circle) => circle.map(({ key }) => key).sort())).toEqual([['a_start_0 one', 'b_start_0 one']]);
+  expect(transition).toEqual([]);
+});

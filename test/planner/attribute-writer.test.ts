@@ -1,0 +1,126 @@
+/** Permanent attributes that scripts have handed over: each is committed, in as few commits as will do. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { failure, type Problem } from '../../src/core/base/result.ts';
+import type { Candidate } from '../../src/core/cib/store/state.ts';
+import { createPlainFiles } from '../../src/io/files/plain-files.ts';
+import { AttributeWriter } from '../../src/planner/attribute-writer.ts';
+import { ConfigurationManager } from '../../src/planner/configuration-manager.ts';
+import type { OwedAttribute } from '../../src/ports/planner.ts';
+
+const empty = `<cib admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/><nodes/>
+  <resources/><constraints/></configuration></cib>`;
+
+let folder: string;
+let keeper: ConfigurationManager;
+let clerk: AttributeWriter;
+let settled: number[];
+let problems: Problem[];
+let commits: Candidate[];
+/** Called before each commit; an answer takes its place. */
+let meddle: (() => Promise<Problem | undefined>) | undefined;
+
+beforeEach(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'pairbeat-clerk-'));
+  [settled, problems, commits, meddle] = [[], [], [], undefined];
+  keeper = new ConfigurationManager(createPlainFiles(folder), { changed() {}, problem() {}, send() {} });
+  await keeper.open({ node: 'node1', peer: 'node2' });
+  await keeper.commit({ document: empty, parent: '', who: 'root', when: '', tool: 'test' });
+  clerk = new AttributeWriter({
+    state: () => keeper.store!.state,
+    commit: async (candidate) => {
+      commits.push(candidate);
+      const problem = await meddle?.();
+      return problem === undefined ? keeper.commit(candidate) : { ok: false, problem };
+    },
+    nodes: ['node1', 'node2'],
+    now: () => '',
+    settled: (ids) => void settled.push(...ids),
+    problem: (problem) => void problems.push(problem),
+    retryAfterMs: 1,
+  });
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+const status = (id: number, node: string, value: string): OwedAttribute => ({ id, node, name: 'db-status', value });
+const document = (): string => new TextDecoder().decode(keeper.store!.state.current!.document);
+const valuesIn = (text: string): string[] => [...text.matchAll(/name="db-status" value="(\w+)"/g)].map(([, v]) => v!);
+
+it('commits what is owed at a time in one, and what is so already in none', async () => {
+  clerk.setPending([status(1, 'node1', 'LATEST'), status(2, 'node2', 'DISCONNECT')]);
+  await clerk.whenIdle();
+  expect(valuesIn(document())).toEqual(['LATEST', 'DISCONNECT']);
+  expect(document()).toContain('<instance_attributes id="nodes-1">');
+  clerk.setPending([status(3, 'node1', 'LATEST')]);
+  await clerk.whenIdle();
+  expect(settled).toEqual([1, 2, 3]);
+  expect(commits).toHaveLength(1);
+});
+
+it('takes what comes during a commit after it, and only the last of several values', async () => {
+  meddle = async () => {
+    meddle = undefined;
+    clerk.setPending([status(2, 'node1', 'SECOND')]);
+    clerk.setPending([status(3, 'node1', 'THIRD')]);
+    return undefined;
+  };
+  clerk.setPending([status(1, 'node1', 'FIRST')]);
+  await clerk.whenIdle();
+  expect(commits.map((commit) => valuesIn(String(commit.document)))).toEqual([['FIRST'], ['THIRD']]);
+  expect(settled).toEqual([1, 3]);
+});
+
+it('does not set again what it has settled, when the daemon has not heard of that yet', async () => {
+  clerk.setPending([status(1, 'node1', 'OLD')]);
+  await clerk.whenIdle();
+  const changed = document().replace('value="OLD"', 'value="BYHAND"');
+  const parent = keeper.store!.state.current!.entry.digest;
+  await keeper.commit({ document: changed, parent, who: 'root', when: '', tool: 'crm' });
+  clerk.setPending([status(1, 'node1', 'OLD'), status(2, 'node2', 'NEW')]);
+  await clerk.whenIdle();
+  expect(valuesIn(document())).toEqual(['BYHAND', 'NEW']);
+});
+
+it('keeps what somebody else has committed meanwhile', async () => {
+  meddle = async () => {
+    meddle = undefined;
+    const parent = keeper.store!.state.current!.entry.digest;
+    const other = empty.replace('<resources/>', '<resources><primitive id="web" class="lsb" type="web"/></resources>');
+    await keeper.commit({ document: other, parent, who: 'root', when: '', tool: 'crm' });
+    return undefined;
+  };
+  clerk.setPending([status(1, 'node1', 'LATEST')]);
+  await clerk.whenIdle();
+  expect(document()).toContain('id="web"');
+  expect(valuesIn(document())).toEqual(['LATEST']);
+});
+
+it('tries again what could not be written, and says it once', async () => {
+  let refusals = 3;
+  meddle = async () => (refusals-- > 0 ? failure('disk-failed', { file: 'cib.xml' }).problem : undefined);
+  clerk.setPending([status(1, 'node1', 'LATEST')]);
+  await vi.waitFor(() => expect(settled).toEqual([1]), 100_000);
+  expect(valuesIn(document())).toEqual(['LATEST']);
+  expect(problems).toMatchObject([{ code: 'disk-failed' }]);
+});
+
+it('gives up what the other node would not believe, on the second try: a script waits for an answer', async () => {
+  meddle = async () => failure('configuration-weak-key').problem;
+  clerk.setPending([status(1, 'node1', 'LATEST')]);
+  await clerk.whenIdle();
+  expect(settled).toEqual([]);
+  await vi.waitFor(() => expect(settled).toEqual([1]), 100_000);
+  expect(problems).toMatchObject([{ code: 'configuration-weak-key' }]);
+  expect(valuesIn(document())).toEqual([]);
+});
+
+it('does not lose the others for one that makes no valid configuration', async () => {
+  const invalid = { id: 1, set: 'no id', name: 'db_REPL_INFO', value: 'node1' };
+  clerk.setPending([invalid, status(2, 'node1', 'LATEST')]);
+  await clerk.whenIdle();
+  expect(settled).toEqual([1, 2]);
+  expect(valuesIn(document())).toEqual(['LATEST']);
+  expect(problems).toHaveLength(1);
+});

@@ -1,0 +1,206 @@
+/** Tools at the configuration of the running cluster: what they read, who may change what, and who was quicker. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { Result } from '../../src/core/base/result.ts';
+import { createPlainFiles } from '../../src/io/files/plain-files.ts';
+import { CibService, type CibUser } from '../../src/planner/cib-service.ts';
+import { ConfigurationManager } from '../../src/planner/configuration-manager.ts';
+import { PlanService } from '../../src/planner/plan-service.ts';
+import type { CibCommit, CibRead } from '../../src/protocol/cib-messages.ts';
+import { ask, cibOf, environment, node, nowS } from './cluster.ts';
+
+const root: CibUser = { name: 'root', isRoot: true };
+const alice: CibUser = { name: 'alice', isRoot: false };
+const database = `<primitive id="db" class="ocf" provider="heartbeat" type="Dummy">
+  <instance_attributes id="db-p"><nvpair id="db-pass" name="passwd" value="s3cret"/></instance_attributes></primitive>`;
+
+let folder: string;
+let desk: CibService;
+
+beforeEach(async () => {
+  folder = mkdtempSync(join(tmpdir(), 'pairbeat-desk-'));
+  const keeper = new ConfigurationManager(createPlainFiles(folder), { changed() {}, problem() {}, send() {} });
+  await keeper.open({ node: 'node1', peer: 'node2' });
+  const adviser = new PlanService(cibOf(database), environment);
+  const reason = 'no socket';
+  const failure = {
+    resource: 'db',
+    task: 'monitor',
+    intervalMs: 10_000,
+    exitCode: 7,
+    count: 2,
+    ageMs: 0,
+    reason,
+  } as const;
+  const here = node('node1', { db: 'running' }, { failures: [failure], attributes: { pingd: '100' } });
+  desk = new CibService({
+    store: keeper.store!,
+    commit: (candidate) => keeper.commit(candidate),
+    confirmationLeftMs: () => keeper.confirmationLeftMs,
+    situation: () => Promise.resolve(ask(here, node('node2', {}, { state: 'gone' }))),
+    withStatus: (cib, situation) => adviser.withStatus(cib, situation, nowS),
+    nodes: ['node1', 'node2'],
+    now: () => '2026-01-01T00:00:00Z',
+  });
+});
+afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+async function read(reader = root): Promise<CibRead> {
+  return valueIn((await desk.answer({ ask: 'read' }, reader)) as Result<CibRead>);
+}
+const commit = (text: string, base: string, reader = root): Promise<Result<unknown>> =>
+  desk.answer({ ask: 'commit', text, base, tool: 'crm' }, reader);
+
+function valueIn<Value>(result: Result<Value>): Value {
+  if (!result.ok) throw new Error(JSON.stringify(result.problem));
+  return result.value;
+}
+
+async function withDatabase(): Promise<CibRead> {
+  const { text, base } = await read();
+  valueIn(await commit(text.replace('<resources/>', `<resources>${database}</resources>`), base));
+  return read();
+}
+
+it('tells what the agent has said of a failure', async () => {
+  expect((await withDatabase()).text).toContain('exit-reason="no socket"');
+});
+
+it('begins with a configuration that names both nodes', async () => {
+  const { text, base } = await read();
+  expect(base).toBe('');
+  expect(text).toContain('<node id="1" uname="node1"/>');
+  expect(text).toContain('<node id="2" uname="node2"/>');
+});
+
+it('gives the whole configuration with what the nodes report, and commits nothing of that', async () => {
+  const { text } = await withDatabase();
+  expect(text).toMatch(/<node_state in_ccm="true" .* id="1" uname="node1"/);
+  expect(text).toContain('name="fail-count-db#monitor_10000" value="2"');
+  expect(text).toContain('name="pingd" value="100"');
+  expect(text).toContain('operation="start"');
+  expect(text).toContain('update-client="crm"');
+  const { base } = await read();
+  const again = valueIn((await commit(text, base)) as Result<CibCommit>);
+  expect(again.version).toBe('0.2.0');
+});
+
+describe('a configuration that is there for now', () => {
+  const confirm = (reader = root): Promise<Result<unknown>> => desk.answer({ ask: 'confirm', tool: 'crm' }, reader);
+  async function changeFor(confirmWithinMs: number): Promise<void> {
+    const { text, base } = await withDatabase();
+    const changed = text.replace('value="s3cret"', 'value="other"');
+    valueIn(await desk.answer({ ask: 'commit', text: changed, base, tool: 'crm', confirmWithinMs }, root));
+  }
+
+  it('is told to whoever reads it, and stays once it is confirmed', async () => {
+    await changeFor(60_000);
+    const { pending } = await read();
+    expect(pending).toMatchObject({ version: '0.4.0', before: '0.2.0', who: 'root' });
+    expect(pending!.leftMs).toBeGreaterThan(0);
+    expect(await confirm(alice)).toMatchObject({ problem: { code: 'cib-root-needed' } });
+    valueIn(await confirm());
+    expect((await read()).pending).toBeUndefined();
+    expect((await read()).text).toContain('value="other"');
+    expect(await confirm()).toMatchObject({ problem: { code: 'crm-nothing-to-confirm' } });
+  });
+
+  it('takes with it what is committed meanwhile, and whoever does that is told', async () => {
+    await changeFor(60_000);
+    const { text, base } = await read();
+    const more = valueIn((await commit(text.replace('value="other"', 'value="third"'), base)) as Result<CibCommit>);
+    expect(more.notice).toMatchObject({ code: 'configuration-on-trial', fields: { who: 'root' } });
+    valueIn(await confirm());
+    const later = await read();
+    const last = await commit(later.text.replace('value="third"', 'value="fourth"'), later.base);
+    expect((valueIn(last) as CibCommit).notice?.code).not.toBe('configuration-on-trial');
+  });
+
+  it('is taken back also where it was the first', async () => {
+    const { text, base } = await read();
+    const first = text.replace('<resources/>', `<resources>${database}</resources>`);
+    valueIn(await desk.answer({ ask: 'commit', text: first, base, tool: 'crm', confirmWithinMs: 60_000 }, root));
+    expect((await read()).pending).toMatchObject({ who: 'root' });
+  });
+
+  it('is taken back when nobody has', async () => {
+    await changeFor(1);
+    await vi.waitFor(async () => expect((await read()).text).toContain('value="s3cret"'), 20_000);
+    expect((await read()).pending).toBeUndefined();
+  });
+});
+
+it('refuses a commit that was made from what is no longer so, with what happened since', async () => {
+  const { text, base } = await withDatabase();
+  valueIn(await commit(text.replace('value="s3cret"', 'value="other"'), base));
+  expect(await commit(text.replace('id="db"', 'id="dx"'), base)).toMatchObject({
+    problem: { code: 'configuration-stale', fields: { based: '0.2.0', current: '0.4.0' } },
+  });
+});
+
+it('refuses what could not be run, and says what is wrong with it', async () => {
+  const { text, base } = await withDatabase();
+  const broken = text.replace(
+    '<constraints/>',
+    '<constraints><rsc_location id="l" rsc="nobody" node="node1" score="1"/></constraints>',
+  );
+  expect(await commit(broken, base)).toMatchObject({
+    problem: { code: 'crm-configuration-invalid', fields: { errors: 1, first: expect.stringContaining('nobody') } },
+  });
+});
+
+describe('a member of haclient', () => {
+  it('reads everything but passwords', async () => {
+    await withDatabase();
+    const { text, base } = await read(alice);
+    expect(text).not.toContain('s3cret');
+    expect(base).not.toBe((await read()).base);
+    expect(text).toContain('id="db-pass"');
+  });
+
+  it('is not told passwords by what has changed meanwhile', async () => {
+    await withDatabase();
+    const [mine, roots] = [await read(alice), await read()];
+    valueIn(await commit(roots.text.replace('value="s3cret"', 'value="an&gt;other"'), roots.base));
+    const refused = await commit(mine.text, mine.base, alice);
+    expect(refused).toMatchObject({ problem: { code: 'configuration-stale' } });
+    expect(JSON.stringify(refused)).toContain('passwd');
+    expect(JSON.stringify(refused)).not.toMatch(/s3cret|other/);
+  });
+
+  it('moves and stops resources, and the passwords stay what they were', async () => {
+    await withDatabase();
+    const { text, base } = await read(alice);
+    const stopped = text.replace(
+      '</primitive>',
+      '<meta_attributes id="db-m"><nvpair id="db-r" name="target-role" value="Stopped"/></meta_attributes></primitive>',
+    );
+    valueIn(await commit(stopped, base, alice));
+    const after = await read();
+    expect(after.text).toContain('value="Stopped"');
+    expect(after.text).toContain('value="s3cret"');
+  });
+
+  it.each([
+    ['another agent', 'type="Dummy"', 'type="anything"'],
+    ['another parameter', 'name="passwd"', 'name="binfile"'],
+    ['another value', 'value="********"', 'value="mine"'],
+    [
+      'a cluster option',
+      '<crm_config/>',
+      '<crm_config><cluster_property_set id="o"><nvpair id="p" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>',
+    ],
+    [
+      'an order to fence a node',
+      '<node id="2" uname="node2"/>',
+      '<node id="2" uname="node2"><instance_attributes id="n"><nvpair id="t" name="terminate" value="true"/></instance_attributes></node>',
+    ],
+  ])('does not become root by %s', async (_, from, to) => {
+    await withDatabase();
+    const { text, base } = await read(alice);
+    expect(text).toContain(from);
+    expect(await commit(text.replace(from, to), base, alice)).toMatchObject({ problem: { code: 'cib-root-needed' } });
+  });
+});

@@ -1,0 +1,107 @@
+import { describe, expect, it } from 'vitest';
+import type { CrmPlan } from '../../src/core/node/crm-plan.ts';
+import { PlanService } from '../../src/planner/plan-service.ts';
+import { ask, cibOf, dummy, environment, node, nowS } from './cluster.ts';
+
+const group = `<group id="web">${dummy('vip')}${dummy('www')}</group>`;
+const inWords = ({ tasks }: CrmPlan): string[] =>
+  tasks.map(
+    ({ task, resource, node: at, after, afterFencing }) =>
+      `${task} ${resource} ${at}${after.length === 0 ? '' : ` after ${after.join(',')}`}${afterFencing ? ' fenced' : ''}`,
+  );
+const stopped = { vip: 'stopped', www: 'stopped' } as const;
+
+describe('a plan', () => {
+  it('starts a group in its order, on one node', () => {
+    const plan = new PlanService(cibOf(group), environment).answer(
+      ask(node('node1', stopped), node('node2', stopped)),
+      nowS,
+    );
+    expect(inWords(plan)).toEqual(['start vip node1', 'start www node1 after 0']);
+  });
+
+  it('is empty when everything is as it should be', () => {
+    const running = node('node1', { vip: 'running', www: 'running' });
+    const plan = new PlanService(cibOf(group), environment).answer(ask(running, node('node2', stopped)), nowS);
+    expect(plan).toMatchObject({ tasks: [], idle: [] });
+  });
+
+  it('stops what the configuration does not name any more, but not while somebody works on it by hand', () => {
+    const planFor = (more = {}): string[] => {
+      const nodes = [
+        node('node1', { vip: 'running', old: 'running' }, more),
+        node('node2', { vip: 'stopped' }),
+      ] as const;
+      return inWords(new PlanService(cibOf(dummy('vip')), environment).answer(ask(...nodes), nowS));
+    };
+    expect(planFor()).toEqual(['stop old node1']);
+    expect(planFor({ unmanaged: ['old'] })).toEqual([]);
+  });
+
+  it('restarts nothing where the configuration does not name the nodes yet', () => {
+    const { configuration, ...cib } = cibOf(group);
+    const unnamed = { ...cib, configuration: { ...configuration, nodes: [] } };
+    const running = node('node1', { vip: 'running', www: 'running' });
+    const adviser = new PlanService(unnamed, environment, ['node1', 'node2']);
+    expect(adviser.answer(ask(running, node('node2', stopped)), nowS).tasks).toEqual([]);
+  });
+
+  it('keeps a resource from a node whose agent has said that it is not installed there', () => {
+    const missing = { resource: 'web', task: 'monitor', intervalMs: 0, exitCode: 5, count: 0, ageMs: 0 } as const;
+    const without = (name: string) => node(name, { web: 'stopped' }, { failures: [missing] });
+    const adviser = new PlanService(cibOf(dummy('web')), environment);
+    const plan = adviser.answer(ask(without('node1'), node('node2', { web: 'stopped' })), nowS);
+    expect(inWords(plan)).toEqual(['start web node2']);
+    const nowhere = adviser.answer(ask(without('node1'), without('node2')), nowS);
+    expect(nowhere.tasks).toEqual([]);
+    expect(nowhere.idle).toMatchObject([{ resource: 'web', why: expect.stringContaining('not installed') }]);
+    const { text } = { text: JSON.stringify(adviser.withStatus(cibOf(dummy('web')), ask(without('node1')), nowS)) };
+    expect(text).not.toContain('fail-count');
+  });
+
+  it('moves what ran on a node in standby, and stops it first', () => {
+    const here = node('node1', { vip: 'running', www: 'running' }, { attributes: { standby: 'on' } });
+    const plan = new PlanService(cibOf(group), environment).answer(ask(here, node('node2', stopped)), nowS);
+    expect(inWords(plan)).toEqual([
+      'stop www node1',
+      'stop vip node1 after 0',
+      'start vip node2 after 1',
+      'start www node2 after 2',
+    ]);
+  });
+
+  it('takes over from a node that is gone', () => {
+    const gone = node('node1', {}, { state: 'gone' });
+    const plan = new PlanService(cibOf(group), environment).answer(ask(gone, node('node2', stopped)), nowS);
+    expect(inWords(plan)).toEqual(['start vip node2', 'start www node2 after 0']);
+  });
+
+  it('waits for the fencing of a lost node where the configuration requires it', () => {
+    const lost = node('node1', { vip: 'running', www: 'running' }, { state: 'lost' });
+    const adviser = new PlanService(cibOf(group, { 'stonith-enabled': 'true' }), environment);
+    const plan = adviser.answer({ ...ask(lost, node('node2', stopped)), canFence: true }, nowS);
+    expect(inWords(plan)).toEqual(['start vip node2 fenced', 'start www node2 after 0 fenced']);
+  });
+
+  it('starts nothing without a fence device that the configuration requires, and says so', () => {
+    const adviser = new PlanService(cibOf(group, { 'stonith-enabled': 'true' }), environment);
+    const plan = adviser.answer(ask(node('node1', stopped), node('node2', stopped)), nowS);
+    expect(plan.tasks).toEqual([]);
+    expect(plan.idle[0]?.why).toContain('no fence device');
+  });
+
+  it('starts anew what its monitor has found dead, and what stands behind it', () => {
+    const failure = { resource: 'vip', task: 'monitor', intervalMs: 10_000, exitCode: 7, count: 1, ageMs: 0 } as const;
+    const here = node('node1', { vip: 'running', www: 'running' }, { failures: [{ ...failure, isPresent: true }] });
+    const plan = new PlanService(cibOf(group), environment).answer(ask(here, node('node2', stopped)), nowS);
+    expect(inWords(plan).slice(0, 2)).toEqual(['stop www node1', 'stop vip node1 after 0']);
+    expect(inWords(plan)).toContainEqual(expect.stringMatching(/^start vip node1/));
+  });
+
+  it('goes to the other node when a start has failed', () => {
+    const failure = { resource: 'vip', task: 'start', intervalMs: 0, exitCode: 1, count: 1_000_000, ageMs: 0 } as const;
+    const here = node('node1', { vip: 'start-failed', www: 'stopped' }, { failures: [failure] });
+    const plan = new PlanService(cibOf(group), environment).answer(ask(here, node('node2', stopped)), nowS);
+    expect(inWords(plan)).toEqual(['start vip node2', 'start www node2 after 0']);
+  });
+});
