@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Block, blocksOf, partBelow } from './markdown.ts';
 import { type ManualPage, manualPages } from './pages.ts';
-import { code, inline, literal, written } from './roff.ts';
+import { code, inline, literal, roffOf } from './roff.ts';
 
 const reference = join(import.meta.dirname, '../../docs/reference');
 
@@ -28,8 +28,8 @@ function textOf(page: ManualPage, version: string): string {
     ...synopsis.flatMap((line, index) => [...(index === 0 ? [] : ['.br']), synopsisOf(line)]),
     '.SH DESCRIPTION',
     ...(introduction === undefined ? [] : [inline(introduction)]),
-    ...described(page),
-    ...(page.besides === undefined ? [] : ['.PP', inline(page.besides)]),
+    ...descriptionOf(page),
+    ...(page.closingNote === undefined ? [] : ['.PP', inline(page.closingNote)]),
     ...exitStatus(page),
     ...(page.files === undefined ? [] : ['.SH FILES']),
     ...(page.files ?? []).flatMap(([path, meaning]) => ['.TP', `.I ${literal(path)}`, inline(meaning)]),
@@ -47,7 +47,7 @@ const synopsisOf = (line: string): string =>
   line.replace(/^(\S+)(.*)$/, (_, name, rest) => `\\fB${literal(name)}\\fP${literal(rest)}`);
 
 /** Up to the first table it is a description; the table and what follows it have a heading of their own. */
-function described({ reference: { page, heading }, tables = 'OPTIONS', section }: ManualPage): string[] {
+function descriptionOf({ reference: { page, heading }, tables = 'OPTIONS', section }: ManualPage): string[] {
   const [title, ...all] = blocksOf(readFileSync(join(reference, page), 'utf8'));
   const blocks = heading === undefined ? all : partBelow([title!, ...all], heading);
   // A man page has its own section of examples, and needs no note on how it was made.
@@ -58,8 +58,8 @@ function described({ reference: { page, heading }, tables = 'OPTIONS', section }
   const first = text.findIndex(({ kind }) => kind === 'table');
   const hasEntries = text.some((block) => block.kind === 'heading' && block.level === 3);
   if (section === 5 && hasEntries) return directives(text);
-  if (first === -1) return text.flatMap(written);
-  return [...text.slice(0, first).flatMap(written), `.SH ${tables}`, ...text.slice(first).flatMap(written)];
+  if (first === -1) return text.flatMap(roffOf);
+  return [...text.slice(0, first).flatMap(roffOf), `.SH ${tables}`, ...text.slice(first).flatMap(roffOf)];
 }
 
 /** A page with a heading for each directive: its words are one entry of a list. */
@@ -70,7 +70,7 @@ function directives(blocks: readonly Block[]): string[] {
     if (block.kind !== 'heading') {
       const isFirst = blocks[index - 1]?.kind === 'heading';
       lines.push(
-        ...(inEntry && block.kind === 'paragraph' ? [...(isFirst ? [] : ['.IP']), inline(block.text)] : written(block)),
+        ...(inEntry && block.kind === 'paragraph' ? [...(isFirst ? [] : ['.IP']), inline(block.text)] : roffOf(block)),
       );
       continue;
     }
@@ -88,7 +88,7 @@ function exitStatus({ exitStatus: status }: ManualPage): string[] {
   const codes = blocksOf(readFileSync(join(reference, 'exit-codes.md'), 'utf8'));
   const isHeading = codes.some((block) => block.kind === 'heading' && block.text === status);
   const blocks = isHeading ? partBelow(codes, status).map(withoutProblems) : [];
-  return ['.SH EXIT STATUS', ...(isHeading ? blocks.flatMap(written) : [inline(status)])];
+  return ['.SH EXIT STATUS', ...(isHeading ? blocks.flatMap(roffOf) : [inline(status)])];
 }
 
 /** Which problem ends with which code fills a page of its own. */

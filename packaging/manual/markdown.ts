@@ -23,17 +23,24 @@ export function blocksOf(markdown: string): Block[] {
       blocks.push({ kind: 'heading', level: heading[1]!.length, text: heading[2]! });
     } else if (line.startsWith('```')) {
       lines.shift();
-      blocks.push({ kind: 'code', lines: take((one) => !one.startsWith('```')) });
+      blocks.push({ kind: 'code', lines: take((candidate) => !candidate.startsWith('```')) });
       lines.shift();
     } else if (line.startsWith('    '))
-      blocks.push({ kind: 'code', lines: take((one) => one.startsWith('    ')).map((one) => one.slice(4)) });
+      blocks.push({
+        kind: 'code',
+        lines: take((candidate) => candidate.startsWith('    ')).map((candidate) => candidate.slice(4)),
+      });
     else if (line.startsWith('|')) {
-      const [head = [], , ...rows] = take((one) => one.startsWith('|')).map(cellsOf);
+      const [head = [], , ...rows] = take((candidate) => candidate.startsWith('|')).map(cellsOf);
       blocks.push({ kind: 'table', head, rows });
     } else if (line.startsWith('- ')) {
-      const items = take((one) => /^(- | {2})/.test(one)).join('\n');
+      const items = take((candidate) => /^(- | {2})/.test(candidate)).join('\n');
       blocks.push({ kind: 'list', items: items.slice(2).split('\n- ').map(joined) });
-    } else blocks.push({ kind: 'paragraph', text: joined(take((one) => !/^(\s*$|[#|]|- |```)/.test(one)).join('\n')) });
+    } else
+      blocks.push({
+        kind: 'paragraph',
+        text: joined(take((candidate) => !/^(\s*$|[#|]|- |```)/.test(candidate)).join('\n')),
+      });
   }
   return blocks;
 }

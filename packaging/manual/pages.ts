@@ -2,8 +2,9 @@
  * The man pages of the programs and of the files in /etc/ha.d. What they describe stands in docs/reference, which tests hold against
  * the programs; here is only what a man page has besides: names, synopsis, examples, and where the rest is found.
  */
+
+import { commonOptions } from '../../src/cli/common/pacemaker/command.ts';
 import { crmCommands } from '../../src/cli/pacemaker/all-crm-commands.ts';
-import { commonOptions } from '../../src/cli/pacemaker/commands/command.ts';
 
 export interface ManualPage {
   readonly names: readonly string[];
@@ -17,7 +18,7 @@ export interface ManualPage {
   /** The heading of the part that the tables of the reference make. */
   readonly tables?: string;
   /** Behind them. */
-  readonly besides?: string;
+  readonly closingNote?: string;
   /** A heading of exit-codes.md, or the words. */
   readonly exitStatus?: string;
   readonly files?: readonly (readonly [path: string, meaning: string])[];
@@ -43,7 +44,7 @@ const pagesOfCrmMode = Object.entries(crmCommands).map(
     summary: summary.replace(/\.[\s\S]*$/, '').replace(/^\w/, (letter) => letter.toLowerCase()),
     synopsis: [`${name} ${synopsis}`],
     reference: { page: 'crm-commands.md', heading: name },
-    besides: `Also: ${commonOptions.map(({ long, value }) => `\`--${long}${value === undefined ? '' : `=${value}`}\``).join(', ')}.`,
+    closingNote: `Also: ${commonOptions.map(({ long, value }) => `\`--${long}${value === undefined ? '' : `=${value}`}\``).join(', ')}.`,
     exitStatus:
       'As Pacemaker: 0; 64 wrong use; 102 no cluster runs here; 105 no such object; crm_error(1) has them all.',
     examples,

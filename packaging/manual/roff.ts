@@ -14,7 +14,7 @@ export function literal(text: string): string {
 /** Text with `code`, **strong**, *emphasis* and links in it. */
 export function inline(text: string): string {
   const parts = text.split(/(`[^`]+`|\*\*[^*]+\*\*|\*[^*\s][^*]*\*|\[[^\]]+\]\([^)\s]+\))/);
-  const written = parts.map((part, index) => {
+  const converted = parts.map((part, index) => {
     if (index % 2 === 0)
       return literal(part.replaceAll('&lt;', '<').replace(/\\([<>*_|])/g, '$1')).replaceAll('\\-', '-');
     if (part.startsWith('`')) return `\\fB${literal(part.slice(1, -1))}\\fP`;
@@ -22,7 +22,7 @@ export function inline(text: string): string {
     if (part.startsWith('*')) return `\\fI${inline(part.slice(1, -1))}\\fP`;
     return linked(part);
   });
-  return written.join('').replace(/^([.'])/, '\\&$1');
+  return converted.join('').replace(/^([.'])/, '\\&$1');
 }
 
 /** A page of the manual is named: the link itself leads nowhere in a terminal. */
@@ -32,7 +32,7 @@ function linked(link: string): string {
   return page === undefined || text.includes('.md') ? inline(text) : `${inline(text)} (${literal(page)})`;
 }
 
-export function written(block: Block): string[] {
+export function roffOf(block: Block): string[] {
   switch (block.kind) {
     case 'heading':
       return [`.SS "${inline(block.text)}"`];

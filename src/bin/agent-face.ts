@@ -4,9 +4,9 @@ import { ownAgent, ownAgentTypes, spareAgent, spareAgentTypes } from '../../reso
 import { runExecutableFace } from '../io/agent-host/executable-face.ts';
 import { createNetworkTools } from '../io/netlink/network-tools.ts';
 import { createClock } from '../io/system/clock.ts';
-import { quietPipes } from './quiet-pipes.ts';
+import { handleOutputErrors } from './output-errors.ts';
 
-quietPipes('go on');
+handleOutputErrors('go on');
 const [type = '', action = ''] = process.argv.slice(2);
 const agent = ownAgent(type) ?? spareAgent(type);
 if (agent === undefined) {

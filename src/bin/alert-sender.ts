@@ -9,9 +9,9 @@ const { to } = message;
 try {
   await (to.kind === 'mail' ? sendMail(message, to.address) : callWebhook(message, to.url));
 } catch (error) {
-  const { message: said, cause } = error as Error;
+  const { message: errorText, cause } = error as Error;
   // `fetch failed` says little; its cause does.
-  const reason = cause instanceof Error && cause.message !== '' ? cause.message : said;
+  const reason = cause instanceof Error && cause.message !== '' ? cause.message : errorText;
   console.error(reason.replaceAll(to.kind === 'webhook' ? to.url : '\0', 'the address'));
   process.exitCode = 1;
 }

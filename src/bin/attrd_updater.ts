@@ -1,5 +1,5 @@
 #!/usr/bin/env node
 /** `attrd_updater`. */
-import { runNamed } from './crm-command.ts';
+import { runPacemakerCommand } from './crm-command.ts';
 
-await runNamed('attrd_updater');
+await runPacemakerCommand('attrd_updater');

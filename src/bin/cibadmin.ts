@@ -1,5 +1,5 @@
 #!/usr/bin/env node
 /** `cibadmin`. */
-import { runNamed } from './crm-command.ts';
+import { runPacemakerCommand } from './crm-command.ts';
 
-await runNamed('cibadmin');
+await runPacemakerCommand('cibadmin');

@@ -2,7 +2,7 @@
 import { processTerminal } from '../cli/common/terminal.ts';
 /** `cl_respawn`. */
 import { runClRespawn } from '../cli/heartbeat/cl-respawn.ts';
-import { quietPipes } from './quiet-pipes.ts';
+import { handleOutputErrors } from './output-errors.ts';
 
-quietPipes('go on');
+handleOutputErrors('go on');
 process.exit(await runClRespawn(process.argv.slice(2), processTerminal()));

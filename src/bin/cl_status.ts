@@ -2,7 +2,7 @@
 import { runAsProcess } from '../cli/common/terminal.ts';
 /** `cl_status`. */
 import { runClStatus } from '../cli/heartbeat/cl-status.ts';
-import { quietPipes } from './quiet-pipes.ts';
+import { handleOutputErrors } from './output-errors.ts';
 
-quietPipes('go on');
+handleOutputErrors('go on');
 await runAsProcess(runClStatus);

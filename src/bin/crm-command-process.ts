@@ -1,13 +1,14 @@
 /** The commands of crm mode, dispatched by name: what scripts/bundle.mjs makes one file of. */
 
+import { runCrmCommand } from '../cli/common/pacemaker/command.ts';
 import { runAsProcess } from '../cli/common/terminal.ts';
 import { crmCommands } from '../cli/pacemaker/all-crm-commands.ts';
-import { runCrmCommand } from '../cli/pacemaker/commands/command.ts';
-import { quietPipes } from './quiet-pipes.ts';
+import { handleOutputErrors } from './output-errors.ts';
 
-const agents = async () => (await import('./agents-here.ts')).agentsHere(process.env['OCF_ROOT'] || undefined);
+const agents = async () =>
+  (await import('./installed-agents.ts')).agentsOfThisMachine(process.env['OCF_ROOT'] || undefined);
 
-quietPipes('end');
+handleOutputErrors('end');
 export const finished = runAsProcess(([name = '', ...argv], terminal) =>
   runCrmCommand(name, crmCommands[name]!, argv, { ...terminal, agents }),
 );

@@ -11,8 +11,8 @@ import { productVersion } from '../daemon/version.ts';
 import { agentMetadata, installedAgents } from '../io/agent-host/agent-catalogue.ts';
 import { installedAgent } from '../io/agent-host/agent-metadata.ts';
 import { directoriesFrom } from '../protocol/directories.ts';
+import { handleOutputErrors } from './output-errors.ts';
 import { ownPrograms } from './own-programs.ts';
-import { quietPipes } from './quiet-pipes.ts';
 
 const directories = directoriesFrom({}, process.env);
 const terminal = processTerminal();
@@ -20,7 +20,7 @@ let interruption = new AbortController();
 terminal.interrupted.addEventListener('abort', () => interruption.abort());
 
 /** For putting back what was changed for a while. */
-const tidyMs = 30_000;
+const cleanupTimeoutMs = 30_000;
 // A terminal that is closed during "resource restart" ends it as Ctrl-C does: the resource is started again.
 for (const [signal, number] of [
   ['SIGHUP', 1],
@@ -28,7 +28,7 @@ for (const [signal, number] of [
 ] as const)
   process.once(signal, () => {
     interruption.abort();
-    setTimeout(() => process.exit(128 + number), tidyMs).unref();
+    setTimeout(() => process.exit(128 + number), cleanupTimeoutMs).unref();
   });
 
 /** Own programs lie beside this one, whatever the search path says. */
@@ -38,7 +38,7 @@ function commandFor(program: string, argv: readonly string[]): [string, string[]
 }
 
 /** An editor or ssh at the same terminal gets all keys, and the prompt none of them. */
-function leaveTerminal(): () => void {
+function releaseTerminal(): () => void {
   const { stdin } = process;
   // Only a prompt reads from it.
   if (!stdin.isTTY || stdin.readableFlowing !== true) return () => undefined;
@@ -52,7 +52,7 @@ function leaveTerminal(): () => void {
 }
 
 function run(program: string, argv: readonly string[], output: 'inherit' | 'pipe', input?: string | Uint8Array) {
-  const comeBack = leaveTerminal();
+  const restoreTerminal = releaseTerminal();
   // Ctrl-C is for the program: it ends, and we go on with what it has answered.
   const ignore = (): void => undefined;
   process.on('SIGINT', ignore);
@@ -70,14 +70,14 @@ function run(program: string, argv: readonly string[], output: 'inherit' | 'pipe
     child.once('close', (code) => resolve({ code: code ?? 1, output: Buffer.concat(chunks).toString('utf8') }));
   }).finally(() => {
     process.off('SIGINT', ignore);
-    comeBack();
+    restoreTerminal();
   });
 }
 
 /** An agent is a program: each is asked once. */
-const asked = new Map<string, ReturnType<typeof installedAgent>>();
+const agentCache = new Map<string, ReturnType<typeof installedAgent>>();
 
-const around: SystemAccess = {
+const environment: SystemAccess = {
   terminal: {
     ...terminal,
     get interrupted() {
@@ -102,8 +102,8 @@ const around: SystemAccess = {
   openCib: (file) => openCib({ environment: process.env, file }),
   askAgent: (standard, provider, type) => {
     const agent = [standard, provider, type].join(':');
-    if (!asked.has(agent)) asked.set(agent, installedAgent(standard, provider, type));
-    return asked.get(agent);
+    if (!agentCache.has(agent)) agentCache.set(agent, installedAgent(standard, provider, type));
+    return agentCache.get(agent);
   },
   agents: { list: installedAgents, metadata: agentMetadata },
   // Passwords are in it.
@@ -113,7 +113,7 @@ const around: SystemAccess = {
   spawnDetached: (argv) => spawn(...commandFor('crm', argv), { detached: true, stdio: 'ignore' }).unref(),
 };
 
-quietPipes('end');
-export const finished = runCrm(process.argv.slice(2), around).then((code) => {
+handleOutputErrors('end');
+export const finished = runCrm(process.argv.slice(2), environment).then((code) => {
   process.exitCode = code;
 });

@@ -3,7 +3,7 @@
 import { runAsProcess } from '../cli/common/terminal.ts';
 import { runCrmSimulate } from '../cli/pacemaker/crm-simulate/crm-simulate.ts';
 import { productVersion } from '../daemon/version.ts';
-import { quietPipes } from './quiet-pipes.ts';
+import { handleOutputErrors } from './output-errors.ts';
 
-quietPipes('end');
+handleOutputErrors('end');
 export const finished = runAsProcess((argv, terminal) => runCrmSimulate(argv, terminal, productVersion));

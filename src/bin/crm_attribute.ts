@@ -1,5 +1,5 @@
 #!/usr/bin/env node
 /** `crm_attribute`. */
-import { runNamed } from './crm-command.ts';
+import { runPacemakerCommand } from './crm-command.ts';
 
-await runNamed('crm_attribute');
+await runPacemakerCommand('crm_attribute');

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
 /** `crm_error`. */
-import { runNamed } from './crm-command.ts';
+import { runPacemakerCommand } from './crm-command.ts';
 
-await runNamed('crm_error');
+await runPacemakerCommand('crm_error');

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
 /** `crm_failcount`. */
-import { runNamed } from './crm-command.ts';
+import { runPacemakerCommand } from './crm-command.ts';
 
-await runNamed('crm_failcount');
+await runPacemakerCommand('crm_failcount');

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
 /** `crm_master`. */
-import { runNamed } from './crm-command.ts';
+import { runPacemakerCommand } from './crm-command.ts';
 
-await runNamed('crm_master');
+await runPacemakerCommand('crm_master');

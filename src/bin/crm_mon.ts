@@ -1,5 +1,5 @@
 #!/usr/bin/env node
 /** `crm_mon`. */
-import { runNamed } from './crm-command.ts';
+import { runPacemakerCommand } from './crm-command.ts';
 
-await runNamed('crm_mon');
+await runPacemakerCommand('crm_mon');

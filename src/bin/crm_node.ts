@@ -1,5 +1,5 @@
 #!/usr/bin/env node
 /** `crm_node`. */
-import { runNamed } from './crm-command.ts';
+import { runPacemakerCommand } from './crm-command.ts';
 
-await runNamed('crm_node');
+await runPacemakerCommand('crm_node');

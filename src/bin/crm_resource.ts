@@ -1,5 +1,5 @@
 #!/usr/bin/env node
 /** `crm_resource`. */
-import { runNamed } from './crm-command.ts';
+import { runPacemakerCommand } from './crm-command.ts';
 
-await runNamed('crm_resource');
+await runPacemakerCommand('crm_resource');

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
 /** `crm_standby`. */
-import { runNamed } from './crm-command.ts';
+import { runPacemakerCommand } from './crm-command.ts';
 
-await runNamed('crm_standby');
+await runPacemakerCommand('crm_standby');

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
 /** `crm_verify`. */
-import { runNamed } from './crm-command.ts';
+import { runPacemakerCommand } from './crm-command.ts';
 
-await runNamed('crm_verify');
+await runPacemakerCommand('crm_verify');

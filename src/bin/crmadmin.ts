@@ -1,5 +1,5 @@
 #!/usr/bin/env node
 /** `crmadmin`. */
-import { runNamed } from './crm-command.ts';
+import { runPacemakerCommand } from './crm-command.ts';
 
-await runNamed('crmadmin');
+await runPacemakerCommand('crmadmin');

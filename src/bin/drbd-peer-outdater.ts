@@ -2,7 +2,7 @@
 import { runAsProcess } from '../cli/common/terminal.ts';
 /** `drbd-peer-outdater`. */
 import { runDrbdPeerOutdater } from '../cli/heartbeat/drbd-peer-outdater.ts';
-import { quietPipes } from './quiet-pipes.ts';
+import { handleOutputErrors } from './output-errors.ts';
 
-quietPipes('go on');
+handleOutputErrors('go on');
 await runAsProcess(runDrbdPeerOutdater);

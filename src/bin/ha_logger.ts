@@ -1,9 +1,9 @@
 #!/usr/bin/env node
+/** `ha_logger`. */
+import { writeScriptLog } from '../admin/local/script-log.ts';
 import { runAsProcess } from '../cli/common/terminal.ts';
 import { runHaLogger } from '../cli/heartbeat/ha-logger.ts';
-/** `ha_logger`. */
-import { writeScriptLog } from '../daemon/script-log.ts';
-import { quietPipes } from './quiet-pipes.ts';
+import { handleOutputErrors } from './output-errors.ts';
 
-quietPipes('go on');
+handleOutputErrors('go on');
 await runAsProcess((argv, terminal) => runHaLogger(argv, terminal, writeScriptLog));

@@ -2,7 +2,7 @@
 import { runAsProcess } from '../cli/common/terminal.ts';
 /** `hb_setsite`. */
 import { runNodeCommand } from '../cli/heartbeat/node-tools.ts';
-import { quietPipes } from './quiet-pipes.ts';
+import { handleOutputErrors } from './output-errors.ts';
 
-quietPipes('go on');
+handleOutputErrors('go on');
 await runAsProcess((argv, terminal) => runNodeCommand('hb_setsite', argv, terminal));

@@ -2,7 +2,7 @@
 import { runAsProcess } from '../cli/common/terminal.ts';
 /** `hb_standby`. */
 import { runHandover } from '../cli/heartbeat/handover.ts';
-import { quietPipes } from './quiet-pipes.ts';
+import { handleOutputErrors } from './output-errors.ts';
 
-quietPipes('go on');
+handleOutputErrors('go on');
 await runAsProcess((argv, terminal) => runHandover('hb_standby', argv, terminal));

@@ -3,10 +3,10 @@
  * `heartbeat`: the daemon, and what init scripts ask of it. A daemon first replaces its own process to get its
  * real-time settings; everything heavier is loaded only after that.
  */
-import { readHeartbeatOptions } from '../daemon/heartbeat-options.ts';
+import { readHeartbeatOptions } from '../cli/heartbeat/daemon/heartbeat-options.ts';
 import { replaceProcess } from '../io/system/replace-process.ts';
 import { hurry, keepPaceToOurselves } from '../io/system/start-priority.ts';
-import { quietPipes } from './quiet-pipes.ts';
+import { handleOutputErrors } from './output-errors.ts';
 
 const argv = process.argv.slice(2);
 const script = process.argv[1] ?? '';
@@ -17,14 +17,14 @@ if (isDaemon) {
   replaceProcess(script, argv);
 }
 // A daemon whose output nobody reads any more goes on.
-quietPipes('go on');
+handleOutputErrors('go on');
 
 const [{ runHeartbeatCommand }, { heartbeatServices }, { ask }] = await Promise.all([
-  import('../daemon/command-line.ts'),
-  import('../daemon/heartbeat-services.ts'),
+  import('../cli/heartbeat/daemon/heartbeat-command.ts'),
+  import('../cli/heartbeat/daemon/heartbeat-services.ts'),
   import('../client/connection.ts'),
-  isDaemon ? import('../daemon/heartbeat-services.ts').then(({ loadDaemon }) => loadDaemon()) : undefined,
-]).catch(unreadable);
+  isDaemon ? import('../cli/heartbeat/daemon/heartbeat-services.ts').then(({ loadDaemon }) => loadDaemon()) : undefined,
+]).catch(exitUnreadable);
 if (isDaemon) keepPaceToOurselves();
 const services = heartbeatServices(script, {
   status: (runDir) => ask(runDir, 'status', {}),
@@ -38,7 +38,7 @@ if (isDaemon && code !== 0) process.exit(code);
 process.exitCode = code;
 
 /** Without its own files there is no catalogue of words either. */
-function unreadable(error: unknown): never {
+function exitUnreadable(error: unknown): never {
   const reason = error instanceof Error ? error.message : String(error);
   console.error(`heartbeat cannot read its own program files: ${reason}.`);
   console.error('Nothing was started. It opens some fifty files at its start: see "ulimit -n" or LimitNOFILE=.');

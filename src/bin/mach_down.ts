@@ -2,7 +2,7 @@
 import { runAsProcess } from '../cli/common/terminal.ts';
 /** `mach_down`. */
 import { runMachDown } from '../cli/heartbeat/resource-manager.ts';
-import { quietPipes } from './quiet-pipes.ts';
+import { handleOutputErrors } from './output-errors.ts';
 
-quietPipes('go on');
+handleOutputErrors('go on');
 await runAsProcess(runMachDown);

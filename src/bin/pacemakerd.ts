@@ -1,5 +1,5 @@
 #!/usr/bin/env node
 /** `pacemakerd`. */
-import { runNamed } from './crm-command.ts';
+import { runPacemakerCommand } from './crm-command.ts';
 
-await runNamed('pacemakerd');
+await runPacemakerCommand('pacemakerd');

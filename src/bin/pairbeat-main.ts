@@ -8,19 +8,19 @@ import { runAsProcess } from '../cli/common/terminal.ts';
 import { runPairbeat } from '../cli/pairbeat/pairbeat.ts';
 import { productVersion } from '../daemon/version.ts';
 import { nodeHashes } from '../io/system/hashes.ts';
-import { quietPipes } from './quiet-pipes.ts';
+import { handleOutputErrors } from './output-errors.ts';
 
-quietPipes('end');
+handleOutputErrors('end');
 await runAsProcess((argv, terminal) =>
   runPairbeat(argv, terminal, {
     version: productVersion,
     hashes: nodeHashes,
     async check(options, write) {
-      const { runCheck } = await import('../daemon/check-command.ts');
+      const { runCheck } = await import('../cli/common/check/check-command.ts');
       return runCheck(options, write);
     },
-    async whyNotHere(haDir, word) {
-      const { resourceNamed } = await import('../daemon/resource-probe.ts');
+    async whyCannotStart(haDir, word) {
+      const { resourceNamed } = await import('../admin/local/resource-probe.ts');
       const { whyNotOn } = await import('../daemon/reload/why-not-here.ts');
       const resource = resourceNamed(word, []);
       return resource === undefined ? undefined : whyNotOn(haDir)(resource, false);
@@ -44,7 +44,7 @@ await runAsProcess((argv, terminal) =>
       },
     },
     async readHaresources(haDir) {
-      const { readHaresourcesCluster } = await import('../daemon/haresources-source.ts');
+      const { readHaresourcesCluster } = await import('../admin/local/haresources-source.ts');
       return readHaresourcesCluster(haDir);
     },
     async loadLinks(haDir) {
@@ -56,7 +56,7 @@ await runAsProcess((argv, terminal) =>
     },
     async testLinksAlone(haDir, options) {
       const { loadConfiguration } = await import('../daemon/load-configuration.ts');
-      const { testLinksAlone } = await import('../daemon/link-test-alone.ts');
+      const { testLinksAlone } = await import('../admin/local/standalone-link-test.ts');
       const { configuration, findings } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
       if (configuration !== undefined) return testLinksAlone(configuration, options);
       const errors = findings.filter(({ severity }) => severity === 'error').length;
@@ -83,11 +83,11 @@ await runAsProcess((argv, terminal) =>
       return exportJournal(path, file, sinceSeconds);
     },
     async collectReport(options) {
-      const { collectReport } = await import('../daemon/report-archive.ts');
+      const { collectReport } = await import('../admin/local/report-archive.ts');
       return collectReport(options);
     },
     async unitFile(name) {
-      const { unitFile } = await import('../daemon/unit-file.ts');
+      const { unitFile } = await import('../admin/local/unit-file.ts');
       return unitFile(name);
     },
     async serve(options) {

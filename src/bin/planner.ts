@@ -17,5 +17,5 @@ if (directory === undefined || node === undefined) {
 const names = { node, ...(peer === undefined ? {} : { peer }) };
 // Loaded with the first question: most clusters have no agent that asks.
 await runPlanner(directory, names, async (words, read, file) =>
-  (await import('../cli/pacemaker/answer-inside.ts')).answerInside(words, read, file),
+  (await import('../cli/pacemaker/run-in-process.ts')).runInProcess(words, read, file),
 );

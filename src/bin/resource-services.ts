@@ -6,7 +6,7 @@ import { failure } from '../core/base/result.ts';
 export async function resourceServices(): Promise<ResourceServices> {
   const [{ loadConfiguration }, { createResourceProbe, resourceNamed }] = await Promise.all([
     import('../daemon/load-configuration.ts'),
-    import('../daemon/resource-probe.ts'),
+    import('../admin/local/resource-probe.ts'),
   ]);
   return {
     resourceNamed,

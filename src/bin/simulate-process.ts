@@ -2,10 +2,10 @@
 
 import { runAsProcess } from '../cli/common/terminal.ts';
 import { runProgram } from '../cli/pairbeat/program.ts';
-import { addSimulate } from '../cli/pairbeat/simulate.ts';
-import { quietPipes } from './quiet-pipes.ts';
+import { addSimulate } from '../cli/pairbeat/simulate/simulate.ts';
+import { handleOutputErrors } from './output-errors.ts';
 
-quietPipes('end');
+handleOutputErrors('end');
 export const finished = runAsProcess((argv, terminal) =>
   runProgram(argv, terminal, (program, finish) => addSimulate(program, { terminal, finish })),
 );

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
 /** `stonith_admin`. */
-import { runNamed } from './crm-command.ts';
+import { runPacemakerCommand } from './crm-command.ts';
 
-await runNamed('stonith_admin');
+await runPacemakerCommand('stonith_admin');

@@ -1,6 +1,6 @@
 /** Status reports as a daemon gives them, for the golden texts: a healthy pair, and everything gone wrong at once. */
 
-import type { PairbeatServices } from '../../src/cli/pairbeat/command.ts';
+import type { PairbeatServices } from '../../src/cli/pairbeat/session.ts';
 import { failure } from '../../src/core/base/result.ts';
 import type { TimelineReport } from '../../src/protocol/schemas.ts';
 import type { FailoverReport, StatusReport } from '../../src/protocol/status.ts';

@@ -4,7 +4,7 @@ import { chmodSync, copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { answerInside } from '../../src/cli/pacemaker/answer-inside.ts';
+import { runInProcess } from '../../src/cli/pacemaker/run-in-process.ts';
 import { failure, success } from '../../src/core/base/result.ts';
 import { type ReadCib, serveAgentQueries } from '../../src/planner/agent-queries.ts';
 
@@ -44,7 +44,7 @@ afterEach(() => {
 });
 
 const hear = (): void => {
-  close = serveAgentQueries({ runDir: folder, read: () => read(), answer: answerInside, failed: () => undefined });
+  close = serveAgentQueries({ runDir: folder, read: () => read(), answer: runInProcess, failed: () => undefined });
 };
 
 function run(command: string, more: Readonly<Record<string, string>> = {}): Promise<string> {
@@ -68,7 +68,7 @@ describe.skipIf(process.getuid?.() !== 0)('what an agent asks about the cluster'
     async (command) => {
       hear();
       const [name = '', ...argv] = command.split(' ');
-      const printed = await answerInside([name, ...argv], read, undefined);
+      const printed = await runInProcess([name, ...argv], read, undefined);
       expect(printed).toContain(command === 'crm_mon -1' ? 'Online: [ node1 ]' : 'id="db"');
       expect(withoutTime(await run(command))).toBe(withoutTime(`${printed}0`));
     },
@@ -109,6 +109,6 @@ describe.skipIf(process.getuid?.() !== 0)('what an agent asks about the cluster'
     'cibadmin -Q -o nodes',
     'crm_verify -L',
   ])('%s is nobody else to answer', async (command) => {
-    expect(await answerInside(command.split(' '), read, undefined)).toBeUndefined();
+    expect(await runInProcess(command.split(' '), read, undefined)).toBeUndefined();
   });
 });

@@ -5,7 +5,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { pacemakerVersion } from '../../src/cli/pacemaker/commands/command.ts';
+import { pacemakerVersion } from '../../src/cli/common/pacemaker/command.ts';
 import { readScriptMessage } from '../../src/core/node/script-messages.ts';
 import { createClassicStream, readClassicStream } from '../../src/core/transport/classic-stream.ts';
 import { textOf } from '../../src/core/transport/message.ts';

@@ -8,9 +8,9 @@ import { getPriority } from 'node:os';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { HeartbeatOptions } from '../../src/cli/heartbeat/daemon/heartbeat-options.ts';
+import { heartbeatServices } from '../../src/cli/heartbeat/daemon/heartbeat-services.ts';
 import { ask } from '../../src/client/connection.ts';
-import type { HeartbeatOptions } from '../../src/daemon/heartbeat-options.ts';
-import { heartbeatServices } from '../../src/daemon/heartbeat-services.ts';
 import { findDaemon } from '../../src/daemon/running-daemon.ts';
 import { temporaryDirectory } from '../cli/fake-daemon.ts';
 

@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { describe, expect, it, test } from 'vitest';
 import { manual } from '../../packaging/manual/manual.ts';
 import { blocksOf, partBelow } from '../../packaging/manual/markdown.ts';
-import { inline, literal, written } from '../../packaging/manual/roff.ts';
+import { inline, literal, roffOf } from '../../packaging/manual/roff.ts';
+import { heartbeatUsage } from '../../src/cli/heartbeat/daemon/heartbeat-options.ts';
 import { directives } from '../../src/core/config/directives.ts';
-import { heartbeatUsage } from '../../src/daemon/heartbeat-options.ts';
 
 const root = join(import.meta.dirname, '../..');
 const { bin, man } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
@@ -77,7 +77,7 @@ describe('from Markdown to man', () => {
 
   test('columns that need it say what they are', () => {
     const [three] = blocksOf('| code | daemon | -s |\n|---|---|---|\n| 1 | error | dead |\n| 2 | wrong | |');
-    expect(written(three!)).toEqual(['.TP', '1', 'daemon: error', '.br', '-s: dead', '.TP', '2', 'daemon: wrong']);
+    expect(roffOf(three!)).toEqual(['.TP', '1', 'daemon: error', '.br', '-s: dead', '.TP', '2', 'daemon: wrong']);
   });
 
   test('a part ends at the next heading of its level', () => {

@@ -1,6 +1,6 @@
 /** What is being started or stopped is shown as that, and the policy goes on by what it was. */
 import { expect, it } from 'vitest';
-import { type PrimitiveView, primitivesIn, statusView } from '../../src/cli/pacemaker/crm-simulate/status-view.ts';
+import { type PrimitiveView, primitivesIn, statusView } from '../../src/admin/status-view.ts';
 import type { CrmNode, CrmPresence } from '../../src/core/node/crm-plan.ts';
 import { readClusterState } from '../../src/core/scheduler/cluster-state/read-cluster-state.ts';
 import { PlanService } from '../../src/planner/plan-service.ts';

@@ -298,7 +298,7 @@ export const ledger: readonly LedgerEntry[] = [
   {
     what: 'heartbeat -k waited for a process that had ended, because nobody had asked how it ended',
     found: 'lab',
-    test: 'test/daemon/heartbeat-command.test.ts',
+    test: 'test/cli/heartbeat/heartbeat-command.test.ts',
     named: 'counts a process that has ended as gone',
   },
   {

@@ -23,9 +23,14 @@ export function succeed(invocation: Invocation, data: object, text: () => string
 }
 
 export function fail(invocation: Invocation, problem: Problem, code: number = exitCodeOf(problem)): number {
-  const words = describe(problem);
+  const description = describe(problem);
   if (invocation.json) {
-    printEnvelope(invocation, { problem: { code: problem.code, fields: problem.fields, ...words } }, code, words.what);
+    printEnvelope(
+      invocation,
+      { problem: { code: problem.code, fields: problem.fields, ...description } },
+      code,
+      description.what,
+    );
   } else {
     printProblem(invocation.terminal, invocation.request, problem);
   }
@@ -36,10 +41,10 @@ export function printProblem(terminal: Terminal, command: string, problem: Probl
   const { what, meaning, advice } = describe(problem);
   terminal.error(wrap(`${command}: ${what}`, terminal.columns, '  ', ''));
   if (meaning !== '') terminal.error(wrap(meaning, terminal.columns, '  '));
-  if (advice !== '') terminal.error(wrap(`${paintlessArrow}${advice}`, terminal.columns, '     ', '  '));
+  if (advice !== '') terminal.error(wrap(`${adviceArrow}${advice}`, terminal.columns, '     ', '  '));
 }
 
-const paintlessArrow = '-> ';
+const adviceArrow = '-> ';
 
 export function heading(terminal: Terminal, text: string): string {
   return `${paint(terminal, 'strong', text)}\n`;

@@ -15,13 +15,13 @@ export interface Terminal {
   /** Fires at Ctrl-C: streams end tidily. */
   readonly interrupted: AbortSignal;
   /** Loaded only by a command that wants to know. */
-  readonly agents?: () => Promise<AgentsHere>;
+  readonly agents?: () => Promise<InstalledAgents>;
   /** For a command that is carried out where the cluster's configuration is; others look for it. */
   readonly cluster?: CibSource;
 }
 
 /** The resource agents of this machine, own ones included. */
-export interface AgentsHere {
+export interface InstalledAgents {
   readonly ocfRoot: string;
   /** Of the class `ocf` without a provider: the providers. */
   list(standard: string, provider?: string): readonly string[];
@@ -39,14 +39,14 @@ export function processTerminal(): Terminal {
     out: (text) => void process.stdout.write(text),
     error: (text) => void process.stderr.write(text),
     interactive: process.stdout.isTTY === true && !plain,
-    columns: process.stdout.columns || columnsWanted(process.env['COLUMNS']),
+    columns: process.stdout.columns || parseColumns(process.env['COLUMNS']),
     environment: process.env,
     interrupted: interruption.signal,
   };
 }
 
 /** For a pipe or a file: a script that reads line by line asks for long ones. */
-function columnsWanted(text = ''): number {
+function parseColumns(text = ''): number {
   const columns = /^\d{2,5}$/.test(text) ? Number(text) : 80;
   return Math.max(columns, 40);
 }

@@ -32,8 +32,9 @@ export function table(terminal: Terminal, unsafeRows: readonly (readonly Cell[])
     let line = '';
     row.forEach((cell, index) => {
       const last = index === row.length - 1;
-      const room = Math.max(terminal.columns - used, 8);
-      const text = last && cell.text.length > room ? `${cell.text.slice(0, room - 3)}...` : cell.text;
+      const availableColumns = Math.max(terminal.columns - used, 8);
+      const text =
+        last && cell.text.length > availableColumns ? `${cell.text.slice(0, availableColumns - 3)}...` : cell.text;
       const padded = last ? text : text.padEnd(widths[index] ?? 0);
       used += padded.length + 2;
       line += paint(terminal, cell.tone, padded) + (last ? '' : '  ');
@@ -60,7 +61,7 @@ export function wrap(text: string, columns: number, indent: string, firstIndent 
     empty = false;
   }
   if (!empty) lines.push(line);
-  return lines.map((each) => `${each}\n`).join('');
+  return lines.map((wrapped) => `${wrapped}\n`).join('');
 }
 
 /** `0.4 s`, `12 s`, `3 min`, `5 h`, `2 d`: for ages, where the magnitude matters. */

@@ -31,7 +31,7 @@ Exit: 0 it ended with the magic exit code or was told to end, 1 it could not be 
 `;
 
 /** A life shorter than this is followed by a pause. */
-const shortLifeMs = 30_000;
+const shortRunMs = 30_000;
 const pauseMs = 1000;
 
 /** `signals`: those that end both; tests have their own. */
@@ -92,7 +92,8 @@ function takePidFile(path: string | undefined): string | undefined {
   if (path === undefined) return undefined;
   try {
     const other = Number.parseInt(readFileSync(path, 'latin1'), 10);
-    if (other > 1 && other !== process.pid && runs(other)) return `${path} belongs to process ${other}, which runs`;
+    if (other > 1 && other !== process.pid && isRunning(other))
+      return `${path} belongs to process ${other}, which runs`;
   } catch {
     // There is none yet.
   }
@@ -105,7 +106,7 @@ function takePidFile(path: string | undefined): string | undefined {
   }
 }
 
-function runs(pid: number): boolean {
+function isRunning(pid: number): boolean {
   try {
     process.kill(pid, 0);
     return true;
@@ -142,7 +143,7 @@ function keepRunning(
         terminal.error(
           `cl_respawn: ${program} ended (${signal === null ? `exit code ${code}` : signal}): it is started again\n`,
         );
-        pause = setTimeout(start, performance.now() - beganMs < shortLifeMs ? pauseMs : 0);
+        pause = setTimeout(start, performance.now() - beganMs < shortRunMs ? pauseMs : 0);
       });
     };
     for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) {

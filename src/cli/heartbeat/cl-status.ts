@@ -16,7 +16,7 @@ import type { Terminal } from '../common/terminal.ts';
 import { clStatusUsage, type ListedNode, links, listedNodes, nodeBlock, nodeNamed } from './cl-status-text.ts';
 
 /** The original gives up after 5 s (its own alarm). */
-const patienceMs = 5000;
+const answerTimeoutMs = 5000;
 
 export async function runClStatus(argv: readonly string[], terminal: Terminal): Promise<number> {
   const name = argv[0];
@@ -25,7 +25,7 @@ export async function runClStatus(argv: readonly string[], terminal: Terminal): 
     return clStatus.ok;
   }
   const subcommand = Object.hasOwn(subcommands, name) ? subcommands[name] : undefined;
-  if (subcommand === undefined) return complain(terminal, clStatus.badParameter, unknownSubcommand(name));
+  if (subcommand === undefined) return printError(terminal, clStatus.badParameter, unknownSubcommand(name));
   const letters = letterOptions[name] ?? 'm';
   const grammar = name === 'hbparameter' ? { letters, lettersWithValue: 'p' } : { letters };
   const options = readClassicOptions(argv.slice(1), grammar, terminal.environment);
@@ -37,11 +37,11 @@ export async function runClStatus(argv: readonly string[], terminal: Terminal): 
 const letterOptions: Readonly<Record<string, string>> = { hbstatus: 'mv', listnodes: 'mvpn', listhblinks: 'mv' };
 
 /** The original signs on before it looks at its options: without a daemon it says that first. */
-async function badOption(complaint: string, terminal: Terminal): Promise<number> {
+async function badOption(reason: string, terminal: Terminal): Promise<number> {
   const { runDir } = directoriesFrom({}, terminal.environment);
-  const status = await ask(runDir, 'status', {}, { timeoutMs: patienceMs });
-  if (!status.ok && meansStopped(status.problem)) return refused(terminal, status.problem);
-  return complain(terminal, clStatus.badParameter, complaint);
+  const status = await ask(runDir, 'status', {}, { timeoutMs: answerTimeoutMs });
+  if (!status.ok && meansStopped(status.problem)) return failWithProblem(terminal, status.problem);
+  return printError(terminal, clStatus.badParameter, reason);
 }
 
 interface Call {
@@ -57,17 +57,17 @@ const subcommands: Readonly<Record<string, Subcommand>> = {
   listnodes: (call) => withStatus(call, (status) => listNodes(call, status)),
   nodestatus: (call) =>
     withNode(call, (node) => {
-      say(call, node.status, `The cluster node ${node.name} is ${node.status}`);
+      print(call, node.status, `The cluster node ${node.name} is ${node.status}`);
       return ['active', 'up', 'ping'].includes(node.status) ? clStatus.ok : clStatus.negative;
     }),
-  nodetype: (call) => withNode(call, (node) => say(call, node.type, `The node ${node.name}'s type: ${node.type}`)),
+  nodetype: (call) => withNode(call, (node) => print(call, node.type, `The node ${node.name}'s type: ${node.type}`)),
   // What every node has that nobody has told otherwise.
   nodeweight: (call) =>
     withNode(call, ({ name, weight = 100 }) =>
-      say(call, String(weight), `The weight of the cluster node ${name} is ${weight}`),
+      print(call, String(weight), `The weight of the cluster node ${name} is ${weight}`),
     ),
   nodesite: (call) =>
-    withNode(call, ({ name, site = '' }) => say(call, site, `The site of the cluster node ${name} is ${site}`)),
+    withNode(call, ({ name, site = '' }) => print(call, site, `The site of the cluster node ${name} is ${site}`)),
   listhblinks: (call) =>
     withNode(
       call,
@@ -84,7 +84,7 @@ const subcommands: Readonly<Record<string, Subcommand>> = {
   clientstatus: clientStatus,
   rscstatus: (call) =>
     withStatus(call, ({ resourceStatus }) =>
-      say(call, resourceStatus, `This node is holding ${resourceStatus} resources.`),
+      print(call, resourceStatus, `This node is holding ${resourceStatus} resources.`),
     ),
   hbparameter,
 };
@@ -100,7 +100,7 @@ async function hbstatus(call: Call): Promise<number> {
   const { terminal, options } = call;
   const status = await askStatus(call);
   if (!status.ok) {
-    if (!meansStopped(status.problem)) return refused(terminal, status.problem);
+    if (!meansStopped(status.problem)) return failWithProblem(terminal, status.problem);
     terminal.out('Heartbeat is stopped on this machine.\n');
     if (options.letters.has('v')) terminal.out(`(${describeLine(status.problem)})\n`);
     return clStatus.negative;
@@ -135,14 +135,14 @@ function linkStatus(call: Call): Promise<number> {
   return withNode(
     call,
     (node, status) => {
-      if (wanted === undefined) return notEnough(call, 'a node name and a link name');
+      if (wanted === undefined) return missingParameter(call, 'a node name and a link name');
       const known = links(status, node);
       const link = known.find(({ name, ids }) => name === wanted || ids.includes(wanted));
       if (link === undefined) {
         const fields = { node: node.name, link: wanted, links: known.map(({ name }) => name).join(' ') };
-        return refused(call.terminal, { code: 'no-such-link', fields });
+        return failWithProblem(call.terminal, { code: 'no-such-link', fields });
       }
-      say(call, link.state, `The node ${node.name}'s heartbeat link ${link.name} is ${link.state}`);
+      print(call, link.state, `The node ${node.name}'s heartbeat link ${link.name} is ${link.state}`);
       return link.state === 'up' ? clStatus.ok : clStatus.negative;
     },
     clStatus.otherError,
@@ -152,16 +152,16 @@ function linkStatus(call: Call): Promise<number> {
 /** The helpers that a `respawn` line of ha.cf asks for: ipfail, dopd, pingd. */
 function clientStatus(call: Call): Promise<number> {
   const { words, directories } = call.options;
-  const given = Number(words[2] ?? patienceMs);
-  const timeoutMs = Number.isInteger(given) && given > 0 ? Math.min(given, 60_000) : patienceMs;
+  const given = Number(words[2] ?? answerTimeoutMs);
+  const timeoutMs = Number.isInteger(given) && given > 0 ? Math.min(given, 60_000) : answerTimeoutMs;
   return withStatus(
     call,
     async (status) => {
       const [node, client] = words;
-      if (node === undefined || client === undefined) return notEnough(call, 'a node name and a client name');
+      if (node === undefined || client === undefined) return missingParameter(call, 'a node name and a client name');
       if (nodeNamed(status, node) === undefined) return unknownNode(call, status, node, clStatus.otherError);
       const answer = await ask(directories.runDir, 'clientStatus', { node, client, timeoutMs });
-      if (!answer.ok) return refused(call.terminal, answer.problem);
+      if (!answer.ok) return failWithProblem(call.terminal, answer.problem);
       call.terminal.out(`${answer.value.state}\n`);
       return answer.value.state === 'online' ? clStatus.ok : clStatus.negative;
     },
@@ -176,31 +176,36 @@ async function hbparameter(call: Call): Promise<number> {
   const { runDir } = call.options.directories;
   if (parameter === 'hbversion') {
     return withStatus(call, (status) =>
-      say(call, versionOf(status), `Heartbeat parameter hbversion's value: ${versionOf(status)}`),
+      print(call, versionOf(status), `Heartbeat parameter hbversion's value: ${versionOf(status)}`),
     );
   }
-  const parameters: Result<VerbResults['parameters']> = await ask(runDir, 'parameters', {}, { timeoutMs: patienceMs });
-  if (!parameters.ok) return refused(terminal, parameters.problem);
+  const parameters: Result<VerbResults['parameters']> = await ask(
+    runDir,
+    'parameters',
+    {},
+    { timeoutMs: answerTimeoutMs },
+  );
+  if (!parameters.ok) return failWithProblem(terminal, parameters.problem);
   const value = Object.hasOwn(parameters.value, parameter) ? parameters.value[parameter] : undefined;
   if (value === undefined) {
     const nearest = nearestWord(parameter, Object.keys(parameters.value));
     const fields = nearest === undefined ? { parameter } : { parameter, nearest };
-    return complain(terminal, clStatus.negative, describeWithAdvice({ code: 'parameter-unset', fields }));
+    return printError(terminal, clStatus.negative, describeWithAdvice({ code: 'parameter-unset', fields }));
   }
-  return say(call, value, `Heartbeat parameter ${parameter}'s value: ${value}`);
+  return print(call, value, `Heartbeat parameter ${parameter}'s value: ${value}`);
 }
 
-function askStatus({ options }: Call, timeoutMs = patienceMs): Promise<Result<StatusReport>> {
+function askStatus({ options }: Call, timeoutMs = answerTimeoutMs): Promise<Result<StatusReport>> {
   return ask(options.directories.runDir, 'status', {}, { timeoutMs });
 }
 
 async function withStatus(
   call: Call,
   answer: (status: StatusReport) => number | Promise<number>,
-  timeoutMs = patienceMs,
+  timeoutMs = answerTimeoutMs,
 ): Promise<number> {
   const status = await askStatus(call, timeoutMs);
-  return status.ok ? answer(status.value) : refused(call.terminal, status.problem);
+  return status.ok ? answer(status.value) : failWithProblem(call.terminal, status.problem);
 }
 
 function withNode(
@@ -210,7 +215,7 @@ function withNode(
 ): Promise<number> {
   return withStatus(call, (status) => {
     const wanted = call.options.words[0];
-    if (wanted === undefined) return notEnough(call, 'a node name');
+    if (wanted === undefined) return missingParameter(call, 'a node name');
     const node = nodeNamed(status, wanted);
     return node === undefined ? unknownNode(call, status, wanted, unknownNodeCode) : answer(node, status);
   });
@@ -219,33 +224,33 @@ function withNode(
 function unknownNode(call: Call, status: StatusReport, node: string, code: number): number {
   const names = listedNodes(status).map(({ name }) => name);
   const fields = { node, nodes: names.join(' ') };
-  return complain(call.terminal, code, describeWithAdvice({ code: 'no-such-node', fields }));
+  return printError(call.terminal, code, describeWithAdvice({ code: 'no-such-node', fields }));
 }
 
 function versionOf({ product }: StatusReport): string {
   return `${product.version} (${product.name})`;
 }
 
-function say(call: Call, plain: string, human: string): number {
+function print(call: Call, plain: string, human: string): number {
   call.terminal.out(`${plainText(call.human ? human : plain)}\n`);
   return clStatus.ok;
 }
 
-function notEnough(call: Call, needed: string): number {
-  return complain(call.terminal, clStatus.badParameter, `not enough parameters, needed: ${needed}`);
+function missingParameter(call: Call, needed: string): number {
+  return printError(call.terminal, clStatus.badParameter, `not enough parameters, needed: ${needed}`);
 }
 
 function meansStopped(problem: Problem): boolean {
   return problem.code === 'daemon-not-running' || problem.code === 'connection-lost';
 }
 
-function refused(terminal: Terminal, problem: Problem): number {
+function failWithProblem(terminal: Terminal, problem: Problem): number {
   const code = meansStopped(problem)
     ? clStatus.negative
     : problem.code === 'answer-timeout'
       ? clStatus.timeout
       : clStatus.otherError;
-  return complain(terminal, code, describeWithAdvice(problem));
+  return printError(terminal, code, describeWithAdvice(problem));
 }
 
 function describeWithAdvice(problem: Problem): string {
@@ -253,7 +258,7 @@ function describeWithAdvice(problem: Problem): string {
   return advice === '' ? what : `${what} ${advice}`;
 }
 
-function complain(terminal: Terminal, code: number, text: string): number {
+function printError(terminal: Terminal, code: number, text: string): number {
   terminal.error(`cl_status: ${text}\n`);
   return code;
 }

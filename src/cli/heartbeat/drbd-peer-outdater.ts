@@ -39,8 +39,8 @@ export async function runDrbdPeerOutdater(argv: readonly string[], terminal: Ter
 
 function codeOf({ code, fields }: Problem): number {
   if (code === 'node-unknown') return unreachable;
-  const said = Number(fields['code']);
-  return code === 'dopd-answer' && refusals.includes(said) ? said : failed;
+  const peerCode = Number(fields['code']);
+  return code === 'dopd-answer' && refusals.includes(peerCode) ? peerCode : failed;
 }
 
 interface Options {

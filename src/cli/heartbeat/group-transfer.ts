@@ -47,9 +47,9 @@ export function takeGroup(call: Call): Promise<number> {
     call,
     (group, status) =>
       group.holdings[status.node] === 'running'
-        ? say(call, `${group.key} runs here already.`)
+        ? print(call, `${group.key} runs here already.`)
         : handOver(call, 'takeover', group.key),
-    () => complain(call.terminal, call.name, failure('take-without-daemon', { group: call.word }).problem),
+    () => failWithProblem(call.terminal, call.name, failure('take-without-daemon', { group: call.word }).problem),
   );
 }
 
@@ -60,7 +60,7 @@ export function giveGroup(call: Call): Promise<number> {
     call,
     (group, status) =>
       notHeld.includes(group.holdings[status.node])
-        ? say(call, `${group.key} does not run here.`)
+        ? print(call, `${group.key} does not run here.`)
         : handOver(call, 'standby', group.key),
     () => giveWithoutDaemon(call),
   );
@@ -71,7 +71,7 @@ export async function withGroups(
   answer: (known: ConfiguredGroups) => number | Promise<number>,
 ): Promise<number> {
   const known = await call.services.loadGroups(call.directories);
-  return known.ok ? answer(known.value) : complain(call.terminal, call.name, known.problem);
+  return known.ok ? answer(known.value) : failWithProblem(call.terminal, call.name, known.problem);
 }
 
 async function withDaemon(
@@ -82,13 +82,13 @@ async function withDaemon(
   const status = await ask(call.directories.runDir, 'status', {});
   if (!status.ok) {
     if (status.problem.code === 'daemon-not-running') return without();
-    return complain(call.terminal, call.name, status.problem);
+    return failWithProblem(call.terminal, call.name, status.problem);
   }
   const { groups } = status.value;
   // By the key of the group, or by a resource in it.
   const group =
     groups.find(({ key }) => key === call.word) ?? groups.find(({ resources }) => resources.includes(call.word));
-  if (group === undefined) return complain(call.terminal, call.name, unknownGroup(call.word, groups));
+  if (group === undefined) return failWithProblem(call.terminal, call.name, unknownGroup(call.word, groups));
   return act(group, status.value);
 }
 
@@ -100,22 +100,22 @@ async function handOver(call: Call, verb: 'standby' | 'takeover', key: string): 
     { scope: 'all', groups: [key], wait: true },
     { timeoutMs: 0 },
   );
-  if (!answer.ok) return complain(call.terminal, call.name, answer.problem);
-  return say(call, `${key} was handed over.`);
+  if (!answer.ok) return failWithProblem(call.terminal, call.name, answer.problem);
+  return print(call, `${key} was handed over.`);
 }
 
 /** The last resource in the line goes first. */
 function giveWithoutDaemon(call: Call): Promise<number> {
   return withGroups(call, async ({ groups }) => {
     const group = groups.find(({ key }) => key === call.word);
-    if (group === undefined) return complain(call.terminal, call.name, unknownGroup(call.word, groups));
+    if (group === undefined) return failWithProblem(call.terminal, call.name, unknownGroup(call.word, groups));
     if (!call.force)
-      return complain(call.terminal, call.name, failure('give-without-daemon', { group: group.key }).problem);
+      return failWithProblem(call.terminal, call.name, failure('give-without-daemon', { group: group.key }).problem);
     for (const resource of [...group.resources].reverse()) {
       const { outcome, reason } = await call.services.stop(call.directories, resource);
       if (outcome !== 'done') {
         const fields = { resource: resource.written, reason: reason ?? outcome };
-        return complain(call.terminal, call.name, failure('resource-not-stopped', fields).problem);
+        return failWithProblem(call.terminal, call.name, failure('resource-not-stopped', fields).problem);
       }
       call.terminal.out(`Stopped: ${resource.written}.\n`);
     }
@@ -130,12 +130,12 @@ export function unknownGroup(word: string, groups: readonly { readonly key: stri
   return { code: 'group-unknown', fields };
 }
 
-export function complain(terminal: Terminal, name: string, problem: Problem): number {
+export function failWithProblem(terminal: Terminal, name: string, problem: Problem): number {
   printProblem(terminal, name, problem);
   return 1;
 }
 
-function say({ terminal }: Call, text: string): number {
+function print({ terminal }: Call, text: string): number {
   terminal.out(`${text}\n`);
   return 0;
 }

@@ -44,8 +44,8 @@ export async function runHaLogger(argv: readonly string[], terminal: Terminal, w
 }
 
 /** Exit code 1, also for -h, as the original. */
-function usage(terminal: Terminal, complaint?: string): number {
-  if (complaint !== undefined) terminal.error(`ha_logger: ${complaint}\n`);
+function usage(terminal: Terminal, reason?: string): number {
+  if (reason !== undefined) terminal.error(`ha_logger: ${reason}\n`);
   terminal.error(usageText);
   return 1;
 }

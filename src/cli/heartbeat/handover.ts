@@ -62,7 +62,7 @@ async function endInCrmMode(
   }
   terminal.out(`Going standby [all]. ${node} runs nothing until "hb_takeover" or a restart.\n`);
   const began = performance.now();
-  let told = '';
+  let reportedNames = '';
   while (runDir !== undefined) {
     const status = await ask(runDir, 'status', {});
     if (!status.ok) {
@@ -75,9 +75,9 @@ async function endInCrmMode(
       return 0;
     }
     const names = here.map(({ key }) => key).join(', ');
-    if (performance.now() - began > silentMs && names !== told) {
+    if (performance.now() - began > progressAfterMs && names !== reportedNames) {
       terminal.error(`Still here: ${names}. "crm explain ${here[0]!.key}" says why.\n`);
-      told = names;
+      reportedNames = names;
     }
     await pause(pollMs, terminal.interrupted);
     if (terminal.interrupted.aborted) return 1;
@@ -87,7 +87,7 @@ async function endInCrmMode(
 
 const pollMs = 100;
 /** Most handovers are over by then. */
-const silentMs = 5000;
+const progressAfterMs = 5000;
 
 /** `failback` gives each group back to the node its line names: the giver's foreign ones, the taker's local ones. */
 function scopeOf(command: HandoverCommand, word: string): StandbyScope | undefined {
@@ -96,9 +96,9 @@ function scopeOf(command: HandoverCommand, word: string): StandbyScope | undefin
 }
 
 /** Exit code 1, also for --help, as the originals. */
-function usage(command: HandoverCommand, terminal: Terminal, complaint?: string): number {
+function usage(command: HandoverCommand, terminal: Terminal, reason?: string): number {
   const gives = command === 'hb_standby';
-  if (complaint !== undefined) terminal.error(`${command}: ${complaint}\n`);
+  if (reason !== undefined) terminal.error(`${command}: ${reason}\n`);
   terminal.error(`usage: ${command} [all|foreign|local|failback] [--wait] [--run-dir DIR]
   ${gives ? 'Gives resource groups of this node to the other one.' : 'Fetches resource groups of the other node to this one.'}
   all       ${gives ? 'every group that runs here' : 'every group that runs there'} (default)

@@ -84,9 +84,9 @@ function wordsOf(argv: readonly string[], { words, letters }: ClassicOptions): r
 }
 
 /** Exit code 1, also for --help, as the originals. */
-function usage(name: NodeCommandName, terminal: Terminal, complaint?: string): number {
+function usage(name: NodeCommandName, terminal: Terminal, reason?: string): number {
   const form = forms[name];
-  if (complaint !== undefined) terminal.error(`${name}: ${complaint}\n`);
+  if (reason !== undefined) terminal.error(`${name}: ${reason}\n`);
   terminal.error(`usage: ${name} ${form.usage} [--run-dir DIR]\n`);
   terminal.error(wrap(form.summary, terminal.columns, '  '));
   return 1;

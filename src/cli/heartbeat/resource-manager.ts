@@ -12,7 +12,7 @@ import type { Terminal } from '../common/terminal.ts';
 import {
   type Call,
   type ConfiguredGroups,
-  complain,
+  failWithProblem,
   giveGroup,
   type ResourceServices,
   takeGroup,
@@ -74,13 +74,14 @@ export async function runMachDown(argv: readonly string[], terminal: Terminal): 
     return 1;
   }
   const status = await ask(options.value.directories.runDir, 'status', {});
-  if (!status.ok) return complain(terminal, name, status.problem);
+  if (!status.ok) return failWithProblem(terminal, name, status.problem);
   const wanted = (words[0] ?? '').toLowerCase();
-  const node = status.value.nodes.find((each) => each.name === wanted);
-  const nodes = status.value.nodes.map((each) => each.name).join(' ');
-  if (node === undefined) return complain(terminal, name, failure('node-unknown', { node: wanted, nodes }).problem);
+  const node = status.value.nodes.find((candidate) => candidate.name === wanted);
+  const nodes = status.value.nodes.map((candidate) => candidate.name).join(' ');
+  if (node === undefined)
+    return failWithProblem(terminal, name, failure('node-unknown', { node: wanted, nodes }).problem);
   if (node.status !== 'dead') {
-    return complain(terminal, name, failure('mach-down-alive', { node: wanted, status: node.status }).problem);
+    return failWithProblem(terminal, name, failure('mach-down-alive', { node: wanted, status: node.status }).problem);
   }
   terminal.out(`${wanted} is dead. Its groups are taken over by the daemon, without this command:\n`);
   for (const group of status.value.groups) {
@@ -94,15 +95,21 @@ const verbs = {
     takes: 'a node name',
     run: (call: Call) =>
       withGroups(call, ({ groups }) =>
-        keys(
+        printKeys(
           call,
           groups.filter(({ owner }) => owner === call.word.toLowerCase()),
         ),
       ),
   },
-  allkeys: { takes: undefined, run: (call: Call) => withGroups(call, ({ groups }) => keys(call, groups)) },
-  ourkeys: { takes: undefined, run: (call: Call) => withGroups(call, (known) => lines(call, known, true)) },
-  otherkeys: { takes: undefined, run: (call: Call) => withGroups(call, (known) => lines(call, known, false)) },
+  allkeys: { takes: undefined, run: (call: Call) => withGroups(call, ({ groups }) => printKeys(call, groups)) },
+  ourkeys: {
+    takes: undefined,
+    run: (call: Call) => withGroups(call, (known) => printResourceLines(call, known, true)),
+  },
+  otherkeys: {
+    takes: undefined,
+    run: (call: Call) => withGroups(call, (known) => printResourceLines(call, known, false)),
+  },
   status: { takes: 'a resource', run: resourceStatus },
   statgroup: { takes: 'a group', run: groupStatus },
   takegroup: { takes: 'a group', run: takeGroup },
@@ -112,13 +119,13 @@ const verbs = {
 
 export const resourceManagerVerbs: readonly string[] = Object.keys(verbs);
 
-function keys({ terminal }: Call, groups: readonly GroupConfiguration[]): number {
+function printKeys({ terminal }: Call, groups: readonly GroupConfiguration[]): number {
   for (const { key } of groups) terminal.out(`${key}\n`);
   return 0;
 }
 
 /** The original prints the resources of each line here, with a blank behind each. */
-function lines({ terminal }: Call, { self, groups }: ConfiguredGroups, ours: boolean): number {
+function printResourceLines({ terminal }: Call, { self, groups }: ConfiguredGroups, ours: boolean): number {
   for (const { owner, resources } of groups) {
     if ((owner === self) === ours) terminal.out(`${resources.map(({ written }) => `${written} `).join('')}\n`);
   }
@@ -129,12 +136,12 @@ function lines({ terminal }: Call, { self, groups }: ConfiguredGroups, ours: boo
 function resourceStatus(call: Call): Promise<number> {
   return withGroups(call, async ({ groups }) => {
     const resource = call.services.resourceNamed(call.word, groups);
-    if (resource === undefined) return complain(call.terminal, call.name, unknownGroup(call.word, groups));
+    if (resource === undefined) return failWithProblem(call.terminal, call.name, unknownGroup(call.word, groups));
     const { outcome, reason } = await call.services.status(call.directories, resource);
     if (outcome === 'running') return 0;
     if (outcome !== 'not-running') {
       const fields = { resource: call.word, reason: reason ?? outcome };
-      complain(call.terminal, call.name, failure('resource-status-unknown', fields).problem);
+      failWithProblem(call.terminal, call.name, failure('resource-status-unknown', fields).problem);
     }
     return 3;
   });
@@ -143,7 +150,7 @@ function resourceStatus(call: Call): Promise<number> {
 function groupStatus(call: Call): Promise<number> {
   return withGroups(call, async ({ groups }) => {
     const group = groups.find(({ key }) => key === call.word);
-    if (group === undefined) return complain(call.terminal, call.name, unknownGroup(call.word, groups));
+    if (group === undefined) return failWithProblem(call.terminal, call.name, unknownGroup(call.word, groups));
     for (const resource of group.resources) {
       const { outcome } = await call.services.status(call.directories, resource);
       call.terminal.out(`${resource.written}\t${outcome === 'not-running' ? 'stopped' : outcome}\n`);
@@ -160,15 +167,15 @@ function verifyAllIdle(call: Call): Promise<number> {
       const { outcome } = await call.services.status(call.directories, resource);
       if (outcome !== 'running') continue;
       active += 1;
-      complain(call.terminal, call.name, failure('resource-active', { resource: resource.written }).problem);
+      failWithProblem(call.terminal, call.name, failure('resource-active', { resource: resource.written }).problem);
     }
     return active === 0 ? 0 : 1;
   });
 }
 
 /** Exit code 1, as the original. */
-function usage(terminal: Terminal, complaint?: string): number {
-  if (complaint !== undefined) terminal.error(`ResourceManager: ${complaint}\n`);
+function usage(terminal: Terminal, reason?: string): number {
+  if (reason !== undefined) terminal.error(`ResourceManager: ${reason}\n`);
   terminal.error(`usage: ResourceManager VERB [ARGUMENT] [--ha-dir DIR] [--run-dir DIR]
   listkeys NODE      groups whose haresources line names the node
   allkeys            groups of both nodes

@@ -1,8 +1,8 @@
 /** The commands of crm mode by name. */
 
+import type { CrmCommand } from '../common/pacemaker/command.ts';
 import { attrdUpdater } from './commands/attrd-updater.ts';
 import { cibadmin } from './commands/cibadmin.ts';
-import type { CrmCommand } from './commands/command.ts';
 import { crmAttribute } from './commands/crm-attribute.ts';
 import { crmResource } from './commands/crm-resource.ts';
 import { crmVerify } from './commands/crm-verify.ts';

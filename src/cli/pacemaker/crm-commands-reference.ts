@@ -1,7 +1,8 @@
 /** docs/reference/crm-commands.md, from the tables by which the commands read their command lines. */
+
+import type { OptionDefinition } from '../common/options.ts';
+import { commonOptions } from '../common/pacemaker/command.ts';
 import { crmCommands } from './all-crm-commands.ts';
-import { commonOptions } from './commands/command.ts';
-import type { Option } from './commands/options.ts';
 
 const introduction = `# Commands of crm mode
 
@@ -13,23 +14,24 @@ Every command accepts these options, unless its own table defines them different
 
 export function crmCommandsReference(): string {
   const parts = [introduction, ...table(commonOptions)];
-  for (const [name, { summary, synopsis, grammar, examples }] of Object.entries(crmCommands)) {
-    const idle = grammar.filter(({ help }) => help === 'accepted');
+  for (const [name, { summary, synopsis, optionTable, examples }] of Object.entries(crmCommands)) {
+    const withoutEffect = optionTable.filter(({ help }) => help === 'accepted');
     parts.push(`## ${name}`, '', `${summary} \`${name} ${synopsis}\``, '');
-    parts.push(...table(grammar.filter((option) => !idle.includes(option))));
-    if (idle.length > 0) parts.push(`Accepted, without effect: ${idle.map(written).join('; ')}.`, '');
+    parts.push(...table(optionTable.filter((option) => !withoutEffect.includes(option))));
+    if (withoutEffect.length > 0)
+      parts.push(`Accepted, without effect: ${withoutEffect.map(optionText).join('; ')}.`, '');
     for (const [purpose, example] of examples)
       parts.push(`Example: ${purpose}`, '', example.replace(/^/gm, '    '), '');
   }
   return parts.join('\n');
 }
 
-function table(options: readonly Option[]): string[] {
-  const rows = options.map((option) => `| ${written(option)} | ${option.help.replaceAll('|', '\\|')} |`);
+function table(options: readonly OptionDefinition[]): string[] {
+  const rows = options.map((option) => `| ${optionText(option)} | ${option.help.replaceAll('|', '\\|')} |`);
   return ['| option | |', '|---|---|', ...rows, ''];
 }
 
-function written({ long, short, value, valueIsOptional }: Option): string {
+function optionText({ long, short, value, valueIsOptional }: OptionDefinition): string {
   const letter = short === undefined ? '' : `\`-${short.charAt(0)}\`, `;
   const word = value === undefined ? '' : valueIsOptional ? `[=${value}]` : `=${value}`;
   return `${letter}\`--${long}${word}\``;

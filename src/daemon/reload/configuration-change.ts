@@ -55,7 +55,7 @@ const lastAnswerMs = 20;
 
 export function createConfigurationChange(parts: ConfigurationChangeParts): ConfigurationChange {
   const { configuration, directories, clock, driver } = parts;
-  const whyNotHere = whyNotOn(directories.haDir);
+  const whyCannotStart = whyNotOn(directories.haDir);
   let before: Promise<void> = Promise.resolve();
 
   function inTurn<Value>(work: () => Promise<Value>): Promise<Value> {
@@ -75,7 +75,7 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
   async function reloadNow(options: ReloadOptions): Promise<Result<ReloadReport>> {
     const nowUs = (): number => clock.nowUs();
     const environmentOf = (wanted: Configuration) => agentEnvironment(wanted, directories);
-    const done = await reload({ ...parts, nowUs, load, environmentOf, whyNotHere }, options);
+    const done = await reload({ ...parts, nowUs, load, environmentOf, whyCannotStart }, options);
     if (done.ok && options.dryRun !== true) {
       parts.hooks.reload();
       parts.crm?.reload();
@@ -96,7 +96,7 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
     const errors = loaded.findings.filter(({ severity }) => severity === 'error').length;
     if (loaded.configuration === undefined || hasErrors(loaded.findings))
       return failure('reload-refused', { who, errors });
-    const obstacle = await findObstacle(parts.engine.node, loaded.configuration.groups, whyNotHere);
+    const obstacle = await findObstacle(parts.engine.node, loaded.configuration.groups, whyCannotStart);
     if (obstacle !== undefined) return failure('reload-cannot-start', { who, ...obstacle });
     const ready = await prepareRestart({
       engine: parts.engine,

@@ -20,14 +20,14 @@ export type WhyNotHere = (resource: ResourceConfiguration, isHeldHere: boolean) 
 export async function findObstacle(
   { groups }: Pick<NodeState, 'groups'>,
   wanted: readonly GroupConfiguration[],
-  whyNotHere: WhyNotHere,
+  whyCannotStart: WhyNotHere,
 ): Promise<Obstacle | undefined> {
   const known = groups.flatMap((group) => [...group.configuration.resources, ...(group.wanted?.resources ?? [])]);
   for (const { key, resources } of wanted)
     for (const resource of resources) {
       if (known.some((other) => sameResource(other, resource))) continue;
       const isHeldHere = known.some((other) => resourceId(other) === resourceId(resource));
-      const reason = await whyNotHere(resource, isHeldHere);
+      const reason = await whyCannotStart(resource, isHeldHere);
       if (reason !== undefined) return { group: key, resource: resource.written, reason };
     }
   return undefined;

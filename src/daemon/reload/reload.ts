@@ -38,7 +38,7 @@ export interface ReloadParts {
   /** What agents get of it, by the names that they see. */
   readonly environmentOf: (configuration: Configuration) => Readonly<Record<string, string>>;
   readonly openPing: () => void;
-  readonly whyNotHere: WhyNotHere;
+  readonly whyCannotStart: WhyNotHere;
 }
 
 export interface ReloadOptions {
@@ -63,7 +63,7 @@ export async function reload(parts: ReloadParts, options: ReloadOptions): Promis
   // A file cut short looks like this, and the other node would start none of it.
   if (before.groups.length > 0 && after.groups.length === 0)
     return refuse(parts, options, failure('reload-empties', { who: options.who, groups: before.groups.length }));
-  const obstacle = await findObstacle(parts.engine.node, after.groups, parts.whyNotHere);
+  const obstacle = await findObstacle(parts.engine.node, after.groups, parts.whyCannotStart);
   if (obstacle !== undefined)
     return refuse(parts, options, failure('reload-cannot-start', { who: options.who, ...obstacle }));
   const keys = await parts.reloadKeys({ ...options, dryRun: true });

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import type { Terminal } from '../../../src/cli/common/terminal.ts';
 import { runProgram } from '../../../src/cli/pairbeat/program.ts';
-import { addSimulate } from '../../../src/cli/pairbeat/simulate.ts';
+import { addSimulate } from '../../../src/cli/pairbeat/simulate/simulate.ts';
 import { expectGolden, run, transcribe } from '../run-command.ts';
 
 const pair = join(import.meta.dirname, 'pair.xml');

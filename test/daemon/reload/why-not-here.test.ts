@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { resourceNamed } from '../../../src/admin/local/resource-probe.ts';
 import { whyNotOn } from '../../../src/daemon/reload/why-not-here.ts';
-import { resourceNamed } from '../../../src/daemon/resource-probe.ts';
 
 const haDir = mkdtempSync(join(tmpdir(), 'why-not-here-'));
 afterAll(() => rmSync(haDir, { recursive: true }));

@@ -5,7 +5,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { quote } from '../../pairbeat/push/push.ts';
+import { shellQuote } from '../../pairbeat/configuration/push.ts';
 import { splitWords } from '../configure/tokenize.ts';
 import type { Call, Command } from '../context/command.ts';
 import { localNodeOf, nodesOfPair, runOverSsh } from './pair-nodes.ts';
@@ -54,7 +54,7 @@ async function runOnNodes(call: Call): Promise<number> {
       const { code, output } =
         node === ownNode
           ? await call.context.system.programOutput(program, argv, '')
-          : await runOverSsh(call, node, words.map(quote).join(' '));
+          : await runOverSsh(call, node, words.map(shellQuote).join(' '));
       return { node, code, output };
     }),
   );
@@ -92,7 +92,7 @@ async function copyFile(call: Call): Promise<number> {
   }
   if (call.context.options.dryRun) return call.answer({ node, path }, `Would copy ${path} to ${node}.\n`);
   // Whole or not at all over there too, and under a name that nobody else has.
-  const command = `new=$(mktemp ${quote(`${path}.XXXXXX`)}) && { cat > "$new" && chmod ${mode} "$new" && mv -T "$new" ${quote(path)} || { rm -f "$new"; false; }; }`;
+  const command = `new=$(mktemp ${shellQuote(`${path}.XXXXXX`)}) && { cat > "$new" && chmod ${mode} "$new" && mv -T "$new" ${shellQuote(path)} || { rm -f "$new"; false; }; }`;
   const { code } = await runOverSsh(call, node, command, bytes);
   if (code !== exitCodes.ok) return call.refuse({ code: 'crm-not-copied', fields: { path, node } });
   return call.answer({ node, path, bytes: bytes.length }, `${path} is on ${node} now.\n`);
@@ -106,7 +106,7 @@ async function diffFile(call: Call): Promise<number> {
   if (node === undefined)
     return call.refuse({ code: 'crm-no-such-object', fields: { id: named ?? 'the other node', kind: 'node' } });
   const path = resolve(file);
-  const theirs = await runOverSsh(call, node, `cat ${quote(path)}`);
+  const theirs = await runOverSsh(call, node, `cat ${shellQuote(path)}`);
   if (theirs.code !== exitCodes.ok) return call.refuse({ code: 'crm-not-fetched', fields: { path, node } });
   const labels = ['--label', `${node}:${path}`, '--label', `${system.localNode}:${path}`];
   const { code, output } = await system.programOutput('diff', ['-u', ...labels, '--', '-', path], theirs.output);

@@ -5,7 +5,7 @@
 import { ask } from '../../../client/connection.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { pause } from '../../common/pause.ts';
-import { quote } from '../../pairbeat/push/push.ts';
+import { shellQuote } from '../../pairbeat/configuration/push.ts';
 import type { Call, Command } from '../context/command.ts';
 import { localNodeOf, nodesOfPair, runOverSsh } from './pair-nodes.ts';
 
@@ -85,7 +85,7 @@ async function runOnNode(call: Call, node: string, verb: Verb, commandLine: Comm
   const { system } = call.context;
   const [program, ...words] = commandLine;
   if (node === localNodeOf(call)) return system.runProgram(program, words);
-  const { code } = await runOverSsh(call, node, commandLine.map(quote).join(' '));
+  const { code } = await runOverSsh(call, node, commandLine.map(shellQuote).join(' '));
   return code === exitCodes.ok ? code : call.refuse({ code: 'crm-service-failed', fields: { node, verb, code } });
 }
 

@@ -1,8 +1,8 @@
 /** Two machines become a pair: the first one writes ha.cf and makes the key, the second one fetches both. */
 import { copyFileSync, existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { authkeysText } from '../../../admin/keygen.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { authkeysText } from '../../pairbeat/keygen.ts';
 import type { Call } from '../context/command.ts';
 
 /** Values of an option that may come several times. */

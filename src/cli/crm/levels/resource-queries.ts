@@ -2,13 +2,13 @@
 
 import { type Preview, previewCluster } from '../../../admin/preview/preview.ts';
 import { locationsOf } from '../../../admin/resource-locations.ts';
+import { statusView } from '../../../admin/status-view.ts';
 import { findById } from '../../../core/cib/edit.ts';
 import type { Constraint } from '../../../core/cib/model.ts';
 import { printScore } from '../../../core/cib/values.ts';
 import type { ClusterState, Resource } from '../../../core/scheduler/model.ts';
-import { Outline } from '../../pacemaker/crm-simulate/outline.ts';
-import { writeResources } from '../../pacemaker/crm-simulate/status-text.ts';
-import { statusView } from '../../pacemaker/crm-simulate/status-view.ts';
+import { Outline } from '../../common/pacemaker/outline.ts';
+import { writeResources } from '../../common/pacemaker/status-text.ts';
 import type { Call } from '../context/command.ts';
 
 async function outlookFor(call: Call, ids: readonly string[]): Promise<Preview | number> {

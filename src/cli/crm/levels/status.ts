@@ -1,5 +1,5 @@
 /** `status`: what `crm_mon -1` shows, in the words of crmsh. */
-import { runCrmCommand } from '../../pacemaker/commands/command.ts';
+import { runCrmCommand } from '../../common/pacemaker/command.ts';
 import { crmMon } from '../../pacemaker/crm-mon/crm-mon.ts';
 import type { Call } from '../context/command.ts';
 import { shadowPath } from '../context/shell-context.ts';

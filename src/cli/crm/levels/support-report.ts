@@ -1,6 +1,6 @@
 /** `report`: that of `pairbeat report`, also with the options that people know from crmsh and hb_report. */
 import { type Result, success } from '../../../core/base/result.ts';
-import { parseWhen } from '../../common/when.ts';
+import { parseTime } from '../../common/time.ts';
 import type { Command } from '../context/command.ts';
 
 export const supportReport: Command = {
@@ -27,7 +27,7 @@ export function reportWords(words: readonly string[], ownNode: string, nowSecond
         /^(\d{4})\/(\d{1,2})\/(\d{1,2})/,
         (_, year: string, month: string, day: string) => `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`,
       );
-      const from = parseWhen(text, nowSeconds);
+      const from = parseTime(text, nowSeconds);
       if (!from.ok) return from;
       found.push('--hours', String(Math.max(1, Math.ceil((nowSeconds - from.value) / 3600))));
     } else if (/^(-n|--nodes?)$/.test(word)) {

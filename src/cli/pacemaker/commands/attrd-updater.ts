@@ -3,8 +3,8 @@ import { ask } from '../../../client/connection.ts';
 import { readPublishedAttributes } from '../../../client/published-attributes.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { VerbArguments } from '../../../protocol/schemas.ts';
-import { element } from '../crm-simulate/element.ts';
-import { type Call, type CrmCommand, millisecondsIn } from './command.ts';
+import { type Call, type CrmCommand, parseMilliseconds } from '../../common/pacemaker/command.ts';
+import { element } from '../../common/pacemaker/element.ts';
 
 export const attrdUpdater: CrmCommand = {
   summary: 'Changes and tells attributes of nodes that go when the node leaves the cluster.',
@@ -13,7 +13,7 @@ export const attrdUpdater: CrmCommand = {
     ['Reaches 3 of 3 routers; counts when it has lasted for 5 s:', 'attrd_updater -n pingd -U 3000 -d 5s'],
     ['What does each node say?', 'attrd_updater -n pingd -Q -A'],
   ],
-  grammar: [
+  optionTable: [
     { long: 'name', short: 'n', value: 'NAME', help: 'the attribute' },
     { long: 'update', short: 'Uv', value: 'VALUE', help: 'set it; NAME++ and NAME+=5 count on' },
     { long: 'update-both', short: 'B', value: 'VALUE', help: 'the same, and how long its changes wait (-d)' },
@@ -30,60 +30,60 @@ export const attrdUpdater: CrmCommand = {
     { long: 'quiet', short: 'q', help: 'accepted' },
   ],
   async run(call) {
-    const { given } = call;
-    const name = given.get('name');
-    if (given.has('refresh')) return exitCodes.ok;
+    const { options } = call;
+    const name = options.get('name');
+    if (options.has('refresh')) return exitCodes.ok;
     if (name === undefined) {
-      call.complain(`${call.name}: Command requires --name argument`);
+      call.printError(`${call.name}: Command requires --name argument`);
       return exitCodes.usage;
     }
-    const isChange = given.has('update', 'update-both', 'update-delay', 'delete');
-    return isChange && !given.has('query') ? change(call, name) : query(call, name);
+    const isChange = options.has('update', 'update-both', 'update-delay', 'delete');
+    return isChange && !options.has('query') ? change(call, name) : query(call, name);
   },
 };
 
 async function change(call: Call, name: string): Promise<number> {
-  const { given } = call;
-  const value = given.get('update-both') ?? given.get('update');
-  const delay = given.get('delay');
-  const delayMs = delay === undefined ? undefined : millisecondsIn(delay);
-  const keepsDelay = given.has('update-both', 'update-delay');
+  const { options } = call;
+  const value = options.get('update-both') ?? options.get('update');
+  const delay = options.get('delay');
+  const delayMs = delay === undefined ? undefined : parseMilliseconds(delay);
+  const keepsDelay = options.has('update-both', 'update-delay');
   if (keepsDelay && delayMs === undefined) {
-    call.complain(`${call.name}: -d/--delay needs a time, such as 5s`);
+    call.printError(`${call.name}: -d/--delay needs a time, such as 5s`);
     return exitCodes.usage;
   }
-  const node = given.get('node');
+  const node = options.get('node');
   const kept =
-    given.has('update-delay') && value === undefined
+    options.has('update-delay') && value === undefined
       ? readPublishedAttributes(call.runDir, name, node)[0]?.value
       : value;
-  const wish: VerbArguments['attribute'] = {
+  const request: VerbArguments['attribute'] = {
     name,
     ...(node === undefined ? {} : { node }),
-    ...(given.has('delete') || kept === undefined ? {} : { value: kept }),
+    ...(options.has('delete') || kept === undefined ? {} : { value: kept }),
     ...(delayMs === undefined ? {} : { delayMs }),
     ...(keepsDelay ? { keepsDelay } : {}),
-    ...(given.has('private') ? { isHidden: true } : {}),
+    ...(options.has('private') ? { isHidden: true } : {}),
   };
-  const done = await ask(call.runDir, 'attribute', wish);
+  const done = await ask(call.runDir, 'attribute', request);
   if (done.ok) return exitCodes.ok;
-  if (done.problem.code !== 'daemon-not-running') return call.refuse(done.problem);
-  call.complain(`${call.name}: Could not update ${name}=${value ?? ''}: Connection refused (111)`);
+  if (done.problem.code !== 'daemon-not-running') return call.failWithProblem(done.problem);
+  call.printError(`${call.name}: Could not update ${name}=${value ?? ''}: Connection refused (111)`);
   return exitCodes.disconnected;
 }
 
 async function query(call: Call, name: string): Promise<number> {
   const running = await ask(call.runDir, 'parameters', {});
   if (!running.ok) {
-    call.complain(`${call.name}: Could not connect to attrd: Connection refused`);
+    call.printError(`${call.name}: Could not connect to attrd: Connection refused`);
     return exitCodes.disconnected;
   }
-  const found = readPublishedAttributes(call.runDir, name, call.given.has('all') ? 'all' : call.given.get('node'));
+  const found = readPublishedAttributes(call.runDir, name, call.options.has('all') ? 'all' : call.options.get('node'));
   if (found.length === 0) {
-    call.complain(`${call.name}: Could not query value of ${name}: attribute does not exist`);
+    call.printError(`${call.name}: Could not query value of ${name}: attribute does not exist`);
     return exitCodes['no-such-object'];
   }
   for (const { node, value } of found)
-    call.say(`name="${name}" host="${node}" value="${value}"`, element('attribute', { name, value, host: node }));
+    call.print(`name="${name}" host="${node}" value="${value}"`, element('attribute', { name, value, host: node }));
   return exitCodes.ok;
 }

@@ -5,7 +5,7 @@ import { ensureChild, ensureSection, type MutableElement, walk } from './cib-tre
 export type Refusal = 'exists' | 'missing' | 'old';
 
 /** Where elements belong that nobody has named a section for. */
-const homes: Readonly<Record<string, string>> = {
+const sectionOfElement: Readonly<Record<string, string>> = {
   primitive: 'resources',
   group: 'resources',
   clone: 'resources',
@@ -24,26 +24,32 @@ const homes: Readonly<Record<string, string>> = {
   node_state: 'status',
 };
 
-const sectionNames = new Set([...Object.values(homes), 'rsc_defaults', 'op_defaults', 'acls', 'configuration']);
+const sectionNames = new Set([
+  ...Object.values(sectionOfElement),
+  'rsc_defaults',
+  'op_defaults',
+  'acls',
+  'configuration',
+]);
 
 /** `<resources>...</resources>` for the section of that name is its content. */
-function contentOf(wanted: MutableElement): readonly MutableElement[] {
-  return sectionNames.has(wanted.name) ? wanted.children : [wanted];
+function contentOf(input: MutableElement): readonly MutableElement[] {
+  return sectionNames.has(input.name) ? input.children : [input];
 }
 
 function sectionFor(
   root: MutableElement,
   section: string | undefined,
   element: MutableElement,
-  wanted: MutableElement,
+  input: MutableElement,
 ): MutableElement | undefined {
-  const name = section ?? (wanted === element ? homes[element.name] : wanted.name);
+  const name = section ?? (input === element ? sectionOfElement[element.name] : input.name);
   return name === undefined ? undefined : ensureSection(root, name);
 }
 
-export function create(root: MutableElement, section: string | undefined, wanted: MutableElement): Refusal | undefined {
-  for (const element of contentOf(wanted)) {
-    const place = sectionFor(root, section, element, wanted);
+export function create(root: MutableElement, section: string | undefined, input: MutableElement): Refusal | undefined {
+  for (const element of contentOf(input)) {
+    const place = sectionFor(root, section, element, input);
     if (place === undefined) return 'missing';
     if (place.children.some((child) => isSame(child, element))) return 'exists';
     place.children.push(element);
@@ -54,79 +60,75 @@ export function create(root: MutableElement, section: string | undefined, wanted
 export function modify(
   root: MutableElement,
   section: string | undefined,
-  wanted: MutableElement,
+  input: MutableElement,
   mayCreate: boolean,
 ): Refusal | undefined {
-  if (wanted.name === 'cib') {
-    merge(root, wanted);
+  if (input.name === 'cib') {
+    merge(root, input);
     return undefined;
   }
-  for (const element of contentOf(wanted)) {
-    const known = find(section === undefined ? root : ensureSection(root, section), element);
-    if (known !== undefined) merge(known, element);
+  for (const element of contentOf(input)) {
+    const existing = find(section === undefined ? root : ensureSection(root, section), element);
+    if (existing !== undefined) merge(existing, element);
     else if (!mayCreate) return 'missing';
     else if (create(root, section, element) !== undefined) return 'missing';
   }
   return undefined;
 }
 
-export function replace(
-  root: MutableElement,
-  section: string | undefined,
-  wanted: MutableElement,
-): Refusal | undefined {
-  if (wanted.name === 'cib') {
-    if (isOlder(wanted, root)) return 'old';
-    Object.assign(root, { attributes: { ...root.attributes, ...wanted.attributes }, children: wanted.children });
+export function replace(root: MutableElement, section: string | undefined, input: MutableElement): Refusal | undefined {
+  if (input.name === 'cib') {
+    if (isOlder(input, root)) return 'old';
+    Object.assign(root, { attributes: { ...root.attributes, ...input.attributes }, children: input.children });
     return undefined;
   }
-  if (wanted.name === section || (section === undefined && sectionNames.has(wanted.name))) {
-    const place = ensureSection(root, wanted.name);
-    Object.assign(place, { attributes: wanted.attributes, children: wanted.children });
+  if (input.name === section || (section === undefined && sectionNames.has(input.name))) {
+    const place = ensureSection(root, input.name);
+    Object.assign(place, { attributes: input.attributes, children: input.children });
     return undefined;
   }
-  const known = find(section === undefined ? root : ensureSection(root, section), wanted);
-  if (known === undefined) return 'missing';
-  Object.assign(known, { attributes: wanted.attributes, children: wanted.children });
+  const existing = find(section === undefined ? root : ensureSection(root, section), input);
+  if (existing === undefined) return 'missing';
+  Object.assign(existing, { attributes: input.attributes, children: input.children });
   return undefined;
 }
 
 /** The first one whose name and attributes are these; that there is none is as good. */
-export function remove(root: MutableElement, section: string | undefined, wanted: MutableElement): void {
+export function remove(root: MutableElement, section: string | undefined, input: MutableElement): void {
   const place = section === undefined ? root : ensureSection(root, section);
-  for (const element of contentOf(wanted))
+  for (const element of contentOf(input))
     for (const { at, parent } of walk(place)) {
-      const isAsked = Object.entries(element.attributes).every(([name, value]) => at.attributes[name] === value);
-      if (parent === undefined || at.name !== element.name || !isAsked) continue;
+      const hasAttributes = Object.entries(element.attributes).every(([name, value]) => at.attributes[name] === value);
+      if (parent === undefined || at.name !== element.name || !hasAttributes) continue;
       parent.children.splice(parent.children.indexOf(at), 1);
       break;
     }
 }
 
-function find(place: MutableElement, wanted: MutableElement): MutableElement | undefined {
-  for (const { at } of walk(place)) if (isSame(at, wanted)) return at;
+function find(place: MutableElement, input: MutableElement): MutableElement | undefined {
+  for (const { at } of walk(place)) if (isSame(at, input)) return at;
   return undefined;
 }
 
-const isSame = (one: MutableElement, other: MutableElement): boolean =>
-  one.name === other.name && one.attributes['id'] === other.attributes['id'];
+const isSame = (first: MutableElement, other: MutableElement): boolean =>
+  first.name === other.name && first.attributes['id'] === other.attributes['id'];
 
 /** Attributes of `wanted` win; children of the same name and id are merged, others added. */
-function merge(known: MutableElement, wanted: MutableElement): void {
-  for (const [name, value] of Object.entries(wanted.attributes))
-    known.attributes[name] = countOn(name, value, known.attributes[name]);
-  for (const child of wanted.children) {
-    const same = known.children.find((each) => isSame(each, child));
+function merge(existing: MutableElement, input: MutableElement): void {
+  for (const [name, value] of Object.entries(input.attributes))
+    existing.attributes[name] = countOn(name, value, existing.attributes[name]);
+  for (const child of input.children) {
+    const same = existing.children.find((candidate) => isSame(candidate, child));
     if (same !== undefined) merge(same, child);
-    else if (sectionNames.has(child.name)) merge(ensureChild(known, child.name), child);
-    else known.children.push(child);
+    else if (sectionNames.has(child.name)) merge(ensureChild(existing, child.name), child);
+    else existing.children.push(child);
   }
 }
 
 /** An earlier configuration must not win by accident. */
-function isOlder(one: MutableElement, other: MutableElement): boolean {
+function isOlder(first: MutableElement, other: MutableElement): boolean {
   for (const name of ['admin_epoch', 'epoch', 'num_updates']) {
-    const difference = Number(one.attributes[name] ?? '0') - Number(other.attributes[name] ?? '0');
+    const difference = Number(first.attributes[name] ?? '0') - Number(other.attributes[name] ?? '0');
     if (difference !== 0) return difference < 0;
   }
   return false;

@@ -12,8 +12,8 @@ const versionNames = ['admin_epoch', 'epoch'] as const;
 export function applyPatch(root: MutableElement, patch: MutableElement): Refusal | undefined {
   const source = patch.children.find(({ name }) => name === 'version')?.children.find(({ name }) => name === 'source');
   // num_updates counts changes of the status, which no patch is about.
-  const isOfThis = versionNames.every((name) => source?.attributes[name] === (root.attributes[name] ?? '0'));
-  if (patch.name !== 'diff' || source === undefined || !isOfThis) return 'old';
+  const isSameVersion = versionNames.every((name) => source?.attributes[name] === (root.attributes[name] ?? '0'));
+  if (patch.name !== 'diff' || source === undefined || !isSameVersion) return 'old';
   for (const change of patch.children.filter(({ name }) => name === 'change'))
     if (!applyChange(root, change)) return 'missing';
   return undefined;
@@ -21,20 +21,20 @@ export function applyPatch(root: MutableElement, patch: MutableElement): Refusal
 
 function applyChange(root: MutableElement, { attributes, children }: MutableElement): boolean {
   const { operation, path = '', position = '' } = attributes;
-  const match = only(root, path);
+  const match = firstMatch(root, path);
   if (match === undefined) return false;
-  const { at, around } = match;
-  const siblings = around.at(-1)?.children ?? [];
+  const { at, ancestors } = match;
+  const siblings = ancestors.at(-1)?.children ?? [];
   switch (operation) {
     case 'create':
-      at.children.splice(placeIn(at.children, position), 0, ...children);
+      at.children.splice(insertionIndex(at.children, position), 0, ...children);
       return true;
     case 'delete':
       siblings.splice(siblings.indexOf(at), 1);
       return true;
     case 'move':
       siblings.splice(siblings.indexOf(at), 1);
-      siblings.splice(placeIn(siblings, position), 0, at);
+      siblings.splice(insertionIndex(siblings, position), 0, at);
       return true;
     case 'modify': {
       const result = children.find(({ name }) => name === 'change-result')?.children[0];
@@ -47,12 +47,12 @@ function applyChange(root: MutableElement, { attributes, children }: MutableElem
   }
 }
 
-function only(root: MutableElement, path: string): Match | undefined {
+function firstMatch(root: MutableElement, path: string): Match | undefined {
   const found = findByXpath(root, path);
   return found.ok ? found.value[0] : undefined;
 }
 
-const placeIn = (siblings: readonly MutableElement[], position: string): number =>
+const insertionIndex = (siblings: readonly MutableElement[], position: string): number =>
   /^\d+$/.test(position) ? Math.min(Number(position), siblings.length) : siblings.length;
 
 const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
@@ -66,8 +66,8 @@ export const diskDigest = (root: RawElement): string => md5(` ${inOneLine(root)}
 const origin: ReadonlySet<string> = new Set(['cib-last-written', 'update-origin', 'update-client', 'update-user']);
 
 export function wireDigest(root: RawElement): string {
-  const { crm_feature_set: rules = '' } = root.attributes;
-  if (rules === '' || rules.localeCompare('3.0.0', 'en', { numeric: true }) <= 0) return diskDigest(root);
+  const { crm_feature_set: featureSet = '' } = root.attributes;
+  if (featureSet === '' || featureSet.localeCompare('3.0.0', 'en', { numeric: true }) <= 0) return diskDigest(root);
   const attributes = Object.fromEntries(Object.entries(root.attributes).filter(([name]) => !origin.has(name)));
   return md5(inOneLine({ ...root, attributes }));
 }

@@ -8,12 +8,12 @@ import { writeXml } from '../../../core/cib/xml/write.ts';
 import { type CibPositions, parseCib } from '../../../core/cib/xml.ts';
 import { readText } from '../../../core/config/decode-text.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
+import type { OptionTable } from '../../common/options.ts';
+import { type Call, type CrmCommand, featureSet } from '../../common/pacemaker/command.ts';
+import { exitCodeText } from '../../common/pacemaker/exit-code-texts.ts';
 import { create, modify, type Refusal, remove, replace } from './cib-changes.ts';
 import { applyPatch, diskDigest, wireDigest } from './cib-patch.ts';
 import { commitTree, ensureSection, type MutableElement, type OpenTree, readTree, toMutableTree } from './cib-tree.ts';
-import { type Call, type CrmCommand, featureSet } from './command.ts';
-import { wordsOfExit } from './exit-words.ts';
-import type { Grammar } from './options.ts';
 import { findByXpath, pathOf } from './xpath.ts';
 
 interface ParsedCib {
@@ -21,7 +21,7 @@ interface ParsedCib {
   readonly positions: CibPositions;
 }
 
-const grammar: Grammar = [
+const optionTable: OptionTable = [
   { long: 'query', short: 'Q', help: 'print the configuration and the status, or a part of them' },
   { long: 'create', short: 'C', help: 'add an element; refused if it is there' },
   { long: 'modify', short: 'M', help: 'find an element by its id, and change what is given' },
@@ -38,7 +38,7 @@ const grammar: Grammar = [
   {
     long: 'scope',
     short: 'o',
-    also: ['obj_type'],
+    aliases: ['obj_type'],
     value: 'SECTION',
     help: 'resources, constraints, nodes, status ...',
   },
@@ -54,54 +54,54 @@ const grammar: Grammar = [
   { long: 'sync-call', short: 's', help: 'accepted: it always waits' },
   { long: 'timeout', short: 't', value: 'SECONDS', help: 'accepted' },
   { long: 'user', short: 'U', value: 'USER', help: 'accepted' },
-  { long: 'node', short: 'N', also: ['host'], value: 'NODE', help: 'accepted' },
+  { long: 'node', short: 'N', aliases: ['host'], value: 'NODE', help: 'accepted' },
 ];
 
 export const cibadmin: CrmCommand = {
   summary: 'Reads and changes the configuration of the cluster as XML.',
   synopsis: '-Q | -C | -M | -R | -D [-o SECTION] [--xpath XPATH] [-X XML | -x FILE | -p]',
   examples: [['Everything, and one resource:', 'cibadmin -Q\ncibadmin -Q --xpath "//primitive[@id=\'web\']"']],
-  grammar,
+  optionTable,
   async run(call) {
-    const { given } = call;
-    if (given.has('empty')) return printEmpty(call);
-    if (given.has('md5-sum', 'md5-sum-versioned')) return printDigest(call);
-    const dangerous = given.has('erase', 'upgrade', 'delete-all');
-    if (dangerous && !given.has('force')) {
-      call.complain(
+    const { options } = call;
+    if (options.has('empty')) return printEmpty(call);
+    if (options.has('md5-sum', 'md5-sum-versioned')) return printDigest(call);
+    const dangerous = options.has('erase', 'upgrade', 'delete-all');
+    if (dangerous && !options.has('force')) {
+      call.printError(
         'The supplied command is considered dangerous.  To prevent accidental destruction of the cluster, the --force flag is required in order to proceed.',
       );
       return exitCodes.unsafe;
     }
-    if (!given.has(...changes, 'query')) {
-      call.complain('cibadmin: say what is to be done: -Q, -C, -M, -R or -D (--help has the rest)');
+    if (!options.has(...changes, 'query')) {
+      call.printError('cibadmin: say what is to be done: -Q, -C, -M, -R or -D (--help has the rest)');
       return exitCodes.usage;
     }
     const source = await call.open();
-    if (!source.ok) return call.refuse(source.problem);
+    if (!source.ok) return call.failWithProblem(source.problem);
     const tree = await readTree(source.value);
-    if (!tree.ok) return call.refuse(tree.problem);
-    return given.has('query') ? query(call, tree.value) : change(call, tree.value);
+    if (!tree.ok) return call.failWithProblem(tree.problem);
+    return options.has('query') ? query(call, tree.value) : change(call, tree.value);
   },
 };
 
 const changes = ['create', 'modify', 'replace', 'delete', 'delete-all', 'upgrade', 'bump', 'erase', 'patch'];
 
 async function printDigest(call: Call): Promise<number> {
-  const wanted = await wantedElement(call);
-  if (!wanted.ok || wanted.value === undefined) {
-    call.complain('Please supply XML to process with -X, -x, or -p');
+  const input = await readInputElement(call);
+  if (!input.ok || input.value === undefined) {
+    call.printError('Please supply XML to process with -X, -x, or -p');
     return exitCodes.usage;
   }
-  const isVersioned = call.given.has('md5-sum-versioned');
-  const { crm_feature_set: rules = featureSet } = wanted.value.attributes;
-  call.terminal.error(isVersioned ? `Versioned (${rules}) digest: ` : 'Digest: ');
-  call.terminal.out(`${isVersioned ? wireDigest(wanted.value) : diskDigest(wanted.value)}\n`);
+  const isVersioned = call.options.has('md5-sum-versioned');
+  const { crm_feature_set: inputFeatureSet = featureSet } = input.value.attributes;
+  call.terminal.error(isVersioned ? `Versioned (${inputFeatureSet}) digest: ` : 'Digest: ');
+  call.terminal.out(`${isVersioned ? wireDigest(input.value) : diskDigest(input.value)}\n`);
   return exitCodes.ok;
 }
 
 function printEmpty(call: Call): number {
-  const schema = call.given.get('empty') || 'pacemaker-3.9';
+  const schema = call.options.get('empty') || 'pacemaker-3.9';
   const attributes = {
     crm_feature_set: featureSet,
     'validate-with': schema,
@@ -132,20 +132,20 @@ const sections =
   /^(?:configuration|status|nodes|resources|constraints|crm_config|rsc_defaults|op_defaults|acls|fencing-topology|tags|alerts)$/;
 
 function query(call: Call, { root }: OpenTree): number {
-  const { given } = call;
-  const scope = given.get('scope');
+  const { options } = call;
+  const scope = options.get('scope');
   const place = scope !== undefined && sections.test(scope) ? ensureSection(root, scope) : root;
   const shown = (element: MutableElement): MutableElement =>
-    given.has('no-children') ? { ...element, children: [] } : element;
-  const xpath = given.get('xpath');
+    options.has('no-children') ? { ...element, children: [] } : element;
+  const xpath = options.get('xpath');
   if (xpath === undefined) {
     print(call, shown(place));
     return exitCodes.ok;
   }
   const matches = findByXpath(root, xpath);
-  if (!matches.ok) return call.refuse(matches.problem);
+  if (!matches.ok) return call.failWithProblem(matches.problem);
   if (matches.value.length === 0) return failed(call, exitCodes['no-such-object'], 'No such device or address');
-  if (given.has('node-path')) for (const match of matches.value) call.terminal.out(`${pathOf(match)}\n`);
+  if (options.has('node-path')) for (const match of matches.value) call.terminal.out(`${pathOf(match)}\n`);
   else if (matches.value.length === 1) print(call, shown(matches.value[0]!.at));
   else
     print(
@@ -159,34 +159,34 @@ function query(call: Call, { root }: OpenTree): number {
   return exitCodes.ok;
 }
 
-function failed(call: Call, code: number, words = wordsOfExit(code)): number {
-  call.complain(`Call failed: ${words}`);
+function failed(call: Call, code: number, words = exitCodeText(code)): number {
+  call.printError(`Call failed: ${words}`);
   return code;
 }
 
 async function change(call: Call, tree: OpenTree): Promise<number> {
-  const { given } = call;
+  const { options } = call;
   const { root } = tree;
-  const wanted = await wantedElement(call);
-  if (!wanted.ok) return failed(call, exitCodes.configuration, notValid);
-  const scope = given.get('scope');
-  const xpath = given.get('xpath');
-  if (given.has('erase')) {
+  const input = await readInputElement(call);
+  if (!input.ok) return failed(call, exitCodes.configuration, notValid);
+  const scope = options.get('scope');
+  const xpath = options.get('xpath');
+  if (options.has('erase')) {
     ensureSection(root, 'configuration').children = emptySections();
     ensureSection(root, 'status').children = [];
   } else if (xpath !== undefined) {
-    const done = changeMatches(call, root, xpath, wanted.value);
+    const done = changeMatches(call, root, xpath, input.value);
     if (done !== undefined) return done;
-  } else if (!given.has('upgrade', 'bump')) {
-    const element = wanted.value;
+  } else if (!options.has('upgrade', 'bump')) {
+    const element = input.value;
     if (element === undefined) return failed(call, exitCodes.software, 'Invalid argument');
-    const refusal = given.has('patch')
+    const refusal = options.has('patch')
       ? applyPatch(root, element)
-      : given.has('create')
+      : options.has('create')
         ? create(root, scope, element)
-        : given.has('modify')
-          ? modify(root, scope, element, given.has('allow-create'))
-          : given.has('replace')
+        : options.has('modify')
+          ? modify(root, scope, element, options.has('allow-create'))
+          : options.has('replace')
             ? replace(root, scope, element)
             : remove(root, scope, element);
     if (refusal !== undefined) return refuse(call, refusal, element);
@@ -205,7 +205,7 @@ async function commit(call: Call, tree: OpenTree): Promise<number> {
   const parsed = parseCib(writeXml(tree.root));
   if (!parsed.ok || isRefused(parsed.value)) return failed(call, exitCodes.configuration, notValid);
   const committed = await commitTree(tree, call);
-  return committed.ok ? exitCodes.ok : call.refuse(committed.problem);
+  return committed.ok ? exitCodes.ok : call.failWithProblem(committed.problem);
 }
 
 /** The exit code where it ends; undefined: to be committed. */
@@ -213,21 +213,21 @@ function changeMatches(
   call: Call,
   root: MutableElement,
   xpath: string,
-  wanted: MutableElement | undefined,
+  input: MutableElement | undefined,
 ): number | undefined {
-  const { given } = call;
+  const { options } = call;
   const matches = findByXpath(root, xpath);
-  if (!matches.ok) return call.refuse(matches.problem);
-  const isRemoved = given.has('delete', 'delete-all');
+  if (!matches.ok) return call.failWithProblem(matches.problem);
+  const isRemoved = options.has('delete', 'delete-all');
   if (matches.value.length === 0)
     return isRemoved ? exitCodes.ok : failed(call, exitCodes['no-such-object'], 'No such device or address');
-  for (const { at, around } of given.has('delete-all') ? matches.value : matches.value.slice(0, 1)) {
-    const siblings = around.at(-1)!.children;
+  for (const { at, ancestors } of options.has('delete-all') ? matches.value : matches.value.slice(0, 1)) {
+    const siblings = ancestors.at(-1)!.children;
     if (isRemoved) siblings.splice(siblings.indexOf(at), 1);
-    else if (wanted === undefined) return failed(call, exitCodes.software, 'Invalid argument');
-    else if (given.has('replace')) siblings[siblings.indexOf(at)] = wanted;
-    else if (given.has('create')) at.children.push(wanted);
-    else modify(at, undefined, wanted, false);
+    else if (input === undefined) return failed(call, exitCodes.software, 'Invalid argument');
+    else if (options.has('replace')) siblings[siblings.indexOf(at)] = input;
+    else if (options.has('create')) at.children.push(input);
+    else modify(at, undefined, input, false);
   }
   return undefined;
 }
@@ -241,11 +241,11 @@ function refuse(call: Call, refusal: Refusal, element: MutableElement): number {
   return failed(call, exitCodes.exists, reason);
 }
 
-async function wantedElement({ given }: Call): Promise<Result<MutableElement | undefined>> {
-  const file = given.get('xml-file');
+async function readInputElement({ options }: Call): Promise<Result<MutableElement | undefined>> {
+  const file = options.get('xml-file');
   const text =
-    given.get('xml-text') ??
-    (given.has('xml-pipe') || file === '-'
+    options.get('xml-text') ??
+    (options.has('xml-pipe') || file === '-'
       ? readText(await standardInput())
       : file === undefined
         ? undefined

@@ -11,14 +11,14 @@ import {
   setPair,
 } from '../../../core/cib/nvpairs.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { element } from '../crm-simulate/element.ts';
+import type { OptionTable } from '../../common/options.ts';
+import type { Call, CrmCommand } from '../../common/pacemaker/command.ts';
+import { element } from '../../common/pacemaker/element.ts';
 import { commitTree, type OpenTree, readTree } from './cib-tree.ts';
-import type { Call, CrmCommand } from './command.ts';
 import { localNode } from './local-node.ts';
-import type { Grammar } from './options.ts';
 
-const grammar: Grammar = [
-  { long: 'name', short: 'n', also: ['attr-name'], value: 'NAME', help: 'the attribute or option' },
+const optionTable: OptionTable = [
+  { long: 'name', short: 'n', aliases: ['attr-name'], value: 'NAME', help: 'the attribute or option' },
   { long: 'pattern', short: 'P', value: 'PATTERN', help: 'all attributes that match this regular expression' },
   {
     long: 'promotion',
@@ -29,12 +29,12 @@ const grammar: Grammar = [
   },
   { long: 'id', short: 'i', value: 'ID', help: 'only the pair with this XML id' },
   { long: 'set-name', short: 's', value: 'ID', help: 'only in the set with this XML id' },
-  { long: 'query', short: 'G', also: ['get-value'], help: 'print the value (unless told otherwise)' },
-  { long: 'update', short: 'v', also: ['attr-value'], value: 'VALUE', help: 'set it; NAME++ and NAME+=5 count on' },
-  { long: 'delete', short: 'D', also: ['delete-attr'], help: 'take it away' },
+  { long: 'query', short: 'G', aliases: ['get-value'], help: 'print the value (unless told otherwise)' },
+  { long: 'update', short: 'v', aliases: ['attr-value'], value: 'VALUE', help: 'set it; NAME++ and NAME+=5 count on' },
+  { long: 'delete', short: 'D', aliases: ['delete-attr'], help: 'take it away' },
   { long: 'default', short: 'd', value: 'VALUE', help: 'what to print where there is none' },
   { long: 'lifetime', short: 'l', value: 'LIFETIME', help: 'reboot: until the node leaves the cluster; or forever' },
-  { long: 'node', short: 'NU', also: ['uname', 'node-uname'], value: 'NODE', help: 'an attribute of this node' },
+  { long: 'node', short: 'NU', aliases: ['uname', 'node-uname'], value: 'NODE', help: 'an attribute of this node' },
   {
     long: 'type',
     short: 't',
@@ -52,36 +52,36 @@ export const crmAttribute: CrmCommand = {
     ['May resources start without fencing?', 'crm_attribute -n stonith-enabled -G -q'],
     ['A word for the place of a node, for rules of location constraints:', 'crm_attribute -N node1 -n site -v cellar'],
   ],
-  grammar,
+  optionTable,
   run: (call) => {
-    const { given } = call;
-    const promoted = given.get('promotion');
+    const { options } = call;
+    const promoted = options.get('promotion');
     const resource = promoted || call.terminal.environment['OCF_RESOURCE_INSTANCE'];
     if (promoted !== undefined && !resource) {
-      call.complain(
+      call.printError(
         `${call.name}: -p/--promotion must be called from an OCF resource agent or with a resource ID specified`,
       );
       return Promise.resolve(exitCodes.usage);
     }
-    const lifetime = given.get('lifetime') ?? (promoted === undefined ? undefined : 'reboot');
+    const lifetime = options.get('lifetime') ?? (promoted === undefined ? undefined : 'reboot');
     if (lifetime !== undefined && lifetime !== 'reboot' && lifetime !== 'forever') {
-      call.complain(`${call.name}: a lifetime is reboot or forever, not ${lifetime}`);
+      call.printError(`${call.name}: a lifetime is reboot or forever, not ${lifetime}`);
       return Promise.resolve(exitCodes.usage);
     }
-    const type = given.get('type');
-    const name = promoted === undefined ? given.get('name') : promotionAttribute(resource!);
+    const type = options.get('type');
+    const name = promoted === undefined ? options.get('name') : promotionAttribute(resource!);
     return runAttributeRequest(call, {
-      scope: scopeOf(type, lifetime, given.has('node')),
-      node: given.get('node'),
+      scope: scopeOf(type, lifetime, options.has('node')),
+      node: options.get('node'),
       name,
-      pattern: given.get('pattern'),
-      pairId: given.get('id'),
-      set: given.get('set-name'),
-      isUtilization: given.has('utilization'),
-      value: given.get('update'),
-      isDeleted: given.has('delete'),
-      fallback: given.get('default'),
-      isQuiet: given.has('quiet'),
+      pattern: options.get('pattern'),
+      pairId: options.get('id'),
+      set: options.get('set-name'),
+      isUtilization: options.has('utilization'),
+      value: options.get('update'),
+      isDeleted: options.has('delete'),
+      fallback: options.get('default'),
+      isQuiet: options.has('quiet'),
     });
   },
 };
@@ -121,9 +121,9 @@ const isOfNode = (scope: Scope): scope is 'nodes' | 'status' => scope === 'nodes
 
 export async function runAttributeRequest(call: Call, request: AttributeRequest): Promise<number> {
   const source = await (request.scope === 'status' ? call.openRunning() : call.open());
-  if (!source.ok) return call.refuse(source.problem);
+  if (!source.ok) return call.failWithProblem(source.problem);
   const tree = await readTree(source.value);
-  if (!tree.ok) return call.refuse(tree.problem);
+  if (!tree.ok) return call.failWithProblem(tree.problem);
   const place = await placeOf(call, request, tree.value.cib);
   if (typeof place === 'number') return place;
   const found = pairsIn(tree.value.root, place).filter(({ pair }) => isAsked(pair.attributes, request));
@@ -138,7 +138,7 @@ export async function placeOf(call: Call, request: AttributeRequest, cib: Cib): 
   const name = request.node ?? (await localNode(call));
   const nodeId = nodeIdOf(cib, name);
   if (nodeId !== undefined) return { scope, nodeId, set, isUtilization };
-  call.complain(`${call.name}: Could not map name=${name} to a UUID`);
+  call.printError(`${call.name}: Could not map name=${name} to a UUID`);
   return exitCodes['no-such-object'];
 }
 
@@ -159,7 +159,7 @@ function tell(call: Call, { scope, name, fallback, isQuiet }: AttributeRequest, 
   if (pairs.length === 0 && fallback !== undefined) pairs.push({ name: name ?? '', value: fallback });
   if (pairs.length === 0) return call.fail(exitCodes['no-such-object'], 'No such device or address');
   for (const { name: known = '', value = '' } of pairs)
-    call.say(
+    call.print(
       isQuiet ? value : `scope=${scope}  name=${known} value=${value}`,
       element('attribute', { name: known, value, scope }),
     );
@@ -171,11 +171,11 @@ async function remove(call: Call, request: AttributeRequest, { tree, place, foun
   if (isLiveStatus(tree, place)) return tellDaemon(call, tree, place, found.map(nameOfPair), undefined);
   for (const each of found) removePair(each);
   const committed = await commitTree(tree, call, place.scope === 'status' ? 'status' : 'configuration');
-  if (!committed.ok) return call.refuse(committed.problem);
+  if (!committed.ok) return call.failWithProblem(committed.problem);
   const kind = isOfNode(request.scope) ? 'attribute' : 'option';
   if (!request.isQuiet)
     for (const { pair } of found)
-      call.say(`Deleted ${request.scope} ${kind}: id=${pair.attributes['id']} name=${pair.attributes['name']}`);
+      call.print(`Deleted ${request.scope} ${kind}: id=${pair.attributes['id']} name=${pair.attributes['name']}`);
   return exitCodes.ok;
 }
 
@@ -183,7 +183,7 @@ async function change(call: Call, request: AttributeRequest, { tree, place, foun
   const { value = '', name, pattern } = request;
   const names = pattern === undefined ? [name ?? ''] : found.map(nameOfPair);
   if (names.includes('')) {
-    call.complain(`${call.name}: must specify attribute name or pattern to delete`);
+    call.printError(`${call.name}: must specify attribute name or pattern to delete`);
     return exitCodes.usage;
   }
   if (isLiveStatus(tree, place)) return tellDaemon(call, tree, place, names, value);
@@ -194,7 +194,7 @@ async function change(call: Call, request: AttributeRequest, { tree, place, foun
   if (isSo && tree.source.isLive) return exitCodes.ok;
   for (const each of names) setPair(tree.root, place, each, value);
   const committed = await commitTree(tree, call, place.scope === 'status' ? 'status' : 'configuration');
-  return committed.ok ? exitCodes.ok : call.refuse(committed.problem);
+  return committed.ok ? exitCodes.ok : call.failWithProblem(committed.problem);
 }
 
 const nameOfPair = ({ pair }: FoundPair): string => pair.attributes['name'] ?? '';
@@ -212,7 +212,7 @@ async function tellDaemon(
   const node = cib.configuration.nodes.find(({ id }) => id === nodeId)?.uname ?? nodeId ?? '';
   for (const name of names) {
     const done = await ask(call.runDir, 'attribute', { node, name, ...(value === undefined ? {} : { value }) });
-    if (!done.ok) return call.refuse(done.problem);
+    if (!done.ok) return call.failWithProblem(done.problem);
   }
   return exitCodes.ok;
 }

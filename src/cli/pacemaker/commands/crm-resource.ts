@@ -5,20 +5,20 @@ import { writeXml } from '../../../core/cib/xml/write.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import { simulate } from '../../../core/scheduler/simulate.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
+import type { OptionTable } from '../../common/options.ts';
+import { type Call, type CrmCommand, parseMilliseconds } from '../../common/pacemaker/command.ts';
 import { commitTree, ensureSection, walk } from './cib-tree.ts';
 import { isRefused } from './cibadmin.ts';
 import { type ClusterView, findResource, readCluster } from './cluster-view.ts';
-import { type Call, type CrmCommand, millisecondsIn } from './command.ts';
-import type { Grammar } from './options.ts';
-import { callAgent, forceHere, tellAgents } from './resource-agents.ts';
-import { tellConstraints } from './resource-constraints.ts';
-import { tellDigests } from './resource-digests.ts';
-import { listIds, listOperations, listResources, locate, tellConfiguration, tellWhy } from './resource-listing.ts';
+import { callAgent, forceOnThisNode, printAgentInformation } from './resource-agents.ts';
+import { printConstraints } from './resource-constraints.ts';
+import { printDigests } from './resource-digests.ts';
+import { listIds, listOperations, listResources, locate, printConfiguration, printWhy } from './resource-listing.ts';
 import { deleteOption, printOption, resourceElement, setOption } from './resource-options.ts';
 import { banResource, clearResource, moveResource } from './resource-placement.ts';
 import { forgetFailures } from './shortcuts.ts';
 
-const grammar: Grammar = [
+const optionTable: OptionTable = [
   { long: 'list', short: 'L', help: 'all resources and their state (unless told otherwise)' },
   { long: 'list-raw', short: 'l', help: 'ids alone, instances with their numbers' },
   { long: 'list-operations', short: 'O', help: 'what was done with resources, on all nodes or on -N NODE' },
@@ -55,11 +55,11 @@ const grammar: Grammar = [
   { long: 'list-ocf-alternatives', value: 'AGENT', help: 'who has an agent of that name' },
   { long: 'show-metadata', value: 'AGENT', help: 'what an agent says of itself' },
   { long: 'resource', short: 'r', value: 'RESOURCE', help: 'the resource that is meant' },
-  { long: 'node', short: 'NH', also: ['host-uname'], value: 'NODE', help: 'the node that is meant' },
+  { long: 'node', short: 'NH', aliases: ['host-uname'], value: 'NODE', help: 'the node that is meant' },
   { long: 'parameter-value', short: 'v', value: 'VALUE', help: 'for -p and -S' },
   { long: 'meta', short: 'm', help: 'with -g, -p, -d: meta attributes' },
   { long: 'utilization', short: 'z', help: 'with -g, -p, -d: what it needs of a node' },
-  { long: 'promoted', also: ['master'], help: 'with -M, -B, -U: only the promoted role' },
+  { long: 'promoted', aliases: ['master'], help: 'with -M, -B, -U: only the promoted role' },
   { long: 'lifetime', short: 'u', value: 'DURATION', help: 'with -M, -B: for so long, such as PT1H' },
   { long: 'timeout', short: 'T', value: 'TIME', help: 'with --wait, --restart: at most so long' },
   { long: 'force', short: 'f', help: 'with -M: also away from where it is' },
@@ -90,8 +90,8 @@ const tasks: Readonly<Record<string, Task>> = {
   'list-operations': operations,
   'list-all-operations': operations,
   why: {
-    all: (call, cluster) => tellWhy(call, cluster, undefined),
-    one: (call, cluster, id) => tellWhy(call, cluster, id),
+    all: (call, cluster) => printWhy(call, cluster, undefined),
+    one: (call, cluster, id) => printWhy(call, cluster, id),
   },
   cleanup: cleaning,
   refresh: cleaning,
@@ -102,21 +102,21 @@ const tasks: Readonly<Record<string, Task>> = {
   'get-property': { one: tellProperty },
   'set-property': { one: setProperty },
   locate: { one: locate },
-  'query-xml': { one: tellConfiguration },
-  'query-xml-raw': { one: tellConfiguration },
-  constraints: { one: tellConstraints },
-  stack: { one: tellConstraints },
+  'query-xml': { one: printConfiguration },
+  'query-xml-raw': { one: printConfiguration },
+  constraints: { one: printConstraints },
+  stack: { one: printConstraints },
   move: { one: moveResource },
   ban: { one: banResource },
   clear: { one: clearResource },
   delete: { one: deleteResource },
   restart: { one: restart },
   'force-check': { one: (call, cluster, id) => callAgent(call, cluster, id, 'monitor', 'force-check') },
-  'force-start': { one: (call, cluster, id) => forceHere(call, cluster, id, 'start') },
-  'force-promote': { one: (call, cluster, id) => forceHere(call, cluster, id, 'promote') },
+  'force-start': { one: (call, cluster, id) => forceOnThisNode(call, cluster, id, 'start') },
+  'force-promote': { one: (call, cluster, id) => forceOnThisNode(call, cluster, id, 'promote') },
   'force-stop': { one: (call, cluster, id) => callAgent(call, cluster, id, 'stop', 'force-stop') },
   'force-demote': { one: (call, cluster, id) => callAgent(call, cluster, id, 'demote', 'force-demote') },
-  digests: { one: tellDigests },
+  digests: { one: printDigests },
   validate: { one: (call, cluster, id) => callAgent(call, cluster, id, 'validate-all', 'validate') },
 };
 
@@ -127,22 +127,22 @@ export const crmResource: CrmCommand = {
     ['Where does it run?', 'crm_resource -W -r web'],
     ['Away from here, for an hour:', 'crm_resource -M -r web -u PT1H'],
   ],
-  grammar,
+  optionTable,
   async run(call) {
-    const agents = await tellAgents(call);
+    const agents = await printAgentInformation(call);
     if (agents !== undefined) return agents;
-    const id = call.given.get('resource');
-    const asked = call.given.order.findLast(({ long }) => tasks[long] !== undefined);
+    const id = call.options.get('resource');
+    const asked = call.options.order.findLast(({ long }) => tasks[long] !== undefined);
     const task = tasks[asked?.long ?? 'list']!;
     if (id === undefined && task.all === undefined) {
-      call.complain(`${call.name}: Must supply a resource id with -r`);
+      call.printError(`${call.name}: Must supply a resource id with -r`);
       return exitCodes.usage;
     }
     const cluster = await clusterNow(call);
-    if (!cluster.ok) return call.refuse(cluster.problem);
+    if (!cluster.ok) return call.failWithProblem(cluster.problem);
     if (id !== undefined && findResource(cluster.value.view.resources, id) === undefined) {
-      call.complain(`${call.name}: Resource '${id}' not found`);
-      call.complain('Error performing operation: No such object');
+      call.printError(`${call.name}: Resource '${id}' not found`);
+      call.printError('Error performing operation: No such object');
       return exitCodes['no-such-object'];
     }
     if (id === undefined || task.one === undefined) return task.all!(call, cluster.value);
@@ -158,16 +158,16 @@ async function clusterNow(call: Call): Promise<Result<ClusterView>> {
 function tellProperty(call: Call, cluster: ClusterView, id: string, name: string): number {
   const value = resourceElement(cluster, id)?.attributes[name];
   if (value === undefined) return call.fail(exitCodes['no-such-object']);
-  call.say(value);
+  call.print(value);
   return exitCodes.ok;
 }
 
 async function setProperty(call: Call, cluster: ClusterView, id: string, name: string): Promise<number> {
-  const value = call.given.get('parameter-value');
+  const value = call.options.get('parameter-value');
   if (value === undefined) return call.fail(exitCodes.usage);
   resourceElement(cluster, id)!.attributes[name] = value;
   const committed = await commitTree(cluster.tree, call);
-  return committed.ok ? exitCodes.ok : call.refuse(committed.problem);
+  return committed.ok ? exitCodes.ok : call.failWithProblem(committed.problem);
 }
 
 async function deleteResource(call: Call, { tree }: ClusterView, id: string): Promise<number> {
@@ -177,18 +177,18 @@ async function deleteResource(call: Call, { tree }: ClusterView, id: string): Pr
   const parsed = parseCib(writeXml(tree.root));
   if (!parsed.ok || isRefused(parsed.value)) return call.fail(exitCodes.configuration);
   const committed = await commitTree(tree, call);
-  return committed.ok ? exitCodes.ok : call.refuse(committed.problem);
+  return committed.ok ? exitCodes.ok : call.failWithProblem(committed.problem);
 }
 
 async function cleanUp(call: Call, { view }: ClusterView, id: string | undefined): Promise<number> {
-  const isAsked = call.given.order.findLast(({ long }) => tasks[long] !== undefined)?.long === 'refresh';
+  const isAsked = call.options.order.findLast(({ long }) => tasks[long] !== undefined)?.long === 'refresh';
   const code = await forgetFailures(call, id, isAsked);
   if (code !== exitCodes.ok) return code;
-  const node = call.given.get('node');
-  if (id === undefined) call.say(`Cleaned up all resources on ${node ?? 'all nodes'}`);
+  const node = call.options.get('node');
+  if (id === undefined) call.print(`Cleaned up all resources on ${node ?? 'all nodes'}`);
   else
     for (const name of node === undefined ? view.nodes.map((each) => each.name) : [node])
-      call.say(`Cleaned up ${id} on ${name}`);
+      call.print(`Cleaned up ${id} on ${name}`);
   return code;
 }
 
@@ -197,10 +197,10 @@ const usualTimeoutMs = 3_600_000;
 
 /** Until the policy would leave everything as it is. A file does not change by itself. */
 async function waitUntilDone(call: Call, isDone = isSettled): Promise<number> {
-  const untilMs = Date.now() + (millisecondsIn(call.given.get('timeout') ?? '') ?? usualTimeoutMs);
+  const untilMs = Date.now() + (parseMilliseconds(call.options.get('timeout') ?? '') ?? usualTimeoutMs);
   for (;;) {
     const cluster = await clusterNow(call);
-    if (!cluster.ok) return call.refuse(cluster.problem);
+    if (!cluster.ok) return call.failWithProblem(cluster.problem);
     if (isDone(cluster.value) || !cluster.value.tree.source.isLive) return exitCodes.ok;
     if (Date.now() >= untilMs) return call.fail(exitCodes.timeout);
     await pause(askAgainMs);
@@ -217,7 +217,7 @@ function isSettled({ tree, facts }: ClusterView): boolean {
 async function restart(call: Call, _cluster: ClusterView, id: string): Promise<number> {
   const wanted = async (value: string | undefined): Promise<number> => {
     const cluster = await clusterNow(call);
-    if (!cluster.ok) return call.refuse(cluster.problem);
+    if (!cluster.ok) return call.failWithProblem(cluster.problem);
     const resource = resourceElement(cluster.value, id)!;
     const setId = `${id}-meta_attributes`;
     const sets = resource.children.filter(({ name }) => name === 'meta_attributes');
@@ -230,13 +230,13 @@ async function restart(call: Call, _cluster: ClusterView, id: string): Promise<n
       set.children.push({ name: 'nvpair', attributes, children: [] });
     }
     const committed = await commitTree(cluster.value.tree, call);
-    return committed.ok ? exitCodes.ok : call.refuse(committed.problem);
+    return committed.ok ? exitCodes.ok : call.failWithProblem(committed.problem);
   };
   const before = await clusterNow(call);
-  if (!before.ok) return call.refuse(before.problem);
+  if (!before.ok) return call.failWithProblem(before.problem);
   const former = before.value.facts.resourceById.get(id)?.options.meta.get('target-role');
   if (findResource(before.value.view.resources, id)?.found.disabled) {
-    call.complain(`${call.name}: ${id} is not running and so cannot be restarted`);
+    call.printError(`${call.name}: ${id} is not running and so cannot be restarted`);
     return exitCodes.error;
   }
   const steps = [() => wanted('Stopped'), () => waitUntilDone(call), () => wanted(former), () => waitUntilDone(call)];

@@ -10,13 +10,13 @@ import { readClusterState } from '../../../core/scheduler/cluster-state/read-clu
 import { describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
-import type { Call, CrmCommand } from './command.ts';
+import type { Call, CrmCommand } from '../../common/pacemaker/command.ts';
 
 export const crmVerify: CrmCommand = {
   summary: 'Checks a configuration: silent and 0 when it is right, 78 when not.',
   synopsis: '-x FILE | -X XML | -p | -L [-V]',
   examples: [['What is wrong with it?', 'crm_verify -x cib.xml -V']],
-  grammar: [
+  optionTable: [
     { long: 'live-check', short: 'L', help: 'the configuration of the cluster' },
     { long: 'xml-file', short: 'x', value: 'FILE', help: 'that of a file' },
     { long: 'xml-text', short: 'X', value: 'XML', help: 'this text' },
@@ -25,7 +25,7 @@ export const crmVerify: CrmCommand = {
     { long: 'verbose', short: 'V', help: 'say what is wrong' },
   ],
   async run(call) {
-    const text = await textAsked(call);
+    const text = await readInput(call);
     if (typeof text === 'number') return text;
     const parsed = parseCib(text);
     const problems: string[] = [];
@@ -37,39 +37,39 @@ export const crmVerify: CrmCommand = {
       problems.push(...findings.map((finding) => describeLine(finding)));
       if (isUnprotected) problems.push(describeLine({ code: 'no-fence-device', fields: {} }));
     }
-    if (call.given.has('verbose')) for (const problem of problems) call.complain(`  error: ${problem}`);
-    call.complain(`${call.name}: Errors found during check: config not valid`);
-    if (!call.given.has('verbose')) call.complain('-V may provide more details');
+    if (call.options.has('verbose')) for (const problem of problems) call.printError(`  error: ${problem}`);
+    call.printError(`${call.name}: Errors found during check: config not valid`);
+    if (!call.options.has('verbose')) call.printError('-V may provide more details');
     return exitCodes.configuration;
   },
 };
 
 /** Nothing would start, here as with Pacemaker; scripts go by the exit code. The devices of a running pair may be those of its ha.cf. */
 async function lacksDevice(call: Call, cib: Cib): Promise<boolean> {
-  const { options, primitives } = readClusterState(cib, { nowS: Math.floor(Date.now() / 1000), md5 });
-  if (!options.fencing || primitives.some(({ fenceDevice }) => fenceDevice)) return false;
-  const status = call.given.has('live-check') ? await ask(call.runDir, 'status', {}) : undefined;
+  const { options: clusterOptions, primitives } = readClusterState(cib, { nowS: Math.floor(Date.now() / 1000), md5 });
+  if (!clusterOptions.fencing || primitives.some(({ fenceDevice }) => fenceDevice)) return false;
+  const status = call.options.has('live-check') ? await ask(call.runDir, 'status', {}) : undefined;
   return status?.ok !== true || ((status.value as StatusReport).fencing?.devices.length ?? 0) === 0;
 }
 
-async function textAsked(call: Call): Promise<string | number> {
-  const { given } = call;
-  const inline = given.get('xml-text');
+async function readInput(call: Call): Promise<string | number> {
+  const { options } = call;
+  const inline = options.get('xml-text');
   if (inline !== undefined) return inline;
-  const file = given.get('xml-file') ?? (given.has('xml-pipe') ? '/dev/stdin' : undefined);
+  const file = options.get('xml-file') ?? (options.has('xml-pipe') ? '/dev/stdin' : undefined);
   if (file !== undefined) {
     try {
       return readText(readFileSync(file));
     } catch {
-      call.complain(`${call.name}: Couldn't parse input file: ${file}`);
+      call.printError(`${call.name}: Couldn't parse input file: ${file}`);
       return exitCodes.error;
     }
   }
-  if (!given.has('live-check')) {
-    call.complain(`${call.name}: No configuration source specified.  Use --help for usage information.`);
+  if (!options.has('live-check')) {
+    call.printError(`${call.name}: No configuration source specified.  Use --help for usage information.`);
     return exitCodes.error;
   }
   const source = await call.open();
   const reading = source.ok ? await source.value.read() : source;
-  return reading.ok ? reading.value.text : call.refuse(reading.problem);
+  return reading.ok ? reading.value.text : call.failWithProblem(reading.problem);
 }

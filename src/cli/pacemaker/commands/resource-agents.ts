@@ -3,10 +3,10 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { AgentsHere } from '../../common/terminal.ts';
-import { element } from '../crm-simulate/element.ts';
+import { type Call, parseMilliseconds } from '../../common/pacemaker/command.ts';
+import { element } from '../../common/pacemaker/element.ts';
+import type { InstalledAgents } from '../../common/terminal.ts';
 import type { ClusterView } from './cluster-view.ts';
-import { type Call, millisecondsIn } from './command.ts';
 import { localNode } from './local-node.ts';
 import { resourceElement } from './resource-options.ts';
 
@@ -14,67 +14,72 @@ import { resourceElement } from './resource-options.ts';
 const agentTimeoutMs = 120_000;
 
 /** What `pairbeat` provides goes by the name of `heartbeat` as well, which everybody writes. */
-const providersOf = (here: AgentsHere): readonly string[] => here.list('ocf').filter((name) => name !== 'pairbeat');
+const providersOf = (installed: InstalledAgents): readonly string[] =>
+  installed.list('ocf').filter((name) => name !== 'pairbeat');
 
-function agentsOf(here: AgentsHere, spec: string): readonly string[] {
+function agentsOf(installed: InstalledAgents, spec: string): readonly string[] {
   const [standard = '', provider] = spec.split(':');
-  if (standard !== 'ocf') return here.list(standard);
-  return (provider === undefined ? providersOf(here) : [provider]).flatMap((each) => here.list('ocf', each));
+  if (standard !== 'ocf') return installed.list(standard);
+  return (provider === undefined ? providersOf(installed) : [provider]).flatMap((name) => installed.list('ocf', name));
 }
 
-function agentsHere({ terminal }: Call): Promise<AgentsHere> {
+function localAgents({ terminal }: Call): Promise<InstalledAgents> {
   if (terminal.agents === undefined) throw new Error('This command was started without its agents.');
   return terminal.agents();
 }
 
-function tell(call: Call, names: readonly string[], title: string): number {
+function printList(call: Call, names: readonly string[], title: string): number {
   const items = names.map((text) => ({ name: 'item', attributes: {}, children: [], text }));
   if (names.length > 0 || call.isXml)
-    call.say(names.join('\n'), element('list', { name: title, count: names.length }, items));
+    call.print(names.join('\n'), element('list', { name: title, count: names.length }, items));
   return names.length > 0 ? exitCodes.ok : exitCodes['no-such-object'];
 }
 
 /** The exit code; undefined: nothing of this kind was asked. */
-export async function tellAgents(call: Call): Promise<number | undefined> {
-  const { given } = call;
-  const agents = given.get('list-agents');
-  if (agents !== undefined) return tell(call, [...new Set(agentsOf(await agentsHere(call), agents))].sort(), 'agents');
-  if (given.has('list-standards')) {
+export async function printAgentInformation(call: Call): Promise<number | undefined> {
+  const { options } = call;
+  const agents = options.get('list-agents');
+  if (agents !== undefined)
+    return printList(call, [...new Set(agentsOf(await localAgents(call), agents))].sort(), 'agents');
+  if (options.has('list-standards')) {
     const standards = ['ocf', 'lsb', 'service', ...(existsSync('/run/systemd/system') ? ['systemd'] : []), 'stonith'];
-    return tell(call, standards, 'standards');
+    return printList(call, standards, 'standards');
   }
-  const alternatives = given.get('list-ocf-providers') || given.get('list-ocf-alternatives');
-  if (given.has('list-ocf-providers', 'list-ocf-alternatives')) {
-    const here = await agentsHere(call);
-    const having = (provider: string): boolean => !alternatives || here.list('ocf', provider).includes(alternatives);
-    return tell(call, providersOf(here).filter(having), 'providers');
+  const alternatives = options.get('list-ocf-providers') || options.get('list-ocf-alternatives');
+  if (options.has('list-ocf-providers', 'list-ocf-alternatives')) {
+    const installed = await localAgents(call);
+    const hasAgent = (provider: string): boolean =>
+      !alternatives || installed.list('ocf', provider).includes(alternatives);
+    return printList(call, providersOf(installed).filter(hasAgent), 'providers');
   }
-  const shown = given.get('show-metadata');
+  const shown = options.get('show-metadata');
   return shown === undefined ? undefined : showMetadata(call, shown);
 }
 
 /** Past the cluster, so what runs elsewhere, or may, is not started here: that would be the one thing that must not happen. */
-export async function forceHere(
+export async function forceOnThisNode(
   call: Call,
   cluster: ClusterView,
   id: string,
   action: 'start' | 'promote',
 ): Promise<number> {
-  const here = await localNode(call);
+  const installed = await localNode(call);
   const { facts } = cluster;
   const primitive = facts.primitives.find((each) => each.id === id);
-  const elsewhere = primitive?.active.find(({ node }) => node.name !== here)?.node.name;
-  const unknown = facts.nodes.find(({ name, unclean }) => name !== here && (unclean || isSilent(cluster, name)))?.name;
-  const isAsked = primitive?.pending === 'monitor';
+  const elsewhere = primitive?.active.find(({ node }) => node.name !== installed)?.node.name;
+  const unknown = facts.nodes.find(
+    ({ name, unclean }) => name !== installed && (unclean || isSilent(cluster, name)),
+  )?.name;
+  const isBeingProbed = primitive?.pending === 'monitor';
   const isClone = cluster.view.resources.some((top) => top.kind === 'clone' && top.child === id);
-  if ((elsewhere !== undefined || unknown !== undefined || isAsked) && !(isClone && action === 'start')) {
+  if ((elsewhere !== undefined || unknown !== undefined || isBeingProbed) && !(isClone && action === 'start')) {
     const why =
       elsewhere !== undefined
         ? `it runs on ${elsewhere}`
         : unknown !== undefined
           ? `nobody knows what ${unknown} runs`
           : 'its agent is just being asked whether it runs somewhere';
-    call.complain(`${call.name}: ${id} is not to ${action} here: ${why}`);
+    call.printError(`${call.name}: ${id} is not to ${action} here: ${why}`);
     return call.fail(exitCodes.unsafe);
   }
   return callAgent(call, cluster, id, action, `force-${action}`);
@@ -99,27 +104,27 @@ export async function callAgent(
   const resource = resourceElement(cluster, id);
   const { class: standard = '', provider = '', type = '' } = resource?.attributes ?? {};
   if (standard !== 'ocf') {
-    call.complain(`${call.name}: only agents of the class ocf can be called like this`);
+    call.printError(`${call.name}: only agents of the class ocf can be called like this`);
     return exitCodes.unimplemented;
   }
-  const timeoutMs = millisecondsIn(call.given.get('timeout') ?? '') ?? agentTimeoutMs;
-  const level = call.given.get('force-check') || undefined;
+  const timeoutMs = parseMilliseconds(call.options.get('timeout') ?? '') ?? agentTimeoutMs;
+  const level = call.options.get('force-check') || undefined;
   const parameters = (resource?.children ?? [])
     .filter((set) => set.name === 'instance_attributes')
     .flatMap((set) =>
       set.children.map(({ attributes }) => [`OCF_RESKEY_${attributes['name']}`, attributes['value'] ?? '']),
     );
-  const here = await agentsHere(call);
-  const command = here.command(provider, type);
-  const tellCode = (code: number): void =>
-    call.say(`Operation ${name} for ${id} (${standard}:${provider}:${type}) returned ${code} (${ocfExitText(code)})`);
+  const installed = await localAgents(call);
+  const command = installed.command(provider, type);
+  const printExitCode = (code: number): void =>
+    call.print(`Operation ${name} for ${id} (${standard}:${provider}:${type}) returned ${code} (${ocfExitText(code)})`);
   if (command === undefined) {
-    tellCode(exitCodes['not-installed']);
-    call.complain(`${call.name}: there is no agent ocf:${provider}:${type} on this machine`);
+    printExitCode(exitCodes['not-installed']);
+    call.printError(`${call.name}: there is no agent ocf:${provider}:${type} on this machine`);
     return call.fail(exitCodes['not-installed']);
   }
   const env = {
-    ...{ PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LANG: 'C', OCF_ROOT: here.ocfRoot },
+    ...{ PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LANG: 'C', OCF_ROOT: installed.ocfRoot },
     OCF_RA_VERSION_MAJOR: '1',
     OCF_RA_VERSION_MINOR: '1',
     OCF_RESOURCE_INSTANCE: id,
@@ -132,20 +137,20 @@ export async function callAgent(
   const [program, ...words] = command;
   const done = spawnSync(program, [...words, action], { env, encoding: 'utf8', timeout: timeoutMs });
   const code = done.status ?? exitCodes.error;
-  const said = `${done.stdout ?? ''}${done.stderr ?? ''}`.trimEnd();
-  tellCode(code);
-  if (said !== '') call.say(said);
+  const output = `${done.stdout ?? ''}${done.stderr ?? ''}`.trimEnd();
+  printExitCode(code);
+  if (output !== '') call.print(output);
   return code === exitCodes.ok ? code : call.fail(code);
 }
 
 async function showMetadata(call: Call, spec: string): Promise<number> {
   const [standard = '', provider = '', type = provider] = spec.split(':');
-  const text = (await agentsHere(call)).metadata(standard, standard === 'ocf' ? provider : '', type);
+  const text = (await localAgents(call)).metadata(standard, standard === 'ocf' ? provider : '', type);
   if (text !== undefined) {
     call.terminal.out(text);
     return exitCodes.ok;
   }
-  call.complain(`${call.name}: Metadata query for ${spec} failed: No such device or address`);
-  call.complain('Error performing operation: No such object');
+  call.printError(`${call.name}: Metadata query for ${spec} failed: No such device or address`);
+  call.printError('Error performing operation: No such object');
   return exitCodes['no-such-object'];
 }

@@ -1,22 +1,26 @@
 /** `crm_resource -a` and `-A`: what places a resource, and what is placed with it. */
 import type { ColocationConstraint, Constraint, LocationConstraint } from '../../../core/cib/model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { element } from '../crm-simulate/element.ts';
-import { Outline } from '../crm-simulate/outline.ts';
+import type { Call } from '../../common/pacemaker/command.ts';
+import { element } from '../../common/pacemaker/element.ts';
+import { Outline } from '../../common/pacemaker/outline.ts';
 import { type ClusterView, findResource } from './cluster-view.ts';
-import type { Call } from './command.ts';
 
-export function tellConstraints(call: Call, { tree, view }: ClusterView, id: string): number {
+export function printConstraints(call: Call, { tree, view }: ClusterView, id: string): number {
   const { constraints } = tree.cib.configuration;
   // Where a member is, its group decides.
   const top = findResource(view.resources, id)!.top.id;
   const outline = new Outline();
   writeLocations(outline, constraints, top);
   const others = colocations(constraints);
-  const withIt = others.filter(({ dependent }) => dependent === top).map((each) => ({ ...each, other: each.primary }));
-  const alongIt = others.filter(({ primary }) => primary === top).map((each) => ({ ...each, other: each.dependent }));
-  writeOthers(outline, `Resources ${top} is colocated with`, withIt, constraints);
-  writeOthers(outline, `Resources colocated with ${top}`, alongIt, constraints);
+  const primaries = others
+    .filter(({ dependent }) => dependent === top)
+    .map((constraint) => ({ ...constraint, other: constraint.primary }));
+  const dependents = others
+    .filter(({ primary }) => primary === top)
+    .map((constraint) => ({ ...constraint, other: constraint.dependent }));
+  writeColocations(outline, `Resources ${top} is colocated with`, primaries, constraints);
+  writeColocations(outline, `Resources colocated with ${top}`, dependents, constraints);
   const text = outline.text().trimEnd();
   const elements = [
     ...locationsOf(constraints, top).map(({ node = '', resource = '', id: name, score = '' }) =>
@@ -28,15 +32,17 @@ export function tellConstraints(call: Call, { tree, view }: ClusterView, id: str
         element('rsc_colocation', { id: name, rsc: dependent, 'with-rsc': primary, score: score ?? 'INFINITY' }),
       ),
   ];
-  if (text !== '' || call.isXml) call.say(text, element('constraints', {}, elements));
+  if (text !== '' || call.isXml) call.print(text, element('constraints', {}, elements));
   return exitCodes.ok;
 }
 
 const colocations = (constraints: readonly Constraint[]): ColocationConstraint[] =>
-  constraints.filter((each): each is ColocationConstraint => each.kind === 'colocation');
+  constraints.filter((constraint): constraint is ColocationConstraint => constraint.kind === 'colocation');
 
 const locationsOf = (constraints: readonly Constraint[], id: string): LocationConstraint[] =>
-  constraints.filter((each): each is LocationConstraint => each.kind === 'location' && each.resource === id);
+  constraints.filter(
+    (constraint): constraint is LocationConstraint => constraint.kind === 'location' && constraint.resource === id,
+  );
 
 function writeLocations(outline: Outline, constraints: readonly Constraint[], id: string): void {
   const locations = locationsOf(constraints, id).filter(({ node }) => node !== undefined);
@@ -47,7 +53,7 @@ function writeLocations(outline: Outline, constraints: readonly Constraint[], id
   });
 }
 
-function writeOthers(
+function writeColocations(
   outline: Outline,
   title: string,
   others: readonly (ColocationConstraint & { readonly other: string | undefined })[],

@@ -1,30 +1,30 @@
 /** `crm_resource --digests`: the hashes of parameters by which Pacemaker sees that a resource has to be restarted. */
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { element } from '../crm-simulate/element.ts';
+import type { Call } from '../../common/pacemaker/command.ts';
+import { element } from '../../common/pacemaker/element.ts';
 import { diskDigest } from './cib-patch.ts';
 import type { ClusterView } from './cluster-view.ts';
-import type { Call } from './command.ts';
 import { resourceElement } from './resource-options.ts';
 
-export function tellDigests(call: Call, cluster: ClusterView, id: string): number {
-  const node = call.given.get('node');
+export function printDigests(call: Call, cluster: ClusterView, id: string): number {
+  const node = call.options.get('node');
   if (node === undefined) {
-    call.complain(`${call.name}: Must supply a node name with -N`);
+    call.printError(`${call.name}: Must supply a node name with -N`);
     return exitCodes.usage;
   }
   const where = cluster.facts.nodes.find(({ name }) => name === node);
   if (where === undefined) {
-    call.complain(`${call.name}: Node '${node}' not found`);
-    call.complain('Error performing operation: No such object');
+    call.printError(`${call.name}: Node '${node}' not found`);
+    call.printError('Error performing operation: No such object');
     return exitCodes['no-such-object'];
   }
   const parameters = element('parameters', parametersOf(call, cluster, id));
-  const primitive = cluster.facts.primitives.find((each) => each.id === id);
+  const primitive = cluster.facts.primitives.find((candidate) => candidate.id === id);
   // The order of parameters enters the hash: where nothing is different the policy knows it.
-  const isAsConfigured = call.given.words.length === 0 && primitive !== undefined;
+  const isAsConfigured = call.options.words.length === 0 && primitive !== undefined;
   const hash = isAsConfigured ? primitive.digestOf(where, 0, 'start') : diskDigest(parameters);
   const digests = ['all', 'nonprivate'].map((type) => element('digest', { type, hash }, [parameters]));
-  call.say(
+  call.print(
     `${hash} (all parameters)\n${hash} (non-private parameters)`,
     element('digests', { resource: id, node, task: 'start', interval: '0ms' }, digests),
   );
@@ -32,8 +32,8 @@ export function tellDigests(call: Call, cluster: ClusterView, id: string): numbe
 }
 
 /** Those of the command line first, `NAME=VALUE`: as they would be. */
-function parametersOf({ given }: Call, cluster: ClusterView, id: string): Record<string, string> {
-  const asked = given.words.flatMap((word) => {
+function parametersOf({ options }: Call, cluster: ClusterView, id: string): Record<string, string> {
+  const overrides = options.words.flatMap((word) => {
     const match = /^([^=]+)=(.*)$/s.exec(word);
     return match === null ? [] : [[match[1]!, match[2]!] as const];
   });
@@ -41,9 +41,9 @@ function parametersOf({ given }: Call, cluster: ClusterView, id: string): Record
     .filter(({ name }) => name === 'instance_attributes')
     .flatMap(({ children }) => children)
     .map(({ attributes }) => [attributes['name'] ?? '', attributes['value'] ?? ''] as const)
-    .filter(([name]) => !asked.some(([other]) => other === name));
-  return Object.fromEntries([...inOrder(asked), ...inOrder(configured)]);
+    .filter(([name]) => !overrides.some(([other]) => other === name));
+  return Object.fromEntries([...sortedByName(overrides), ...sortedByName(configured)]);
 }
 
-const inOrder = (pairs: readonly (readonly [string, string])[]) =>
-  pairs.toSorted(([one], [other]) => (one < other ? -1 : 1));
+const sortedByName = (pairs: readonly (readonly [string, string])[]) =>
+  pairs.toSorted(([first], [other]) => (first < other ? -1 : 1));

@@ -1,15 +1,16 @@
 /** What `crm_resource` tells of resources: where they run, what was done with them, how they are configured, why they do not run. */
+
+import { type PrimitiveView, primitivesIn, type ResourceView } from '../../../admin/status-view.ts';
 import type { RecordedOperation, ResourceHistory } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
+import type { Call } from '../../common/pacemaker/command.ts';
+import { element } from '../../common/pacemaker/element.ts';
+import { Outline } from '../../common/pacemaker/outline.ts';
+import { primitiveText, writeResource } from '../../common/pacemaker/status-text.ts';
+import { resourceElement as resourceXml } from '../../common/pacemaker/status-xml.ts';
 import { ctime } from '../crm-simulate/details.ts';
-import { element } from '../crm-simulate/element.ts';
-import { Outline } from '../crm-simulate/outline.ts';
-import { primitiveText, writeResource } from '../crm-simulate/status-text.ts';
-import { type PrimitiveView, primitivesIn, type ResourceView } from '../crm-simulate/status-view.ts';
-import { resourceElement as resourceXml } from '../crm-simulate/status-xml.ts';
 import { type ClusterView, findResource } from './cluster-view.ts';
-import type { Call } from './command.ts';
 import { resourceElement } from './resource-options.ts';
 
 export function listResources(call: Call, { view }: ClusterView): number {
@@ -18,7 +19,7 @@ export function listResources(call: Call, { view }: ClusterView): number {
     if (view.resources.length === 0) outline.item('No resources');
     for (const resource of view.resources) writeResource(outline, resource, view.nodes, { withoutNodes: true });
   });
-  call.say(outline.text().trimEnd(), element('resources', {}, view.resources.map(resourceXml)));
+  call.print(outline.text().trimEnd(), element('resources', {}, view.resources.map(resourceXml)));
   return exitCodes.ok;
 }
 
@@ -27,7 +28,7 @@ export function listIds(call: Call, { facts }: ClusterView): number {
   const ids = facts.primitives.filter(({ removed }) => !removed).map(({ id }) => id);
   const items = ids.map((text) => ({ name: 'item', attributes: { name: 'resource' }, children: [], text }));
   if (ids.length > 0 || call.isXml)
-    call.say(ids.join('\n'), element('list', { name: 'resource names', count: ids.length }, items));
+    call.print(ids.join('\n'), element('list', { name: 'resource names', count: ids.length }, items));
   return exitCodes.ok;
 }
 
@@ -44,14 +45,14 @@ export function locate(call: Call, { view }: ClusterView, id: string): number {
     text,
   }));
   const lines = [...places].map(([name, isPromoted]) =>
-    call.given.has('quiet') ? name : `resource ${id} is running on: ${name}${isPromoted ? ' Promoted' : ''}`,
+    call.options.has('quiet') ? name : `resource ${id} is running on: ${name}${isPromoted ? ' Promoted' : ''}`,
   );
-  if (lines.length > 0 || call.isXml) call.say(lines.join('\n'), element('nodes', { resource: id }, nodes));
+  if (lines.length > 0 || call.isXml) call.print(lines.join('\n'), element('nodes', { resource: id }, nodes));
   else call.terminal.error(`resource ${id} is NOT running\n`);
   return exitCodes.ok;
 }
 
-export function tellConfiguration(call: Call, cluster: ClusterView, id: string): number {
+export function printConfiguration(call: Call, cluster: ClusterView, id: string): number {
   const { found } = findResource(cluster.view.resources, id)!;
   const configured = resourceElement(cluster, id);
   const xml = configured === undefined ? '' : writeXml(configured);
@@ -59,15 +60,15 @@ export function tellConfiguration(call: Call, cluster: ClusterView, id: string):
   if (found.kind === 'clone') {
     writeResource(outline, found, cluster.view.nodes);
     const names = outline.text().split('\n').slice(1, -1);
-    call.say(names.map((line) => line.replace(/^\s*\* /, '')).join('\n'));
-  } else for (const primitive of primitivesIn(found)) call.say(primitiveText(primitive));
+    call.print(names.map((line) => line.replace(/^\s*\* /, '')).join('\n'));
+  } else for (const primitive of primitivesIn(found)) call.print(primitiveText(primitive));
   const text = { name: 'xml', attributes: {}, children: [], text: xml };
-  call.say(`Resource XML:\n${xml.trimEnd()}`, element('resource_config', {}, [resourceXml(found), text]));
+  call.print(`Resource XML:\n${xml.trimEnd()}`, element('resource_config', {}, [resourceXml(found), text]));
   return exitCodes.ok;
 }
 
 export function listOperations(call: Call, { tree, view }: ClusterView, id: string | undefined): number {
-  const node = call.given.get('node');
+  const node = call.options.get('node');
   const primitives = view.resources.flatMap((resource) => [...primitivesIn(resource)]);
   const lines: string[] = [];
   const elements = tree.cib.status.nodes.flatMap((state) =>
@@ -76,16 +77,16 @@ export function listOperations(call: Call, { tree, view }: ClusterView, id: stri
       : state.history.flatMap((history) =>
           id !== undefined && history.id !== id
             ? []
-            : inOrder(history).map((operation) => {
-                const told = operationOf(operation, history, state.uname ?? state.id);
-                const of = primitives.find(({ name }) => name === history.id);
-                lines.push(operationText(told, of));
-                return told;
+            : operationsInCallOrder(history).map((operation) => {
+                const fields = operationOf(operation, history, state.uname ?? state.id);
+                const primitive = primitives.find(({ name }) => name === history.id);
+                lines.push(operationText(fields, primitive));
+                return fields;
               }),
         ),
   );
   if (lines.length > 0 || call.isXml)
-    call.say(
+    call.print(
       lines.join('\n'),
       element(
         'operations',
@@ -96,8 +97,8 @@ export function listOperations(call: Call, { tree, view }: ClusterView, id: stri
   return exitCodes.ok;
 }
 
-export const inOrder = ({ operations }: ResourceHistory): RecordedOperation[] =>
-  [...operations].sort((one, other) => callOf(one) - callOf(other));
+export const operationsInCallOrder = ({ operations }: ResourceHistory): RecordedOperation[] =>
+  [...operations].sort((first, other) => callOf(first) - callOf(other));
 
 const callOf = ({ attributes }: RecordedOperation): number => Number(attributes['call-id'] ?? '0');
 
@@ -109,7 +110,7 @@ function operationOf({ id, attributes }: RecordedOperation, history: ResourceHis
     node,
     call: attributes['call-id'] ?? '',
     rc: attributes['rc-code'] ?? '',
-    status: statusWords[Number(attributes['op-status'] ?? '0')] ?? 'unknown',
+    status: operationStatusNames[Number(attributes['op-status'] ?? '0')] ?? 'unknown',
     rsc: history.id,
     agent,
     'last-rc-change': changedS > 0 ? ctime(changedS) : undefined,
@@ -117,7 +118,7 @@ function operationOf({ id, attributes }: RecordedOperation, history: ResourceHis
   };
 }
 
-export const statusWords: Readonly<Record<number, string>> = {
+export const operationStatusNames: Readonly<Record<number, string>> = {
   [-1]: 'pending',
   0: 'complete',
   1: 'Cancelled',
@@ -127,29 +128,32 @@ export const statusWords: Readonly<Record<number, string>> = {
   6: 'Not installed',
 };
 
-function operationText(told: ReturnType<typeof operationOf>, of: PrimitiveView | undefined): string {
-  const head = of === undefined ? `${told.rsc}\t(${told.agent}):\t Orphan` : primitiveText(of, { withoutNodes: true });
-  const changed = told['last-rc-change'];
-  const when = changed === undefined ? '' : `, last-rc-change='${changed}', exec=${told['exec-time']}ms`;
-  return `${head}: ${told.op} (node=${told.node}, call=${told.call}, rc=${told.rc}${when}): ${told.status}`;
+function operationText(fields: ReturnType<typeof operationOf>, primitive: PrimitiveView | undefined): string {
+  const head =
+    primitive === undefined
+      ? `${fields.rsc}\t(${fields.agent}):\t Orphan`
+      : primitiveText(primitive, { withoutNodes: true });
+  const changed = fields['last-rc-change'];
+  const when = changed === undefined ? '' : `, last-rc-change='${changed}', exec=${fields['exec-time']}ms`;
+  return `${head}: ${fields.op} (node=${fields.node}, call=${fields.call}, rc=${fields.rc}${when}): ${fields.status}`;
 }
 
-export function tellWhy(call: Call, cluster: ClusterView, id: string | undefined): number {
+export function printWhy(call: Call, cluster: ClusterView, id: string | undefined): number {
   const { view } = cluster;
-  const node = call.given.get('node');
+  const node = call.options.get('node');
   if (id === undefined && node !== undefined) {
     for (const { id: each, nodes } of view.resources.flatMap((resource) => [...primitivesIn(resource)]))
-      if (nodes.some(({ name }) => name === node)) call.say(`Resource ${each} is running on host ${node}`);
+      if (nodes.some(({ name }) => name === node)) call.print(`Resource ${each} is running on host ${node}`);
     return exitCodes.ok;
   }
   const asked = id === undefined ? view.resources : [findResource(view.resources, id)!.found];
-  const told = asked.map((resource) => whyOf(call, cluster, resource));
+  const told = asked.map((resource) => explainResource(call, cluster, resource));
   if (!call.isXml) return exitCodes.ok;
   const [first] = told;
   const each = told.map(({ id: name, isRunning, check }) =>
     element('resource', { id: name, running: isRunning }, [check]),
   );
-  call.say(
+  call.print(
     '',
     id === undefined || first === undefined
       ? element('reason', {}, [element('resources', {}, each)])
@@ -158,14 +162,14 @@ export function tellWhy(call: Call, cluster: ClusterView, id: string | undefined
   return exitCodes.ok;
 }
 
-function whyOf(call: Call, cluster: ClusterView, resource: ResourceView) {
+function explainResource(call: Call, cluster: ClusterView, resource: ResourceView) {
   const isRunning = primitivesIn(resource).some(({ active }) => active);
   const top = findResource(cluster.view.resources, resource.id)!.top;
   const isStopped = /^stopped$/i.test(resource.targetRole ?? top.targetRole ?? '');
   if (!call.isXml) {
-    call.say(`Resource ${resource.id} is ${isRunning ? 'running' : 'not running'}`);
-    if (isStopped) call.say(`Configuration specifies '${resource.id}' should remain stopped`);
-    else if (!resource.managed) call.say(`Configuration specifies '${resource.id}' is unmanaged`);
+    call.print(`Resource ${resource.id} is ${isRunning ? 'running' : 'not running'}`);
+    if (isStopped) call.print(`Configuration specifies '${resource.id}' should remain stopped`);
+    else if (!resource.managed) call.print(`Configuration specifies '${resource.id}' is unmanaged`);
   }
   const check = element('check', {
     id: top.id,

@@ -1,9 +1,9 @@
 /** `crm_resource -g -p -d`: parameters, meta attributes and utilization of a resource. */
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { element } from '../crm-simulate/element.ts';
+import type { Call } from '../../common/pacemaker/command.ts';
+import { element } from '../../common/pacemaker/element.ts';
 import { commitTree, findId, type MutableElement, walk } from './cib-tree.ts';
 import type { ClusterView } from './cluster-view.ts';
-import type { Call } from './command.ts';
 
 const resourceNames = ['primitive', 'group', 'clone', 'master', 'bundle', 'template'];
 
@@ -11,11 +11,11 @@ export function resourceElement({ tree }: ClusterView, id: string): MutableEleme
   return findId(tree.root, id.replace(/:\d+$/, ''), resourceNames);
 }
 
-const setNameOf = ({ given }: Call): string =>
-  given.has('meta') ? 'meta_attributes' : given.has('utilization') ? 'utilization' : 'instance_attributes';
+const setNameOf = ({ options }: Call): string =>
+  options.has('meta') ? 'meta_attributes' : options.has('utilization') ? 'utilization' : 'instance_attributes';
 
 export function printOption(call: Call, cluster: ClusterView, id: string, name: string): number {
-  const value = call.given.has('meta')
+  const value = call.options.has('meta')
     ? cluster.facts.resourceById.get(id)?.options.meta.get(name)
     : (
         pairOf(resourceElement(cluster, id), setNameOf(call), name)?.pair ??
@@ -25,7 +25,7 @@ export function printOption(call: Call, cluster: ClusterView, id: string, name: 
   if (value === undefined) call.terminal.error(`Attribute '${name}' not found for '${id}'\n`);
   else {
     const item = { name: 'item', attributes: { name }, children: [], text: value };
-    call.say(value, element('list', { name: 'attributes', count: 1 }, [item]));
+    call.print(value, element('list', { name: 'attributes', count: 1 }, [item]));
   }
   return exitCodes.ok;
 }
@@ -45,9 +45,9 @@ function pairOf(resource: MutableElement | undefined, setName: string, name: str
 }
 
 export async function setOption(call: Call, cluster: ClusterView, id: string, name: string): Promise<number> {
-  const value = call.given.get('parameter-value');
+  const value = call.options.get('parameter-value');
   if (value === undefined) {
-    call.complain(`${call.name}: You need to supply a value with the -v option`);
+    call.printError(`${call.name}: You need to supply a value with the -v option`);
     return exitCodes.usage;
   }
   const holder = holderOf(call, cluster, id);
@@ -61,10 +61,10 @@ export async function setOption(call: Call, cluster: ClusterView, id: string, na
     addTo(set, { name: 'nvpair', attributes: { id: `${setId}-${name}`, name, value }, children: [] });
   } else known.pair.attributes['value'] = value;
   const committed = await commitTree(cluster.tree, call);
-  if (!committed.ok) return call.refuse(committed.problem);
+  if (!committed.ok) return call.failWithProblem(committed.problem);
   const where = known === undefined ? `id=${setId}-${name} set=${setId}` : `id=${known.pair.attributes['id']}`;
-  if (!call.given.has('quiet'))
-    call.say(`Set '${holder.attributes['id']}' option: ${where} name=${name} value=${value}`);
+  if (!call.options.has('quiet'))
+    call.print(`Set '${holder.attributes['id']}' option: ${where} name=${name} value=${value}`);
   return exitCodes.ok;
 }
 
@@ -74,21 +74,21 @@ export async function deleteOption(call: Call, cluster: ClusterView, id: string,
   if (known === undefined) return exitCodes.ok;
   known.set.children.splice(known.set.children.indexOf(known.pair), 1);
   const committed = await commitTree(cluster.tree, call);
-  if (!committed.ok) return call.refuse(committed.problem);
-  if (!call.given.has('quiet'))
-    call.say(`Deleted '${holder.attributes['id']}' option: id=${known.pair.attributes['id']} name=${name}`);
+  if (!committed.ok) return call.failWithProblem(committed.problem);
+  if (!call.options.has('quiet'))
+    call.print(`Deleted '${holder.attributes['id']}' option: id=${known.pair.attributes['id']} name=${name}`);
   return exitCodes.ok;
 }
 
 /** What is wanted of an instance is wanted of its clone, unless the resource itself says something. */
 function holderOf(call: Call, cluster: ClusterView, id: string): MutableElement {
   const resource = resourceElement(cluster, id)!;
-  const name = call.given.get('set-parameter') ?? call.given.get('delete-parameter') ?? '';
-  if (!call.given.has('meta') || pairOf(resource, 'meta_attributes', name) !== undefined) return resource;
+  const name = call.options.get('set-parameter') ?? call.options.get('delete-parameter') ?? '';
+  if (!call.options.has('meta') || pairOf(resource, 'meta_attributes', name) !== undefined) return resource;
   for (const { at, parent } of walk(cluster.tree.root)) {
     if (at !== resource || (parent?.name !== 'clone' && parent?.name !== 'master')) continue;
     const [child, clone] = [resource.attributes['id'], parent.attributes['id']];
-    call.say(`Performing update of '${name}' on '${clone}', the parent of '${child}'`);
+    call.print(`Performing update of '${name}' on '${clone}', the parent of '${child}'`);
     return parent;
   }
   return resource;

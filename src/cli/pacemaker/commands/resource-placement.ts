@@ -1,16 +1,15 @@
 /** `crm_resource -M -B -U`: constraints by which an administrator moves a resource, and how they go again. */
 
+import { type NodeView, primitivesIn } from '../../../admin/status-view.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { NodeView } from '../crm-simulate/status-view.ts';
-import { primitivesIn } from '../crm-simulate/status-view.ts';
+import type { Call } from '../../common/pacemaker/command.ts';
 import { commitTree, ensureSection, type MutableElement } from './cib-tree.ts';
 import { type ClusterView, findResource } from './cluster-view.ts';
-import type { Call } from './command.ts';
 
 export async function moveResource(call: Call, cluster: ClusterView, resource: string): Promise<number> {
   const target = nodeAsked(call, cluster);
   if (typeof target === 'number') return target;
-  const active = nodesOf(cluster, resource, call.given.has('promoted'));
+  const active = nodesOf(cluster, resource, call.options.has('promoted'));
   if (target === undefined) return banResource(call, cluster, resource);
   if (active.length > 0 && active.every(({ name }) => name === target.name)) return call.fail(exitCodes.exists);
   removeConstraints(cluster, resource, target.name);
@@ -23,19 +22,19 @@ export async function moveResource(call: Call, cluster: ClusterView, resource: s
     end: `cli-prefer-lifetime-end-${resource}`,
   });
   const [here] = active;
-  if (call.given.has('force') && here !== undefined) addBan(call, cluster, resource, here.name, until);
+  if (call.options.has('force') && here !== undefined) addBan(call, cluster, resource, here.name, until);
   return commit(call, cluster);
 }
 
 export function banResource(call: Call, cluster: ClusterView, resource: string): Promise<number> {
   const target = nodeAsked(call, cluster);
   if (typeof target === 'number') return Promise.resolve(target);
-  const active = nodesOf(cluster, resource, call.given.has('promoted'));
+  const active = nodesOf(cluster, resource, call.options.has('promoted'));
   const promoted = nodesOf(cluster, resource, true);
   const one = target ?? (active.length === 1 ? active[0] : promoted.length === 1 ? promoted[0] : undefined);
   if (one === undefined) {
-    call.complain(`${call.name}: Resource '${resource}' not moved: active in ${active.length} locations.`);
-    call.complain(`To prevent '${resource}' from running on a specific location, specify a node.`);
+    call.printError(`${call.name}: Resource '${resource}' not moved: active in ${active.length} locations.`);
+    call.printError(`To prevent '${resource}' from running on a specific location, specify a node.`);
     return Promise.resolve(exitCodes.usage);
   }
   addBan(call, cluster, resource, one.name, endOfLifetime(call));
@@ -48,23 +47,23 @@ export async function clearResource(call: Call, cluster: ClusterView, resource: 
   const removed = removeConstraints(cluster, resource, target?.name);
   if (removed.length === 0) return exitCodes.ok;
   const code = await commit(call, cluster);
-  if (code === exitCodes.ok && !call.given.has('quiet'))
-    for (const id of removed) call.say(`Removing constraint: ${id}`);
+  if (code === exitCodes.ok && !call.options.has('quiet'))
+    for (const id of removed) call.print(`Removing constraint: ${id}`);
   return code;
 }
 
 async function commit(call: Call, { tree }: ClusterView): Promise<number> {
   const committed = await commitTree(tree, call);
-  return committed.ok ? exitCodes.ok : call.refuse(committed.problem);
+  return committed.ok ? exitCodes.ok : call.failWithProblem(committed.problem);
 }
 
 function nodeAsked(call: Call, { view }: ClusterView): NodeView | undefined | number {
-  const name = call.given.get('node');
+  const name = call.options.get('node');
   if (name === undefined) return undefined;
   const node = view.nodes.find((each) => each.name === name);
   if (node !== undefined) return node;
-  call.complain(`${call.name}: Node '${name}' not found`);
-  call.complain('Error performing operation: No such object');
+  call.printError(`${call.name}: Node '${name}' not found`);
+  call.printError('Error performing operation: No such object');
   return exitCodes['no-such-object'];
 }
 
@@ -74,17 +73,17 @@ function nodesOf({ view }: ClusterView, id: string, isPromoted: boolean): NodeVi
   return [...new Set(running.filter((each) => !isPromoted || each.isPromoted).flatMap(({ nodes }) => nodes))];
 }
 
-const roleOf = ({ given }: Call): string => (given.has('promoted') ? 'Promoted' : 'Started');
+const roleOf = ({ options }: Call): string => (options.has('promoted') ? 'Promoted' : 'Started');
 
 /** ISO 8601: how long it is to hold. */
 function endOfLifetime(call: Call): string | undefined {
-  const lifetime = call.given.get('lifetime');
+  const lifetime = call.options.get('lifetime');
   if (lifetime === undefined) return undefined;
   const match = /^P(?:(\d+)W)?(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:(\d+)S)?)?$/.exec(lifetime);
   const [weeks = 0, days = 0, hours = 0, minutes = 0, seconds = 0] = (match ?? []).slice(1).map((n) => Number(n ?? 0));
   const lengthMs = ((((weeks * 7 + days) * 24 + hours) * 60 + minutes) * 60 + seconds) * 1000;
   const end = new Date(Date.now() + lengthMs).toISOString().slice(0, 19).replace('T', ' ');
-  call.say(`Migration will take effect until: ${end}Z`);
+  call.print(`Migration will take effect until: ${end}Z`);
   return `${end}Z`;
 }
 
@@ -96,9 +95,9 @@ function addBan(call: Call, cluster: ClusterView, resource: string, node: string
     expression: `${id}-expr`,
     end: `${id}-lifetime`,
   });
-  if (call.given.has('quiet')) return;
-  const what = call.given.has('promoted') ? 'being promoted' : 'running';
-  call.say(
+  if (call.options.has('quiet')) return;
+  const what = call.options.has('promoted') ? 'being promoted' : 'running';
+  call.print(
     [
       `WARNING: Creating rsc_location constraint '${id}' with a score of -INFINITY for resource ${resource} on ${node}.`,
       `\tThis will prevent ${resource} from ${what} on ${node} until the constraint is removed using the clear option or by editing the CIB with an appropriate tool`,

@@ -5,8 +5,8 @@ import { ask } from '../../../client/connection.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { FencePastReport, StatusReport } from '../../../protocol/status.ts';
-import { element } from '../crm-simulate/element.ts';
-import { type Call, type CrmCommand, millisecondsIn } from './command.ts';
+import { type Call, type CrmCommand, parseMilliseconds } from '../../common/pacemaker/command.ts';
+import { element } from '../../common/pacemaker/element.ts';
 
 const commands = [
   'list-installed',
@@ -22,7 +22,7 @@ const commands = [
   'history',
   'last',
 ] as const;
-const usualTimeoutMs = 120_000;
+const defaultTimeoutMs = 120_000;
 
 export const stonithAdmin: CrmCommand = {
   summary: 'Fence devices, the nodes that they have put an end to, and fencing one on demand.',
@@ -32,15 +32,15 @@ export const stonithAdmin: CrmCommand = {
     ['Who was fenced, and by which device?', "stonith_admin --history '*' --verbose"],
     ['You have pulled its plug:', 'stonith_admin --confirm node2'],
   ],
-  grammar: [
+  optionTable: [
     {
       long: 'reboot',
       short: 'B',
       value: 'NODE',
       help: 'switch a node off and on again; what it ran starts on the other one',
     },
-    { long: 'fence', short: 'F', also: ['off'], value: 'NODE', help: 'switch it off' },
-    { long: 'unfence', short: 'U', also: ['on'], value: 'NODE', help: 'give it power' },
+    { long: 'fence', short: 'F', aliases: ['off'], value: 'NODE', help: 'switch it off' },
+    { long: 'unfence', short: 'U', aliases: ['on'], value: 'NODE', help: 'give it power' },
     { long: 'confirm', short: 'C', value: 'NODE', help: 'the node is off, and you have seen it' },
     { long: 'history', short: 'H', value: 'NODE', help: "who was fenced; '*' for all; --verbose tells failures too" },
     { long: 'last', short: 'h', value: 'NODE', help: 'when a node was fenced last' },
@@ -60,42 +60,42 @@ export const stonithAdmin: CrmCommand = {
     { long: 'quiet', short: 'q', help: 'say less' },
   ],
   async run(call) {
-    const { given } = call;
-    const wanted = given.order.findLast(({ long }) => (commands as readonly string[]).includes(long));
-    const value = wanted?.value ?? '';
-    switch (wanted?.long as (typeof commands)[number] | undefined) {
+    const { options } = call;
+    const action = options.order.findLast(({ long }) => (commands as readonly string[]).includes(long));
+    const value = action?.value ?? '';
+    switch (action?.long as (typeof commands)[number] | undefined) {
       case undefined:
-        call.complain(
+        call.printError(
           'stonith_admin: say what is to be done: -B, -F, -U, -C, -H, -Q, -L, -l or -I (--help has the rest)',
         );
         return exitCodes.usage;
       case 'list-installed':
         return listInstalled(call);
       case 'metadata':
-        return tellMetadata(call);
+        return printMetadata(call);
       case 'confirm': {
         const done = await ask(call.runDir, 'confirmOff', { node: value }, { timeoutMs: timeoutOf(call) });
         return done.ok ? exitCodes.ok : refuse(call, done.problem);
       }
       case 'reboot':
-        return order(call, value, 'reset');
+        return requestFencing(call, value, 'reset');
       case 'fence':
-        return order(call, value, 'off');
+        return requestFencing(call, value, 'off');
       case 'unfence':
-        return order(call, value, 'on');
+        return requestFencing(call, value, 'on');
       case 'query':
         return query(call, value);
       default:
-        return tell(call, wanted!.long, value);
+        return answerFromStatus(call, action!.long, value);
     }
   },
 };
 
-async function tell(call: Call, what: string, value: string): Promise<number> {
+async function answerFromStatus(call: Call, what: string, value: string): Promise<number> {
   const status = await ask(call.runDir, 'status', {});
   if (!status.ok) return refuse(call, status.problem);
-  if (what === 'history') return tellHistory(call, status.value, value);
-  if (what === 'last') return tellLast(call, status.value, value);
+  if (what === 'history') return printHistory(call, status.value, value);
+  if (what === 'last') return printLastFencing(call, status.value, value);
   const { fencing, nodes, node } = status.value;
   const peer = peerIn(status.value);
   const own = (fencing?.devices ?? []).map(({ name }) => name);
@@ -103,36 +103,36 @@ async function tell(call: Call, what: string, value: string): Promise<number> {
   const others = fencing?.peer?.device === undefined ? [] : [fencing.peer.device];
   if (what === 'list-targets') {
     const targets = [...(own.includes(value) ? [peer] : []), ...(others.includes(value) ? [node] : [])];
-    return tellItems(call, 'Fence Targets', targets, ['No targets found', 'fence target']);
+    return printList(call, 'Fence Targets', targets, ['No targets found', 'fence target']);
   }
   if (what === 'list-registered')
-    return tellItems(call, 'Registered fence devices', [...new Set([...own, ...others])], noDevices);
+    return printList(call, 'Registered fence devices', [...new Set([...own, ...others])], noDevices);
   if (!nodes.some(({ name }) => name === value)) return call.fail(exitCodes['no-such-object']);
-  return tellItems(call, 'fence devices', value === node ? others : own, noDevices);
+  return printList(call, 'fence devices', value === node ? others : own, noDevices);
 }
 
 const noDevices = ['No fence devices found', 'fence device'] as const;
 
 const peerIn = ({ nodes }: StatusReport): string => nodes.find(({ self }) => !self)?.name ?? '';
 
-const timeoutOf = ({ given }: Call): number => millisecondsIn(given.get('timeout') ?? '') ?? usualTimeoutMs;
+const timeoutOf = ({ options }: Call): number => parseMilliseconds(options.get('timeout') ?? '') ?? defaultTimeoutMs;
 
 function refuse(call: Call, problem: Problem): number {
-  if (problem.code !== 'daemon-not-running') return call.refuse(problem);
-  call.complain('Could not connect to fencer: Transport endpoint is not connected');
+  if (problem.code !== 'daemon-not-running') return call.failWithProblem(problem);
+  call.printError('Could not connect to fencer: Transport endpoint is not connected');
   return exitCodes.disconnected;
 }
 
 /** Ends with 0 only when a device has confirmed it. */
-async function order(call: Call, node: string, action: 'reset' | 'off' | 'on'): Promise<number> {
-  const { given, runDir } = call;
-  const toleranceMs = millisecondsIn(given.get('tolerance') ?? '') ?? 0;
+async function requestFencing(call: Call, node: string, action: 'reset' | 'off' | 'on'): Promise<number> {
+  const { options, runDir } = call;
+  const toleranceMs = parseMilliseconds(options.get('tolerance') ?? '') ?? 0;
   if (toleranceMs > 0) {
     const status = await ask(runDir, 'status', {});
-    const last = status.ok ? pastOf(status.value, node).find(isDone) : undefined;
+    const last = status.ok ? historyOf(status.value, node).find(isConfirmed) : undefined;
     if (last !== undefined && last.ageMs <= toleranceMs) return exitCodes.ok;
   }
-  const delayMs = millisecondsIn(given.get('delay') ?? '') ?? 0;
+  const delayMs = parseMilliseconds(options.get('delay') ?? '') ?? 0;
   if (delayMs > 0) await new Promise((resolve) => setTimeout(resolve, delayMs));
   const done = await ask(runDir, 'fence', { node, action }, { timeoutMs: timeoutOf(call) });
   if (done.ok) return exitCodes.ok;
@@ -145,20 +145,20 @@ async function query(call: Call, device: string): Promise<number> {
   const found = answer.value.devices.find(({ name }) => name === device);
   if (found === undefined) return call.fail(exitCodes['no-such-object']);
   if (found.ok) return exitCodes.ok;
-  call.complain(`${device}: ${found.detail}`);
+  call.printError(`${device}: ${found.detail}`);
   return exitCodes.error;
 }
 
-function tellMetadata(call: Call): Promise<number> {
-  const agent = call.given.get('agent');
+function printMetadata(call: Call): Promise<number> {
+  const agent = call.options.get('agent');
   if (agent === undefined || !/^fence_[a-z0-9_]+$/.test(agent)) {
-    call.complain('Please specify an agent to query using -a,--agent [value]');
+    call.printError('Please specify an agent to query using -a,--agent [value]');
     return Promise.resolve(exitCodes.usage);
   }
   return new Promise((resolve) =>
     execFile(`/usr/sbin/${agent}`, ['-o', 'metadata'], { timeout: timeoutOf(call) }, (error, text) => {
       if (error !== null) return resolve(call.fail(exitCodes['not-installed']));
-      call.say(text.trimEnd(), { name: 'metadata', attributes: {}, children: [], text });
+      call.print(text.trimEnd(), { name: 'metadata', attributes: {}, children: [], text });
       resolve(exitCodes.ok);
     }),
   );
@@ -175,65 +175,68 @@ function listInstalled(call: Call): number {
   });
   const items = names.sort().map((text) => ({ name: 'item', attributes: {}, children: [], text }));
   if (names.length > 0 || call.isXml)
-    call.say(names.join('\n'), element('list', { name: 'Installed fence devices', count: names.length }, items));
+    call.print(names.join('\n'), element('list', { name: 'Installed fence devices', count: names.length }, items));
   return exitCodes.ok;
 }
 
-function tellItems(
+function printList(
   call: Call,
   title: string,
   names: readonly string[],
-  [none, one]: readonly [string, string],
+  [none, noun]: readonly [string, string],
 ): number {
   const items = names.map((text) => ({ name: 'item', attributes: {}, children: [], text }));
-  const head = names.length === 0 ? none : `${names.length} ${one}${names.length === 1 ? '' : 's'} found`;
-  call.say([head, ...names].join('\n'), element('list', { name: title, count: names.length }, items));
+  const head = names.length === 0 ? none : `${names.length} ${noun}${names.length === 1 ? '' : 's'} found`;
+  call.print([head, ...names].join('\n'), element('list', { name: title, count: names.length }, items));
   return exitCodes.ok;
 }
 
-const isDone = ({ outcome }: FencePastReport): boolean => outcome === 'confirmed';
+const isConfirmed = ({ outcome }: FencePastReport): boolean => outcome === 'confirmed';
 
 /** Newest first. This node fences only the other one. */
-const pastOf = (status: StatusReport, node: string): readonly FencePastReport[] =>
+const historyOf = (status: StatusReport, node: string): readonly FencePastReport[] =>
   node === '*' || node === peerIn(status) ? (status.fencing?.history ?? []) : [];
 
 const epochOf = ({ ageMs }: FencePastReport): number => Math.floor((Date.now() - ageMs) / 1000);
 
 /** The last success of a node, or with --verbose everything. Agents ask for it in XML. */
-function tellHistory(call: Call, status: StatusReport, asked: string): number {
-  const past = pastOf(status, asked);
-  const shown = call.given.has('verbose') || asked === '*' ? past : past.filter(isDone).slice(0, 1);
+function printHistory(call: Call, status: StatusReport, asked: string): number {
+  const history = historyOf(status, asked);
+  const shown = call.options.has('verbose') || asked === '*' ? history : history.filter(isConfirmed).slice(0, 1);
   const target = peerIn(status);
   const { node } = status;
-  const elements = shown.map((each) =>
+  const elements = shown.map((attempt) =>
     element('fence_event', {
-      action: each.action === 'reset' ? 'reboot' : 'off',
+      action: attempt.action === 'reset' ? 'reboot' : 'off',
       target,
-      client: each.who ?? 'heartbeat',
+      client: attempt.who ?? 'heartbeat',
       origin: node,
-      status: isDone(each) ? 'success' : 'failed',
-      ...(isDone(each) ? { delegate: node } : {}),
-      completed: dateText(each),
+      status: isConfirmed(attempt) ? 'success' : 'failed',
+      ...(isConfirmed(attempt) ? { delegate: node } : {}),
+      completed: dateText(attempt),
     }),
   );
-  const lines = shown.map((each) => (call.given.has('quiet') ? String(epochOf(each)) : eventText(each, target, node)));
-  if (lines.length > 0 || call.isXml) call.say(lines.join('\n'), element('fence_history', { target: asked }, elements));
+  const lines = shown.map((attempt) =>
+    call.options.has('quiet') ? String(epochOf(attempt)) : eventText(attempt, target, node),
+  );
+  if (lines.length > 0 || call.isXml)
+    call.print(lines.join('\n'), element('fence_history', { target: asked }, elements));
   return exitCodes.ok;
 }
 
-function eventText(each: FencePastReport, target: string, node: string): string {
-  const action = each.action === 'reset' ? 'reboot' : 'turn off';
-  const client = each.who ?? 'heartbeat';
-  const origin = `on behalf of ${client} from ${node} at ${dateText(each)}`;
-  return isDone(each)
+function eventText(attempt: FencePastReport, target: string, node: string): string {
+  const action = attempt.action === 'reset' ? 'reboot' : 'turn off';
+  const client = attempt.who ?? 'heartbeat';
+  const origin = `on behalf of ${client} from ${node} at ${dateText(attempt)}`;
+  return isConfirmed(attempt)
     ? `${node} was able to ${action} node ${target} ${origin}`
     : `${node} was unable to ${action} node ${target} ${origin}`;
 }
 
-function tellLast(call: Call, status: StatusReport, node: string): number {
-  const last = pastOf(status, node).find(isDone);
+function printLastFencing(call: Call, status: StatusReport, node: string): number {
+  const last = historyOf(status, node).find(isConfirmed);
   const when = last === undefined ? undefined : dateText(last);
-  call.say(
+  call.print(
     when === undefined ? `Node ${node} has never been fenced` : `Node ${node} last fenced at: ${when}`,
     element('last-fenced', { target: node, ...(when === undefined ? {} : { when }) }),
   );
@@ -241,8 +244,8 @@ function tellLast(call: Call, status: StatusReport, node: string): number {
 }
 
 /** As Pacemaker writes it: `2022-12-01 10:00:00 +01:00`. */
-function dateText(each: FencePastReport): string {
-  const at = new Date(epochOf(each) * 1000);
+function dateText(attempt: FencePastReport): string {
+  const at = new Date(epochOf(attempt) * 1000);
   const minutes = -at.getTimezoneOffset();
   const local = new Date(at.getTime() + minutes * 60_000).toISOString();
   const two = (value: number): string => String(Math.floor(Math.abs(value))).padStart(2, '0');

@@ -9,7 +9,7 @@ import type { MutableElement } from './cib-tree.ts';
 export interface Match {
   readonly at: MutableElement;
   /** From the root to the one around it. */
-  readonly around: readonly MutableElement[];
+  readonly ancestors: readonly MutableElement[];
 }
 
 interface Step {
@@ -25,21 +25,21 @@ export function findByXpath(root: MutableElement, expression: string): Result<re
   for (const path of splitOutside(expression, '|')) {
     const steps = stepsOf(path.trim());
     if (steps === undefined) return failure('usage', { reason: `This XPath is not understood: ${expression}` });
-    let now: readonly Match[] = [{ at: { name: '', attributes: {}, children: [root] }, around: [] }];
+    let current: readonly Match[] = [{ at: { name: '', attributes: {}, children: [root] }, ancestors: [] }];
     for (const step of steps) {
-      const next = follow(now, step);
+      const next = applyStep(current, step);
       if (next === undefined) return failure('usage', { reason: `This XPath is not understood: ${expression}` });
-      now = next;
+      current = next;
     }
-    for (const match of now) if (!found.has(match.at)) matches.push(match);
-    for (const { at } of now) found.add(at);
+    for (const match of current) if (!found.has(match.at)) matches.push(match);
+    for (const { at } of current) found.add(at);
   }
   return success(matches);
 }
 
 /** As `cibadmin -e` prints it: `/cib/configuration/resources/primitive[@id='web']`. */
-export function pathOf({ at, around }: Match): string {
-  return [...around, at]
+export function pathOf({ at, ancestors }: Match): string {
+  return [...ancestors, at]
     .filter(({ name }) => name !== '')
     .map(({ name, attributes: { id } }) => `/${name}${id === undefined ? '' : `[@id='${id}']`}`)
     .join('');
@@ -83,16 +83,18 @@ function endOfBracket(text: string): number | undefined {
   return undefined;
 }
 
-function follow(from: readonly Match[], { isDeep, name, conditions }: Step): readonly Match[] | undefined {
+function applyStep(from: readonly Match[], { isDeep, name, conditions }: Step): readonly Match[] | undefined {
   const next: Match[] = [];
-  for (const { at, around } of from) {
-    let inside = [...candidates(at, [...around, at], isDeep)].filter((match) => name === '*' || match.at.name === name);
+  for (const { at, ancestors } of from) {
+    let inside = [...candidates(at, [...ancestors, at], isDeep)].filter(
+      (match) => name === '*' || match.at.name === name,
+    );
     for (const condition of conditions) {
       if (/^\s*\d+\s*$/.test(condition)) {
         inside = inside.slice(Number(condition) - 1, Number(condition));
         continue;
       }
-      const verdicts = inside.map((match) => holds(match.at, condition));
+      const verdicts = inside.map((match) => evaluateCondition(match.at, condition));
       if (verdicts.includes(undefined)) return undefined;
       inside = inside.filter((_, index) => verdicts[index]);
     }
@@ -101,24 +103,24 @@ function follow(from: readonly Match[], { isDeep, name, conditions }: Step): rea
   return next;
 }
 
-function* candidates(parent: MutableElement, around: readonly MutableElement[], isDeep: boolean): Generator<Match> {
+function* candidates(parent: MutableElement, ancestors: readonly MutableElement[], isDeep: boolean): Generator<Match> {
   for (const child of parent.children) {
     if (child.name.startsWith('#')) continue;
-    yield { at: child, around };
-    if (isDeep) yield* candidates(child, [...around, child], true);
+    yield { at: child, ancestors };
+    if (isDeep) yield* candidates(child, [...ancestors, child], true);
   }
 }
 
 /** undefined: not understood. */
-function holds(element: MutableElement, condition: string): boolean | undefined {
+function evaluateCondition(element: MutableElement, condition: string): boolean | undefined {
   const text = condition.trim();
   const alternatives = splitOutside(text, ' or ');
-  if (alternatives.length > 1) return joined(alternatives, element, (verdicts) => verdicts.some(Boolean));
+  if (alternatives.length > 1) return combineConditions(alternatives, element, (verdicts) => verdicts.some(Boolean));
   const all = splitOutside(text, ' and ');
-  if (all.length > 1) return joined(all, element, (verdicts) => verdicts.every(Boolean));
+  if (all.length > 1) return combineConditions(all, element, (verdicts) => verdicts.every(Boolean));
   const negated = /^not\s*\(([\s\S]*)\)$/.exec(text);
   if (negated !== null) {
-    const verdict = holds(element, negated[1]!);
+    const verdict = evaluateCondition(element, negated[1]!);
     return verdict === undefined ? undefined : !verdict;
   }
   const called = /^(contains|starts-with)\s*\(\s*@([\w.:-]+)\s*,\s*(["'])(.*)\3\s*\)$/.exec(text);
@@ -135,12 +137,12 @@ function holds(element: MutableElement, condition: string): boolean | undefined 
   return /^[\w.-]+$/.test(text) ? element.children.some(({ name }) => name === text) : undefined;
 }
 
-function joined(
+function combineConditions(
   parts: readonly string[],
   element: MutableElement,
   join: (verdicts: readonly (boolean | undefined)[]) => boolean,
 ): boolean | undefined {
-  const verdicts = parts.map((part) => holds(element, part));
+  const verdicts = parts.map((part) => evaluateCondition(element, part));
   return verdicts.includes(undefined) ? undefined : join(verdicts);
 }
 

@@ -2,26 +2,32 @@
 import { spawn } from 'node:child_process';
 import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
+import { primitivesIn } from '../../../admin/status-view.ts';
 import type { Result } from '../../../core/base/result.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { describeLine } from '../../../messages/catalogue.ts';
 import { exitCodeOf, exitCodes } from '../../../protocol/exit-codes.ts';
+import { htmlOfStatus } from '../../common/cluster-status/html.ts';
+import { type SelectedSections, selectSections } from '../../common/cluster-status/sections.ts';
+import { type Snapshot, snapshotOf } from '../../common/cluster-status/snapshot.ts';
+import { type TextOptions, textOfStatus } from '../../common/cluster-status/text.ts';
+import { elementsOfStatus } from '../../common/cluster-status/xml.ts';
+import type { OptionTable } from '../../common/options.ts';
+import {
+  apiVersion,
+  Call,
+  type CrmCommand,
+  pacemakerVersion,
+  parseMilliseconds,
+} from '../../common/pacemaker/command.ts';
+import { element } from '../../common/pacemaker/element.ts';
+import { exitCodeText } from '../../common/pacemaker/exit-code-texts.ts';
 import { readCluster } from '../commands/cluster-view.ts';
-import { apiVersion, Call, type CrmCommand, millisecondsIn, pacemakerVersion } from '../commands/command.ts';
-import { wordsOfExit } from '../commands/exit-words.ts';
-import type { Grammar } from '../commands/options.ts';
-import { element } from '../crm-simulate/element.ts';
-import { primitivesIn } from '../crm-simulate/status-view.ts';
-import { newSince, type Seen, tellAgent } from './external-agent.ts';
-import { htmlOfStatus } from './html.ts';
-import { afterKey, Keyboard, keysText } from './keys.ts';
-import { type Shown, sectionsAsked } from './sections.ts';
-import { type Snapshot, snapshotOf } from './snapshot.ts';
-import { type TextShow, textOfStatus } from './text.ts';
-import { elementsOfStatus } from './xml.ts';
+import { newOperationsSince, notifyAgent, type SeenOperations } from './external-agent.ts';
+import { applyKey, Keyboard, keysText } from './keys.ts';
 
-const grammar: Grammar = [
+const optionTable: OptionTable = [
   { long: 'one-shot', short: '1', help: 'once, then end' },
   { long: 'simple-status', short: 's', help: 'one line and an exit code for monitoring: 0, 1 warning, 2 critical' },
   { long: 'group-by-node', short: 'n', help: 'resources below their nodes' },
@@ -45,13 +51,13 @@ const grammar: Grammar = [
   { long: 'pid-file', short: 'p', value: 'FILE', help: 'with -d: where its process id is written' },
   { long: 'as-xml', short: 'X', help: 'XML as of Pacemaker 1.1' },
   { long: 'as-html', short: 'h', value: 'FILE', help: 'HTML into this file' },
-  { long: 'web-cgi', short: 'w', also: ['html-cgi'], help: 'HTML with the header of a CGI' },
+  { long: 'web-cgi', short: 'w', aliases: ['html-cgi'], help: 'HTML with the header of a CGI' },
   { long: 'external-agent', short: 'E', value: 'PROGRAM', help: 'run for each operation of a resource' },
   { long: 'external-recipient', short: 'e', value: 'WORDS', help: 'handed to it' },
   { long: 'disable-ncurses', short: 'N', help: 'no keys, and no clearing of the screen' },
   { long: 'watch-fencing', short: 'W', help: 'accepted' },
   { long: 'quiet', short: 'Q', help: 'accepted' },
-  { long: 'help', short: '?', also: ['help-all'], help: 'this text' },
+  { long: 'help', short: '?', aliases: ['help-all'], help: 'this text' },
   { long: 'output-as', value: 'FORMAT', help: 'text, xml, html, json' },
   { long: 'output-to', value: 'FILE', help: 'there instead of standard output' },
 ];
@@ -63,19 +69,19 @@ export const crmMon: CrmCommand = {
     ['Once, with what does not run, fail counts and attributes:', 'crm_mon -1rfA'],
     ['For monitoring:', 'crm_mon -s'],
   ],
-  grammar,
-  framesItself: true,
+  optionTable,
+  writesOwnOutput: true,
   async run(call) {
-    const { given } = call;
-    if (given.has('simple-status')) return sayInOneLine(call);
+    const { options } = call;
+    if (options.has('simple-status')) return printSimpleStatus(call);
     const format = formatOf(call);
-    const shown = sectionsAsked(given, format === 'xml' || format === 'old-xml' || format === 'json');
+    const shown = selectSections(options, format === 'xml' || format === 'old-xml' || format === 'json');
     if (!shown.ok) {
       call.terminal.error(`crm_mon: ${shown.problem.fields['reason']}\n`);
       return exitCodes.usage;
     }
-    if (given.has('daemonize')) return inBackground(call);
-    const isRepeated = !given.has('one-shot') && (format === 'text' || format === 'html') && isWatched(call);
+    if (options.has('daemonize')) return inBackground(call);
+    const isRepeated = !options.has('one-shot') && (format === 'text' || format === 'html') && isWatched(call);
     if (isRepeated) return watch(call, format);
     const snapshot = await snapshotNow(call);
     if (!snapshot.ok) return notConnected(call, format, snapshot);
@@ -88,34 +94,34 @@ export const crmMon: CrmCommand = {
 async function watch(call: Call, format: Format): Promise<number> {
   const { terminal, name, argv, request } = call;
   const { interrupted } = terminal;
-  const isAtScreen = outputFile(call) === undefined && terminal.interactive && !call.given.has('disable-ncurses');
+  const isAtScreen = outputFile(call) === undefined && terminal.interactive && !call.options.has('disable-ncurses');
   const keyboard = isAtScreen && process.stdin.isTTY ? new Keyboard(process.stdin) : undefined;
-  const agent = call.given.get('external-agent');
-  let seen: Seen | undefined;
+  const agent = call.options.get('external-agent');
+  let seen: SeenOperations | undefined;
   for (let now = call; ; ) {
     const snapshot = await snapshotNow(now);
-    const shown = sectionsAsked(now.given, false);
+    const shown = selectSections(now.options, false);
     if (snapshot.ok && shown.ok) {
       write(now, textOf(now, format, snapshot.value, shown.value));
-      const { fresh, ...news } = newSince(seen ?? new Map(), snapshot.value.histories);
+      const { fresh, ...news } = newOperationsSince(seen ?? new Map(), snapshot.value.histories);
       // What was there before is no news.
       if (agent !== undefined && seen !== undefined)
-        tellAgent(agent, call.given.get('external-recipient') ?? '', fresh);
+        notifyAgent(agent, call.options.get('external-recipient') ?? '', fresh);
       seen = news.now;
     }
     let key: string | undefined;
     if (keyboard === undefined) await pause(intervalMs(now), undefined, { signal: interrupted }).catch(() => undefined);
     else key = await keyboard.next(intervalMs(now), interrupted);
     if (key === '?') {
-      write(now, keysText(now.given));
+      write(now, keysText(now.options));
       key = await keyboard?.next(helpMs, interrupted);
     }
-    const given = key === undefined ? now.given : afterKey(now.given, key);
-    if (interrupted.aborted || given === undefined) {
+    const options = key === undefined ? now.options : applyKey(now.options, key);
+    if (interrupted.aborted || options === undefined) {
       keyboard?.close();
       return exitCodes.ok;
     }
-    now = new Call(name, argv, given, terminal, request);
+    now = new Call(name, argv, options, terminal, request);
   }
 }
 
@@ -124,42 +130,43 @@ const helpMs = 3_600_000;
 
 type Format = 'text' | 'xml' | 'old-xml' | 'html' | 'json';
 
-function formatOf({ given }: Call): Format {
-  if (given.has('as-xml')) return 'old-xml';
-  if (given.has('as-html', 'web-cgi')) return 'html';
-  const format = given.get('output-as');
+function formatOf({ options }: Call): Format {
+  if (options.has('as-xml')) return 'old-xml';
+  if (options.has('as-html', 'web-cgi')) return 'html';
+  const format = options.get('output-as');
   return format === 'xml' || format === 'html' || format === 'json' ? format : 'text';
 }
 
-const outputFile = ({ given }: Call): string | undefined => {
-  const file = given.get('as-html') ?? given.get('output-to');
+const outputFile = ({ options }: Call): string | undefined => {
+  const file = options.get('as-html') ?? options.get('output-to');
   return file === '-' ? undefined : file;
 };
 
 /** Again and again for a person, and into a file that somebody reads. */
 const isWatched = (call: Call): boolean => call.terminal.interactive || outputFile(call) !== undefined;
 
-const intervalMs = ({ given }: Call): number => Math.max(1000, millisecondsIn(given.get('interval') ?? '5') ?? 5000);
+const intervalMs = ({ options }: Call): number =>
+  Math.max(1000, parseMilliseconds(options.get('interval') ?? '5') ?? 5000);
 
 async function snapshotNow(call: Call): Promise<Result<Snapshot>> {
   const source = await call.openRunning();
   const cluster = source.ok ? await readCluster(source.value) : source;
   if (!cluster.ok) return cluster;
-  const [node, resource] = [call.given.get('node'), call.given.get('resource')];
-  return { ok: true, value: narrowed(snapshotOf(cluster.value), node, resource) };
+  const [node, resource] = [call.options.get('node'), call.options.get('resource')];
+  return { ok: true, value: filterSnapshot(snapshotOf(cluster.value), node, resource) };
 }
 
-function textOf(call: Call, format: Format, snapshot: Snapshot, shown: Shown): string {
-  const { given } = call;
-  const show: TextShow = {
+function textOf(call: Call, format: Format, snapshot: Snapshot, shown: SelectedSections): string {
+  const { options } = call;
+  const show: TextOptions = {
     ...shown,
-    byNode: given.has('group-by-node'),
-    inactive: given.has('inactive'),
-    brief: given.has('brief'),
-    detailed: given.has('show-detail'),
-    timing: given.has('timing-details'),
+    byNode: options.has('group-by-node'),
+    inactive: options.has('inactive'),
+    brief: options.has('brief'),
+    detailed: options.has('show-detail'),
+    timing: options.has('timing-details'),
   };
-  const refreshS = given.has('one-shot') && !given.has('as-html') ? undefined : intervalMs(call) / 1000;
+  const refreshS = options.has('one-shot') && !options.has('as-html') ? undefined : intervalMs(call) / 1000;
   const value =
     format === 'text'
       ? textOfStatus(snapshot, show)
@@ -168,11 +175,11 @@ function textOf(call: Call, format: Format, snapshot: Snapshot, shown: Shown): s
         : format === 'json'
           ? jsonOf(call, snapshot, shown)
           : xmlOf(call, format, snapshot, shown);
-  return given.has('web-cgi') ? `Content-Type: text/html\n\n${value}` : value;
+  return options.has('web-cgi') ? `Content-Type: text/html\n\n${value}` : value;
 }
 
 /** The XML output with the same names: attributes are fields, children are lists by their name. */
-function jsonOf(call: Call, snapshot: Snapshot, shown: Shown): string {
+function jsonOf(call: Call, snapshot: Snapshot, shown: SelectedSections): string {
   const parts = elementsOfStatus(snapshot, shown, false).map((part) => [part.name, fieldsOf(part)]);
   const status = { code: 0, message: 'OK' };
   return `${JSON.stringify({ apiVersion: '1', request: call.request, ...Object.fromEntries(parts), status }, undefined, 2)}\n`;
@@ -186,8 +193,8 @@ function fieldsOf({ attributes, children }: RawElement): object {
   return fields;
 }
 
-function xmlOf(call: Call, format: Format, snapshot: Snapshot, shown: Shown): string {
-  const elements = elementsOfStatus(snapshot, shown, call.given.has('group-by-node'));
+function xmlOf(call: Call, format: Format, snapshot: Snapshot, shown: SelectedSections): string {
+  const elements = elementsOfStatus(snapshot, shown, call.options.has('group-by-node'));
   if (format === 'old-xml') return writeXml(element('crm_mon', { version: pacemakerVersion }, elements));
   const status = element('status', { code: 0, message: 'OK' });
   return writeXml(
@@ -195,7 +202,7 @@ function xmlOf(call: Call, format: Format, snapshot: Snapshot, shown: Shown): st
   );
 }
 
-function narrowed(snapshot: Snapshot, node: string | undefined, resource: string | undefined): Snapshot {
+function filterSnapshot(snapshot: Snapshot, node: string | undefined, resource: string | undefined): Snapshot {
   const { view, histories, failures, bans } = snapshot;
   const isNode = (name: string): boolean => node === undefined || name === node;
   const isResource = (id: string): boolean => resource === undefined || id === resource;
@@ -204,19 +211,19 @@ function narrowed(snapshot: Snapshot, node: string | undefined, resource: string
     view: {
       ...view,
       nodes: view.nodes.filter(({ name }) => isNode(name)),
-      resources: view.resources.flatMap((each) => {
-        const onNode = node === undefined ? each : placedOn(each, node);
-        if (isResource(each.id) || (each.kind === 'clone' && isResource(each.child))) return [onNode];
+      resources: view.resources.flatMap((entry) => {
+        const onNode = node === undefined ? entry : placedOn(entry, node);
+        if (isResource(entry.id) || (entry.kind === 'clone' && isResource(entry.child))) return [onNode];
         if (onNode.kind !== 'group' || !onNode.members.some(({ id }) => isResource(id))) return [];
         return [{ ...onNode, members: onNode.members.filter(({ id }) => isResource(id)) }];
       }),
     },
     histories: histories
-      .filter((each) => isNode(each.node))
-      .map((each) => ({ ...each, resources: each.resources.filter(({ id }) => isResource(id)) }))
+      .filter((entry) => isNode(entry.node))
+      .map((entry) => ({ ...entry, resources: entry.resources.filter(({ id }) => isResource(id)) }))
       .filter(({ resources }) => resource === undefined || resources.length > 0),
-    bans: bans.filter((each) => isResource(each.resource)),
-    failures: failures.filter((each) => isNode(each.node) && isResource(each.resource)),
+    bans: bans.filter((entry) => isResource(entry.resource)),
+    failures: failures.filter((entry) => isNode(entry.node) && isResource(entry.resource)),
   };
 }
 
@@ -228,15 +235,15 @@ function placedOn<View extends AnyResource>(view: View, node: string): View {
     const nodes = view.nodes.filter(({ name }) => name === node);
     return { ...view, nodes, active: nodes.length > 0 };
   }
-  if (view.kind === 'group') return { ...view, members: view.members.map((each) => placedOn(each, node)) };
-  const instances = view.instances.map((each) => placedOn(each, node));
-  return { ...view, instances: instances.filter((each) => primitivesIn(each).some(({ active }) => active)) };
+  if (view.kind === 'group') return { ...view, members: view.members.map((entry) => placedOn(entry, node)) };
+  const instances = view.instances.map((entry) => placedOn(entry, node));
+  return { ...view, instances: instances.filter((entry) => primitivesIn(entry).some(({ active }) => active)) };
 }
 
 function write(call: Call, text: string): void {
   const file = outputFile(call);
   if (file === undefined) {
-    const isWatching = call.terminal.interactive && !call.given.has('one-shot');
+    const isWatching = call.terminal.interactive && !call.options.has('one-shot');
     // Clears the screen first, so that the picture stands still.
     call.terminal.out(isWatching ? `\u001b[H\u001b[2J${text}` : text);
     return;
@@ -254,7 +261,7 @@ function notConnected(call: Call, format: Format, { problem }: Extract<Result<ne
   if (format !== 'xml') call.terminal.error(`crm_mon: ${text}\n`);
   else {
     const errors = element('errors', {}, [{ name: 'error', attributes: {}, children: [], text: `crm_mon: ${text}` }]);
-    const status = element('status', { code, message: wordsOfExit(code) }, [errors]);
+    const status = element('status', { code, message: exitCodeText(code) }, [errors]);
     const head = { 'api-version': apiVersion, request: call.request };
     call.terminal.out(writeXml(element('pacemaker-result', head, [status])));
   }
@@ -262,7 +269,7 @@ function notConnected(call: Call, format: Format, { problem }: Extract<Result<ne
 }
 
 /** `CLUSTER OK: ...` with the exit codes of a monitoring plugin. */
-async function sayInOneLine(call: Call): Promise<number> {
+async function printSimpleStatus(call: Call): Promise<number> {
   const snapshot = await snapshotNow(call);
   if (!snapshot.ok) {
     const { problem } = snapshot;
@@ -291,13 +298,13 @@ async function sayInOneLine(call: Call): Promise<number> {
   return exitCodes.ok;
 }
 
-const beginMs = 5000;
+const startTimeoutMs = 5000;
 
 /** Starts itself again without a terminal; done when the new process has written its id. */
 async function inBackground(call: Call): Promise<number> {
-  const { given, terminal } = call;
+  const { options, terminal } = call;
   const file = outputFile(call);
-  const pidFile = given.get('pid-file');
+  const pidFile = options.get('pid-file');
   if (file === undefined) {
     call.terminal.error('crm_mon: --daemonize needs --output-to or --as-html with a file\n');
     return exitCodes.usage;
@@ -308,7 +315,7 @@ async function inBackground(call: Call): Promise<number> {
   const child = spawn(process.execPath, [process.argv[1]!, ...argv], { detached: true, stdio: 'ignore', cwd: '/' });
   child.unref();
   if (pidFile !== undefined) writeFileSync(pidFile, `${child.pid}\n`);
-  const untilMs = Date.now() + beginMs;
+  const untilMs = Date.now() + startTimeoutMs;
   while (!existsSync(file) && child.exitCode === null && Date.now() < untilMs && !terminal.interrupted.aborted)
     await pause(20);
   if (child.exitCode === null) return exitCodes.ok;

@@ -4,21 +4,21 @@
  */
 import { spawn } from 'node:child_process';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
-import type { NodeHistory, ToldOperation } from './histories.ts';
+import type { NodeHistory, ShownOperation } from '../../common/cluster-status/histories.ts';
 
 export interface Notification {
   readonly node: string;
   readonly resource: string;
-  readonly operation: ToldOperation;
+  readonly operation: ShownOperation;
 }
 
 /** By node, resource, operation and interval: what it last ended with. */
-export type Seen = ReadonlyMap<string, string>;
+export type SeenOperations = ReadonlyMap<string, string>;
 
-export function newSince(
-  seen: Seen,
+export function newOperationsSince(
+  seen: SeenOperations,
   histories: readonly NodeHistory[],
-): { readonly now: Seen; readonly fresh: Notification[] } {
+): { readonly now: SeenOperations; readonly fresh: Notification[] } {
   const now = new Map(seen);
   const fresh: Notification[] = [];
   for (const { node, resources } of histories)
@@ -49,9 +49,9 @@ export function environmentOf({ node, resource, operation }: Notification, recip
 }
 
 /** Nobody waits for it. */
-export function tellAgent(program: string, recipient: string, fresh: readonly Notification[]): void {
-  for (const each of fresh) {
-    const env = { ...process.env, ...environmentOf(each, recipient) };
+export function notifyAgent(program: string, recipient: string, fresh: readonly Notification[]): void {
+  for (const notification of fresh) {
+    const env = { ...process.env, ...environmentOf(notification, recipient) };
     const child = spawn(program, [], { env, stdio: 'ignore', detached: true });
     child.on('error', () => undefined);
     child.unref();

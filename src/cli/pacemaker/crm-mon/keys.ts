@@ -1,6 +1,6 @@
 /** Keys of a person who watches `crm_mon`: parts of the picture come and go. */
 import type { ReadStream } from 'node:tty';
-import { type Given, givenOf } from '../commands/options.ts';
+import { type ParsedOptions, parsedOptionsOf } from '../../common/options.ts';
 
 const toggles: Readonly<Record<string, readonly [option: string, words: string]>> = {
   c: ['tickets', 'tickets'],
@@ -18,19 +18,19 @@ const toggles: Readonly<Record<string, readonly [option: string, words: string]>
 };
 
 /** `undefined`: he wants to end. Any other key shows the newest state. */
-export function afterKey(given: Given, key: string): Given | undefined {
+export function applyKey(options: ParsedOptions, key: string): ParsedOptions | undefined {
   if (key === 'q' || key === '\u0003' || key === '\u0004') return undefined;
   const option = toggles[key]?.[0];
-  if (option === undefined) return given;
-  const isOn = given.has(option);
-  const order = given.order.filter(({ long }) => long !== option);
-  return givenOf(isOn ? order : [...order, { long: option, value: '' }], given.words);
+  if (option === undefined) return options;
+  const isOn = options.has(option);
+  const order = options.order.filter(({ long }) => long !== option);
+  return parsedOptionsOf(isOn ? order : [...order, { long: option, value: '' }], options.words);
 }
 
 /** With a mark at what is shown now. */
-export function keysText(given: Given): string {
+export function keysText(options: ParsedOptions): string {
   const rows = Object.entries(toggles).map(
-    ([key, [option, words]]) => `${given.has(option) ? '*' : ' '} ${key}: ${words}`,
+    ([key, [option, description]]) => `${options.has(option) ? '*' : ' '} ${key}: ${description}`,
   );
   return `Keys show and hide parts:\n\n${rows.join('\n')}\n\n  q: end\n\nAny key goes back.\n`;
 }

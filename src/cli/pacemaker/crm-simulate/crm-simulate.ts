@@ -21,7 +21,7 @@ import { capacityLines, type ScoreLine, scoreLines } from './details.ts';
 import { graphDot, graphXml } from './graph-files.ts';
 import { ticketChanges, withOption } from './modifications.ts';
 import { type CrmSimulateOptions, readOptions } from './options.ts';
-import { type Findings, resultXml, textOf, xmlOf } from './output.ts';
+import { resultXml, type SimulationResult, textOf, xmlOf } from './output.ts';
 import { usage } from './usage.ts';
 
 export async function runCrmSimulate(argv: readonly string[], terminal: Terminal, version: string): Promise<number> {
@@ -32,12 +32,12 @@ export async function runCrmSimulate(argv: readonly string[], terminal: Terminal
     terminal.out(ask === 'help' ? usage : `Pairbeat ${version} (crm_simulate, as in Pacemaker 2.1)\n`);
     return exitCodes.ok;
   }
-  const done = await simulated(options.value, terminal.environment);
+  const done = await runSimulation(options.value, terminal.environment);
   if (!done.ok) return refuse(terminal, done.problem, options.value, argv);
-  return answer(options.value, done.value, argv, terminal);
+  return printResult(options.value, done.value, argv, terminal);
 }
 
-async function simulated(
+async function runSimulation(
   options: CrmSimulateOptions,
   environment: Terminal['environment'],
 ): Promise<Result<PreparedSimulation>> {
@@ -70,7 +70,7 @@ function requestOf(options: CrmSimulateOptions, file: string): Result<Simulation
   });
 }
 
-async function answer(
+async function printResult(
   options: CrmSimulateOptions,
   prepared: PreparedSimulation,
   argv: readonly string[],
@@ -80,18 +80,22 @@ async function answer(
   const isInvalid = options.task === 'simulate' && cycles.length > 0;
   const code = isInvalid ? exitCodes.error : exitCodes.ok;
   const errors = isInvalid ? ['Transition failed: terminated', 'An invalid transition was produced'] : [];
-  const findings = findingsOf(options, prepared, [...errors, ...(isInvalid ? cycles.map(cycleText) : [])]);
-  const text = options.xml ? xmlOf(options, findings, requestLine(argv), code) : textOf(options, findings);
+  const result = resultOf(options, prepared, [...errors, ...(isInvalid ? cycles.map(cycleText) : [])]);
+  const text = options.xml ? xmlOf(options, result, requestLine(argv), code) : textOf(options, result);
   for (const [file, content] of filesOf(options, prepared, text)) {
     const written = await write(file, content);
     if (!written.ok) return refuse(terminal, written.problem, options, argv);
   }
   if (options.outputTo === undefined) terminal.out(text);
-  if (!options.xml) for (const line of findings.errors) terminal.error(`${line}\n`);
+  if (!options.xml) for (const line of result.errors) terminal.error(`${line}\n`);
   return code;
 }
 
-function findingsOf(options: CrmSimulateOptions, prepared: PreparedSimulation, errors: readonly string[]): Findings {
+function resultOf(
+  options: CrmSimulateOptions,
+  prepared: PreparedSimulation,
+  errors: readonly string[],
+): SimulationResult {
   const { original, environment, simulation, failures } = prepared;
   const { report: found, applied: played, after, decision } = simulation;
   return {
@@ -101,7 +105,7 @@ function findingsOf(options: CrmSimulateOptions, prepared: PreparedSimulation, e
     transition: underRecordedNames(decision.cluster, found.transition),
     failed: played.failed.map((step) => ({
       id: decision.transition.indexOf(step) + 1,
-      rc: failures.find((each) => each.task === step.task && each.node === step.node?.name)?.rc ?? 1,
+      rc: failures.find((candidate) => candidate.task === step.task && candidate.node === step.node?.name)?.rc ?? 1,
     })),
     after,
     errors,
@@ -111,7 +115,7 @@ function findingsOf(options: CrmSimulateOptions, prepared: PreparedSimulation, e
 /** An instance of an anonymous clone is called as its history on the node is, by its number only where it has none. */
 function underRecordedNames({ cib }: ClusterState, transition: readonly TransitionEntry[]): TransitionEntry[] {
   const recorded = new Set(
-    cib.status.nodes.flatMap(({ id, uname, history }) => history.map((each) => `${each.id} ${uname ?? id}`)),
+    cib.status.nodes.flatMap(({ id, uname, history }) => history.map((candidate) => `${candidate.id} ${uname ?? id}`)),
   );
   return transition.map((entry) => {
     if ('pseudo' in entry || entry.instance === undefined || !recorded.has(`${entry.resource} ${entry.node}`))
@@ -129,7 +133,7 @@ function inOrderOfPriority({ resourceById }: ClusterState, actions: readonly Act
   };
   const ranked = actions.map((entry) => ({ entry, priority: priorityOf(entry) }));
   return ranked
-    .sort((one, other) => (one.priority === other.priority ? 0 : other.priority - one.priority))
+    .sort((first, other) => (first.priority === other.priority ? 0 : other.priority - first.priority))
     .map(({ entry }) => entry);
 }
 

@@ -1,12 +1,13 @@
 /** What -A, -c, -s and -U add: node attributes, fail counts, scores and capacities, as text and as elements. */
+
+import type { StatusView } from '../../../admin/status-view.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { printScore } from '../../../core/cib/values.ts';
 import type { ClusterState, Decision, Node, Placement, Primitive, Resource } from '../../../core/scheduler/model.ts';
 import { historyName } from '../../../core/scheduler/report/state-tables.ts';
-import { element } from './element.ts';
+import { element } from '../../common/pacemaker/element.ts';
+import type { Outline } from '../../common/pacemaker/outline.ts';
 import type { CrmSimulateOptions } from './options.ts';
-import type { Outline } from './outline.ts';
-import type { StatusView } from './status-view.ts';
 
 type Show = CrmSimulateOptions['show'];
 
@@ -54,9 +55,9 @@ export function writeDetails(
   if (show.failcounts) {
     outline.blank();
     outline.list('Migration Summary', () => {
-      for (const node of new Set(failcounts.map((each) => each.node))) {
+      for (const node of new Set(failcounts.map((line) => line.node))) {
         outline.list(`Node: ${node}`, () => {
-          for (const each of failcounts) if (each.node === node) outline.item(failcountText(each));
+          for (const line of failcounts) if (line.node === node) outline.item(failcountText(line));
         });
       }
     });
@@ -128,8 +129,8 @@ export function capacityLines({ cluster: facts, placement }: Decision, comment: 
   return facts.nodes.map((node) => {
     const amounts = new Map(node.capacity);
     if (comment === 'Remaining') {
-      for (const [{ utilization: demand }, seat] of placement.assignments)
-        for (const [name, amount] of seat.node === node ? demand : [])
+      for (const [{ utilization: demand }, assignment] of placement.assignments)
+        for (const [name, amount] of assignment.node === node ? demand : [])
           if (amounts.has(name)) amounts.set(name, (amounts.get(name) ?? 0) - amount);
     }
     return {
@@ -147,7 +148,7 @@ export function scoreLines({ cluster: facts, placement }: Decision, show: Show):
   return facts.resources.flatMap((resource) => linesOf(resource, { placement, nodes: facts.nodes, show }));
 }
 
-interface Asked {
+interface ScoreContext {
   readonly placement: Placement;
   readonly nodes: readonly Node[];
   readonly show: Show;
@@ -156,13 +157,13 @@ interface Asked {
 /** Scripts look for these words. */
 const functions = { primitive: 'pcmk__primitive_assign', group: 'pcmk__group_assign', clone: 'pcmk__clone_allocate' };
 
-function linesOf(resource: Resource, asked: Asked): ScoreLine[] {
-  const { placement, show } = asked;
+function linesOf(resource: Resource, context: ScoreContext): ScoreLine[] {
+  const { placement, show } = context;
   const promotable = resource.kind === 'clone' && resource.promotable;
   return [
-    ...(show.scores ? scoresOf(resource, asked) : []),
-    ...(show.utilization && resource.kind === 'primitive' ? placedOf(resource, placement) : []),
-    ...childrenOf(resource).flatMap((child) => linesOf(child, asked)),
+    ...(show.scores ? scoresOf(resource, context) : []),
+    ...(show.utilization && resource.kind === 'primitive' ? utilizationOf(resource, placement) : []),
+    ...childrenOf(resource).flatMap((child) => linesOf(child, context)),
     ...(show.scores && promotable ? resource.instances.map((child) => promotionOf(child, placement)) : []),
   ];
 }
@@ -172,7 +173,7 @@ function childrenOf(resource: Resource): readonly Resource[] {
   return resource.kind === 'group' ? resource.members : resource.instances;
 }
 
-function scoresOf(resource: Resource, { placement, nodes }: Asked): ScoreLine[] {
+function scoresOf(resource: Resource, { placement, nodes }: ScoreContext): ScoreLine[] {
   const name = functions[resource.kind];
   return nodes.flatMap((node) => {
     const found = placement.scores.get(resource)?.get(node);
@@ -187,7 +188,7 @@ function scoresOf(resource: Resource, { placement, nodes }: Asked): ScoreLine[] 
   });
 }
 
-function placedOf(resource: Primitive, { assignments: seats }: Placement): ScoreLine[] {
+function utilizationOf(resource: Primitive, { assignments: seats }: Placement): ScoreLine[] {
   const node = seats.get(resource)?.node;
   if (node === undefined) return [];
   const name = 'pcmk__finalize_assignment';

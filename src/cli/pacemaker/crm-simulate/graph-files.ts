@@ -3,7 +3,7 @@ import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import type { Action, Decision } from '../../../core/scheduler/model.ts';
 import { historyName } from '../../../core/scheduler/report/state-tables.ts';
-import { element } from './element.ts';
+import { element } from '../../common/pacemaker/element.ts';
 
 interface Numbered {
   readonly step: Action;
@@ -18,19 +18,20 @@ function numbered({ transition, after }: Decision): Numbered[] {
     id: index + 1,
     inputs: [],
   }));
-  const byStep = new Map(list.map((each) => [each.step, each]));
-  for (const each of list) each.inputs.push(...(after.get(each.step) ?? []).flatMap((step) => byStep.get(step) ?? []));
+  const byStep = new Map(list.map((action) => [action.step, action]));
+  for (const action of list)
+    action.inputs.push(...(after.get(action.step) ?? []).flatMap((step) => byStep.get(step) ?? []));
   return list;
 }
 
 export function graphXml(decision: Decision): string {
-  const synapses = numbered(decision).map((each, index) =>
+  const synapses = numbered(decision).map((action, index) =>
     element('synapse', { id: index }, [
-      element('action_set', {}, [actionElement(each, true)]),
+      element('action_set', {}, [actionElement(action, true)]),
       element(
         'inputs',
         {},
-        each.inputs.map((input) => element('trigger', {}, [actionElement(input, false)])),
+        action.inputs.map((input) => element('trigger', {}, [actionElement(input, false)])),
       ),
     ]),
   );
@@ -64,7 +65,7 @@ function actionElement({ step, id }: Numbered, whole: boolean): RawElement {
 
 function contents({ task, resource, intervalMs }: Action): RawElement[] {
   if (resource?.kind !== 'primitive') return [element('attributes')];
-  const setting = resource.operations.find((each) => each.name === task && each.intervalMs === intervalMs);
+  const setting = resource.operations.find((action) => action.name === task && action.intervalMs === intervalMs);
   const attributes = {
     CRM_meta_name: task,
     ...(intervalMs > 0 ? { CRM_meta_interval: intervalMs } : {}),

@@ -1,8 +1,8 @@
 /** The changes that a simulation begins with: asked for on the command line, made to the CIB, and said to the reader. */
 import type { Cib, NvSet, RawElement } from '../../../core/cib/model.ts';
-import { element } from './element.ts';
+import { element } from '../../common/pacemaker/element.ts';
+import type { Outline } from '../../common/pacemaker/outline.ts';
 import type { CrmSimulateOptions } from './options.ts';
-import type { Outline } from './outline.ts';
 
 type Events = Pick<
   CrmSimulateOptions,
@@ -15,12 +15,12 @@ interface Modification {
 }
 
 function modificationsOf(events: Events): Modification[] {
-  const node = (action: string, says: (name: string) => string) => (name: string) => ({
-    text: says(name),
+  const node = (action: string, textOf: (name: string) => string) => (name: string) => ({
+    text: textOf(name),
     element: element('modify_node', { action, node: name }),
   });
-  const ticket = (action: string, says: (name: string) => string) => (name: string) => ({
-    text: says(name),
+  const ticket = (action: string, textOf: (name: string) => string) => (name: string) => ({
+    text: textOf(name),
     element: element('modify_ticket', { action, ticket: name }),
   });
   const { grant, revoke, standby, activate } = events.tickets;
@@ -56,7 +56,7 @@ export function modificationsElement(events: Events): RawElement {
   return element(
     'modifications',
     { quorum, watchdog },
-    modificationsOf(events).map((each) => each.element),
+    modificationsOf(events).map((entry) => entry.element),
   );
 }
 
@@ -78,6 +78,6 @@ export function withOption(cib: Cib, name: string, value: string): Cib {
   const [first, ...others] = properties;
   const set: NvSet = first ?? { id: 'cib-bootstrap-options', pairs: [] };
   const pair = { id: `${set.id ?? 'cib-bootstrap-options'}-${name}`, name, value };
-  const pairs = [...set.pairs.filter((each) => each.name !== name), pair];
+  const pairs = [...set.pairs.filter((entry) => entry.name !== name), pair];
   return { ...cib, configuration: { ...cib.configuration, properties: [{ ...set, pairs }, ...others] } };
 }

@@ -1,6 +1,6 @@
 /** What would be done and the steps that were played, in the layout of Pacemaker's text output. */
 import type { ActionEntry, TransitionEntry } from '../../../core/scheduler/report/report.ts';
-import type { Outline } from './outline.ts';
+import type { Outline } from '../../common/pacemaker/outline.ts';
 
 export function writeActions(outline: Outline, actions: readonly ActionEntry[]): void {
   const rows = actions.filter(({ action }) => action !== 'fence');
@@ -14,11 +14,11 @@ export function writeActions(outline: Outline, actions: readonly ActionEntry[]):
   for (const { op, node, reason } of actions.filter(({ action }) => action === 'fence'))
     outline.item(`Fence (${op}) ${node}${reason === undefined ? '' : ` '${reason}'`}`);
   for (const row of rows) {
-    const word = `${row.action.charAt(0).toUpperCase()}${row.action.slice(1)}`;
+    const label = `${row.action.charAt(0).toUpperCase()}${row.action.slice(1)}`;
     const why = row.reason === undefined ? '' : `  due to ${row.reason}`;
     const blocked = row.blocked ? ' (blocked)' : '';
     outline.item(
-      `${word.padEnd(8)}   ${nameOf(row).padEnd(nameWidth)}   ( ${detailOf(row).padStart(detailWidth)} )${why}${blocked}`,
+      `${label.padEnd(8)}   ${nameOf(row).padEnd(nameWidth)}   ( ${detailOf(row).padStart(detailWidth)} )${why}${blocked}`,
     );
   }
 }
@@ -26,10 +26,10 @@ export function writeActions(outline: Outline, actions: readonly ActionEntry[]):
 const nameOf = ({ instance, resource }: ActionEntry): string => instance ?? resource ?? '';
 
 function detailOf({ from, to, fromRole, toRole }: ActionEntry): string {
-  const one = to === null || to === undefined || from === null || from === undefined || from === to;
-  if (one) {
+  const isOnOneNode = to === null || to === undefined || from === null || from === undefined || from === to;
+  if (isOnOneNode) {
     const node = from ?? to ?? '';
-    const roles = [fromRole, toRole].filter((word) => word !== undefined).join(' -> ');
+    const roles = [fromRole, toRole].filter((label) => label !== undefined).join(' -> ');
     return roles === '' ? node : `${roles} ${node}`;
   }
   if (fromRole === undefined) return `${from} -> ${to}`;

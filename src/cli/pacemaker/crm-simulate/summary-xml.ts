@@ -1,7 +1,7 @@
 /** What would be done and the steps that were played, as elements of Pacemaker's XML output. */
 import type { RawElement } from '../../../core/cib/model.ts';
 import type { ActionEntry, TransitionEntry } from '../../../core/scheduler/report/report.ts';
-import { element } from './element.ts';
+import { element } from '../../common/pacemaker/element.ts';
 import { clusterTasks } from './summary-text.ts';
 
 export function actionsElement(actions: readonly ActionEntry[]): RawElement {

@@ -15,7 +15,7 @@ export async function sendMail(message: Message, address: string): Promise<void>
     greetingTimeout: timeoutMs,
     socketTimeout: timeoutMs,
     // On this machine nobody listens; elsewhere it is encrypted where the server offers that, whoever signed its certificate.
-    ignoreTLS: isHere(host),
+    ignoreTLS: isLoopback(host),
     tls: { rejectUnauthorized: false },
     disableFileAccess: true,
     disableUrlAccess: true,
@@ -39,7 +39,7 @@ export function serverOf(smtp: string): { readonly host: string; readonly port: 
   return { host: bracketed ?? plain ?? smtp, port: port === undefined ? 25 : Number(port) };
 }
 
-const isHere = (host: string): boolean => /^(?:localhost|127\.[\d.]+|::1)$/i.test(host);
+const isLoopback = (host: string): boolean => /^(?:localhost|127\.[\d.]+|::1)$/i.test(host);
 
 function textOf({ text, reportedBy, time, sequence, alert }: Message): string {
   return [

@@ -10,9 +10,9 @@ import type { Directories } from '../../../protocol/directories.ts';
 import { type AuthkeysOnDisk, backupOf, readAuthkeys, replaceAuthkeys, writePrivate } from './authkeys-file.ts';
 import { exchangeIn, signingWith, withKey, withoutKey } from './authkeys-text.ts';
 import {
-  type Exchange,
   factsFrom,
   isDue,
+  type KeyRotation,
   type Plan,
   planRotation,
   type RotationFacts,
@@ -36,12 +36,12 @@ export interface RotateOptions {
   readonly peerFile?: string;
   readonly interrupted: AbortSignal;
   /** For people, as it happens. */
-  say(text: string, commands?: readonly string[]): void;
+  print(text: string, commands?: readonly string[]): void;
 }
 
 export interface RotationReport {
   readonly state: 'done' | 'step-done' | 'waiting' | 'planned';
-  readonly exchange: Exchange;
+  readonly exchange: KeyRotation;
   /** Carried out on this node by this call. */
   readonly steps: readonly RotationStep[];
   readonly next?: { readonly step: string; readonly node: string; readonly commands: readonly string[] };
@@ -51,26 +51,26 @@ const pollMs = 100;
 
 export async function rotate(options: RotateOptions): Promise<Result<RotationReport>> {
   const steps: RotationStep[] = [];
-  let said: string | undefined;
+  let announced: string | undefined;
   let readText: string | undefined;
   let limitMs = performance.now() + options.waitMs;
   for (;;) {
-    const seen = await look(options, steps.length > 0, readText);
+    const seen = await readState(options, steps.length > 0, readText);
     if (!seen.ok) return seen;
     const { plan, facts, file } = seen.value;
     readText = file.text;
     const { exchange } = plan;
-    const asked = options.only === 'any' ? undefined : options.only;
+    const requestedStep = options.only === 'any' ? undefined : options.only;
     const isFirst = steps.length === 0;
-    const due = isFirst ? isDue(plan, asked, facts.peer.name) : success(undefined);
+    const due = isFirst ? isDue(plan, requestedStep, facts.peer.name) : success(undefined);
     if (!due.ok) return due;
     if (plan.kind === 'done') {
-      options.say(doneText(exchange, facts.peer));
+      options.print(doneText(exchange, facts.peer));
       return success({ state: 'done', exchange, steps });
     }
     const next = nextOf(plan, facts, options, file);
     if (options.dryRun) {
-      tell(options, plan, next.instruction);
+      printNextStep(options, plan, next.instruction);
       return success({ state: 'planned', exchange, steps, next: next.report });
     }
     if (options.only !== undefined && !isFirst)
@@ -79,18 +79,18 @@ export async function rotate(options: RotateOptions): Promise<Result<RotationRep
       const method = options.method ?? defaultMethod(facts);
       const readable = plan.step === 'add' ? checkMethod(method, facts, exchange.next) : success(undefined);
       if (!readable.ok) return readable;
-      const taken = await take(options.directories, plan.step, exchange, method, file);
+      const taken = await performStep(options.directories, plan.step, exchange, method, file);
       if (!taken.ok) return taken;
       steps.push(plan.step);
-      options.say(stepText(plan.step, exchange, method, backupOf(file.path)));
+      options.print(stepText(plan.step, exchange, method, backupOf(file.path)));
       limitMs = performance.now() + options.waitMs;
       continue;
     }
-    if (plan.awaited !== said) {
+    if (plan.awaited !== announced) {
       const copied = writePeerFile(options, plan, facts, file);
       if (!copied.ok) return copied;
-      tell(options, plan, next.instruction);
-      said = plan.awaited;
+      printNextStep(options, plan, next.instruction);
+      announced = plan.awaited;
     }
     const isOver = options.only !== undefined || options.interrupted.aborted || performance.now() >= limitMs;
     if (isOver) return success({ state: 'waiting', exchange, steps, next: next.report });
@@ -98,14 +98,18 @@ export async function rotate(options: RotateOptions): Promise<Result<RotationRep
   }
 }
 
-interface Sight {
+interface RotationState {
   readonly plan: Plan;
   readonly facts: RotationFacts;
   readonly file: AuthkeysOnDisk;
 }
 
 /** The file, then what both daemons say. A file that was changed by hand, or by a call that was cut off, is read first. */
-async function look(options: RotateOptions, hasBegun: boolean, readText: string | undefined): Promise<Result<Sight>> {
+async function readState(
+  options: RotateOptions,
+  hasBegun: boolean,
+  readText: string | undefined,
+): Promise<Result<RotationState>> {
   const { haDir, runDir } = options.directories;
   const file = readAuthkeys(haDir);
   if (!file.ok) return file;
@@ -114,7 +118,7 @@ async function look(options: RotateOptions, hasBegun: boolean, readText: string 
     const read = await ask(runDir, 'reloadKeys', { dryRun });
     if (!read.ok) return read;
     if (read.value.changed && !hasBegun)
-      options.say(
+      options.print(
         dryRun ? 'authkeys was changed; the daemon would read it.' : 'authkeys was changed; the daemon has read it.',
       );
   }
@@ -127,15 +131,15 @@ async function look(options: RotateOptions, hasBegun: boolean, readText: string 
   return plan.ok ? success({ plan: plan.value, facts: facts.value, file: file.value }) : plan;
 }
 
-function namedBy(next: number, written: Partial<Exchange>): Partial<Exchange> {
+function namedBy(next: number, written: Partial<KeyRotation>): Partial<KeyRotation> {
   return written.next === next ? written : { next };
 }
 
 /** Problem codes: those of the file and of `reloadKeys`; the file is then what it was. */
-async function take(
+async function performStep(
   { runDir }: Directories,
   step: RotationStep,
-  exchange: Exchange,
+  exchange: KeyRotation,
   method: string,
   file: AuthkeysOnDisk,
 ): Promise<Result<void>> {
@@ -147,7 +151,7 @@ async function take(
   return restored.ok ? read : restored;
 }
 
-function changedText(step: RotationStep, exchange: Exchange, method: string, text: string): string {
+function changedText(step: RotationStep, exchange: KeyRotation, method: string, text: string): string {
   if (step === 'add')
     return withKey(text, exchange, method, randomBytes(method === 'sha512' ? 64 : 32).toString('hex'));
   return step === 'sign' ? signingWith(text, exchange) : withoutKey(text, exchange);
@@ -172,13 +176,13 @@ function nextOf(
   return { instruction, report: { step: plan.awaited, node: peer.name, commands: instruction.commands } };
 }
 
-function tell(
+function printNextStep(
   options: RotateOptions,
   plan: Exclude<Plan, { kind: 'done' }>,
   instruction: Instruction | undefined,
 ): void {
-  if (plan.kind === 'step') options.say(`This node ${plannedText[plan.step](plan.exchange)}.`);
-  else if (instruction !== undefined) options.say(instruction.text, instruction.commands);
+  if (plan.kind === 'step') options.print(`This node ${plannedText[plan.step](plan.exchange)}.`);
+  else if (instruction !== undefined) options.print(instruction.text, instruction.commands);
 }
 
 function writePeerFile(

@@ -11,27 +11,27 @@ export type RotationStep = 'add' | 'sign' | 'remove';
 /** What is not this node's to do: the other one has to take up, sign with, or drop a key. */
 export type Awaited = 'peer-accepts' | 'peer-signs' | 'peer-removes';
 
-export interface Exchange {
+export interface KeyRotation {
   readonly next: number;
   readonly old: number;
 }
 
 export type Plan =
   /** No exchange has begun. `next` is a free number. */
-  | { readonly kind: 'step'; readonly step: 'add'; readonly exchange: Exchange }
-  | { readonly kind: 'step'; readonly step: 'sign' | 'remove'; readonly exchange: Exchange }
-  | { readonly kind: 'wait'; readonly awaited: Awaited; readonly exchange: Exchange }
-  | { readonly kind: 'done'; readonly exchange: Exchange };
+  | { readonly kind: 'step'; readonly step: 'add'; readonly exchange: KeyRotation }
+  | { readonly kind: 'step'; readonly step: 'sign' | 'remove'; readonly exchange: KeyRotation }
+  | { readonly kind: 'wait'; readonly awaited: Awaited; readonly exchange: KeyRotation }
+  | { readonly kind: 'done'; readonly exchange: KeyRotation };
 
 export interface RotationFacts {
   readonly self: NodeReport & { readonly keys: KeysOfNode };
   readonly peer: NodeReport & { readonly keys: KeysOfNode };
   /** What the file says of an exchange that has begun, or the operator. */
-  readonly exchange: Partial<Exchange>;
+  readonly exchange: Partial<KeyRotation>;
 }
 
 /** Problem codes: rotation-peer-not-heard, rotation-daemon-too-old. */
-export function factsFrom({ nodes }: StatusReport, exchange: Partial<Exchange>): Result<RotationFacts> {
+export function factsFrom({ nodes }: StatusReport, exchange: Partial<KeyRotation>): Result<RotationFacts> {
   const [self, peer] = [nodes.find((node) => node.self), nodes.find((node) => !node.self)];
   if (self?.keys === undefined) return failure('rotation-daemon-too-old');
   if (peer?.keys === undefined || peer.status === 'dead') {
@@ -65,7 +65,7 @@ function planBeginning({ self, peer }: RotationFacts): Result<Plan> {
   return success({ kind: 'step', step: 'add', exchange: { next, old } });
 }
 
-function planSigning({ self }: RotationFacts, exchange: Exchange, peer: RotationFacts['peer']): Result<Plan> {
+function planSigning({ self }: RotationFacts, exchange: KeyRotation, peer: RotationFacts['peer']): Result<Plan> {
   const { next } = exchange;
   const { accepts, signsWith } = peer.keys;
   const sign: Plan = { kind: 'step', step: 'sign', exchange };
@@ -81,7 +81,7 @@ function planSigning({ self }: RotationFacts, exchange: Exchange, peer: Rotation
   return success(sign);
 }
 
-function planEnd({ self, peer }: RotationFacts, exchange: Exchange): Result<Plan> {
+function planEnd({ self, peer }: RotationFacts, exchange: KeyRotation): Result<Plan> {
   const { next, old } = exchange;
   if (peer.keys.signsWith !== next) return success({ kind: 'wait', awaited: 'peer-signs', exchange });
   if (numbersOf(self.keys).includes(old)) return success({ kind: 'step', step: 'remove', exchange });
@@ -113,9 +113,9 @@ export function isDue(plan: Plan, asked: RotationStep | undefined, peer: string)
   if (plan.kind === 'wait' && plan.awaited === 'peer-signs' && asked === 'remove') {
     return failure('rotation-peer-signs-old', fields);
   }
-  return failure('rotation-other-step', { step: asked, due: dueWord(plan) });
+  return failure('rotation-other-step', { step: asked, due: dueStepName(plan) });
 }
 
-function dueWord(plan: Plan): string {
+function dueStepName(plan: Plan): string {
   return plan.kind === 'step' ? plan.step : plan.kind === 'wait' ? plan.awaited : 'done';
 }

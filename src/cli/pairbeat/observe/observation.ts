@@ -33,7 +33,7 @@ export interface Track {
   readonly link: string;
   readonly source: string;
   /** Arrival of each keepalive, by sequence number; the first copy counts. */
-  readonly beats: Map<number, number>;
+  readonly keepalives: Map<number, number>;
   /** Sequence numbers of all messages seen, keepalives or not. */
   readonly sequences: Set<number>;
   /** Sequence number of the last short status. The complete status that follows it belongs to the same keepalive. */
@@ -54,9 +54,9 @@ export interface Observation {
 }
 
 /** Enough for an hour at 10 ms; beyond it the oldest are kept, and the report says how many were counted. */
-const mostBeats = 400_000;
+const maxKeepalives = 400_000;
 /** A flood of invented node names must not fill the memory. */
-const mostTracks = 64;
+const maxTracks = 64;
 
 export function createObservation(plan: ObservationPlan, hashes: Hashes): Observation {
   const tracks = new Map<string, Track>();
@@ -70,7 +70,7 @@ export function createObservation(plan: ObservationPlan, hashes: Hashes): Observ
       counts.unreadable += 1;
       return;
     }
-    if (keys.size < mostTracks || keys.has(read.key)) keys.set(read.key, (keys.get(read.key) ?? 0) + 1);
+    if (keys.size < maxTracks || keys.has(read.key)) keys.set(read.key, (keys.get(read.key) ?? 0) + 1);
     let { message } = read;
     if (plan.authentication !== undefined) {
       const opened = openPacket(datagram.bytes, plan.authentication, hashes);
@@ -89,7 +89,7 @@ export function createObservation(plan: ObservationPlan, hashes: Hashes): Observ
     const key = `${node} ${link}`;
     const track = tracks.get(key) ?? emptyTrack(node, link, datagram.source);
     if (!tracks.has(key)) {
-      if (tracks.size >= mostTracks) return;
+      if (tracks.size >= maxTracks) return;
       tracks.set(key, track);
     }
     record(track, message, datagram.atUs);
@@ -105,15 +105,15 @@ function record(track: Track, message: Message, atUs: number): void {
   if (generation !== track.generation) {
     if (track.generation !== '') track.restarts += 1;
     track.generation = generation;
-    track.beats.clear();
+    track.keepalives.clear();
     track.sequences.clear();
     track.lastShort = undefined;
   }
-  if (track.sequences.size < mostBeats) track.sequences.add(sequence);
+  if (track.sequences.size < maxKeepalives) track.sequences.add(sequence);
   if (textOf(message, 't') !== 'status') return;
   if (isShortStatus(message)) track.lastShort = sequence;
   else if (track.lastShort === sequence - 1) return;
-  if (track.beats.size < mostBeats && !track.beats.has(sequence)) track.beats.set(sequence, atUs);
+  if (track.keepalives.size < maxKeepalives && !track.keepalives.has(sequence)) track.keepalives.set(sequence, atUs);
   const deadtimeMs = Number.parseInt(textOf(message, 'dt') ?? '', 16);
   if (Number.isSafeInteger(deadtimeMs)) track.deadtimeMs = deadtimeMs;
   const sentSeconds = Number.parseInt(textOf(message, 'ts') ?? '', 16);
@@ -125,7 +125,7 @@ function emptyTrack(node: string, link: string, source: string): Track {
     node,
     link,
     source,
-    beats: new Map(),
+    keepalives: new Map(),
     sequences: new Set(),
     lastShort: undefined,
     generation: '',

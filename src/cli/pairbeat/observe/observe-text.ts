@@ -10,9 +10,9 @@ export function observeText(terminal: Terminal, report: ObserveReport): string {
       report.packets === 0
         ? 'Nothing passed: does the pair run, and are these the links and the port it uses?'
         : 'None of them came from a node of this configuration with a key of its authkeys.';
-    return wrap(`${listened} ${why}`, terminal.columns, '  ', '') + troubles(terminal, report);
+    return wrap(`${listened} ${why}`, terminal.columns, '  ', '') + warningsText(terminal, report);
   }
-  return `${listened}\n\n${report.senders.map((sender) => senderText(terminal, sender)).join('\n')}\n${keysText(terminal, report)}${troubles(terminal, report)}`;
+  return `${listened}\n\n${report.senders.map((sender) => senderText(terminal, sender)).join('\n')}\n${keysText(terminal, report)}${warningsText(terminal, report)}`;
 }
 
 function senderText(terminal: Terminal, sender: SenderReport): string {
@@ -63,7 +63,7 @@ function keysText(terminal: Terminal, report: ObserveReport): string {
   return text + wrap(checked, terminal.columns, '  ', '');
 }
 
-function troubles(terminal: Terminal, report: ObserveReport): string {
+function warningsText(terminal: Terminal, report: ObserveReport): string {
   const lines: string[] = report.weaknesses.map((weakness) => `WEAK AUTH: ${weakness}`);
   if (report.unreadable > 0) lines.push(`${report.unreadable} packets on this port are not heartbeat messages.`);
   if (report.strangers > 0)

@@ -95,7 +95,8 @@ function senderReport(node: string, tracks: readonly Track[]): SenderReport {
   const current = tracks.filter((track) => track.generation === newest?.generation);
   const together = new Map<number, number>();
   for (const track of current) {
-    for (const [sequence, atUs] of track.beats) together.set(sequence, Math.min(atUs, together.get(sequence) ?? atUs));
+    for (const [sequence, atUs] of track.keepalives)
+      together.set(sequence, Math.min(atUs, together.get(sequence) ?? atUs));
   }
   const keepalive = intervals(together);
   const suggestion = keepalive === undefined ? undefined : suggest(keepalive);
@@ -105,7 +106,7 @@ function senderReport(node: string, tracks: readonly Track[]): SenderReport {
     ...(newest?.deadtimeMs === undefined ? {} : { advertisedDeadtimeMs: newest.deadtimeMs }),
     ...(newest?.clockOffsetSeconds === undefined ? {} : { clockOffsetSeconds: newest.clockOffsetSeconds }),
     links: tracks.map((track) => {
-      const figures = intervals(track.beats);
+      const figures = intervals(track.keepalives);
       const { link, source, sequences } = track;
       return {
         link,

@@ -19,9 +19,9 @@ export interface Contribution {
 
 const byConstraint = new Set(['location', 'colocation', 'discovery', 'order']);
 
-export function contributionsOf(wishes: readonly ScoreEntry[], as?: string): Contribution[] {
+export function contributionsOf(entries: readonly ScoreEntry[], as?: string): Contribution[] {
   const sums = new Map<string, number>();
-  return wishes.map(({ resource: who, node: where, score: points, promotedOnly, why }) => {
+  return entries.map(({ resource: who, node: where, score: points, promotedOnly, why }) => {
     const phase = promotedOnly === true ? 'promotion' : 'placement';
     const resource = as ?? who.id;
     const key = `${resource} ${where.name} ${phase}`;

@@ -39,20 +39,18 @@ export function simulationText(terminal: Terminal, { answer, cycles, warnings, s
 }
 
 /** Beyond this many remarks of one kind a reader looks for the first cause, not for more of them. */
-const mostShown = 20;
+const maxShown = 20;
 
 function limited(texts: readonly string[]): string[] {
-  const more = texts.length - mostShown;
-  return more <= 0
-    ? [...texts]
-    : [...texts.slice(0, mostShown), `  and ${String(more)} more; --json has all of them\n`];
+  const more = texts.length - maxShown;
+  return more <= 0 ? [...texts] : [...texts.slice(0, maxShown), `  and ${String(more)} more; --json has all of them\n`];
 }
 
 function nodesText(terminal: Terminal, { nodesBefore, nodes }: SimulationReport): string {
-  const rows = Object.entries(nodesBefore).map(([name, words]) => {
-    const after = nodes[name] ?? words;
-    const text = after === words ? words : `${words}, then ${after}`;
-    const tone: Tone = words === 'online' ? 'good' : words.includes('unclean') ? 'bad' : 'doubtful';
+  const rows = Object.entries(nodesBefore).map(([name, state]) => {
+    const after = nodes[name] ?? state;
+    const text = after === state ? state : `${state}, then ${after}`;
+    const tone: Tone = state === 'online' ? 'good' : state.includes('unclean') ? 'bad' : 'doubtful';
     return [{ text: `  ${name}` }, { text: text.replaceAll('+', ', '), tone }];
   });
   return `${heading(terminal, 'Nodes')}${table(terminal, rows)}\n`;
@@ -61,13 +59,13 @@ function nodesText(terminal: Terminal, { nodesBefore, nodes }: SimulationReport)
 function placesText(terminal: Terminal, { resources, flags }: SimulationReport['current']): string {
   const rows = Object.entries(resources).map(([id, places]) => {
     const where = Object.entries(places).map(([node, role]) => `${role} on ${node}`);
-    const marks = flags[id] ?? [];
+    const labels = flags[id] ?? [];
     const tone: Tone =
-      marks.includes('failed') || marks.includes('blocked') ? 'bad' : where.length === 0 ? 'quiet' : 'good';
+      labels.includes('failed') || labels.includes('blocked') ? 'bad' : where.length === 0 ? 'quiet' : 'good';
     return [
       { text: `  ${id}` },
       { text: where.length === 0 ? 'stopped' : where.join(', '), tone },
-      { text: marks.join(', ') },
+      { text: labels.join(', ') },
     ];
   });
   return rows.length === 0 ? '  no resources\n' : table(terminal, rows);
@@ -78,16 +76,16 @@ function actionsText(terminal: Terminal, actions: readonly ActionEntry[]): strin
     { text: `  ${action.action}`, ...(action.blocked ? { tone: 'bad' as const } : {}) },
     { text: action.instance ?? action.resource ?? action.node ?? '' },
     { text: pathOf(action) },
-    { text: [action.blocked ? 'BLOCKED' : '', action.reason ?? ''].filter((word) => word !== '').join(': ') },
+    { text: [action.blocked ? 'BLOCKED' : '', action.reason ?? ''].filter((part) => part !== '').join(': ') },
   ]);
   return rows.length === 0 ? '' : table(terminal, rows);
 }
 
 function pathOf({ action, op, from, to, fromRole, toRole }: ActionEntry): string {
   if (action === 'fence') return op ?? '';
-  const roles = [fromRole, toRole].filter((word) => word !== undefined).join(' -> ');
+  const roles = [fromRole, toRole].filter((part) => part !== undefined).join(' -> ');
   const nodes = from === to || to === null ? (from ?? '') : from === null ? (to ?? '') : `${from} -> ${to}`;
-  return [nodes, roles].filter((word) => word !== '').join('  ');
+  return [nodes, roles].filter((part) => part !== '').join('  ');
 }
 
 function stepsText(transition: readonly TransitionEntry[]): string {
@@ -131,7 +129,7 @@ export function whyText(
     { text: `${amount >= 0 ? '+' : ''}${printScore(amount)}` },
     { text: `= ${printScore(sum)}` },
     { text: reason.kind.replaceAll('-', ' ') },
-    { text: [reason.constraint, reason.resource, reason.detail].filter((word) => word !== undefined).join(', ') },
+    { text: [reason.constraint, reason.resource, reason.detail].filter((part) => part !== undefined).join(', ') },
   ]);
   return [
     heading(terminal, 'Why'),

@@ -1,0 +1,102 @@
+/**
+ * What `pairbeat import haresources` reads of a directory. ha.cf may say crm mode, in which haresources is not read otherwise, and
+ * may be that of other machines: only what the import needs has to be right.
+ */
+import { accessSync, constants, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { failure, type Result, success } from '../../core/base/result.ts';
+import { nodeName } from '../../core/base/types.ts';
+import { readAsSaved } from '../../core/config/as-saved.ts';
+import { effectiveFailback, effectiveTuning } from '../../core/config/build-configuration.ts';
+import { readText } from '../../core/config/decode-text.ts';
+import type { FenceLine } from '../../core/config/fencing/parse-fence-line.ts';
+import { type ConfigurationFile, createReporter, hasErrors, type Reporter } from '../../core/config/findings.ts';
+import type { HostFacts } from '../../core/config/host-facts.ts';
+import { parseHaCf, parsePairbeatConf } from '../../core/config/parse-ha-cf.ts';
+import { parseHaresources } from '../../core/config/parse-haresources.ts';
+import { findingSentence } from '../../core/config/render-finding.ts';
+import type { HaresourcesCluster } from '../../core/migration/import-cib.ts';
+import type { InstalledScripts } from '../../core/migration/resource.ts';
+import { readFenceFile } from '../../daemon/fence-file.ts';
+import { installedHere } from '../../io/agent-host/installed.ts';
+import { readOcfParameters } from '../../io/agent-host/ocf-parameters.ts';
+
+export interface HaresourcesSource {
+  readonly cluster: HaresourcesCluster;
+  readonly places: InstalledScripts;
+}
+
+/** Problem codes: import-file-missing, import-nodes, import-haresources-invalid. */
+export function readHaresourcesCluster(haDir: string): Result<HaresourcesSource> {
+  const reporter = createReporter();
+  const read = (file: ConfigurationFile): string | undefined => {
+    try {
+      return readAsSaved(file, readText(readFileSync(join(haDir, file))), reporter).text;
+    } catch {
+      return undefined;
+    }
+  };
+  const haCf = read('ha.cf');
+  const haresources = read('haresources');
+  const missing = haCf === undefined ? 'ha.cf' : 'haresources';
+  if (haCf === undefined || haresources === undefined)
+    return failure('import-file-missing', { path: join(haDir, missing) });
+
+  const facts: HostFacts = { nodeName: '', directory: haDir, sha256: () => '', fenceFile: readFenceFile };
+  const parsedHaCf = parseHaCf(haCf, facts, reporter);
+  const nodes = parsedHaCf.nodes.map(({ name }) => nodeName(name));
+  if (nodes.length !== 2) return failure('import-nodes', { count: nodes.length });
+  const ofLines = createReporter();
+  const groups = parseHaresources(haresources, nodes, facts, ofLines).map(({ group }) => group);
+  if (hasErrors(ofLines.findings)) return failure('import-haresources-invalid', { findings: errorsIn(ofLines) });
+
+  const tuning = parsePairbeatConf(read('pairbeat.conf') ?? '', facts, reporter);
+  // What a line tells its device is read only for the machine that the line names.
+  const views = nodes.map((node) => parseHaCf(haCf, { ...facts, nodeName: node }, reporter).fenceLines);
+  const fenceLines = parsedHaCf.fenceLines.map((line, at): FenceLine => {
+    return views.map((lines) => lines[at]).find((seen) => seen?.parameters !== undefined) ?? line;
+  });
+  return success({
+    cluster: {
+      nodes,
+      groups,
+      autoFailback: effectiveFailback(parsedHaCf),
+      tuning: effectiveTuning(tuning),
+      fenceLines,
+      helpers: parsedHaCf.helpers.map(({ helper }) => helper.kind),
+    },
+    places: placesOf(haDir),
+  });
+}
+
+const errorsIn = ({ findings }: Reporter): string =>
+  findings
+    .filter(({ severity }) => severity === 'error')
+    .map((finding) => findingSentence(finding))
+    .join(' ');
+
+function placesOf(haDir: string): InstalledScripts {
+  return {
+    ...installedHere('/usr/lib/ocf'),
+    resourceScript(name) {
+      const file = join(haDir, 'resource.d', name);
+      if (!isExecutable(file)) return undefined;
+      // Whoever calls an OCF agent has to set these variables for it.
+      return readFileSync(file, 'latin1').includes('OCF_RESKEY_') ? 'wrapper' : 'script';
+    },
+    initScript: (name) => isExecutable(join('/etc/init.d', name)),
+    parameters(type, instance) {
+      const read = readOcfParameters(haDir, type, instance);
+      return read.ok ? read.value : undefined;
+    },
+  };
+}
+
+function isExecutable(path: string): boolean {
+  try {
+    accessSync(path, constants.X_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}

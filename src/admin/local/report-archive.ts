@@ -1,0 +1,158 @@
+/**
+ * `pairbeat report`: what somebody who helps wants to see of this node, in one archive, without secrets. Keys, passwords of fence
+ * devices and values of `env` are known from the files: wherever one of them stands, also in a log line, it is blotted out.
+ */
+import { spawnSync } from 'node:child_process';
+import {
+  closeSync,
+  fstatSync,
+  mkdirSync,
+  mkdtempSync,
+  openSync,
+  readFileSync,
+  readSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { arch, hostname, release, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { runCheck } from '../../cli/common/check/check-command.ts';
+import { failure, type Result, success } from '../../core/base/result.ts';
+import type { Configuration } from '../../core/config/configuration.ts';
+import { readText } from '../../core/config/decode-text.ts';
+import { isSecretName } from '../../core/config/fencing/fence-device.ts';
+import { loadConfiguration } from '../../daemon/load-configuration.ts';
+import { productVersion } from '../../daemon/version.ts';
+import { exportJournal } from '../../io/journal/export.ts';
+import type { Directories } from '../../protocol/directories.ts';
+
+export interface ReportOptions {
+  readonly directories: Directories;
+  readonly hours: number;
+  /** The status as JSON, or why there is none. */
+  readonly status: string;
+  /** The archive of the other node. */
+  readonly peer?: Buffer | undefined;
+}
+
+export interface ReportArchive {
+  /** gzip of a tar archive with one folder. */
+  readonly bytes: Buffer;
+  readonly folder: string;
+  readonly files: readonly string[];
+}
+
+/** Of each log: the end counts. */
+const logBytes = 4 * 1024 * 1024;
+
+/** Problem codes: report-failed. */
+export async function collectReport({
+  directories,
+  hours,
+  status,
+  peer,
+}: ReportOptions): Promise<Result<ReportArchive>> {
+  const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-report-'));
+  try {
+    const { configuration, node } = await loadConfiguration(directories, { awaitedDevices: 'any' });
+    const folder = `pairbeat-${node}`;
+    const inside = join(scratch, folder);
+    mkdirSync(inside);
+    const secrets = secretsOf(configuration);
+    const files: string[] = [];
+    const put = (name: string, text: string | undefined): void => {
+      if (text === undefined) return;
+      writeFileSync(join(inside, name), maskLikelySecrets(maskSecrets(text, secrets)));
+      files.push(name);
+    };
+    let check = '';
+    await runCheck({ directory: directories.haDir, asHeartbeat: false, json: false }, (text) => {
+      check += text;
+    });
+    put('machine.txt', machineText());
+    put('status.json', status);
+    put('check.txt', check);
+    for (const name of ['ha.cf', 'haresources', 'pairbeat.conf', 'nodeinfo'])
+      put(name, readTail(join(directories.haDir, name)));
+    const { logfile, debugfile } = configuration?.logging ?? {};
+    for (const path of new Set([logfile, debugfile, join(directories.runDir, 'guardian.log')]))
+      if (path !== undefined) put(`${path.slice(path.lastIndexOf('/') + 1)}.txt`, readTail(path));
+    const journal = join(inside, 'journal.ndjson');
+    const since = Date.now() / 1000 - hours * 3600;
+    const exported = await exportJournal(join(directories.stateDir, 'journal'), journal, since);
+    if (exported.ok && isClean(journal, secrets)) files.push('journal.ndjson');
+    else rmSync(journal, { force: true });
+    if (peer !== undefined) {
+      writeFileSync(join(inside, 'other-node.tar.gz'), peer);
+      files.push('other-node.tar.gz');
+    }
+    const packed = spawnSync('tar', ['-czf', '-', '-C', scratch, folder], { maxBuffer: 1 << 30 });
+    if (packed.status !== 0)
+      return failure('report-failed', { reason: packed.error?.message ?? packed.stderr.toString().trim() });
+    return success({ bytes: packed.stdout, folder, files });
+  } catch (error) {
+    return failure('report-failed', { reason: error instanceof Error ? error.message : String(error) });
+  } finally {
+    rmSync(scratch, { recursive: true, force: true });
+  }
+}
+
+/** Longer ones first, so that none is left in part. */
+function secretsOf(configuration: Configuration | undefined): string[] {
+  if (configuration === undefined) return [];
+  const all = (configuration.fencing?.devices ?? []).flatMap((device) => device.parts ?? [device]);
+  const devices = all.flatMap(({ parameters }) =>
+    parameters.form === 'named'
+      ? Object.entries(parameters.values).flatMap(([name, value]) => (isSecretName(name) ? [value] : []))
+      : parameters.text.split(/\s+/).slice(1),
+  );
+  const keys = configuration.authentication.keys.map(({ secret }) => secret);
+  // Shorter than this it would blot out ordinary words.
+  const values = [...keys, ...devices, ...Object.values(configuration.environment)].filter(({ length }) => length >= 4);
+  return [...new Set(values)].sort((left, right) => right.length - left.length);
+}
+
+const mask = '********';
+
+const maskSecrets = (text: string, secrets: readonly string[]): string =>
+  secrets.reduce((result, secret) => result.replaceAll(secret, mask), text);
+
+const isClean = (path: string, secrets: readonly string[]): boolean => {
+  const text = readFileSync(path, 'utf8');
+  return !secrets.some((secret) => text.includes(secret));
+};
+
+/** Of files that do not load nothing is known: then whatever is called like a secret is one, and so is all behind a device. */
+function maskLikelySecrets(text: string): string {
+  return text
+    .replace(/^(\s*alert_webhook\s+\w+:\/\/)\S*/gim, `$1${mask}`)
+    .replace(/^((?:\s*\d+ \|)?\s*env\s+\w+[=\s]\s*)\S.*$/gim, `$1${mask}`)
+    .replace(/^(\s*stonith\S*\s+\S+\s+\S+\s+)\S.*$/gim, `$1${mask}`)
+    .replace(/([\w-]*(?:pass|pwd|secret|token|community)[\w-]*\s*[=:]\s*)[^\s:]+/gi, `$1${mask}`);
+}
+
+function machineText(): string {
+  const system = readTail('/etc/os-release')?.match(/^PRETTY_NAME="?([^"\n]*)/m)?.[1] ?? 'unknown';
+  return [
+    `host ${hostname()}`,
+    `system ${system}, Linux ${release()}, ${arch()}`,
+    `pairbeat ${productVersion}, Node.js ${process.versions.node}`,
+    `time ${new Date().toISOString()}`,
+    '',
+  ].join('\n');
+}
+
+function readTail(path: string): string | undefined {
+  try {
+    const file = openSync(path, 'r');
+    try {
+      const { size } = fstatSync(file);
+      const buffer = Buffer.alloc(Math.min(size, logBytes));
+      return readText(buffer.subarray(0, readSync(file, buffer, 0, buffer.length, Math.max(0, size - buffer.length))));
+    } finally {
+      closeSync(file);
+    }
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,157 @@
+/**
+ * The same test without a daemon: the transport by itself, on a UDP port beside that of the cluster, with the keys and
+ * links of the configuration. It must run on both nodes at the same time; they find each other as two daemons would.
+ * Nothing is started, nothing is written, and no running Heartbeat listens on that port.
+ */
+import { randomBytes } from 'node:crypto';
+import { failure, type Result, success } from '../../core/base/result.ts';
+import type { Configuration, LinkConfiguration, Timing } from '../../core/config/configuration.ts';
+import type { TransportEffect } from '../../core/transport/effects.ts';
+import type { TransportEvent } from '../../core/transport/events.ts';
+import { step, transportDeadline } from '../../core/transport/machine.ts';
+import type { TransportState } from '../../core/transport/state.ts';
+import { createEngine } from '../../daemon/engine-factory.ts';
+import { createLinkTester } from '../../daemon/link-test.ts';
+import { createNetwork } from '../../io/network.ts';
+import { createClock } from '../../io/system/clock.ts';
+import { setRealtime } from '../../io/system/realtime.ts';
+import type { Clock } from '../../ports/clock.ts';
+import type { Network } from '../../ports/network.ts';
+import type { LinkTestReport } from '../../protocol/link-test.ts';
+
+export interface LinkTestAloneOptions {
+  readonly durationMs: number;
+  readonly port: number;
+  /** How long to wait for the other node to begin. */
+  readonly patienceMs: number;
+  readonly signal: AbortSignal;
+}
+
+const testDeadtimeMs = 30_000;
+const quietMs = 1500;
+const longestAnswerMs = 130_000;
+
+export async function testLinksAlone(
+  configuration: Configuration,
+  options: LinkTestAloneOptions,
+): Promise<Result<LinkTestReport>> {
+  // As the daemon would: otherwise the load of this machine would be taken for the delay of a link.
+  if (configuration.realtime.enabled) setRealtime(configuration.realtime.priority);
+  const links = configuration.links.map((link) => movedTo(link, options.port));
+  const clock = createClock();
+  const engine = createEngine(
+    { ...configuration, links, timing: withLongDeadtime(configuration.timing) },
+    {
+      uuid: randomBytes(16).toString('hex'),
+      generation: clock.wallSeconds(),
+      persistedPeers: [],
+      seed: randomBytes(4).readUInt32LE(),
+      entropy: randomBytes(32).toString('hex'),
+      wallSeconds: clock.wallSeconds(),
+      loadAverage: '0.00 0.00 0.00 1/1 1',
+    },
+  );
+  if (!engine.ok) return engine;
+  const { transport } = engine.value;
+  const loop = new TransportLoop(transport, createNetwork(links, { nowUs: () => clock.nowUs() }), clock);
+  const opened = await loop.open();
+  if (!opened.ok) return opened;
+  try {
+    const met = await loop.until(() => transport.peer?.heard === 'up', options.patienceMs, options.signal);
+    if (!met) return failure('link-test-nobody', { peer: transport.peer?.name ?? '', port: options.port });
+    const tester = createLinkTester(configuration, transport, (durationMs) =>
+      loop.dispatch({ type: 'linkTest', nowUs: clock.nowUs(), durationMs }),
+    );
+    const report = await tester.run(options.durationMs);
+    await loop.answerRemainingProbes(options.signal);
+    return report.ok ? success({ ...report.value, sidePort: options.port }) : report;
+  } finally {
+    loop.close();
+  }
+}
+
+/** When this process is late, that says nothing about a link. */
+function withLongDeadtime(timing: Timing): Timing {
+  const deadtimeMs = Math.max(timing.deadtimeMs, testDeadtimeMs);
+  return { ...timing, deadtimeMs, warntimeMs: deadtimeMs, initdeadMs: deadtimeMs, deadpingMs: deadtimeMs };
+}
+
+function movedTo(link: LinkConfiguration, port: number): LinkConfiguration {
+  return link.kind === 'serial' ? link : { ...link, port };
+}
+
+/** Feeds the transport and carries its effects out; there is no node machine, so what is for it is dropped. */
+class TransportLoop {
+  readonly #transport: TransportState;
+  readonly #network: Network;
+  readonly #clock: Clock;
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(transport: TransportState, network: Network, clock: Clock) {
+    this.#transport = transport;
+    this.#network = network;
+    this.#clock = clock;
+  }
+
+  async open(): Promise<Result<void>> {
+    const opened = await this.#network.open({
+      datagram: (link, bytes, source) =>
+        this.dispatch({ type: 'datagram', nowUs: this.#clock.nowUs(), link, bytes, source }),
+      linkProblem: () => {},
+      linkRecovered: () => {},
+    });
+    if (!opened.ok) return opened;
+    this.dispatch({ type: 'start', nowUs: this.#clock.nowUs() });
+    return success(undefined);
+  }
+
+  dispatch(event: TransportEvent): void {
+    for (const effect of step(this.#transport, event)) this.#execute(effect);
+    clearTimeout(this.#timer);
+    const deadline = transportDeadline(this.#transport);
+    if (deadline === undefined) return;
+    const waitMs = Math.max(0, (deadline - this.#clock.nowUs()) / 1000);
+    this.#timer = setTimeout(() => this.dispatch({ type: 'timer', nowUs: this.#clock.nowUs() }), waitMs);
+  }
+
+  /** Whether it became so in time. */
+  async until(met: () => boolean, patienceMs: number, signal: AbortSignal): Promise<boolean> {
+    const endUs = this.#clock.nowUs() + patienceMs * 1000;
+    while (!met() && !signal.aborted && this.#clock.nowUs() < endUs)
+      await new Promise((resolve) => setTimeout(resolve, 50));
+    return met();
+  }
+
+  /** The other node may have begun later: its probes are answered until none came for a while. */
+  async answerRemainingProbes(signal: AbortSignal): Promise<void> {
+    const receivedProbes = (): number => {
+      const links = this.#transport.peer?.probes?.links.values() ?? [];
+      return [...links].reduce((sum, { got }) => sum + got, 0);
+    };
+    const endUs = this.#clock.nowUs() + longestAnswerMs * 1000;
+    for (let before = -1; before !== receivedProbes() && this.#clock.nowUs() < endUs; ) {
+      before = receivedProbes();
+      if (!(await this.until(() => receivedProbes() > before, quietMs, signal))) return;
+    }
+  }
+
+  close(): void {
+    clearTimeout(this.#timer);
+    this.#network.close();
+  }
+
+  #execute(effect: TransportEffect): void {
+    const nowUs = this.#clock.nowUs();
+    if (effect.type === 'transmit') this.#network.transmit(effect.link, effect.bytes);
+    // Later, not within the step that asked.
+    if (effect.type === 'persistPeerGeneration')
+      queueMicrotask(() => this.dispatch({ type: 'peerGenerationPersisted', nowUs, requestId: effect.requestId }));
+    if (effect.type === 'drainSockets')
+      this.#network.drain(() =>
+        this.dispatch({ type: 'socketsDrained', nowUs: this.#clock.nowUs(), token: effect.token }),
+      );
+    // It slept: no harm here, a new life and on.
+    if (effect.type === 'toNode' && effect.event.type === 'ownPause')
+      queueMicrotask(() => this.dispatch({ type: 'rejoin', nowUs, generation: this.#transport.generation + 1 }));
+  }
+}

@@ -1,0 +1,219 @@
+/** What `crm_simulate` shows of a cluster: plain data, taken before a decision changes the working set. */
+
+import type { ClusterState } from '../core/scheduler/model.ts';
+import {
+  type Clone,
+  type Group,
+  type Node,
+  type Primitive,
+  promoted,
+  type Resource,
+  started,
+} from '../core/scheduler/model.ts';
+import { ocfExitText } from '../core/scheduler/ocf-exit-text.ts';
+import {
+  enclosingClone,
+  historyName,
+  isLost,
+  nodeHealth,
+  showsStandby,
+} from '../core/scheduler/report/state-tables.ts';
+
+export interface NodeView {
+  readonly name: string;
+  readonly id: string;
+  readonly online: boolean;
+  readonly standby: boolean;
+  readonly standbyOnFail: boolean;
+  readonly maintenance: boolean;
+  readonly pending: boolean;
+  readonly unclean: boolean;
+  readonly health: 'green' | 'yellow' | 'red';
+  /** Only of a node that is there. */
+  readonly featureSet: string | undefined;
+  readonly shutdown: boolean;
+  readonly expectedUp: boolean;
+  readonly isDc: boolean;
+  readonly running: number;
+  /** Permanent and transient, those that only mean something to the managers left out. */
+  readonly attributes: readonly (readonly [string, string])[];
+}
+
+interface Common {
+  readonly id: string;
+  readonly managed: boolean;
+  readonly disabled: boolean;
+  readonly targetRole: string | undefined;
+}
+
+export interface PrimitiveView extends Common {
+  readonly kind: 'primitive';
+  /** As a reader knows it: an instance of an anonymous clone without its number. */
+  readonly name: string;
+  readonly agent: string;
+  readonly role: string;
+  /** The higher of two: a failed one is shown as promoted only if it is. */
+  readonly isPromoted: boolean;
+  /** `Starting`, ... while an operation is under way. */
+  readonly pending: string | undefined;
+  readonly active: boolean;
+  readonly orphan: boolean;
+  readonly blocked: boolean;
+  readonly failed: boolean;
+  readonly failureIgnored: boolean;
+  readonly nodes: readonly NodeView[];
+  /** A probe failed: why, by node name. */
+  readonly probeFailures: Readonly<Record<string, string>>;
+}
+
+export interface GroupView extends Common {
+  readonly kind: 'group';
+  readonly orphan: boolean;
+  /** As configured; fewer may be shown. */
+  readonly size: number;
+  readonly members: readonly PrimitiveView[];
+}
+
+export interface CloneView extends Common {
+  readonly kind: 'clone';
+  readonly child: string;
+  readonly promotable: boolean;
+  readonly unique: boolean;
+  readonly failed: boolean;
+  readonly failureIgnored: boolean;
+  readonly instances: readonly (PrimitiveView | GroupView)[];
+}
+
+export type ResourceView = PrimitiveView | GroupView | CloneView;
+
+export interface StatusView {
+  readonly nodes: readonly NodeView[];
+  readonly resources: readonly ResourceView[];
+  readonly counts: { readonly instances: number; readonly disabled: number; readonly blocked: number };
+}
+
+export function statusView(facts: ClusterState): StatusView {
+  const nodes = new Map(facts.nodes.map((node) => [node, nodeView(facts, node)]));
+  const all = byPriority(facts.resources).map((resource) => resourceView(resource, nodes));
+  const counted = all.flatMap(primitivesIn).filter(({ orphan, active }) => !orphan || active);
+  return {
+    nodes: [...nodes.values()],
+    resources: all.filter(isShown),
+    counts: {
+      instances: counted.length,
+      disabled: counted.filter(({ disabled }) => disabled).length,
+      blocked: counted.filter(({ blocked }) => blocked).length,
+    },
+  };
+}
+
+/** Pacemaker shows what it places first first. */
+export function byPriority(resources: readonly Resource[]): Resource[] {
+  return [...resources].sort((first, other) => other.options.priority - first.options.priority);
+}
+
+export function primitivesIn(view: ResourceView): readonly PrimitiveView[] {
+  if (view.kind === 'primitive') return [view];
+  return view.kind === 'group' ? view.members : view.instances.flatMap(primitivesIn);
+}
+
+/** What is configured no more is worth a line only while it runs. */
+const isShown = (view: ResourceView): boolean => view.kind !== 'primitive' || !view.orphan || view.active;
+
+function nodeView(facts: ClusterState, node: Node): NodeView {
+  const state = facts.cib.status.nodes.find(({ id }) => id === node.id);
+  return {
+    name: node.name,
+    id: node.id,
+    online: node.online,
+    standby: showsStandby(node),
+    standbyOnFail: node.standbyOnFail === true,
+    maintenance: node.maintenance && node.seen,
+    pending: node.pending,
+    unclean: isLost(node),
+    health: nodeHealth(facts, node),
+    featureSet: node.online ? (node.attributes.get('#feature-set') ?? '<3.15.1') : undefined,
+    shutdown: node.leaving,
+    expectedUp: state?.attributes['expected'] === 'member',
+    isDc: facts.cib.attributes['dc-uuid'] === node.id,
+    running: facts.primitives.filter(({ active }) => active.some((activity) => activity.node === node)).length,
+    attributes: [...node.attributes]
+      .filter(([name]) => isShownAttribute(name))
+      .sort(([first], [other]) => (first < other ? -1 : 1)),
+  };
+}
+
+const isShownAttribute = (name: string): boolean =>
+  !name.startsWith('#') && !/^(fail-count|last-failure)-|^(shutdown|terminate|standby|maintenance)$/.test(name);
+
+type Nodes = ReadonlyMap<Node, NodeView>;
+
+function resourceView(resource: Resource, nodes: Nodes): ResourceView {
+  if (resource.kind === 'primitive') return primitiveView(resource, nodes);
+  return resource.kind === 'group' ? groupView(resource, nodes) : cloneView(resource, nodes);
+}
+
+function common(resource: Resource): Common {
+  const { id, options } = resource;
+  const { targetRole, unmanaged, meta } = options;
+  const isClone = resource.kind === 'clone' ? resource.promotable : enclosingClone(resource)?.promotable === true;
+  const disabled =
+    targetRole === 0 ||
+    (targetRole === started && isClone && /^(slave|unpromoted)$/i.test(meta.get('target-role') ?? ''));
+  return { id, managed: unmanaged === undefined, disabled, targetRole: meta.get('target-role') };
+}
+
+function primitiveView(resource: Primitive, nodes: Nodes): PrimitiveView {
+  const { class: standard, provider, type, active, blocked } = resource;
+  const highestRole = Math.max(0, ...active.map((activity) => activity.role));
+  return {
+    ...common(resource),
+    // A failure that blocks it takes it out of the hands of the cluster.
+    managed: resource.options.unmanaged === undefined && blocked === undefined,
+    kind: 'primitive',
+    name: historyName(resource),
+    agent: [standard, provider, type].filter((part) => part !== undefined && part !== '').join(':'),
+    role: highestRole === promoted ? 'Promoted' : highestRole === 0 ? 'Stopped' : roleOfStarted(resource),
+    isPromoted: highestRole === promoted,
+    pending: resource.pending,
+    active: active.length > 0,
+    orphan: resource.removed,
+    blocked: blocked !== undefined,
+    failed: active.some(({ failure }) => failure !== undefined),
+    failureIgnored: resource.failureIgnored,
+    nodes: active.flatMap(({ node }) => nodes.get(node) ?? []),
+    probeFailures: Object.fromEntries(
+      [...resource.probeFailures].map(([node, code]) => [node.name, ocfExitText(code)]),
+    ),
+  };
+}
+
+const roleOfStarted = (resource: Primitive): string =>
+  enclosingClone(resource)?.promotable === true ? 'Unpromoted' : 'Started';
+
+function groupView(resource: Group, nodes: Nodes): GroupView {
+  const members = resource.members.map((child) => primitiveView(child, nodes));
+  return {
+    ...common(resource),
+    kind: 'group',
+    orphan: members.every(({ orphan }) => orphan),
+    size: members.length,
+    members,
+  };
+}
+
+function cloneView(resource: Clone, nodes: Nodes): CloneView {
+  const instances = resource.instances.map((child) =>
+    child.kind === 'group' ? groupView(child, nodes) : primitiveView(child, nodes),
+  );
+  return {
+    ...common(resource),
+    kind: 'clone',
+    child: resource.instances[0]?.name ?? '',
+    promotable: resource.promotable,
+    unique: resource.unique,
+    failed: false,
+    failureIgnored: false,
+    instances,
+  };
+}

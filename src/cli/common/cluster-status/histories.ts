@@ -1,0 +1,201 @@
+/** What was done with each resource on each node, and what of it went wrong. */
+import type { Cib, RecordedOperation, ResourceHistory } from '../../../core/cib/model.ts';
+import type { ClusterState, Primitive } from '../../../core/scheduler/model.ts';
+import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
+import { historyName } from '../../../core/scheduler/report/state-tables.ts';
+import { operationStatusNames, operationsInCallOrder } from '../../pacemaker/commands/resource-listing.ts';
+import { ctime, failcountsIn } from '../../pacemaker/crm-simulate/details.ts';
+
+export interface NodeHistory {
+  readonly node: string;
+  readonly resources: readonly ResourceOperations[];
+}
+
+export interface ResourceOperations {
+  readonly id: string;
+  readonly orphan: boolean;
+  readonly threshold: number;
+  readonly failCount: string | undefined;
+  readonly lastFailure: string | undefined;
+  readonly operations: readonly ShownOperation[];
+}
+
+export interface ShownOperation {
+  readonly call: string;
+  readonly task: string;
+  readonly rc: number;
+  readonly intervalMs: number;
+  readonly changed: string | undefined;
+  readonly execMs: string | undefined;
+  readonly queueMs: string | undefined;
+}
+
+export interface Failure {
+  readonly key: string;
+  readonly hasKey: boolean;
+  readonly hasReason: boolean;
+  readonly resource: string;
+  readonly node: string;
+  readonly task: string;
+  readonly intervalMs: number;
+  readonly code: number;
+  readonly reason: string;
+  readonly call: string;
+  readonly status: string;
+  readonly changedS: number;
+  readonly execMs: string;
+  readonly queueMs: string;
+}
+
+export function historiesIn(cib: Cib, facts: ClusterState): NodeHistory[] {
+  const counted = failcountsIn(facts);
+  return cib.status.nodes.flatMap((state) => {
+    const node = facts.nodes.find(({ id }) => id === state.id);
+    if (node?.online !== true) return [];
+    const resources = state.history.flatMap((history): ResourceOperations[] => {
+      const primitive = primitiveOf(facts, history);
+      const id = primitive === undefined ? history.id : historyName(primitive);
+      const operations = operationsInCallOrder(history).filter(isShown).map(shownOperationOf);
+      const failed = counted.find((candidate) => candidate.node === node.name && candidate.resource === id);
+      if (operations.length === 0) return [];
+      return [
+        {
+          id,
+          orphan: primitive?.removed ?? true,
+          threshold: primitive?.options.migrationThreshold ?? 1_000_000,
+          failCount: failed === undefined ? undefined : String(failed.count),
+          lastFailure: failed === undefined || failed.lastS === 0 ? undefined : ctime(failed.lastS),
+          operations,
+        },
+      ];
+    });
+    return [{ node: node.name, resources }];
+  });
+}
+
+/** Old histories number the instances of every clone. */
+const primitiveOf = ({ primitives }: ClusterState, { id }: ResourceHistory): Primitive | undefined =>
+  primitives.find((candidate) => candidate.id === id || historyName(candidate) === id) ??
+  primitives.find((candidate) => historyName(candidate) === id.replace(/:\d+$/, ''));
+
+const numberIn = ({ attributes }: RecordedOperation, name: string): number => Number(attributes[name] ?? '0') || 0;
+
+function taskOf(operation: RecordedOperation): string {
+  const task = operation.attributes['operation'] ?? '';
+  return task === 'monitor' && numberIn(operation, 'interval') === 0 ? 'probe' : task;
+}
+
+/** "It does not run there" is what a probe is expected to say. */
+const isShown = (operation: RecordedOperation): boolean =>
+  taskOf(operation) !== 'notify' && !(taskOf(operation) === 'probe' && numberIn(operation, 'rc-code') === 7);
+
+function shownOperationOf(operation: RecordedOperation): ShownOperation {
+  const { attributes } = operation;
+  const changedS = numberIn(operation, 'last-rc-change');
+  const withUnit = (value: string | undefined): string | undefined => (value === undefined ? undefined : `${value}ms`);
+  return {
+    call: attributes['call-id'] ?? '',
+    task: taskOf(operation),
+    rc: numberIn(operation, 'rc-code'),
+    intervalMs: numberIn(operation, 'interval'),
+    changed: changedS > 0 ? ctime(changedS) : undefined,
+    execMs: withUnit(attributes['exec-time']),
+    queueMs: withUnit(attributes['queue-time']),
+  };
+}
+
+/** The last operation and the last failure of a resource may be one and the same. */
+export function failuresIn(cib: Cib): Failure[] {
+  const seen = new Set<string>();
+  return allFailures(cib).filter(({ key, node, call }) => {
+    const name = `${node} ${key} ${call}`;
+    const isNew = !seen.has(name);
+    seen.add(name);
+    return isNew;
+  });
+}
+
+function allFailures(cib: Cib): Failure[] {
+  return cib.status.nodes.flatMap((state) =>
+    state.history.flatMap((history) =>
+      operationsInCallOrder(history)
+        .filter(isFailure)
+        .map((operation): Failure => {
+          const { id, attributes } = operation;
+          const key = attributes['operation_key'] ?? id;
+          return {
+            key,
+            hasKey: attributes['operation_key'] !== undefined,
+            hasReason: attributes['exit-reason'] !== undefined,
+            resource: resourceOf(key, attributes['operation'] ?? '') ?? history.id,
+            node: state.uname ?? state.id,
+            task: taskOf(operation),
+            intervalMs: numberIn(operation, 'interval'),
+            code: numberIn(operation, 'rc-code'),
+            reason: attributes['exit-reason'] ?? '',
+            call: attributes['call-id'] ?? '',
+            status: operationStatusNames[numberIn(operation, 'op-status')] ?? 'unknown',
+            changedS: numberIn(operation, 'last-rc-change'),
+            execMs: attributes['exec-time'] ?? '0',
+            queueMs: attributes['queue-time'] ?? '0',
+          };
+        }),
+    ),
+  );
+}
+
+const resourceOf = (key: string, operation: string): string | undefined => {
+  const at = key.lastIndexOf(`_${operation}_`);
+  return at > 0 ? key.slice(0, at) : undefined;
+};
+
+/** Another answer than the cluster expected: the expected one is the third number of the transition key. */
+function isFailure(operation: RecordedOperation): boolean {
+  const status = numberIn(operation, 'op-status');
+  const rc = numberIn(operation, 'rc-code');
+  const expected = Number((operation.attributes['transition-key'] ?? '').split(':')[2] ?? '0');
+  if (status === -1 || status === 1 || rc === expected || rc === 190 || rc === 191) return false;
+  return !(taskOf(operation) === 'probe' && status === 0 && [0, 5, 7, 8].includes(rc));
+}
+
+/** `10s`, `1m`, `500ms` */
+export function intervalText(ms: number): string {
+  if (ms % 1000 !== 0) return `${ms}ms`;
+  const seconds = ms / 1000;
+  const parts = [
+    [Math.floor(seconds / 86_400), 'd'],
+    [Math.floor(seconds / 3600) % 24, 'h'],
+    [Math.floor(seconds / 60) % 60, 'm'],
+    [seconds % 60, 's'],
+  ] as const;
+  return parts
+    .filter(([count]) => count > 0)
+    .map(([count, unit]) => `${count}${unit}`)
+    .join('');
+}
+
+export function failureText({
+  resource,
+  node,
+  task,
+  intervalMs,
+  code,
+  reason,
+  status,
+  changedS,
+  execMs,
+}: Failure): string {
+  const operation = intervalMs > 0 ? `${intervalText(intervalMs)}-interval ${task}` : task;
+  const outcome =
+    status === 'complete'
+      ? `returned '${ocfExitText(code)}'${reason === '' ? '' : ` (${reason})`}`
+      : `could not be executed (${status}${reason === '' ? '' : `: ${reason}`})`;
+  const when = changedS > 0 ? ` at ${ctime(changedS)}` : '';
+  const took = Number(execMs) > 0 ? ` after ${durationText(Number(execMs))}` : '';
+  return `${resource} ${operation} on ${node} ${outcome}${when}${took}`;
+}
+
+function durationText(ms: number): string {
+  const rest = ms % 1000;
+  return `${ms < 1000 ? '' : intervalText(ms - rest)}${rest > 0 || ms === 0 ? `${rest}ms` : ''}`;
+}

@@ -1,0 +1,121 @@
+/** Everything that `crm_mon` can show, read from a configuration and its status: plain data for text, XML and HTML. */
+
+import type { StatusView } from '../../../admin/status-view.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import { infinity } from '../../../core/cib/values.ts';
+import type { ClusterState } from '../../../core/scheduler/model.ts';
+import type { ClusterView } from '../../pacemaker/commands/cluster-view.ts';
+import { ctime } from '../../pacemaker/crm-simulate/details.ts';
+import { pacemakerVersion } from '../pacemaker/command.ts';
+import { type Failure, failuresIn, historiesIn, type NodeHistory } from './histories.ts';
+
+export interface Snapshot {
+  readonly view: StatusView;
+  /** All of them, whatever is left out of `view`. */
+  readonly nodesConfigured: number;
+  readonly stack: string;
+  readonly dc: { readonly name: string; readonly id: string; readonly version: string | undefined } | undefined;
+  readonly quorum: boolean;
+  readonly updated: string;
+  readonly lastChange: {
+    readonly time: string;
+    readonly user: string;
+    readonly client: string;
+    readonly origin: string;
+  };
+  readonly options: ClusterState['options'];
+  readonly histories: readonly NodeHistory[];
+  readonly failures: readonly Failure[];
+  readonly bans: readonly Ban[];
+  readonly pings: ReadonlyMap<string, number>;
+  readonly tickets: readonly { readonly id: string; readonly status: string; readonly standby: boolean }[];
+}
+
+export interface Ban {
+  readonly id: string;
+  readonly resource: string;
+  readonly node: string;
+  readonly weight: number;
+  readonly promotedOnly: boolean;
+}
+
+/** The last one first, rules as they hold now. */
+function bansIn({ locations, cib }: ClusterState): Ban[] {
+  const named = locations.filter(
+    ({ id, resource }) => !locations.some((other) => other.id === id && other.resource === resource.parent),
+  );
+  return named.toReversed().flatMap(({ id, resource, promotedOnly, scores: points }) =>
+    [...points]
+      .filter(([, weight]) => weight < 0)
+      .map(([node, weight]) => {
+        const place = { resource: resource.name, node: node.name };
+        return { id: ruleOf(cib, id) ?? id, ...place, weight: Math.max(weight, -infinity), promotedOnly };
+      }),
+  );
+}
+
+/** Where a rule speaks, it is named. */
+function ruleOf({ configuration }: Cib, id: string): string | undefined {
+  const constraint = configuration.constraints.find((candidate) => candidate.id === id);
+  return constraint?.kind === 'location' ? constraint.rules[0]?.id : undefined;
+}
+
+/** By the attribute that a `ping` resource keeps: its value while every host answers. */
+function pingsIn({ configuration }: Cib): ReadonlyMap<string, number> {
+  const primitives = configuration.resources.flatMap((resource) => {
+    const inner = resource.kind === 'clone' ? resource.child : resource;
+    return inner.kind === 'primitive' ? [inner] : inner.kind === 'group' ? inner.members : [];
+  });
+  const pings = primitives.filter(({ type }) => type === 'ping' || type === 'pingd');
+  return new Map(
+    pings.map(({ params }) => {
+      const options = new Map(params.flatMap(({ pairs }) => pairs.map(({ name, value }) => [name, value ?? ''])));
+      const hosts = (options.get('host_list') ?? '').split(/\s+/).filter((host) => host !== '');
+      return [options.get('name') ?? 'pingd', hosts.length * Number(options.get('multiplier') ?? '1')];
+    }),
+  );
+}
+
+export function snapshotOf({ tree, facts, view }: ClusterView): Snapshot {
+  const { cib } = tree;
+  const option = (name: string): string | undefined =>
+    cib.configuration.properties.flatMap(({ pairs }) => pairs).find((pair) => pair.name === name)?.value;
+  const dc = view.nodes.find(({ isDc }) => isDc);
+  const { 'cib-last-written': time = '', 'update-user': user = '', ...more } = cib.attributes;
+  return {
+    view,
+    nodesConfigured: view.nodes.length,
+    stack: option('cluster-infrastructure') ?? (tree.source.isLive ? 'heartbeat' : 'unknown'),
+    dc:
+      dc === undefined
+        ? undefined
+        : {
+            name: dc.name,
+            id: dc.id,
+            version: option('dc-version') ?? (tree.source.isLive ? `${pacemakerVersion}-pairbeat` : undefined),
+          },
+    quorum: facts.quorum,
+    updated: ctime(Math.floor(Date.now() / 1000)),
+    lastChange: {
+      time: asWritten(time),
+      user,
+      client: more['update-client'] ?? '',
+      origin: more['update-origin'] ?? '',
+    },
+    options: facts.options,
+    histories: historiesIn(cib, facts),
+    failures: failuresIn(cib),
+    bans: bansIn(facts),
+    pings: pingsIn(cib),
+    tickets: cib.status.tickets.map(({ id, attributes }) => ({
+      id,
+      status: attributes['granted'] === 'true' ? 'granted' : 'revoked',
+      standby: attributes['standby'] === 'true',
+    })),
+  };
+}
+
+/** Versions of our own carry ISO 8601. */
+function asWritten(time: string): string {
+  return /^\d{4}-\d\d-\d\dT/.test(time) ? ctime(Math.floor(Date.parse(time) / 1000)) : time;
+}

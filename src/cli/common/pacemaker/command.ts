@@ -1,0 +1,176 @@
+/** What the commands of crm mode have in common: how they are called, answer and fail, as Pacemaker's do. */
+import { existsSync } from 'node:fs';
+import { openCib } from '../../../admin/open-cib.ts';
+import type { CibSource } from '../../../client/cib-source.ts';
+import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
+import type { RawElement } from '../../../core/cib/model.ts';
+import { writeXml } from '../../../core/cib/xml/write.ts';
+import { describe } from '../../../messages/catalogue.ts';
+import { directoriesFrom } from '../../../protocol/directories.ts';
+import { exitCodeOf, exitCodes } from '../../../protocol/exit-codes.ts';
+import { helpText, type OptionTable, type ParsedOptions, parseOptions } from '../options.ts';
+import type { Terminal } from '../terminal.ts';
+import { element } from './element.ts';
+import { exitCodeText } from './exit-code-texts.ts';
+
+/** Scripts compare it with the version from which on something is there. */
+export const pacemakerVersion = '2.1.5';
+export const featureSet = '3.16.1';
+export const apiVersion = '2.25';
+
+export interface CrmCommand {
+  readonly summary: string;
+  readonly synopsis: string;
+  /** For the manual: what for, and the lines. */
+  readonly examples: readonly (readonly [string, string])[];
+  readonly optionTable: OptionTable;
+  /** The command that it is a shorter form of, and under whose name it complains. */
+  readonly reportsAs?: string;
+  /** It prints XML by itself, frame and all. */
+  readonly writesOwnOutput?: true;
+  run(call: Call): Promise<number>;
+}
+
+export const commonOptions: OptionTable = [
+  { long: 'output-as', value: 'FORMAT', help: 'text or xml' },
+  { long: 'output-to', value: 'FILE', help: 'there instead of standard output' },
+  { long: 'verbose', short: 'V', help: 'accepted; may be repeated' },
+  { long: 'version', short: '$', help: 'the version' },
+  { long: 'help', short: 'h?', aliases: ['help-all'], help: 'this text' },
+];
+
+const notRunning = 'daemon-not-running';
+
+/** In the words by which scripts know that there is no cluster. */
+const isNotRunning = ({ code }: Problem): boolean => code === notRunning;
+
+/** One call of one command. Lines are gathered, since XML output has a frame around them. */
+export class Call {
+  readonly name: string;
+  readonly argv: readonly string[];
+  readonly options: ParsedOptions;
+  /** As it was typed. */
+  readonly request: string;
+  readonly terminal: Terminal;
+  readonly #elements: RawElement[] = [];
+  readonly #errors: string[] = [];
+
+  constructor(name: string, argv: readonly string[], options: ParsedOptions, terminal: Terminal, request: string) {
+    this.request = request;
+    this.name = name;
+    this.argv = argv;
+    this.options = options;
+    this.terminal = terminal;
+  }
+
+  get isXml(): boolean {
+    return this.options.get('output-as') === 'xml';
+  }
+
+  get runDir(): string {
+    return directoriesFrom({}, this.terminal.environment).runDir;
+  }
+
+  /** The line in text output, the elements in XML output. */
+  print(text: string, ...elements: readonly RawElement[]): void {
+    if (this.isXml) this.#elements.push(...elements);
+    else this.terminal.out(`${text}\n`);
+  }
+
+  printError(text: string): void {
+    if (this.isXml) this.#errors.push(text);
+    else this.terminal.error(`${text}\n`);
+  }
+
+  /** `Error performing operation: ...`, the line by which scripts know a refusal. */
+  fail(code: number, words = exitCodeText(code)): number {
+    this.printError(`${this.name}: Error performing operation: ${words}`);
+    return code;
+  }
+
+  failWithProblem(problem: Problem): number {
+    if (isNotRunning(problem)) {
+      this.printError(`${this.name}: Could not connect to the CIB: Transport endpoint is not connected`);
+      this.printError('Error performing operation: Not connected');
+      return exitCodes.disconnected;
+    }
+    if (problem.code === 'cib-file-missing')
+      this.printError(`${this.name}: Could not connect to the CIB: No such device or address`);
+    const { what, advice } = describe(problem);
+    this.printError(`${this.name}: ${what}`);
+    if (advice !== '' && !this.isXml) this.terminal.error(`  -> ${advice}\n`);
+    return exitCodeOf(problem);
+  }
+
+  /** The configuration that the command is about: `CIB_file`, or the cluster's. A misspelt file is no cluster without resources. */
+  async open(file?: string): Promise<Result<CibSource>> {
+    const path = file || this.terminal.environment['CIB_file'];
+    if (path && !existsSync(path)) return failure('cib-file-missing', { path });
+    if (!path && this.terminal.cluster !== undefined) return success(this.terminal.cluster);
+    return openCib({ environment: this.terminal.environment, file });
+  }
+
+  /** Where the question is how things are, and not what is configured, what a stopped cluster has stored is no answer. */
+  async openRunning(): Promise<Result<CibSource>> {
+    const source = await this.open();
+    const isNamed = Boolean(this.terminal.environment['CIB_file']);
+    return !source.ok || source.value.isLive || isNamed ? source : failure(notRunning, { directory: this.runDir });
+  }
+
+  finish(code: number): number {
+    if (!this.isXml) return code;
+    const errors = this.#errors.map((text) => ({ name: 'error', attributes: {}, children: [], text }));
+    const list = errors.length === 0 ? [] : [element('errors', {}, errors)];
+    const status = element('status', { code, message: exitCodeText(code) }, list);
+    const head = { 'api-version': apiVersion, request: this.request };
+    this.terminal.out(writeXml(element('pacemaker-result', head, [...this.#elements, status])));
+    return code;
+  }
+}
+
+export async function runCrmCommand(
+  name: string,
+  command: CrmCommand,
+  argv: readonly string[],
+  terminal: Terminal,
+): Promise<number> {
+  const optionTable = [
+    ...command.optionTable,
+    ...commonOptions.filter(({ long }) => !command.optionTable.some(isNamed(long))),
+  ];
+  const options = parseOptions(argv, optionTable);
+  if (!options.ok) {
+    terminal.error(`${name}: ${options.problem.fields['reason']}\n`);
+    return exitCodes.usage;
+  }
+  if (options.value.has('help')) {
+    terminal.out(helpText(name, command.synopsis, command.summary, optionTable));
+    return exitCodes.ok;
+  }
+  if (options.value.has('version')) {
+    // Agents look for the number behind "Pacemaker".
+    terminal.out(`Pacemaker ${pacemakerVersion}\nThe commands of Pairbeat, with the words of that version\n`);
+    return exitCodes.ok;
+  }
+  const call = new Call(command.reportsAs ?? name, argv, options.value, terminal, [name, ...argv].join(' '));
+  const code = await command.run(call);
+  return command.writesOwnOutput ? code : call.finish(code);
+}
+
+const isNamed =
+  (long: string) =>
+  (option: { readonly long: string }): boolean =>
+    option.long === long;
+
+/** A whole number of seconds, or with a unit; undefined: no time. */
+export function parseMilliseconds(text: string): number | undefined {
+  const match = /^(\d+(?:\.\d+)?)\s*(ms|msec|s|sec|m|min|h|hr)?$/.exec(text.trim());
+  if (match === null) return undefined;
+  const unit = { ms: 1, msec: 1, s: 1000, sec: 1000, m: 60_000, min: 60_000, h: 3_600_000, hr: 3_600_000 }[
+    match[2] ?? 's'
+  ];
+  return Math.round(Number(match[1]) * (unit ?? 1000));
+}
+
+export const usageProblem = (reason: string): Result<never> => failure('usage', { reason });
+export { success };

@@ -1,0 +1,41 @@
+import type { Choice, Choices, CompletedCommand } from './commands.ts';
+
+/** A file for a directory of `$fpath`: zsh runs it as the body of a function, with the command in `$service`. */
+export function zshCompletion(commands: readonly CompletedCommand[]): string {
+  return `#compdef ${commands.map(({ command }) => command).join(' ')}
+# Completion of Pairbeat's commands for zsh: pairbeat completion zsh > /usr/local/share/zsh/site-functions/_pairbeat
+local -a choices names
+local kind
+case $service in
+${commands.map(branch).join('\n')}
+esac
+for kind in $names; do
+  choices+=(\${\${(f)"$(command pairbeat completion --names $kind 2>/dev/null)"}//:/\\\\:})
+done
+_describe -V word choices || _files
+`;
+}
+
+function branch({ command, subcommands, valued = [], ...others }: CompletedCommand): string {
+  if (valued.length > 0)
+    return `  ${command})
+    case $words[CURRENT-1] in
+${valued.map(({ options, names }) => `      ${options.join('|')}) names=(${names}) ;;`).join('\n')}
+      *) ${assigned(others)} ;;
+    esac ;;`;
+  if (subcommands.length === 0) return `  ${command}) ${assigned(others)} ;;`;
+  return `  ${command})
+    if (( CURRENT == 2 )); then ${assigned({ words: subcommands, names: [] })}
+    else case $words[2] in
+${subcommands.map((subcommand) => `      ${subcommand.word}) ${assigned(subcommand)} ;;`).join('\n')}
+    esac; fi ;;`;
+}
+
+const assigned = ({ words, names }: Choices): string =>
+  `choices=(${words.map(described).join(' ')}) names=(${names.join(' ')})`;
+
+/** \`word:meaning\`, between quotes. */
+function described({ word, meaning }: Choice): string {
+  const text = meaning ? `${word.replaceAll(':', '\\:')}:${meaning}` : word.replaceAll(':', '\\:');
+  return `'${text.replaceAll("'", "'\\''")}'`;
+}

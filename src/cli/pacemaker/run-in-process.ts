@@ -1,0 +1,48 @@
+/** A command of crm mode carried out in the process that has the configuration, with what it would print (src/planner/agent-queries.ts). */
+import type { CibReading, CibSource } from '../../client/cib-source.ts';
+import { failure, type Result } from '../../core/base/result.ts';
+import { exitCodes } from '../../protocol/exit-codes.ts';
+import { runCrmCommand } from '../common/pacemaker/command.ts';
+import type { Terminal } from '../common/terminal.ts';
+import { cibadmin } from './commands/cibadmin.ts';
+import { crmMon } from './crm-mon/crm-mon.ts';
+
+/** Once, to standard output, and nothing else. */
+const allowedOptions: Readonly<Record<string, RegExp>> = {
+  crm_mon: /^(?:-1|--one-shot|--output-as=xml|--as-xml|-[XnrfA])$/,
+  cibadmin: /^(?:-Q|--query)$/,
+};
+const commands = { crm_mon: crmMon, cibadmin } as const;
+
+export async function runInProcess(
+  [name = '', ...argv]: readonly string[],
+  read: () => Promise<Result<CibReading>>,
+  file: string | undefined,
+): Promise<string | undefined> {
+  const allowed = allowedOptions[name];
+  if (allowed === undefined || argv.length === 0 || !argv.every((word) => allowed.test(word))) return undefined;
+  if (name === 'crm_mon' && !argv.includes('-1') && !argv.includes('--one-shot')) return undefined;
+  let text = '';
+  let hasFailed = false;
+  const cluster: CibSource = {
+    name: 'the cluster',
+    isLive: true,
+    read,
+    commit: async () => failure('usage', { reason: 'nothing is changed here' }),
+  };
+  const terminal: Terminal = {
+    out(part) {
+      text += part;
+    },
+    error() {
+      hasFailed = true;
+    },
+    interactive: false,
+    columns: 80,
+    environment: file === undefined ? {} : { CIB_file: file },
+    interrupted: new AbortController().signal,
+    cluster,
+  };
+  const code = await runCrmCommand(name, commands[name as keyof typeof commands], argv, terminal);
+  return code === exitCodes.ok && !hasFailed ? text : undefined;
+}

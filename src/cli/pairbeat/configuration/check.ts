@@ -1,0 +1,59 @@
+/** `pairbeat check`: the daemon's own parsers on a directory, before anything is started or reloaded. */
+import { resolve } from 'node:path';
+import type { Command } from 'commander';
+import { ask } from '../../../client/connection.ts';
+import type { Problem } from '../../../core/base/result.ts';
+import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
+import { checkPeer } from './check-peer.ts';
+
+/** The check itself needs no daemon, and waits for none that hangs. */
+const answerTimeoutMs = 3000;
+
+interface CheckOptions extends CommonOptions {
+  readonly asHeartbeat?: boolean;
+  readonly node?: string;
+  readonly peer?: boolean;
+}
+
+export function addCheck(program: Command, session: Session): void {
+  const command = program
+    .command('check')
+    .argument('[dir]', 'configuration directory')
+    .description('check ha.cf, haresources, authkeys and pairbeat.conf, and say what they would do')
+    .option('--as-heartbeat', 'would Heartbeat 3.0.6 still load these files, and act alike')
+    .option('--peer', 'do these files mean the same as what the other node runs with (needs the daemon)')
+    .option('--node <name>', 'check as if on this node');
+  withCommonOptions(command).action(async (argument: string | undefined, options: CheckOptions) => {
+    const directory = argument ?? options.haDir;
+    if (options.peer) {
+      const directories = directoriesOf(session, {
+        ...options,
+        ...(directory === undefined ? {} : { haDir: directory }),
+      });
+      const invocation = invocationOf(session, 'check', options);
+      return session.finish(await checkPeer(invocation, session.services, directories));
+    }
+    const plain = options.asHeartbeat !== true && options.node === undefined;
+    const { haDir, runDir } = directoriesOf(session, {
+      ...options,
+      ...(directory === undefined ? {} : { haDir: directory }),
+    });
+    const refusal = plain ? await refusedReload(haDir, runDir) : undefined;
+    const wanted = {
+      asHeartbeat: options.asHeartbeat === true,
+      json: options.json === true,
+      ...(directory === undefined ? {} : { directory }),
+      ...(options.node === undefined ? {} : { node: options.node }),
+      ...(refusal === undefined ? {} : { refusal }),
+    };
+    session.finish(await session.services.check(wanted, (text) => session.terminal.out(text)));
+  });
+}
+
+/** What the daemon that runs with this directory would say to a reload; only root may ask it. */
+async function refusedReload(haDir: string, runDir: string): Promise<Problem | undefined> {
+  const status = await ask(runDir, 'status', {}, { timeoutMs: answerTimeoutMs });
+  if (!status.ok || resolve(status.value.configuration.directory) !== resolve(haDir)) return undefined;
+  const answer = await ask(runDir, 'reload', { dryRun: true }, { timeoutMs: answerTimeoutMs });
+  return !answer.ok && answer.problem.code === 'reload-cannot-start' ? answer.problem : undefined;
+}

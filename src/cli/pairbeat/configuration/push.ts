@@ -1,0 +1,184 @@
+/**
+ * Copies the configuration of this node to the other one, over ssh: first the difference is shown, then, when told to,
+ * the files are copied beside those that are there, put into place, checked with `pairbeat check` over there, and taken
+ * up. A check that fails puts everything back. Secrets of authkeys are never shown.
+ *
+ * ssh is the administrator's own: host keys are checked as he has it set up, nothing is typed in for him.
+ */
+import { spawn } from 'node:child_process';
+import { readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { readText } from '../../../core/config/decode-text.ts';
+import { withoutFenceSecrets } from '../../../core/config/fencing/parse-fence-line.ts';
+import { sourceOf } from '../../../core/config/lexer.ts';
+
+export const pushedFiles = ['ha.cf', 'haresources', 'authkeys', 'pairbeat.conf'] as const;
+type FileName = (typeof pushedFiles)[number];
+
+export interface FileDifference {
+  readonly name: FileName;
+  /** The whole file is missing there, or here. */
+  readonly missing?: 'here' | 'there';
+  /** `+` as here, `-` as there; nothing of authkeys. */
+  readonly lines: readonly string[];
+}
+
+export interface Target {
+  readonly host: string;
+  /** The configuration directory there. */
+  readonly directory: string;
+}
+
+/** Problem codes: ssh-failed, file-not-readable. */
+export async function comparePush(haDir: string, target: Target): Promise<Result<readonly FileDifference[]>> {
+  const differences: FileDifference[] = [];
+  for (const name of pushedFiles) {
+    const local = readLocal(haDir, name);
+    const remote = await readRemote(target, name);
+    if (!remote.ok) return remote;
+    if (local === remote.value) continue;
+    if (local === undefined || remote.value === undefined)
+      differences.push({ name, missing: local === undefined ? 'here' : 'there', lines: [] });
+    else
+      differences.push({
+        name,
+        lines: name === 'authkeys' ? [] : lineDifference(local, remote.value).map((line) => masked(name, line)),
+      });
+  }
+  return success(differences);
+}
+
+/** Problem codes: ssh-failed, push-check-failed, push-reload-failed. Both of the last put the old files back. */
+export async function push(haDir: string, target: Target, names: readonly FileName[]): Promise<Result<string>> {
+  const paths = names.map((name) => shellQuote(join(target.directory, name)));
+  for (const [at, name] of names.entries()) {
+    const text = readLocal(haDir, name) ?? '';
+    const remote = await ssh(target, `stat -L -c %a ${paths[at]} 2>/dev/null || echo 644`);
+    if (!remote.ok) return remote;
+    const mode = modeFor(name, haDir, remote.value.stdout).toString(8);
+    const put = await ssh(target, `umask 077 && cat > ${paths[at]}.new && chmod ${mode} ${paths[at]}.new`, text);
+    if (!put.ok) return put;
+  }
+  // All old files are safe before the first of them is replaced: otherwise putting them back could lose one.
+  const save = paths.map((path) => `rm -f ${path}.before && { [ ! -e ${path} ] || cp -p ${path} ${path}.before; }`);
+  const saved = await ssh(target, save.join(' && '));
+  if (!saved.ok) return saved;
+  const placed = await ssh(target, paths.map((path) => `mv ${path}.new ${path}`).join(' && '));
+  const restoreCommand = paths
+    .map((path) => `if [ -e ${path}.before ]; then mv ${path}.before ${path}; else rm -f ${path}; fi`)
+    .join('; ');
+  if (!placed.ok) {
+    await ssh(target, restoreCommand);
+    return placed;
+  }
+  const checked = await ssh(target, `pairbeat check ${shellQuote(target.directory)}`, '', [0, 6, 127]);
+  if (!checked.ok || checked.value.code !== 0) {
+    await ssh(target, restoreCommand);
+    return checked.ok
+      ? failure('push-check-failed', {
+          host: target.host,
+          code: checked.value.code,
+          output: lastLines(checked.value.output),
+        })
+      : checked;
+  }
+  const reloaded = await ssh(target, 'heartbeat -r', '', 'any');
+  if (reloaded.ok && reloaded.value.code === 0) return success(reloaded.value.output);
+  await ssh(target, restoreCommand);
+  if (!reloaded.ok) return reloaded;
+  return failure('push-reload-failed', {
+    host: target.host,
+    code: reloaded.value.code,
+    output: lastLines(reloaded.value.output),
+  });
+}
+
+/** The stricter of both modes: a password in ha.cf that one side keeps to itself stays that way. */
+function modeFor(name: FileName, haDir: string, remote: string): number {
+  if (name === 'authkeys') return 0o600;
+  const local = statSync(join(haDir, name), { throwIfNoEntry: false })?.mode ?? 0o644;
+  return (local & Number.parseInt(remote.trim() || '644', 8) & 0o644) | 0o600;
+}
+
+function readLocal(haDir: string, name: string): string | undefined {
+  try {
+    return readText(readFileSync(join(haDir, name)));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Undefined where there is no such file. */
+async function readRemote(target: Target, name: string): Promise<Result<string | undefined>> {
+  const path = shellQuote(join(target.directory, name));
+  const read = await ssh(target, `[ -e ${path} ] || exit 44; cat ${path}`, '', [0, 44]);
+  if (!read.ok) return read;
+  return success(read.value.code === 44 ? undefined : read.value.stdout);
+}
+
+interface Answer {
+  readonly code: number;
+  readonly stdout: string;
+  /** Both streams. */
+  readonly output: string;
+}
+
+const answerTimeoutMs = 60_000;
+const outputMax = 1 << 20;
+
+/** The words for the shell over there are ours, and paths are quoted. `allowed`: exit codes that are answers. */
+function ssh(
+  target: Target,
+  command: string,
+  input = '',
+  allowed: readonly number[] | 'any' = [0],
+): Promise<Result<Answer>> {
+  const { host } = target;
+  return new Promise((resolve) => {
+    const child = spawn('ssh', ['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=10', '--', host, command], {
+      stdio: ['pipe', 'pipe', 'pipe'],
+      timeout: answerTimeoutMs,
+    });
+    let [stdout, output] = ['', ''];
+    child.stdout.setEncoding('utf8').on('data', (text: string) => {
+      if (stdout.length < outputMax) [stdout, output] = [stdout + text, output + text];
+    });
+    child.stderr.setEncoding('utf8').on('data', (text: string) => {
+      if (output.length < outputMax) output += text;
+    });
+    child.stdin.on('error', () => undefined);
+    child.on('error', (error) => resolve(failure('ssh-failed', { host, reason: error.message })));
+    child.on('close', (code, signal) => {
+      if (code !== null && code !== 255 && (allowed === 'any' || allowed.includes(code)))
+        return resolve(success({ code, stdout, output }));
+      resolve(failure('ssh-failed', { host, reason: lastLines(output) || `exit ${code ?? signal}` }));
+    });
+    child.stdin.end(input);
+  });
+}
+
+/** One word for the shell over there, whatever is in it. */
+export const shellQuote = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`;
+
+const lastLines = (text: string): string => text.trim().split('\n').slice(-3).join(' / ').slice(0, 400);
+
+/** As `check` shows it: without the passwords of fence devices. */
+function masked(name: FileName, line: string): string {
+  if (name !== 'ha.cf') return line;
+  return line.slice(0, 2) + sourceOf(withoutFenceSecrets({ file: name, number: 1, text: line.slice(2) }));
+}
+
+/** Lines that only one of them has, in their order. */
+function lineDifference(local: string, remote: string): string[] {
+  const [ours, theirs] = [local.split('\n'), remote.split('\n')];
+  const only = (lines: readonly string[], others: readonly string[]): string[] => {
+    const rest = [...others];
+    return lines.filter((line) => {
+      const at = rest.indexOf(line);
+      if (at >= 0) rest.splice(at, 1);
+      return at < 0;
+    });
+  };
+  return [...only(theirs, ours).map((line) => `- ${line}`), ...only(ours, theirs).map((line) => `+ ${line}`)];
+}

@@ -1,0 +1,60 @@
+/** `pairbeat timeline` with a journal: the last incident, or all since, from one journal or those of both nodes. */
+
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { JournalEntry } from '../../../core/journal/records.ts';
+import { type Incident, type MergedTimeline, mergeStories } from '../../../core/journal/timeline/merged.ts';
+import { createStoryReader, type Epoch } from '../../../core/journal/timeline/story.ts';
+import { formatTime } from '../../common/time.ts';
+import type { PairbeatServices } from '../session.ts';
+
+export interface TimelineQuery {
+  readonly journal: string;
+  readonly peer?: string;
+  /** Seconds of the wall clock; without it the last incident. */
+  readonly sinceSeconds?: number;
+}
+
+export async function timelineOf(
+  services: Pick<PairbeatServices, 'openJournal'>,
+  { journal, peer, sinceSeconds }: TimelineQuery,
+): Promise<Result<MergedTimeline>> {
+  const ours = await epochsOf(services, journal);
+  if (!ours.ok) return ours;
+  const theirs = peer === undefined ? success<Epoch[]>([]) : await epochsOf(services, peer);
+  if (!theirs.ok) return theirs;
+  const own = ours.value.at(-1);
+  const other = theirs.value.at(-1);
+  if (own === undefined) return failure('journal-empty', { path: journal });
+  if (other !== undefined && own.peer !== '' && other.node !== own.peer)
+    return failure('timeline-other-pair', { theirs: other.node || 'nobody', peer: own.peer });
+  const merged = ours.value.map((epoch) => mergeStories(epoch, theirs.value));
+  const reportable = merged.flatMap(({ incidents }) => incidents).filter(isReportable);
+  const incidents =
+    sinceSeconds === undefined
+      ? reportable.slice(-1)
+      : reportable.filter(({ fromWallSeconds, totalMs }) => fromWallSeconds + totalMs / 1000 >= sinceSeconds);
+  if (incidents.length === 0)
+    return failure('timeline-nothing', sinceSeconds === undefined ? {} : { since: formatTime(sinceSeconds, 0) });
+  const fromSeconds = sinceSeconds ?? incidents[0]!.fromWallSeconds;
+  const both = merged
+    .flatMap((entry) => entry.both)
+    .filter((entry) => entry.fromWallSeconds + entry.ms / 1000 >= fromSeconds);
+  const clocks = merged.at(-1)?.clocks;
+  return success({ nodes: merged.at(-1)!.nodes, ...(clocks === undefined ? {} : { clocks }), incidents, both });
+}
+
+/** That a peer was heard, or a command without consequences, is no incident. */
+function isReportable({ kind, moments }: Incident): boolean {
+  return kind !== 'other' || moments.some(({ phase }) => phase === 'start' || phase === 'stop');
+}
+
+async function epochsOf(services: Pick<PairbeatServices, 'openJournal'>, path: string): Promise<Result<Epoch[]>> {
+  const opened = await services.openJournal(path);
+  return opened.ok ? success(await read(opened.value)) : opened;
+}
+
+async function read(entries: AsyncIterable<JournalEntry>): Promise<Epoch[]> {
+  const reader = createStoryReader();
+  for await (const entry of entries) if (entry.type === 'record') reader.take(entry.record);
+  return [...reader.end()];
+}

@@ -1,0 +1,70 @@
+/** `pairbeat check-health`: a plugin for Nagios, Icinga, Centreon and whatever else speaks their one line and four exit codes. */
+import type { Command } from 'commander';
+import { ask } from '../../../client/connection.ts';
+import { describe } from '../../../messages/catalogue.ts';
+import { type Health, healthOf } from '../../../protocol/health.ts';
+import type { StatusReport } from '../../../protocol/status.ts';
+import { type CommonOptions, directoriesOf, type Session, withCommonOptions } from '../session.ts';
+
+/** Of the monitoring plugins' guidelines. */
+const plugin = { ok: 0, warning: 1, critical: 2, unknown: 3 } as const;
+
+const verdicts: Readonly<Record<Health['state'], readonly [word: string, code: number]>> = {
+  ok: ['OK', plugin.ok],
+  degraded: ['WARNING', plugin.warning],
+  down: ['CRITICAL', plugin.critical],
+};
+
+export function addCheckHealth(program: Command, session: Session): void {
+  const command = program
+    .command('check-health')
+    .description('one line and an exit code for Nagios, Icinga and Centreon: 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN')
+    .option('--timeout <seconds>', 'how long the daemon may take to answer', '5');
+  withCommonOptions(command).action(async (options: CommonOptions & { readonly timeout: string }) => {
+    const { terminal } = session;
+    const seconds = Number(options.timeout);
+    if (!(seconds > 0 && seconds <= 3600)) {
+      terminal.out(`CLUSTER UNKNOWN: --timeout takes seconds, not '${options.timeout}'\n`);
+      return session.finish(plugin.unknown);
+    }
+    const { runDir } = directoriesOf(session, options);
+    const answer = await ask(runDir, 'status', {}, { timeoutMs: seconds * 1000 });
+    const [line, code] = answer.ok ? resultOfStatus(answer.value) : resultWithoutStatus(answer.problem);
+    terminal.out(options.json ? `${JSON.stringify({ apiVersion: '1', line, status: { code } })}\n` : `${line}\n`);
+    session.finish(code);
+  });
+}
+
+function resultWithoutStatus(problem: Parameters<typeof describe>[0]): [line: string, code: number] {
+  // A node whose daemon does not run takes nothing over; everything else says nothing about the cluster.
+  const isDown = problem.code === 'daemon-not-running';
+  return [
+    `CLUSTER ${isDown ? 'CRITICAL' : 'UNKNOWN'}: ${oneLine(describe(problem).what)}`,
+    isDown ? plugin.critical : plugin.unknown,
+  ];
+}
+
+function resultOfStatus(status: StatusReport): [line: string, code: number] {
+  const health = healthOf(status);
+  const [label, code] = verdicts[health.state];
+  const online = status.nodes.filter((node) => node.status === 'up' || node.status === 'active').length;
+  const here = status.groups.filter(({ holdings }) => holdings[status.node] === 'running').length;
+  const summary = `${online} of ${status.nodes.length} nodes online, ${here} of ${status.groups.length} groups here, ${status.protection.state}`;
+  const message = health.reasons.length === 0 ? summary : health.reasons.map(oneLine).join('; ');
+  const data = [
+    ['nodes_online', online, status.nodes.length],
+    ['groups_here', here, status.groups.length],
+    ['alarms', status.alarms.length, undefined],
+    ...lastHeard(status),
+  ].map(([name, value, most]) => `'${name}'=${value};;;0;${most ?? ''}`);
+  return [`CLUSTER ${label}: ${message} | ${data.join(' ')}`, code];
+}
+
+/** How long the other node has been silent, on the link that heard it last. */
+function lastHeard({ nodes }: StatusReport): [string, string, undefined][] {
+  const ages = nodes.flatMap(({ self, links }) => (self ? [] : links.flatMap(({ lastHeardMs }) => lastHeardMs ?? [])));
+  return ages.length === 0 ? [] : [['last_heard', `${Math.min(...ages) / 1000}s`, undefined]];
+}
+
+/** A bar would begin the figures, a line end the long text. */
+const oneLine = (text: string): string => text.replaceAll('|', '/').replace(/\s+/g, ' ').trim().slice(0, 300);

@@ -1,0 +1,43 @@
+/** `pairbeat serve`: metrics for Prometheus, and health for load balancers, until Ctrl-C. */
+import type { Command } from 'commander';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { fail } from '../../common/report.ts';
+import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
+
+/** The port of ha_cluster_exporter, whose series are served here. */
+const defaultListen = '127.0.0.1:9664';
+
+export function addServe(program: Command, session: Session): void {
+  const command = program
+    .command('serve')
+    .description('metrics for Prometheus and health for load balancers over HTTP, until Ctrl-C; needs no rights')
+    .option('--listen <address>', 'address and port: 127.0.0.1:9664, [::1]:9664, 0.0.0.0:9664', defaultListen);
+  withCommonOptions(command).action(async (options: CommonOptions & { readonly listen: string }) => {
+    const invocation = invocationOf(session, 'serve', options);
+    const endpoint = parseListenAddress(options.listen);
+    if (endpoint === undefined) {
+      const reason = `--listen takes an address and a port (${defaultListen}), not '${options.listen}'.`;
+      return session.finish(fail(invocation, { code: 'usage', fields: { reason } }));
+    }
+    const { runDir } = directoriesOf(session, options);
+    const server = await session.services.serve({ runDir, ...endpoint });
+    if (!server.ok) return session.finish(fail(invocation, server.problem));
+    const { address, port } = server.value;
+    const host = address.includes(':') ? `[${address}]` : address;
+    session.terminal.out(`http://${host}:${port}/metrics  /health  /primary\n`);
+    const { interrupted } = session.terminal;
+    if (!interrupted.aborted)
+      await new Promise<void>((resolve) => {
+        interrupted.addEventListener('abort', () => resolve(), { once: true });
+      });
+    await server.value.close();
+    session.finish(exitCodes.ok);
+  });
+}
+
+function parseListenAddress(text: string): { readonly address: string; readonly port: number } | undefined {
+  const [, bracketed, plain, digits] = /^(?:\[([0-9a-fA-F:.]+)\]|([^:[\]]*)):(\d{1,5})$/.exec(text) ?? [];
+  const port = Number(digits ?? Number.NaN);
+  if (!(port <= 65_535)) return undefined;
+  return { address: bracketed ?? (plain === '' || plain === undefined ? '0.0.0.0' : plain), port };
+}

@@ -1,0 +1,138 @@
+/**
+ * `pairbeat shares`: who answers which part of an address that both nodes have (CLUSTERIP). With an address alone it prints what
+ * /proc/net/ipt_CLUSTERIP/ADDRESS said, and takes what could be written there.
+ */
+import type { Command } from 'commander';
+import { ask } from '../../../client/connection.ts';
+import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
+import {
+  type ClusterAddressPart,
+  clusterAddressKey,
+  clusterAddressPartOf,
+  clusterAddressType,
+  readClusterAddress,
+} from '../../../core/config/cluster-address.ts';
+import type { StatusReport } from '../../../protocol/status.ts';
+import { fail, succeed } from '../../common/report.ts';
+import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
+
+interface SharedAddress {
+  readonly address: string;
+  /** Absent where both nodes hear every packet. */
+  readonly director?: string;
+  /** Node to its shares. */
+  readonly shares: Readonly<Record<string, readonly number[]>>;
+}
+
+export function addShares(program: Command, session: Session): void {
+  const command = program
+    .command('shares')
+    .argument(
+      '[address...]',
+      'an address that both nodes answer; behind it +3 fetches share 3 to this node, -3 gives it away, also +director, -director',
+    )
+    // `-3` and `-director` look like options.
+    .allowUnknownOption()
+    .description('who answers which clients of an address that both nodes have, and changes of that');
+  withCommonOptions(command).action(async ([address, ...changes]: readonly string[] = [], options: CommonOptions) => {
+    const invocation = invocationOf(session, 'shares', options);
+    const { runDir } = directoriesOf(session, options);
+    for (const change of changes) {
+      const problem = await applyChange(runDir, address!, change);
+      if (problem !== undefined) return session.finish(fail(invocation, problem));
+    }
+    const status = await ask(runDir, 'status', {});
+    if (!status.ok) return session.finish(fail(invocation, status.problem));
+    const found = sharedAddresses(status.value).filter((entry) => address === undefined || entry.address === address);
+    if (found.length === 0 && address !== undefined)
+      return session.finish(fail(invocation, unknownAddress(address, status.value)));
+    const { node } = status.value;
+    session.finish(
+      succeed(invocation, { node, addresses: found }, () =>
+        address === undefined ? tableOf(found) : `${(found[0]?.shares[node] ?? []).join(',')}\n`,
+      ),
+    );
+  });
+}
+
+async function applyChange(runDir: string, address: string, change: string): Promise<Problem | undefined> {
+  const status = await ask(runDir, 'status', {});
+  if (!status.ok) return status.problem;
+  const wanted = readChange(address, change, status.value);
+  if (!wanted.ok) return wanted.problem;
+  const { verb, key } = wanted.value;
+  // As long as it takes: the daemon knows when it has failed.
+  const answer = await ask(runDir, verb, { scope: 'all', groups: [key], wait: true }, { timeoutMs: 0 });
+  return answer.ok ? undefined : answer.problem;
+}
+
+function readChange(
+  address: string,
+  change: string,
+  status: StatusReport,
+): Result<{ readonly verb: 'takeover' | 'standby'; readonly key: string }> {
+  const match = /^([+-])(\d{1,2}|director)$/.exec(change);
+  if (match === null) return failure('share-change-invalid', { change });
+  const part: ClusterAddressPart = match[2] === 'director' ? 'director' : Number(match[2]);
+  const key = clusterAddressKey(address, part);
+  const group = status.groups.find((entry) => entry.key === key);
+  if (group === undefined) {
+    const instance = status.groups.find(({ resources }) => {
+      const share = partOfClone(resources[0]);
+      return share?.ip === address && (share.part === part || (part === 'director' && share.leads === true));
+    });
+    if (instance !== undefined) return failure('share-of-clone', { share: part, address, instance: instance.key });
+    return sharedAddresses(status).some((entry) => entry.address === address)
+      ? failure('share-unknown', { share: part, address })
+      : { ok: false, problem: unknownAddress(address, status) };
+  }
+  const isHere = group.holdings[status.node] === 'running';
+  if (isHere === (match[1] === '+'))
+    return failure(isHere ? 'share-here-already' : 'share-not-here', { share: part, address });
+  return success({ verb: match[1] === '+' ? 'takeover' : 'standby', key });
+}
+
+export function sharedAddresses({ groups, nodes }: Pick<StatusReport, 'groups' | 'nodes'>): readonly SharedAddress[] {
+  const found = new Map<string, { director?: string; readonly shares: Record<string, number[]> }>();
+  for (const { key, holdings, resources } of groups) {
+    const share: ReturnType<typeof partOfClone> = clusterAddressPartOf(key) ?? partOfClone(resources[0]);
+    if (share === undefined) continue;
+    const entry = found.get(share.ip) ?? { shares: Object.fromEntries(nodes.map(({ name }) => [name, []])) };
+    found.set(share.ip, entry);
+    for (const [node, state] of Object.entries(holdings)) {
+      if (state !== 'running') continue;
+      if (share.part === 'director' || share.leads === true) entry.director = node;
+      if (share.part !== 'director') entry.shares[node]?.push(share.part);
+    }
+  }
+  return [...found].map(([address, entry]) => ({ address, ...entry }));
+}
+
+/** Crm mode: an instance of a clone, which has a name of its own. */
+function partOfClone(
+  written = '',
+): { readonly ip: string; readonly part: ClusterAddressPart; readonly leads?: true } | undefined {
+  const prefix = `${clusterAddressType}::`;
+  const address = written.startsWith(prefix) ? readClusterAddress([written.slice(prefix.length)]) : undefined;
+  if (address?.ok !== true || address.value.part === undefined) return undefined;
+  const { ip, part, leads } = address.value;
+  return { ip, part, ...(leads === true ? { leads } : {}) };
+}
+
+function unknownAddress(address: string, status: StatusReport): Problem {
+  const addresses = sharedAddresses(status).map((entry) => entry.address);
+  return { code: 'shared-address-unknown', fields: { address, addresses: addresses.join(' ') } };
+}
+
+function tableOf(addresses: readonly SharedAddress[]): string {
+  if (addresses.length === 0) return 'No address is answered by both nodes (CLUSTERIP in haresources).\n';
+  return addresses
+    .map(({ address, director, shares }) =>
+      [
+        `${address}${director === undefined ? '' : `  found at ${director}`}`,
+        ...Object.entries(shares).map(([node, own]) => `  ${node}  ${own.length === 0 ? 'nothing' : own.join(',')}`),
+        '',
+      ].join('\n'),
+    )
+    .join('');
+}

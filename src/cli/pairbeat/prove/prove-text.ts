@@ -1,0 +1,117 @@
+/** What `pairbeat prove` has found, for a tired administrator: the worst first, with what to write into which file. */
+import { plainText } from '../../../messages/plain-text.ts';
+import type { LongestOutage, Prevention, ProveReport, ProveStory, RanTwice } from '../../../protocol/prove-report.ts';
+import type { Terminal } from '../../common/terminal.ts';
+import { paint, wrap } from '../../common/text.ts';
+
+export function proveText(terminal: Terminal, report: ProveReport): string {
+  const { directory, nodes, failures, firstSeed, ranTwice, longestOutage, faults, protection } = report;
+  const line: Line = (text, indent, first = indent) => wrap(text, terminal.columns, indent, first);
+  const seed = ranTwice[0]?.seed ?? longestOutage?.seed ?? firstSeed;
+  const sections = [
+    line(`${failures} simulated failures of ${nodes.join(' and ')} with the files in ${directory}:`, ''),
+    report.onlyThere.length === 0 ? '' : differenceText(report.onlyThere, line),
+    protection.state === 'CANNOT FAIL OVER'
+      ? line(`${protection.state}: ${protection.reason}. To improve: ${protection.advice}`, '  ', '')
+      : '',
+    ranTwice.length > 0 ? doubleRunsText(terminal, report, line) : `${paint(terminal, 'good', 'NOTHING RAN TWICE')}\n`,
+    ...report.preventions.map((entry, index) => preventionText(entry, index + 1, line)),
+    outageText(terminal, report, line),
+    downText(terminal, report, line),
+    ...faults.slice(0, faultsShown).map((fault) => faultText(fault, line)),
+    line(`How one of them went, step by step: pairbeat prove ${directory} --seed ${seed}`, '  ', ''),
+  ];
+  return sections.filter((section) => section !== '').join('\n');
+}
+
+type Shorter = NonNullable<LongestOutage['shorterWith']>;
+type Line = (text: string, indent: string, first?: string) => string;
+
+const faultsShown = 3;
+
+function differenceText(lines: readonly string[], line: Line): string {
+  return [
+    line('The other node runs with other files. Its times were tried as they are there. Only there:', ''),
+    ...lines.map((entry) => `    ${plainText(entry)}\n`),
+  ].join('');
+}
+
+function doubleRunsText(terminal: Terminal, { ranTwice, preventions }: ProveReport, line: Line): string {
+  return [
+    `${paint(terminal, 'bad', 'RAN TWICE')}, on both nodes at the same time, after\n`,
+    ...ranTwice.map((entry) => doubleRunText(entry, line)),
+    preventions.length > 0 ? '' : line('No line is known that prevents it.', '  '),
+  ].join('');
+}
+
+function doubleRunText(
+  { title, times, tried, longestSeconds, failure, seed, preventedBy }: RanTwice,
+  line: Line,
+): string {
+  const remedies = preventedBy.map((number) => `(${number})`).join(' or ');
+  return [
+    line(`${title}: ${times} of ${tried} times, for up to ${longestSeconds} s`, '    ', '  - '),
+    line(`${failure} (seed ${seed})`, '    '),
+    remedies === '' ? '' : line(`prevented by ${remedies}`, '    '),
+  ].join('');
+}
+
+function preventionText({ what, lines, triedAgain, stillTwice }: Prevention, number: number, line: Line): string {
+  const outcome = stillTwice === 0 ? 'nothing ran twice' : `something still ran twice after ${stillTwice} of them`;
+  return [
+    line(what, '    ', `(${number}) `),
+    ...lines.map(({ file, line: text }) => `      ${file}: ${plainText(text)}\n`),
+    line(`The same ${triedAgain} failures again, with this: ${outcome}.`, '    '),
+  ].join('');
+}
+
+function outageText(terminal: Terminal, { longestOutage }: ProveReport, line: Line): string {
+  if (longestOutage === undefined) return '';
+  const { seconds, title, failure, group, seed, shorterWith } = longestOutage;
+  return [
+    `${paint(terminal, 'strong', `LONGEST OUTAGE ${seconds} s`)}, after\n`,
+    line(title, '    ', '  - '),
+    line(`${failure}; ${group} (seed ${seed})`, '    '),
+    shorterWith === undefined ? '' : shorterText(shorterWith, line),
+  ].join('');
+}
+
+function shorterText({ file, line: text, seconds, triedAgain }: Shorter, line: Line): string {
+  const outcome = `the same ${triedAgain} failures again cost ${seconds} s at most`;
+  return line(`with "${text}" in ${file}, ${outcome}`, '    ');
+}
+
+function downText(terminal: Terminal, { stayedDown }: ProveReport, line: Line): string {
+  if (stayedDown.length === 0) return '';
+  return [
+    `${paint(terminal, 'strong', 'STAYED DOWN')} until somebody came, after\n`,
+    ...stayedDown.flatMap(({ title, times, tried, why, advice, seed }) => [
+      line(`${title}: ${times} of ${tried} times (seed ${seed})`, '    ', '  - '),
+      line(`${why} ${advice}`, '    '),
+    ]),
+  ].join('');
+}
+
+function faultText({ seed, text }: ProveReport['faults'][number], line: Line): string {
+  return line(`A FAULT OF PAIRBEAT ITSELF (seed ${seed}): ${text}. Please report it, with these files.`, '  ', '');
+}
+
+export function storyText(terminal: Terminal, { story, ranTwiceSeconds, outageSeconds, fault }: ProveStory): string {
+  const end =
+    ranTwiceSeconds > 0
+      ? `Something ran on both nodes for ${ranTwiceSeconds} s.`
+      : `Nothing ran twice. The longest outage was ${outageSeconds} s.`;
+  return [
+    ...story.map((entry) =>
+      wrap(
+        entry.trimStart(),
+        terminal.columns,
+        '            ',
+        entry.slice(0, entry.length - entry.trimStart().length),
+      ),
+    ),
+    '\n',
+    `${end}\n`,
+    ...(fault === undefined ? [] : [`A fault of Pairbeat itself: ${fault}. Please report it, with these files.\n`]),
+  ].join('');
+}

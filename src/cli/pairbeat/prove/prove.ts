@@ -1,0 +1,75 @@
+/** `pairbeat prove`: takes the user's own files through simulated failures, before real ones do. */
+import { resolve } from 'node:path';
+import type { Command } from 'commander';
+import { ask } from '../../../client/connection.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import type { PeerCopy, ProveReport, ProveStory } from '../../../protocol/prove-report.ts';
+import { fail, succeed } from '../../common/report.ts';
+import { wholeNumber } from '../journal/timeline.ts';
+import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
+import { proveText, storyText } from './prove-text.ts';
+
+interface Options extends CommonOptions {
+  readonly seeds: number;
+  readonly seed?: number;
+}
+
+const answerTimeoutMs = 3000;
+const seedMax = 2_000_000_000;
+
+export function addProve(program: Command, session: Session): void {
+  const command = program
+    .command('prove')
+    .argument('[dir]', 'configuration directory')
+    .description('take your configuration through a thousand simulated failures; touches nothing that runs')
+    .option('--seeds <n>', 'how many failures', wholeNumber(1, 1_000_000), 1000)
+    .option('--seed <s>', 'tell the story of this one: who did what, and when', wholeNumber(1, seedMax));
+  withCommonOptions(command).action(async (argument: string | undefined, options: Options) => {
+    const invocation = invocationOf(session, 'prove', options);
+    const { terminal, services } = session;
+    const directory = resolve(argument ?? directoriesOf(session, options).haDir);
+    const watched = terminal.interactive && !invocation.json;
+    const peer = argument === undefined ? await peerCopy(directoriesOf(session, options).runDir) : undefined;
+    const answer = await services.prove(directory, {
+      ...(peer === undefined ? {} : { peer }),
+      seeds: options.seeds,
+      ...(options.seed === undefined ? {} : { story: options.seed }),
+      signal: terminal.interrupted,
+      onProgress: watched ? progressLine(terminal.error) : () => {},
+    });
+    if (watched) terminal.error(clearLine);
+    if (!answer.ok) {
+      if (!invocation.json) for (const finding of answer.findings) terminal.error(`${finding}\n`);
+      return session.finish(fail(invocation, answer.problem));
+    }
+    const { value } = answer;
+    const code = isClean(value) ? exitCodes.ok : exitCodes.error;
+    const text = () => ('story' in value ? storyText(terminal, value) : proveText(terminal, value));
+    session.finish(succeed(invocation, { prove: value }, text, code));
+  });
+}
+
+/** Where a daemon runs, it knows what the other node runs with. */
+async function peerCopy(runDir: string): Promise<PeerCopy | undefined> {
+  const answer = await ask(runDir, 'configuration', {}, { timeoutMs: answerTimeoutMs });
+  const peer = answer.ok ? answer.value.peer : undefined;
+  return peer?.meaning === undefined ? undefined : { node: peer.node, meaning: peer.meaning };
+}
+
+function isClean(found: ProveReport | ProveStory): boolean {
+  if ('story' in found) return found.ranTwiceSeconds === 0 && found.fault === undefined;
+  return found.ranTwice.length === 0 && found.faults.length === 0;
+}
+
+const clearLine = '\r\u001b[K';
+
+/** One line that is written over, now and then. */
+function progressLine(write: (text: string) => void): (done: number, all: number) => void {
+  let shownMs = 0;
+  return (done, all) => {
+    const nowMs = Date.now();
+    if (nowMs - shownMs < 200) return;
+    shownMs = nowMs;
+    write(`${clearLine}${done} of ${all} failures ...`);
+  };
+}

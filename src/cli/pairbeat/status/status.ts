@@ -1,0 +1,88 @@
+/** `pairbeat status`: both nodes, links, holdings; once, or redrawn as it changes. */
+import type { Command } from 'commander';
+import { ask, connect } from '../../../client/connection.ts';
+import type { Problem } from '../../../core/base/result.ts';
+import { describe } from '../../../messages/catalogue.ts';
+import { conditionCodes, exitCodes } from '../../../protocol/exit-codes.ts';
+import type { StatusReport } from '../../../protocol/status.ts';
+import { pause } from '../../common/pause.ts';
+import { fail, type Invocation, succeed } from '../../common/report.ts';
+import { wrap } from '../../common/text.ts';
+import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
+import { statusText } from './status-text.ts';
+
+const exitCodesHelp = `
+Exit codes: 0 all is well; 190 everything serves, and something is wrong (the other
+node is dead, an alarm); 7 a group serves nobody; 102 heartbeat does not run here.
+With "status_exit_code zero" in pairbeat.conf, it is 0 whenever heartbeat answers.`;
+
+export function addStatus(program: Command, session: Session): void {
+  const command = program
+    .command('status')
+    .description('both nodes, their links, who runs what, and whether the pair would survive a failure')
+    .option('--watch', 'redraw as it changes, until Ctrl-C (with --json: a line per change)')
+    .addHelpText('after', exitCodesHelp);
+  withCommonOptions(command).action(async (options: CommonOptions & { readonly watch?: boolean }) => {
+    const invocation = invocationOf(session, 'status', options);
+    const { runDir } = directoriesOf(session, options);
+    session.finish(options.watch ? await watch(invocation, runDir) : await once(invocation, runDir));
+  });
+}
+
+async function once(invocation: Invocation, runDir: string): Promise<number> {
+  const answer = await ask(runDir, 'status', {});
+  if (!answer.ok) return fail(invocation, answer.problem);
+  const status = answer.value;
+  const isAlwaysZero = status.configuration.statusExitCode === 'zero';
+  const code = isAlwaysZero ? exitCodes.ok : conditionCodes[status.condition?.state ?? 'healthy'];
+  return succeed(invocation, status, () => statusText(invocation.terminal, status), code);
+}
+
+const clearScreen = '\u001b[H\u001b[2J';
+
+/** On a terminal it outlives the daemon: that is when somebody wants to see what happens. In a pipe it ends with it. */
+async function watch(invocation: Invocation, runDir: string): Promise<number> {
+  const { terminal, json } = invocation;
+  const { interrupted } = terminal;
+  for (;;) {
+    const problem = await follow(invocation, runDir);
+    if (interrupted.aborted) return exitCodes.ok;
+    if (problem === undefined) return exitCodes.ok;
+    if (json || !terminal.interactive) return fail(invocation, problem);
+    const { what, meaning } = describe(problem);
+    terminal.out(
+      clearScreen + wrap(`${what} ${meaning} Trying again every second; Ctrl-C ends.`, terminal.columns, ''),
+    );
+    await pause(1000, interrupted);
+    if (interrupted.aborted) return exitCodes.ok;
+  }
+}
+
+async function follow(invocation: Invocation, runDir: string): Promise<Problem | undefined> {
+  const { terminal, json } = invocation;
+  const connection = await connect(runDir, 'read');
+  if (!connection.ok) return connection.problem;
+  const close = () => connection.value.close();
+  terminal.interrupted.addEventListener('abort', close, { once: true });
+  if (terminal.interrupted.aborted) close();
+  try {
+    let last = '';
+    for await (const item of connection.value.stream('watch', {})) {
+      if (!item.ok) return item.problem;
+      const shown = json
+        ? `${JSON.stringify({ request: invocation.request, ...item.value })}\n`
+        : draw(invocation, item.value);
+      if (shown !== last) terminal.out(terminal.interactive && !json ? clearScreen + shown : shown);
+      last = shown;
+    }
+    return undefined;
+  } finally {
+    terminal.interrupted.removeEventListener('abort', close);
+    close();
+  }
+}
+
+function draw({ terminal }: Invocation, status: StatusReport): string {
+  const text = statusText(terminal, status);
+  return terminal.interactive ? text : `${text}\n`;
+}

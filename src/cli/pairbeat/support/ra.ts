@@ -1,0 +1,145 @@
+/** `pairbeat ra`: resource agents for people: which there are, what they can be told, whether they work, and a new one. */
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Command } from 'commander';
+import type { KitReport } from '../../../core/agent-kit/life.ts';
+import type { AgentSheet, SheetParameter } from '../../../core/agent-kit/sheet.ts';
+import { agentTemplate, isAgentName, testTemplate } from '../../../core/agent-kit/template.ts';
+import type { Problem } from '../../../core/base/result.ts';
+import { describe } from '../../../messages/catalogue.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { fail, type Invocation, succeed } from '../../common/report.ts';
+import type { Terminal } from '../../common/terminal.ts';
+import { paint, table, wrap } from '../../common/text.ts';
+import type { Session } from '../session.ts';
+
+interface RaOptions {
+  readonly json?: boolean;
+  readonly dir: string;
+}
+
+export function addRa(program: Command, session: Session): void {
+  program
+    .command('ra')
+    .argument('<what>', 'list, info, test or new')
+    .argument('[words...]', 'an agent: IPaddr2, ocf:heartbeat:IPaddr2, or the path of a file; for test its name=value')
+    .description('resource agents: list them, read about one, take one through its life, write a new one')
+    .option('--dir <dir>', 'for new: where to', '.')
+    .option('--json', 'print JSON')
+    .action(async (action: string, words: string[], options: RaOptions) => {
+      const [agent, ...parameters] = words;
+      const invocation: Invocation = {
+        request: `pairbeat ra ${action}`,
+        json: options.json === true,
+        terminal: session.terminal,
+      };
+      session.finish(await run(action, agent, parameters, options, session, invocation));
+    });
+}
+
+async function run(
+  action: string,
+  agent: string | undefined,
+  words: readonly string[],
+  options: RaOptions,
+  session: Session,
+  invocation: Invocation,
+): Promise<number> {
+  const usageError = (reason: string): number => fail(invocation, { code: 'usage', fields: { reason } });
+  const { agents } = session.services;
+  if (action === 'list') {
+    const names = (await agents.list()).filter((name) => name.includes(agent ?? ''));
+    return succeed(invocation, { agents: names }, () => names.map((name) => `${name}\n`).join(''));
+  }
+  if (!['info', 'test', 'new'].includes(action)) return usageError(`'${action}' is none of list, info, test and new.`);
+  if (agent === undefined) return usageError(`Name an agent: pairbeat ra ${action} NAME.`);
+  if (action === 'new') return writeNew(agent, options.dir, invocation);
+  if (action === 'info') {
+    const sheet = await agents.describe(agent);
+    if (!sheet.ok) return fail(invocation, sheet.problem);
+    return succeed(invocation, { agent: sheet.value }, () => sheetText(session.terminal, sheet.value));
+  }
+  const malformed = words.find((word) => !/^[A-Za-z_][\w-]*=/.test(word));
+  if (malformed !== undefined) return usageError(`'${malformed}' is no parameter. Write NAME=VALUE.`);
+  const parameters = Object.fromEntries(
+    words.map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)]),
+  );
+  const report = await agents.walk(agent, parameters);
+  if (!report.ok) return fail(invocation, report.problem);
+  const { faults } = report.value;
+  const data = { ...report.value, faults: faults.map((fault) => ({ ...fault, ...describe(fault) })) };
+  const code = faults.length === 0 ? exitCodes.ok : exitCodes.error;
+  return succeed(invocation, data, () => reportText(session.terminal, report.value), code);
+}
+
+function writeNew(name: string, directory: string, invocation: Invocation): number {
+  if (!isAgentName(name)) return fail(invocation, { code: 'ra-name', fields: { name } });
+  const file = join(directory, name);
+  const test = `${file}.test`;
+  const taken = [file, test].find((path) => existsSync(path));
+  if (taken !== undefined) return fail(invocation, { code: 'ra-file-there', fields: { path: taken } });
+  try {
+    writeFileSync(file, agentTemplate(name), { flag: 'wx', mode: 0o755 });
+    writeFileSync(test, testTemplate(name), { flag: 'wx', mode: 0o755 });
+  } catch (error) {
+    const reason = (error as NodeJS.ErrnoException).code ?? String(error);
+    return fail(invocation, { code: 'file-not-writable', fields: { path: file, error: reason } });
+  }
+  return succeed(
+    invocation,
+    { files: [file, test] },
+    () => `${file} is the agent, and works as it is; ${test} takes it through its life.
+When it does what it should, on both nodes:
+  install -m 755 ${file} /usr/lib/ocf/resource.d/heartbeat/
+Then in haresources: node1 192.168.1.100/24/eth0 ${name}::program=/usr/bin/mydaemon
+Or in crm mode:      crm configure primitive my-${name} ocf:heartbeat:${name}
+`,
+  );
+}
+
+function sheetText(terminal: Terminal, { name, summary, description, parameters, actions }: AgentSheet): string {
+  const paragraphs = description.split(/\n\s*\n/).map((text) => wrap(text, terminal.columns, ''));
+  const times = actions
+    .filter(({ name: action }) => /^(start|stop|monitor|promote|demote)$/.test(action))
+    .map(({ name: action, timeout }) => [{ text: `  ${action}` }, { text: timeout }]);
+  const sections = [
+    `${paint(terminal, 'strong', name)}${summary === '' ? '' : `: ${summary}`}\n`,
+    description === summary ? '' : paragraphs.join('\n'),
+    parameters.length === 0
+      ? 'It has no parameters.\n'
+      : parameters.map((parameter) => parameterText(terminal, parameter)).join(''),
+    times.length === 0 ? '' : `It advises these time limits:\n${table(terminal, times)}`,
+  ];
+  return sections.filter((section) => section !== '').join('\n');
+}
+
+function parameterText(terminal: Terminal, { name, required, type, usual, values, about }: SheetParameter): string {
+  const facts = [
+    required ? 'required' : '',
+    type === 'string' || type === 'select' ? '' : type,
+    values.length === 0 ? '' : values.join(' | '),
+    usual === undefined ? '' : `else ${usual}`,
+  ].filter((fact) => fact !== '');
+  const head = `${paint(terminal, 'strong', name)}${facts.length === 0 ? '' : ` (${facts.join(', ')})`}\n`;
+  return `${head}${wrap(about, terminal.columns, '    ')}`;
+}
+
+function reportText(terminal: Terminal, { agent, steps, faults }: KitReport): string {
+  const rows = steps.map(({ action, exitCode, tookMs, isRight }) => [
+    { text: `  ${action}` },
+    { text: exitCode === undefined ? 'no end' : String(exitCode) },
+    { text: `${tookMs} ms` },
+    { text: isRight ? '' : 'wrong', tone: 'bad' as const },
+  ]);
+  const verdict =
+    faults.length === 0
+      ? `${agent} does what a cluster expects of it.\n`
+      : `${agent} has ${faults.length} ${faults.length === 1 ? 'fault' : 'faults'}:\n${faults.map((fault) => faultText(terminal, fault)).join('')}`;
+  return `${table(terminal, rows)}\n${verdict}`;
+}
+
+function faultText(terminal: Terminal, fault: Problem): string {
+  const { what: action, meaning, advice } = describe(fault);
+  const arrow = advice === '' ? '' : wrap(`-> ${advice}`, terminal.columns, '     ', '  ');
+  return `${wrap(`${action} ${meaning}`.trim(), terminal.columns, '  ', '- ')}${arrow}`;
+}

@@ -1,0 +1,59 @@
+/** `pairbeat report`: one archive for a ticket, of both nodes where ssh gets to the other one. */
+import { spawnSync } from 'node:child_process';
+import { existsSync, writeFileSync } from 'node:fs';
+import type { Command } from 'commander';
+import { ask } from '../../../client/connection.ts';
+import { fail, succeed } from '../../common/report.ts';
+import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
+
+interface ReportOptions extends CommonOptions {
+  readonly hours: string;
+  readonly output?: string;
+  readonly peer?: string;
+}
+
+export function addReport(program: Command, session: Session): void {
+  const command = program
+    .command('report')
+    .description('one archive for a ticket: configuration, logs, journal, status; without keys and passwords')
+    .option('--hours <number>', 'how far back the journal goes', '24')
+    .option('--peer <host>', 'fetch that of the other node too, over ssh')
+    .option('--output <file>', 'where to write it (pairbeat-report.tar.gz; - for standard output)');
+  withCommonOptions(command).action(async (options: ReportOptions) => {
+    const invocation = invocationOf(session, 'report', options);
+    const hours = Number(options.hours);
+    const file = options.output ?? 'pairbeat-report.tar.gz';
+    if (!(hours > 0)) {
+      const reason = `--hours takes a number, not '${options.hours}'.`;
+      return session.finish(fail(invocation, { code: 'usage', fields: { reason } }));
+    }
+    if (file !== '-' && existsSync(file))
+      return session.finish(fail(invocation, { code: 'export-exists', fields: { path: file } }));
+    const directories = directoriesOf(session, options);
+    const status = await ask(directories.runDir, 'status', {});
+    const shown = JSON.stringify(status.ok ? status.value : status.problem, null, 2);
+    const theirs = options.peer === undefined ? undefined : fetchFrom(options.peer, hours);
+    const report = await session.services.collectReport({ directories, hours, status: shown, peer: theirs?.archive });
+    if (!report.ok) return session.finish(fail(invocation, report.problem));
+    const { bytes, files } = report.value;
+    if (file === '-') {
+      process.stdout.write(bytes);
+      return session.finish(0);
+    }
+    writeFileSync(file, bytes, { flag: 'wx', mode: 0o600 });
+    const missing = theirs?.reason === undefined ? '' : `The other node's part is missing: ${theirs.reason}\n`;
+    const text = () => `${file} written: ${files.join(', ')}.\n${missing}Look into it before you send it.\n`;
+    session.finish(succeed(invocation, { file, files, bytes: bytes.length }, text));
+  });
+}
+
+function fetchFrom(host: string, hours: number): { readonly archive?: Buffer; readonly reason?: string } {
+  const options = ['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=10', '--', host];
+  const command = `pairbeat report --hours ${hours} --output -`;
+  const { status, stdout, stderr, error } = spawnSync('ssh', [...options, command], {
+    maxBuffer: 1 << 30,
+    timeout: 120_000,
+  });
+  if (status === 0 && stdout.length > 0) return { archive: stdout };
+  return { reason: error?.message ?? (stderr.toString().trim().split('\n').at(-1) || `exit ${status}`) };
+}

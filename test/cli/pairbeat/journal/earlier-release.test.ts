@@ -1,0 +1,48 @@
+/**
+ * Journals that commit 838c15b wrote (test/data/release-838c15b): a pair that moves its groups there and back, hands one to
+ * an administrator and takes it again, and loses a node. This version reads all of it.
+ */
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { runPairbeat } from '../../../../src/cli/pairbeat/pairbeat.ts';
+import type { PairbeatServices } from '../../../../src/cli/pairbeat/session.ts';
+import { openJournal } from '../../../../src/io/journal/read.ts';
+import { run } from '../../run-command.ts';
+
+const services = { version: '0.1.0', openJournal } as unknown as PairbeatServices;
+const directory = join(import.meta.dirname, '../../../data/release-838c15b');
+const pairbeat = (...words: readonly string[]) => run((terminal) => runPairbeat(words, terminal, services));
+
+it.each(['node1', 'node2'])('opens the journal of %s whole, and says that another version decided', async (node) => {
+  const { out } = await pairbeat('replay', join(directory, node), '--json');
+  const { replay } = JSON.parse(out);
+  expect(replay).toMatchObject({ versions: ['0.1.0'], otherRelease: true, gaps: [], daemons: 1 });
+  // It looks at boot for what runs already, which that version did not.
+  expect(replay.divergence).toMatchObject({ step: 1, what: 'effects' });
+  const told = await pairbeat('replay', join(directory, node));
+  expect(told.out.replaceAll(/\s+/g, ' ')).toContain(
+    'Recorded by version 0.1.0, but an earlier state of it; this is 0.1.0: a difference may be no more',
+  );
+});
+
+it('tells the story of both nodes', async () => {
+  const { code, out } = await pairbeat(
+    'timeline',
+    '--journal',
+    join(directory, 'node1'),
+    '--peer',
+    join(directory, 'node2'),
+    '--since',
+    '2000-01-01T00:00:00Z',
+  );
+  expect(code).toBe(0);
+  const text = out.replaceAll(/\s+/g, ' ');
+  for (const words of [
+    'Handover from node1 to node2: somebody asked for it.',
+    'root asks: takeover.',
+    'root asks: unmanage.',
+    'node2 has been silent for 600.1 ms: it counts as dead.',
+    'No resource was owned by both nodes',
+  ])
+    expect(text).toContain(words);
+});
