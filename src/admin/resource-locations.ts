@@ -36,9 +36,9 @@ export interface MovableRole {
 export function movableRoleOf(cib: Cib, id: string): MovableRole {
   const preview = previewCluster(cib);
   if (!preview.ok) return { role: 'Started', nodes: [] };
-  const { cluster: facts } = preview.value.simulation.decision;
-  const resource = facts.resourceById.get(id);
+  const { cluster } = preview.value.simulation.decision;
+  const resource = cluster.resourceById.get(id);
   const isPromotable = resource?.kind === 'clone' && resource.promotable;
-  const locations = locationsOf(facts, id).filter((location) => !isPromotable || location.isPromoted);
+  const locations = locationsOf(cluster, id).filter((location) => !isPromotable || location.isPromoted);
   return { role: isPromotable ? 'Promoted' : 'Started', nodes: locations.map(({ node }) => node) };
 }

@@ -1,10 +1,10 @@
 /** Everything that `crm_mon` can show, read from a configuration and its status: plain data for text, XML and HTML. */
 
+import type { ClusterView } from '../../../admin/cluster-view.ts';
 import type { StatusView } from '../../../admin/status-view.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { infinity } from '../../../core/cib/values.ts';
 import type { ClusterState } from '../../../core/scheduler/model.ts';
-import type { ClusterView } from '../../pacemaker/commands/cluster-view.ts';
 import { ctime } from '../../pacemaker/crm-simulate/details.ts';
 import { pacemakerVersion } from '../pacemaker/command.ts';
 import { type Failure, failuresIn, historiesIn, type NodeHistory } from './histories.ts';

@@ -2,6 +2,8 @@
  * What the shell works on: the configuration of the running cluster, a file, or a shadow of either. Commands read it here and
  * commit here, so that each change is shown before, can be tried without effect, and can be undone.
  */
+
+import { withAttributeOrderOf } from '../../../admin/attribute-order.ts';
 import type { CibReading, CibSource } from '../../../client/cib-source.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
@@ -10,7 +12,6 @@ import { writeXml } from '../../../core/cib/xml/write.ts';
 import { cibToTree, parseCib } from '../../../core/cib/xml.ts';
 import { nearestWord } from '../../../core/config/nearest.ts';
 import { pause } from '../../common/pause.ts';
-import { withAttributeOrderOf } from '../configure/attribute-order.ts';
 import type { Remark } from '../configure/cursor.ts';
 import { WorkingCopy } from '../configure/working-copy.ts';
 import { namesOf, writeCompletionNames } from './completion-names.ts';
@@ -112,12 +113,12 @@ export class ShellContext {
   }
 
   async read(): Promise<Result<CibSnapshot>> {
-    const reading = await this.#readText();
-    const read = reading.ok ? this.parse(reading.value.text, reading.value.base) : reading;
-    if (!reading.ok || !read.ok) return read;
+    const snapshot = await this.#readText();
+    const read = snapshot.ok ? this.parse(snapshot.value.text, snapshot.value.base) : snapshot;
+    if (!snapshot.ok || !read.ok) return read;
     writeCompletionNames(this.system, read.value.cib);
     this.#lastRead = read.value.cib;
-    const { pending } = reading.value;
+    const { pending } = snapshot.value;
     return pending === undefined ? read : success({ ...read.value, pending });
   }
 
@@ -126,10 +127,10 @@ export class ShellContext {
     const endMs = Date.now() + startingMs;
     for (;;) {
       const source = await this.source();
-      const reading = source.ok ? await source.value.read() : source;
+      const snapshot = source.ok ? await source.value.read() : source;
       const { interrupted } = this.system.terminal;
-      const isStarting = !reading.ok && reading.problem.code === 'configuration-locked';
-      if (!isStarting || interrupted.aborted || Date.now() >= endMs) return reading;
+      const isStarting = !snapshot.ok && snapshot.problem.code === 'configuration-locked';
+      if (!isStarting || interrupted.aborted || Date.now() >= endMs) return snapshot;
       this.#source = undefined;
       await pause(pollMs, interrupted);
     }
@@ -144,9 +145,9 @@ export class ShellContext {
     // Somebody at the prompt may have opened it long ago: until he changes something it is as things are now.
     const isIdle = this.prompt !== undefined && this.editing?.bench.session.isChanged === false;
     if (this.editing !== undefined && !isIdle) return success(this.editing.bench);
-    const reading = await this.read();
-    if (!reading.ok) return reading;
-    this.editing = { reading: reading.value, bench: new WorkingCopy(reading.value.root) };
+    const snapshot = await this.read();
+    if (!snapshot.ok) return snapshot;
+    this.editing = { reading: snapshot.value, bench: new WorkingCopy(snapshot.value.root) };
     return success(this.editing.bench);
   }
 

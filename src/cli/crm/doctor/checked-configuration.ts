@@ -1,6 +1,6 @@
 /** A configuration as the rules of the doctor look at it: primitives with their values, and what they are in. */
 
-import { pairNodesOf } from '../../../admin/former-node.ts';
+import { pairNodesOf } from '../../../admin/nodes.ts';
 import type {
   Cib,
   Clone,

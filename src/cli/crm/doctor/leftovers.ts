@@ -1,6 +1,6 @@
 /** What somebody did once and forgot, and words that mean nothing. */
 
-import { formerNodesOf } from '../../../admin/former-node.ts';
+import { formerNodesOf } from '../../../admin/nodes.ts';
 import { isValidValue, namesOf, optionNamed, optionsByScope } from '../../../core/cib/options.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
 import { nearestWord } from '../../../core/config/nearest.ts';

@@ -52,11 +52,11 @@ interface Question {
 
 /** The value alone: scripts read it. */
 async function show(call: Call, { field, owned, name, idOf }: Question): Promise<number> {
-  const reading = await call.context.read();
-  if (!reading.ok) return call.refuse(reading.problem);
-  const id = idOf(reading.value.cib, owned);
+  const snapshot = await call.context.read();
+  if (!snapshot.ok) return call.refuse(snapshot.problem);
+  const id = idOf(snapshot.value.cib, owned);
   if (!id.ok) return call.refuse(id.problem);
-  const found = findById(reading.value.cib, id.value)?.value as Readonly<Record<string, readonly NvSet[]>> | undefined;
+  const found = findById(snapshot.value.cib, id.value)?.value as Readonly<Record<string, readonly NvSet[]>> | undefined;
   const sets = found?.[field] ?? [];
   const value = sets.flatMap(({ pairs }) => pairs).find((pair) => pair.name === name)?.value;
   if (value === undefined) return call.refuse({ code: 'crm-no-such-value', fields: { owner: owned, name } });

@@ -144,9 +144,9 @@ async function importFile(call: Call): Promise<number> {
     return call.refuse({ code: 'file-not-readable', fields: { path: file, error: 'there is no such file' } });
   const isPacked = file.endsWith('.bz2');
   const source = isPacked ? undefined : await call.context.system.openCib(file);
-  const reading = source?.ok === true ? await source.value.read() : source;
-  if (reading?.ok === false) return call.refuse(reading.problem);
-  const text = reading?.value.text ?? (await call.context.system.programOutput('bzip2', ['-dc', '--', file])).output;
+  const snapshot = source?.ok === true ? await source.value.read() : source;
+  if (snapshot?.ok === false) return call.refuse(snapshot.problem);
+  const text = snapshot?.value.text ?? (await call.context.system.programOutput('bzip2', ['-dc', '--', file])).output;
   const parsed = parseCib(text);
   if (!parsed.ok) return call.refuse(parsed.problem);
   const code = writeShadow(call, name, text);
@@ -161,15 +161,15 @@ async function copyLive(call: Call, name: string): Promise<number> {
 
 async function liveText({ context, refuse }: Call): Promise<string | number> {
   const source = await context.system.openCib(context.options.file);
-  const reading = source.ok ? await source.value.read() : source;
-  return reading.ok ? reading.value.text : refuse(reading.problem);
+  const snapshot = source.ok ? await source.value.read() : source;
+  return snapshot.ok ? snapshot.value.text : refuse(snapshot.problem);
 }
 
 async function shadowText(call: Call, name: string): Promise<string | number> {
   if (!isThere(call, name)) return missing(call, name);
   const source = await call.context.system.openCib(shadowPath(call.context.system, name));
-  const reading = source.ok ? await source.value.read() : source;
-  return reading.ok ? reading.value.text : call.refuse(reading.problem);
+  const snapshot = source.ok ? await source.value.read() : source;
+  return snapshot.ok ? snapshot.value.text : call.refuse(snapshot.problem);
 }
 
 async function diff(call: Call): Promise<number> {
@@ -194,14 +194,14 @@ async function commit(call: Call): Promise<number> {
   if (!parsed.ok) return call.refuse(parsed.problem);
   const former = context.shadow;
   context.shadow = undefined;
-  const reading = await context.read();
-  const done = reading.ok
+  const snapshot = await context.read();
+  const done = snapshot.ok
     ? await context.commit(
-        reading.value,
-        { ...reading.value.cib, configuration: parsed.value.cib.configuration },
+        snapshot.value,
+        { ...snapshot.value.cib, configuration: parsed.value.cib.configuration },
         'crm cib commit',
       )
-    : reading;
+    : snapshot;
   context.shadow = former;
   if (!done.ok) return call.refuse(done.problem);
   return call.answer({ ...done.value }, `The shadow ${name} is the configuration now.\n`);

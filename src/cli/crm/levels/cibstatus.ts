@@ -36,10 +36,10 @@ export const cibstatus: Level = {
       examples: ['load', 'load situation.xml'],
       run: async (call) => {
         const source = await call.context.system.openCib(call.words[0] ?? call.context.options.file);
-        const reading = source.ok ? await source.value.read() : source;
-        if (!reading.ok) return call.refuse(reading.problem);
+        const snapshot = source.ok ? await source.value.read() : source;
+        if (!snapshot.ok) return call.refuse(snapshot.problem);
         call.context.scenario = undefined;
-        const cib = await situationOf(call, reading.value.text);
+        const cib = await situationOf(call, snapshot.value.text);
         return cib.ok ? call.answer({}, '') : call.refuse(cib.problem);
       },
     },
@@ -156,9 +156,9 @@ export const cibstatus: Level = {
 /** As it has been made so far; it begins with what is so. */
 async function situationOf({ context }: Call, text?: string): Promise<Result<Cib>> {
   if (context.scenario !== undefined) return success(context.scenario);
-  const reading = text === undefined ? await context.read() : context.parse(text);
-  if (!reading.ok) return reading;
-  const { cib } = reading.value;
+  const snapshot = text === undefined ? await context.read() : context.parse(text);
+  if (!snapshot.ok) return snapshot;
+  const { cib } = snapshot.value;
   const nodes = cib.status.nodes.length > 0 ? [] : cib.configuration.nodes;
   const begun = inject(
     cib,

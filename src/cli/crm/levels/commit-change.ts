@@ -15,15 +15,15 @@ export interface CibChange {
 
 export async function commitChange(call: Call, edit: (cib: Cib) => Result<CibChange>): Promise<number> {
   const { context, request } = call;
-  const reading = await context.read();
-  if (!reading.ok) return call.refuse(reading.problem);
-  const changed = edit(reading.value.cib);
+  const snapshot = await context.read();
+  if (!snapshot.ok) return call.refuse(snapshot.problem);
+  const changed = edit(snapshot.value.cib);
   if (!changed.ok) return call.refuse(changed.problem);
   const { cib, message, data = {}, warnings = [] } = changed.value;
   for (const warning of warnings) printWarning(context, warning);
-  if (cib.configuration === reading.value.cib.configuration && cib.status === reading.value.cib.status)
+  if (cib.configuration === snapshot.value.cib.configuration && cib.status === snapshot.value.cib.status)
     return call.answer({ ...data, changed: false }, message);
-  const done = await context.commit(reading.value, cib, request);
+  const done = await context.commit(snapshot.value, cib, request);
   if (!done.ok) return call.refuse(done.problem);
   const { difference, notice } = done.value;
   printWarning(context, notice);

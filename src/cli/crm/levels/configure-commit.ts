@@ -27,7 +27,7 @@ export async function commit(call: Call): Promise<number> {
   if (confirmMs !== undefined && !(confirmMs >= 1000 && confirmMs <= dayMs))
     return call.misuse('--confirm takes a time such as 60s, up to a day');
   if (work === undefined || !work.bench.session.isChanged) return exitCodes.ok;
-  const { reading, bench: workingCopy } = work;
+  const { reading: snapshot, bench: workingCopy } = work;
   const isForced = options.force || words.includes('force') || words.includes('--force');
   const { errors, remarks } = workingCopy.validate(system);
   const after = workingCopy.document();
@@ -37,7 +37,7 @@ export async function commit(call: Call): Promise<number> {
     printError(context, 'INFO: Nothing was committed. If it is right all the same: "crm -F", or "commit force".\n');
   if (after === undefined || (errors.length > 0 && !isForced))
     return options.json ? call.answer({ errors, warnings }, '', exitCodes.error) : exitCodes.error;
-  const preview = previewOf(reading, after.cib);
+  const preview = previewOf(snapshot, after.cib);
   if (options.dryRun) return call.answer({ ...preview, warnings }, previewText(preview));
   if (context.prompt !== undefined && !options.json) {
     system.terminal.out(previewText(preview));
@@ -54,7 +54,7 @@ export async function commit(call: Call): Promise<number> {
   // Both nodes know the deadline; beside a file somebody has to wait for it.
   const isForCluster = source.ok && source.value.confirm !== undefined;
   const guard = confirmMs === undefined || isForCluster ? undefined : startRollbackTimer(context, confirmMs);
-  const done = await context.commit(reading, after.cib, 'crm configure', {
+  const done = await context.commit(snapshot, after.cib, 'crm configure', {
     token: guard?.token,
     root: after.root,
     confirmWithinMs: isForCluster ? confirmMs : undefined,

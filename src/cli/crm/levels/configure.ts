@@ -55,9 +55,10 @@ export const configure: Level = {
       examples: ['simulate'],
       run: withWorkingCopy((call, workingCopy) => {
         const document = workingCopy.document();
-        const reading = call.context.editing?.reading;
-        if (document === undefined || reading === undefined) return call.misuse('The draft is not valid: see "verify"');
-        const preview = previewOf(reading, document.cib);
+        const snapshot = call.context.editing?.reading;
+        if (document === undefined || snapshot === undefined)
+          return call.misuse('The draft is not valid: see "verify"');
+        const preview = previewOf(snapshot, document.cib);
         return call.answer(preview, previewText(preview));
       }),
     },

@@ -70,22 +70,22 @@ export async function undoCommits(
   isMeant: (kept: { readonly token?: string }, fromEnd: number) => boolean,
 ): Promise<number> {
   const { context } = call;
-  const reading = await context.read();
-  if (!reading.ok) return call.refuse(reading.problem);
+  const snapshot = await context.read();
+  if (!snapshot.ok) return call.refuse(snapshot.problem);
   const source = await context.source();
   if (!source.ok) return call.refuse(source.problem);
-  dropRolledBackEntries(context, source.value.name, reading.value.cib);
+  dropRolledBackEntries(context, source.value.name, snapshot.value.cib);
   const kept = context.undo.list(source.value.name);
   const at = kept.findIndex((each, index) => isMeant(each, kept.length - index));
   const first = kept[at];
   if (first === undefined) return call.refuse({ code: 'crm-nothing-to-undo', fields: { source: source.value.name } });
   const [before, last] = [parseCib(first.before), parseCib(kept.at(-1)!.after)];
   if (!before.ok) return call.refuse(before.problem);
-  const isOurs = last.ok && sameConfiguration(last.value.cib, reading.value.cib);
+  const isOurs = last.ok && sameConfiguration(last.value.cib, snapshot.value.cib);
   if (!isOurs && !context.options.force)
     return call.refuse({ code: 'crm-changed-since', fields: { source: source.value.name } });
-  const restored = { ...reading.value.cib, configuration: before.value.cib.configuration };
-  const done = await context.commit(reading.value, restored, 'crm undo');
+  const restored = { ...snapshot.value.cib, configuration: before.value.cib.configuration };
+  const done = await context.commit(snapshot.value, restored, 'crm undo');
   if (!done.ok) return call.refuse(done.problem);
   if (!context.options.dryRun) {
     // The undo itself is no step to go back to: the next one goes further back.
@@ -94,7 +94,7 @@ export async function undoCommits(
       if (token !== undefined) rmSync(context.undo.pendingPath(token), { force: true });
     // Nothing is left to be taken back, and what is committed from now on is no part of it. If that is not heard, the cluster takes back
     // what is undone already.
-    if (reading.value.pending?.before.startsWith(versionIn(before.value.cib)) === true)
+    if (snapshot.value.pending?.before.startsWith(versionIn(before.value.cib)) === true)
       await source.value.confirm?.('crm undo');
   }
   const lines = done.value.difference.map((line) => `  ${line}\n`).join('');

@@ -80,13 +80,13 @@ function whyNotNow(cib: Cib): string | undefined {
 function placesIn(cib: Cib): ReadonlyMap<string, string> {
   const preview = previewCluster(cib);
   if (!preview.ok) return new Map();
-  const { cluster: facts } = preview.value.simulation.decision;
+  const { cluster } = preview.value.simulation.decision;
   const nodes = (id: string): string =>
-    locationsOf(facts, id)
+    locationsOf(cluster, id)
       .map(({ node }) => node)
       .sort()
       .join(' and ');
-  return new Map(facts.resources.map(({ id }) => [id, nodes(id)]));
+  return new Map(cluster.resources.map(({ id }) => [id, nodes(id)]));
 }
 
 /** Emptying a node on which nothing runs would show nothing. */
@@ -110,13 +110,13 @@ async function setStandby(
   name: string,
   value: string | undefined,
 ): Promise<number> {
-  const reading = await context.read();
-  if (!reading.ok) return refuse(reading.problem);
-  const { cib } = reading.value;
+  const snapshot = await context.read();
+  if (!snapshot.ok) return refuse(snapshot.problem);
+  const { cib } = snapshot.value;
   const node = nodeMeant(cib, name, name);
   if (!node.ok) return refuse(node.problem);
   const changed = setAttribute(cib, node.value.id, 'attributes', 'standby', value);
-  const done = await context.commit(reading.value, changed, request, { skipUndo: true });
+  const done = await context.commit(snapshot.value, changed, request, { skipUndo: true });
   if (!done.ok) return refuse(done.problem);
   printWarning(context, done.value.notice);
   return done.value.notice === undefined ? exitCodes.ok : exitCodes.error;

@@ -1,6 +1,6 @@
 /** `node delete` and `cluster remove`. */
 
-import { namedNodes, removeFormerNode } from '../../../admin/former-node.ts';
+import { namedNodes, removeFormerNode } from '../../../admin/nodes.ts';
 import { success } from '../../../core/base/result.ts';
 import type { Call } from '../context/command.ts';
 import { commitChange } from './commit-change.ts';

@@ -12,11 +12,11 @@ import { commitChange } from './commit-change.ts';
 export async function cleanup(call: Call): Promise<number> {
   const { context, words } = call;
   const [id, node] = words.filter((word) => !/^(--)?force$/.test(word));
-  const reading = await context.read();
-  const source = reading.ok ? await context.source() : reading;
-  if (!reading.ok) return call.refuse(reading.problem);
+  const snapshot = await context.read();
+  const source = snapshot.ok ? await context.source() : snapshot;
+  if (!snapshot.ok) return call.refuse(snapshot.problem);
   if (!source.ok) return call.refuse(source.problem);
-  if (id !== undefined && findById(reading.value.cib, id) === undefined)
+  if (id !== undefined && findById(snapshot.value.cib, id) === undefined)
     return call.refuse({ code: 'crm-no-such-object', fields: { id, kind: 'resource' } });
   const message = `Failures of ${id ?? 'all resources'} are forgotten${node === undefined ? '' : ` on ${node}`}.\n`;
   if (source.value.isLive) {
@@ -78,13 +78,13 @@ export async function failcount(call: Call): Promise<number> {
   if (id === undefined || node === undefined || !/^(show|set|delete)$/.test(verb ?? ''))
     return call.misuse('It takes a resource, then show, set or delete, and a node');
   if (verb === 'show') {
-    const reading = await call.context.read();
-    if (!reading.ok) return call.refuse(reading.problem);
-    const { configuration, status } = reading.value.cib;
+    const snapshot = await call.context.read();
+    if (!snapshot.ok) return call.refuse(snapshot.problem);
+    const { configuration, status } = snapshot.value.cib;
     const isNode = (each: { readonly uname?: string; readonly id: string }) => each.uname === node || each.id === node;
     // In a file nodes may have no state yet.
     const isNew = configuration.nodes.some(isNode) && !status.nodes.some(isNode);
-    const count = isNew ? success('0') : countOn(reading.value.cib, id, node);
+    const count = isNew ? success('0') : countOn(snapshot.value.cib, id, node);
     if (!count.ok) return call.refuse(count.problem);
     return call.answer({ failcount: count.value }, `scope=status name=fail-count-${id} value=${count.value}\n`);
   }

@@ -108,8 +108,8 @@ const timeText = (seconds: number): string => new Date(seconds * 1000).toISOStri
 
 async function changes(call: Call): Promise<number> {
   // A connection to the cluster that nobody asks anything would keep the process waiting.
-  const reading = await call.context.read();
-  const source = reading.ok ? await call.context.source() : reading;
+  const snapshot = await call.context.read();
+  const source = snapshot.ok ? await call.context.source() : snapshot;
   if (!source.ok) return call.refuse(source.problem);
   const kept = call.context.undo.list(source.value.name).slice(-Number(call.words[0] ?? '10'));
   const told = kept.flatMap(({ before, after, tool, at }, index) => {

@@ -3,7 +3,7 @@
  * coming back. So it goes again when the resource has arrived, unless that would send it back at once: then it stays, and that is message.
  */
 
-import { pairNodesOf } from '../../../admin/former-node.ts';
+import { pairNodesOf } from '../../../admin/nodes.ts';
 import { previewCluster } from '../../../admin/preview/preview.ts';
 import { activeNodesOf, movableRoleOf } from '../../../admin/resource-locations.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
@@ -21,9 +21,9 @@ export async function move(call: Call): Promise<number> {
   const asked = wordsOf(call);
   if (!asked.ok) return call.refuse(asked.problem);
   const { id, node, forMs, isSticky } = asked.value;
-  const reading = await call.context.read();
-  if (!reading.ok) return call.refuse(reading.problem);
-  const { cib } = reading.value;
+  const snapshot = await call.context.read();
+  if (!snapshot.ok) return call.refuse(snapshot.problem);
+  const { cib } = snapshot.value;
   const target = targetOf(cib, id, node);
   if (!target.ok) return call.refuse(target.problem);
   const source = await call.context.source();
@@ -39,7 +39,7 @@ export async function move(call: Call): Promise<number> {
     const message = `${id} is kept on ${target.value} ${until} (constraint cli-prefer-${id}).\n`;
     return commitChange(call, () => success({ cib: preferring, message, data: { resource: id, node: target.value } }));
   }
-  return moveOnce(call, reading.value, preferring, { id, node: target.value });
+  return moveOnce(call, snapshot.value, preferring, { id, node: target.value });
 }
 
 async function moveOnce(

@@ -30,12 +30,12 @@ export const node: Level = {
       summary: 'the names of the machines, a line each, for scripts',
       examples: ['server'],
       run: async (call) => {
-        const reading = await call.context.read();
-        if (!reading.ok) return call.refuse(reading.problem);
+        const snapshot = await call.context.read();
+        if (!snapshot.ok) return call.refuse(snapshot.problem);
         const [wanted] = call.words;
-        const found = wanted === undefined ? undefined : nodeMeant(reading.value.cib, wanted, '');
+        const found = wanted === undefined ? undefined : nodeMeant(snapshot.value.cib, wanted, '');
         if (found?.ok === false) return call.refuse(found.problem);
-        const all = reading.value.cib.configuration.nodes.map(({ uname }) => uname);
+        const all = snapshot.value.cib.configuration.nodes.map(({ uname }) => uname);
         const names = found === undefined ? all : [found.value.uname];
         return call.answer({ nodes: names }, names.map((name) => `${name}\n`).join(''));
       },
@@ -108,13 +108,13 @@ export const node: Level = {
 };
 
 async function show(call: Call): Promise<number> {
-  const reading = await call.context.read();
-  if (!reading.ok) return call.refuse(reading.problem);
-  const preview = previewCluster(reading.value.cib);
+  const snapshot = await call.context.read();
+  if (!snapshot.ok) return call.refuse(snapshot.problem);
+  const preview = previewCluster(snapshot.value.cib);
   if (!preview.ok) return call.refuse(preview.problem);
   const [wanted] = call.words;
   const { nodesBefore } = preview.value.simulation.report;
-  const nodes = reading.value.cib.configuration.nodes
+  const nodes = snapshot.value.cib.configuration.nodes
     .filter(({ uname, id }) => wanted === undefined || uname === wanted || id === wanted)
     .map(({ uname, id, type, attributes }) => ({
       name: uname,

@@ -1,6 +1,6 @@
 /** Finds the names of the two nodes, and runs a command on the peer over the user's ssh. */
 
-import { nodesOfHaCf } from '../../../admin/former-node.ts';
+import { nodesOfHaCf } from '../../../admin/nodes.ts';
 import { ask } from '../../../client/connection.ts';
 import type { Call } from '../context/command.ts';
 

@@ -71,11 +71,11 @@ export const ra: Level = {
       run: (call) => {
         const [agent = '', ...pairs] = call.words;
         const { class: standard = '', provider = '', type = '' } = parseAgentName(agent);
-        const facts = call.context.system.askAgent(standard, provider, type);
-        if (facts === undefined)
+        const cluster = call.context.system.askAgent(standard, provider, type);
+        if (cluster === undefined)
           return call.refuse({ code: 'crm-no-such-object', fields: { id: agent, kind: 'agent' } });
         const given = new Set(pairs.map((pair) => pair.split('=')[0]!));
-        const known = facts.parameters ?? [];
+        const known = cluster.parameters ?? [];
         const missing = known.filter(({ name, required }) => required && !given.has(name)).map(({ name }) => name);
         const unknown =
           known.length === 0 ? [] : [...given].filter((name) => !known.some((each) => each.name === name));

@@ -12,12 +12,12 @@ import { writeResources } from '../../common/pacemaker/status-text.ts';
 import type { Call } from '../context/command.ts';
 
 async function outlookFor(call: Call, ids: readonly string[]): Promise<Preview | number> {
-  const reading = await call.context.read();
-  if (!reading.ok) return call.refuse(reading.problem);
-  const missing = ids.find((id) => findById(reading.value.cib, id) === undefined);
+  const snapshot = await call.context.read();
+  if (!snapshot.ok) return call.refuse(snapshot.problem);
+  const missing = ids.find((id) => findById(snapshot.value.cib, id) === undefined);
   if (missing !== undefined)
     return call.refuse({ code: 'crm-no-such-object', fields: { id: missing, kind: 'resource' } });
-  const preview = previewCluster(reading.value.cib);
+  const preview = previewCluster(snapshot.value.cib);
   return preview.ok ? preview.value : call.refuse(preview.problem);
 }
 
@@ -25,8 +25,8 @@ export async function list(call: Call): Promise<number> {
   if (call.words.length > 0) return locate(call);
   const preview = await outlookFor(call, []);
   if (typeof preview === 'number') return preview;
-  const { cluster: facts } = preview.simulation.decision;
-  const view = statusView(facts);
+  const { cluster } = preview.simulation.decision;
+  const view = statusView(cluster);
   const outline = new Outline();
   outline.list('Full List of Resources', () => writeResources(outline, view));
   return call.answer({ resources: view.resources }, outline.text());
@@ -35,9 +35,9 @@ export async function list(call: Call): Promise<number> {
 export async function locate(call: Call): Promise<number> {
   const preview = await outlookFor(call, call.words);
   if (typeof preview === 'number') return preview;
-  const { cluster: facts } = preview.simulation.decision;
-  const ids = call.words.length > 0 ? call.words : facts.resources.map(({ id }) => id);
-  const found = ids.map((resource) => ({ resource, nodes: locationsOf(facts, resource) }));
+  const { cluster } = preview.simulation.decision;
+  const ids = call.words.length > 0 ? call.words : cluster.resources.map(({ id }) => id);
+  const found = ids.map((resource) => ({ resource, nodes: locationsOf(cluster, resource) }));
   const lines = found.flatMap(({ resource, nodes }) =>
     nodes.length === 0
       ? [`resource ${resource} is NOT running`]
@@ -51,11 +51,11 @@ export async function locate(call: Call): Promise<number> {
 export async function scores(call: Call): Promise<number> {
   const preview = await outlookFor(call, call.words);
   if (typeof preview === 'number') return preview;
-  const { cluster: facts, placement } = preview.simulation.decision;
+  const { cluster, placement } = preview.simulation.decision;
   const wanted =
-    call.words.length === 0 ? facts.resources : call.words.flatMap((id) => facts.resourceById.get(id) ?? []);
+    call.words.length === 0 ? cluster.resources : call.words.flatMap((id) => cluster.resourceById.get(id) ?? []);
   const rows = wanted.flatMap((resource: Resource) =>
-    facts.nodes.map((node) => {
+    cluster.nodes.map((node) => {
       const score = placement.scores.get(resource)?.get(node);
       return { resource: resource.id, node: node.name, score: score === undefined ? undefined : printScore(score) };
     }),

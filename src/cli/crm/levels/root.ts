@@ -90,9 +90,9 @@ async function explainResource(call: Call): Promise<number> {
   const [name] = call.words.filter((_, index) => at < 0 || (index !== at && index !== at + 1));
   if (name === undefined || (at >= 0 && node === undefined))
     return call.misuse('It takes a resource, and a node behind --on');
-  const reading = await call.context.read();
-  if (!reading.ok) return call.refuse(reading.problem);
-  const preview = previewCluster(reading.value.cib);
+  const snapshot = await call.context.read();
+  if (!snapshot.ok) return call.refuse(snapshot.problem);
+  const preview = previewCluster(snapshot.value.cib);
   if (!preview.ok) return call.refuse(preview.problem);
   const nodes = preview.value.simulation.decision.cluster.nodes.map((each) => each.name);
   if (node !== undefined && !nodes.includes(node))
@@ -115,9 +115,9 @@ const notRunning: Finding = {
 
 async function doctor(call: Call): Promise<number> {
   const { context } = call;
-  const reading = await context.read();
-  if (!reading.ok) return call.refuse(reading.problem);
-  let found = runDoctorRules(prepareCheck(reading.value.cib, context.system.askAgent));
+  const snapshot = await context.read();
+  if (!snapshot.ok) return call.refuse(snapshot.problem);
+  let found = runDoctorRules(prepareCheck(snapshot.value.cib, context.system.askAgent));
   const source = await context.source();
   if (source.ok && source.value.isStored) found = [...found, notRunning];
   if (source.ok && source.value.isLive) {
@@ -134,9 +134,9 @@ async function doctor(call: Call): Promise<number> {
 }
 
 async function verify(call: Call): Promise<number> {
-  const reading = await call.context.read();
-  if (!reading.ok) return call.refuse(reading.problem);
-  const findings = validateCib(reading.value.cib);
+  const snapshot = await call.context.read();
+  if (!snapshot.ok) return call.refuse(snapshot.problem);
+  const findings = validateCib(snapshot.value.cib);
   const errors = findings.filter(({ severity }) => severity === 'error');
   const code = errors.length === 0 ? exitCodes.ok : exitCodes.configuration;
   const lines = findings.map(

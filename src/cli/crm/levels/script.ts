@@ -1,6 +1,6 @@
 /** `script`: ready configurations, filled in and committed as if somebody had typed them. */
 
-import { pairNodesOf } from '../../../admin/former-node.ts';
+import { pairNodesOf } from '../../../admin/nodes.ts';
 import { nearestWord } from '../../../core/config/nearest.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { type ClusterScript, clusterScripts } from '../configure/cluster-scripts.ts';
@@ -58,9 +58,9 @@ function recipeNamed(call: Call): ClusterScript | number {
 
 /** The names of the nodes: some want a value for each. */
 async function nodesFor(call: Call): Promise<readonly string[] | number> {
-  const reading = await call.context.read();
-  if (!reading.ok) return call.refuse(reading.problem);
-  return pairNodesOf(reading.value.cib);
+  const snapshot = await call.context.read();
+  if (!snapshot.ok) return call.refuse(snapshot.problem);
+  return pairNodesOf(snapshot.value.cib);
 }
 
 async function show(call: Call): Promise<number> {

@@ -64,9 +64,9 @@ function store(call: Call, id: string, name: string, value: string | undefined):
 }
 
 async function tell(call: Call, id: string, name: string, verb: 'show' | 'check' | 'stash'): Promise<number> {
-  const reading = await call.context.read();
-  if (!reading.ok) return call.refuse(reading.problem);
-  const value = valueIn(reading.value.cib, id, name);
+  const snapshot = await call.context.read();
+  if (!snapshot.ok) return call.refuse(snapshot.problem);
+  const value = valueIn(snapshot.value.cib, id, name);
   if (!value.ok) return call.refuse(value.problem);
   if (value.value === undefined) return call.refuse({ code: 'crm-no-such-value', fields: { owner: id, name } });
   if (value.value === keptElsewhere)

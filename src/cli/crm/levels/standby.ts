@@ -28,25 +28,25 @@ export async function standby(call: Call): Promise<number> {
   if (!source.ok) return call.refuse(source.problem);
   if (!source.value.isLive)
     return call.refuse({ code: 'crm-nothing-runs-here', fields: { source: context.options.file ?? 'This' } });
-  const reading = await context.read();
-  if (!reading.ok) return call.refuse(reading.problem);
-  const found = nodeMeant(reading.value.cib, nameIn(call), context.system.localNode);
+  const snapshot = await context.read();
+  if (!snapshot.ok) return call.refuse(snapshot.problem);
+  const found = nodeMeant(snapshot.value.cib, nameIn(call), context.system.localNode);
   if (!found.ok) return call.refuse(found.problem);
   const { uname } = found.value;
   const code = context.options.dryRun ? exitCodes.ok : await passing(call, uname, ['-v', 'on']);
   if (code !== exitCodes.ok) return code;
   const text = `${uname} goes to standby until it restarts, or until "crm node online ${uname}".\n`;
-  return call.answer({ node: uname }, `${text}${warning(reading.value.cib, uname)}`);
+  return call.answer({ node: uname }, `${text}${warning(snapshot.value.cib, uname)}`);
 }
 
 export async function online(call: Call): Promise<number> {
   const { context } = call;
-  const [source, reading] = [await context.source(), await context.read()];
-  if (!reading.ok) return call.refuse(reading.problem);
-  const found = nodeMeant(reading.value.cib, nameIn(call), context.system.localNode);
+  const [source, snapshot] = [await context.source(), await context.read()];
+  if (!snapshot.ok) return call.refuse(snapshot.problem);
+  const found = nodeMeant(snapshot.value.cib, nameIn(call), context.system.localNode);
   if (!found.ok) return call.refuse(found.problem);
   const { id, uname } = found.value;
-  if (source.ok && source.value.isLive && !context.options.dryRun && isPassing(reading.value.cib, id)) {
+  if (source.ok && source.value.isLive && !context.options.dryRun && isPassing(snapshot.value.cib, id)) {
     const code = await passing(call, uname, ['-D']);
     if (code !== exitCodes.ok) return code;
   }

@@ -45,7 +45,7 @@ export async function status(call: Call): Promise<number> {
   const code = await runCrmCommand('crm_mon', crmMon, argv, system);
   // Without a cluster nothing waits.
   if (code !== 0 || file !== undefined || context.options.json || words.some(isForPrograms)) return code;
-  const reading = await context.read();
-  if (reading.ok) terminal.out(pendingText(reading.value));
+  const snapshot = await context.read();
+  if (snapshot.ok) terminal.out(pendingText(snapshot.value));
   return code;
 }

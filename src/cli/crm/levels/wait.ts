@@ -46,8 +46,8 @@ export async function waitUntilSettled(call: Call, limitMs = defaultTimeoutMs): 
   const endMs = Date.now() + limitMs;
   let shown = '';
   for (;;) {
-    const reading = await context.read();
-    const preview = reading.ok ? previewCluster(reading.value.cib) : reading;
+    const snapshot = await context.read();
+    const preview = snapshot.ok ? previewCluster(snapshot.value.cib) : snapshot;
     if (!preview.ok) return call.refuse(preview.problem);
     const { report: answer, decision } = preview.value.simulation;
     const open = [

@@ -23,20 +23,20 @@ export const whatIf: Command = {
   run: async (call) => {
     const [event = '', subject] = call.words;
     if (subject === undefined) return call.misuse('It takes what happens, and to whom');
-    const reading = await call.context.read();
-    if (!reading.ok) return call.refuse(reading.problem);
-    const now = previewCluster(reading.value.cib);
+    const snapshot = await call.context.read();
+    if (!snapshot.ok) return call.refuse(snapshot.problem);
+    const now = previewCluster(snapshot.value.cib);
     if (!now.ok) return call.refuse(now.problem);
     if (event === 'link-down') return linkDown(call, subject);
     // On a configuration without a status it happens to a cluster in which everything has been started.
-    const cib = now.value.assumesNodesUp ? now.value.simulation.applied.cib : reading.value.cib;
+    const cib = now.value.assumesNodesUp ? now.value.simulation.applied.cib : snapshot.value.cib;
     const before = previewCluster(cib);
     if (!before.ok) return call.refuse(before.problem);
-    const then = await thenFor(call, event, subject, { cib, root: reading.value.root });
+    const then = await thenFor(call, event, subject, { cib, root: snapshot.value.root });
     if (typeof then === 'number') return then;
     if (!then.ok) return call.refuse(then.problem);
     const actions = actionsCausedBy(before.value, then.value);
-    const { cluster: facts } = then.value.simulation.decision;
+    const { cluster } = then.value.simulation.decision;
     const outages = outagesOf(cib, actions).map(outageText);
     const down = then.value.simulation.after.resources
       .map(({ id }) => id)
@@ -50,7 +50,7 @@ export const whatIf: Command = {
       ...actions.map((action) => `  ${actionText(action)}`),
       ...(outages.length === 0 ? [] : ['Expected outage:', ...outages.map((line) => `  ${line}`)]),
       ...(down.length === 0 ? [] : [`Nobody would serve: ${down.join(', ')}.`]),
-      ...(facts.options.fencing || event !== 'node-down' ? [] : [unprotected]),
+      ...(cluster.options.fencing || event !== 'node-down' ? [] : [unprotected]),
     ];
     return call.answer({ event, subject, actions, outages, down }, lines.map((line) => `${line}\n`).join(''));
   },

@@ -50,19 +50,19 @@ export const explanationText = ({ sentence, advice, nodes }: PlacementExplanatio
 const neutral = 'nothing speaks for or against it';
 
 function nodeScoreText(
-  { cluster: facts }: Decision,
+  { cluster }: Decision,
   { resource, nodes, scoreEntries: wishes }: Explanation,
   name: string,
 ): string | undefined {
   const { closed, score } = nodes.find(({ node }) => node === name) ?? {};
-  const node = facts.nodes.find((each) => each.name === name);
+  const node = cluster.nodes.find((each) => each.name === name);
   if (closed !== undefined) return closed.startsWith(name) ? `${closed}.` : `${name}: ${closed}.`;
   // What its own members wish of each other is no reason of its own.
   const isOwn = ({ why }: ScoreEntry): boolean => /^(colocation|group)$/.test(why.rule) && why.by === resource;
   const here = distinctEntries(wishes.filter((wish) => wish.node === node && wish.score !== 0 && !isOwn(wish)));
   const forbidding = here.filter(({ score: points }) => points <= -infinity);
   if (forbidding.length > 0)
-    return `Not on ${name}: ${forbidding.map(({ why }) => banText(facts.cib, why)).join(', and ')}.`;
+    return `Not on ${name}: ${forbidding.map(({ why }) => banText(cluster.cib, why)).join(', and ')}.`;
   if (here.length === 0) return undefined;
   const reasons = here.map(
     ({ score: points, why }) => `${points > 0 ? '+' : ''}${printScore(points)} ${sourceOf(why)}`,

@@ -1,6 +1,7 @@
 /** What `cibadmin -C -M -R -D` do to a configuration, on its tree. */
+
+import { ensureChild, ensureSection, type MutableElement, walk } from '../../../admin/cib-session.ts';
 import { countOn } from '../../../core/base/count-on.ts';
-import { ensureChild, ensureSection, type MutableElement, walk } from './cib-tree.ts';
 
 export type Refusal = 'exists' | 'missing' | 'old';
 

@@ -1,9 +1,9 @@
 /** `cibadmin -P`: the difference that `crm_diff` prints, applied; and `-5`, `-6`: the digests by which Pacemaker knows a configuration. */
 import { createHash } from 'node:crypto';
+import type { MutableElement } from '../../../admin/cib-session.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import type { Refusal } from './cib-changes.ts';
-import type { MutableElement } from './cib-tree.ts';
 import { findByXpath, type Match } from './xpath.ts';
 
 const versionNames = ['admin_epoch', 'epoch'] as const;

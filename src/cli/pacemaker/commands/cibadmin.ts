@@ -1,5 +1,13 @@
 /** `cibadmin`: reads and changes the configuration as XML. */
 import { readFileSync } from 'node:fs';
+import {
+  commitTree,
+  ensureSection,
+  type MutableElement,
+  type OpenTree,
+  readTree,
+  toMutableTree,
+} from '../../../admin/cib-session.ts';
 import { type Result, success } from '../../../core/base/result.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
 import { validateCib } from '../../../core/cib/validate.ts';
@@ -13,7 +21,6 @@ import { type Call, type CrmCommand, featureSet } from '../../common/pacemaker/c
 import { exitCodeText } from '../../common/pacemaker/exit-code-texts.ts';
 import { create, modify, type Refusal, remove, replace } from './cib-changes.ts';
 import { applyPatch, diskDigest, wireDigest } from './cib-patch.ts';
-import { commitTree, ensureSection, type MutableElement, type OpenTree, readTree, toMutableTree } from './cib-tree.ts';
 import { findByXpath, pathOf } from './xpath.ts';
 
 interface ParsedCib {

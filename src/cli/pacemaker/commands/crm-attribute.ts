@@ -1,4 +1,6 @@
 /** `crm_attribute`: attributes of nodes and options of the cluster, for agents and scripts. */
+
+import { commitTree, type OpenTree, readTree } from '../../../admin/cib-session.ts';
 import { ask } from '../../../client/connection.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import {
@@ -14,7 +16,6 @@ import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { OptionTable } from '../../common/options.ts';
 import type { Call, CrmCommand } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
-import { commitTree, type OpenTree, readTree } from './cib-tree.ts';
 import { localNode } from './local-node.ts';
 
 const optionTable: OptionTable = [

@@ -1,5 +1,7 @@
 /** `crm_resource`: what resources there are, where they run, and what an administrator or an agent wants of them. */
 import { setTimeout as pause } from 'node:timers/promises';
+import { commitTree, ensureSection, walk } from '../../../admin/cib-session.ts';
+import { type ClusterView, findResource, readCluster } from '../../../admin/cluster-view.ts';
 import type { Result } from '../../../core/base/result.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
@@ -7,9 +9,7 @@ import { simulate } from '../../../core/scheduler/simulate.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { OptionTable } from '../../common/options.ts';
 import { type Call, type CrmCommand, parseMilliseconds } from '../../common/pacemaker/command.ts';
-import { commitTree, ensureSection, walk } from './cib-tree.ts';
 import { isRefused } from './cibadmin.ts';
-import { type ClusterView, findResource, readCluster } from './cluster-view.ts';
 import { callAgent, forceOnThisNode, printAgentInformation } from './resource-agents.ts';
 import { printConstraints } from './resource-constraints.ts';
 import { printDigests } from './resource-digests.ts';

@@ -1,12 +1,12 @@
 /** Which agents this machine has, for `crm_resource --list-agents` and its sisters. */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import type { ClusterView } from '../../../admin/cluster-view.ts';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { type Call, parseMilliseconds } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import type { InstalledAgents } from '../../common/terminal.ts';
-import type { ClusterView } from './cluster-view.ts';
 import { localNode } from './local-node.ts';
 import { resourceElement } from './resource-options.ts';
 

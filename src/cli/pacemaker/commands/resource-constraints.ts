@@ -1,10 +1,11 @@
 /** `crm_resource -a` and `-A`: what places a resource, and what is placed with it. */
+
+import { type ClusterView, findResource } from '../../../admin/cluster-view.ts';
 import type { ColocationConstraint, Constraint, LocationConstraint } from '../../../core/cib/model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import { Outline } from '../../common/pacemaker/outline.ts';
-import { type ClusterView, findResource } from './cluster-view.ts';
 
 export function printConstraints(call: Call, { tree, view }: ClusterView, id: string): number {
   const { constraints } = tree.cib.configuration;

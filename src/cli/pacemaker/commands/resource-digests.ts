@@ -1,9 +1,10 @@
 /** `crm_resource --digests`: the hashes of parameters by which Pacemaker sees that a resource has to be restarted. */
+
+import type { ClusterView } from '../../../admin/cluster-view.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import { diskDigest } from './cib-patch.ts';
-import type { ClusterView } from './cluster-view.ts';
 import { resourceElement } from './resource-options.ts';
 
 export function printDigests(call: Call, cluster: ClusterView, id: string): number {

@@ -1,5 +1,6 @@
 /** What `crm_resource` tells of resources: where they run, what was done with them, how they are configured, why they do not run. */
 
+import { type ClusterView, findResource } from '../../../admin/cluster-view.ts';
 import { type PrimitiveView, primitivesIn, type ResourceView } from '../../../admin/status-view.ts';
 import type { RecordedOperation, ResourceHistory } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
@@ -10,7 +11,6 @@ import { Outline } from '../../common/pacemaker/outline.ts';
 import { primitiveText, writeResource } from '../../common/pacemaker/status-text.ts';
 import { resourceElement as resourceXml } from '../../common/pacemaker/status-xml.ts';
 import { ctime } from '../crm-simulate/details.ts';
-import { type ClusterView, findResource } from './cluster-view.ts';
 import { resourceElement } from './resource-options.ts';
 
 export function listResources(call: Call, { view }: ClusterView): number {

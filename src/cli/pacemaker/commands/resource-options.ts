@@ -1,9 +1,10 @@
 /** `crm_resource -g -p -d`: parameters, meta attributes and utilization of a resource. */
+
+import { commitTree, findId, type MutableElement, walk } from '../../../admin/cib-session.ts';
+import type { ClusterView } from '../../../admin/cluster-view.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
-import { commitTree, findId, type MutableElement, walk } from './cib-tree.ts';
-import type { ClusterView } from './cluster-view.ts';
 
 const resourceNames = ['primitive', 'group', 'clone', 'master', 'bundle', 'template'];
 

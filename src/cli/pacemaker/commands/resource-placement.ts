@@ -1,10 +1,10 @@
 /** `crm_resource -M -B -U`: constraints by which an administrator moves a resource, and how they go again. */
 
+import { commitTree, ensureSection, type MutableElement } from '../../../admin/cib-session.ts';
+import { type ClusterView, findResource } from '../../../admin/cluster-view.ts';
 import { type NodeView, primitivesIn } from '../../../admin/status-view.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
-import { commitTree, ensureSection, type MutableElement } from './cib-tree.ts';
-import { type ClusterView, findResource } from './cluster-view.ts';
 
 export async function moveResource(call: Call, cluster: ClusterView, resource: string): Promise<number> {
   const target = nodeAsked(call, cluster);

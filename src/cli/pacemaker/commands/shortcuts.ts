@@ -1,4 +1,6 @@
 /** `crm_standby`, `crm_failcount` and `crm_master`: single attributes under names of their own. */
+
+import { readTree } from '../../../admin/cib-session.ts';
 import { ask } from '../../../client/connection.ts';
 import { pairsIn } from '../../../core/cib/nvpairs.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -6,7 +8,6 @@ import type { OptionTable } from '../../common/options.ts';
 import type { Call, CrmCommand } from '../../common/pacemaker/command.ts';
 import { parseMilliseconds } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
-import { readTree } from './cib-tree.ts';
 import { placeOf, promotionAttribute, runAttributeRequest } from './crm-attribute.ts';
 import { localNode } from './local-node.ts';
 

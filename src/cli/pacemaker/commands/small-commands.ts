@@ -1,7 +1,8 @@
 /** The shorter commands: crm_error, crm_node, crmadmin, crm_verify, stonith_admin, pacemakerd. */
 import { constants } from 'node:os';
 import { getSystemErrorMap } from 'node:util';
-import { namedNodes, removeFormerNode } from '../../../admin/former-node.ts';
+import { commitTree, readTree, toMutableTree } from '../../../admin/cib-session.ts';
+import { namedNodes, removeFormerNode } from '../../../admin/nodes.ts';
 import { ask, connect } from '../../../client/connection.ts';
 import { cibToTree } from '../../../core/cib/xml.ts';
 import { directoriesFrom } from '../../../protocol/directories.ts';
@@ -10,7 +11,6 @@ import type { StatusReport } from '../../../protocol/status.ts';
 import { type Call, type CrmCommand, featureSet, pacemakerVersion } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import { exitCodeTexts } from '../../common/pacemaker/exit-code-texts.ts';
-import { commitTree, readTree, toMutableTree } from './cib-tree.ts';
 
 export const crmError: CrmCommand = {
   summary: 'What an exit code or an error number means.',

@@ -3,8 +3,9 @@
  * conditions on attributes joined by `and` and `or`, numbers, `not()`, `contains()`, `starts-with()`, alternatives with `|`, and
  * `/@name` at the end, which means the element that has it.
  */
+
+import type { MutableElement } from '../../../admin/cib-session.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import type { MutableElement } from './cib-tree.ts';
 
 export interface Match {
   readonly at: MutableElement;

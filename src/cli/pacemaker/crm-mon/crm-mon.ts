@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
+import { readCluster } from '../../../admin/cluster-view.ts';
 import { primitivesIn } from '../../../admin/status-view.ts';
 import type { Result } from '../../../core/base/result.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
@@ -23,7 +24,6 @@ import {
 } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import { exitCodeText } from '../../common/pacemaker/exit-code-texts.ts';
-import { readCluster } from '../commands/cluster-view.ts';
 import { newOperationsSince, notifyAgent, type SeenOperations } from './external-agent.ts';
 import { applyKey, Keyboard, keysText } from './keys.ts';
 

@@ -1,7 +1,7 @@
 /** Differences and digests as the commands of Pacemaker 2.1.5 printed them for these documents. */
 import { expect, it } from 'vitest';
+import { type MutableElement, toMutableTree } from '../../../../src/admin/cib-session.ts';
 import { applyPatch, diskDigest, wireDigest } from '../../../../src/cli/pacemaker/commands/cib-patch.ts';
-import { type MutableElement, toMutableTree } from '../../../../src/cli/pacemaker/commands/cib-tree.ts';
 import { readXml } from '../../../../src/core/cib/xml/read.ts';
 import { writeXml } from '../../../../src/core/cib/xml/write.ts';
 

@@ -1,5 +1,5 @@
 /** A tree with the attributes of each element in the order in which somebody has written them. */
-import type { RawElement } from '../../../core/cib/model.ts';
+import type { RawElement } from '../core/cib/model.ts';
 
 /** Elements are the same by name and id; those without an id by their place among their like. */
 export function withAttributeOrderOf(typed: RawElement, tree: RawElement): RawElement {

@@ -1,7 +1,9 @@
 /** A configuration as a tree that a command changes in place, and how it goes back to where it came from. */
-import type { CibCommitted, CibSource } from '../../../client/cib-source.ts';
-import { type Result, success } from '../../../core/base/result.ts';
-import type { Cib } from '../../../core/cib/model.ts';
+
+import type { Terminal } from '../cli/common/terminal.ts';
+import type { CibCommitted, CibSource } from '../client/cib-source.ts';
+import { type Result, success } from '../core/base/result.ts';
+import type { Cib } from '../core/cib/model.ts';
 import {
   ensureChild,
   ensureSection,
@@ -9,10 +11,9 @@ import {
   type MutableElement,
   toMutableTree,
   walk,
-} from '../../../core/cib/mutable-tree.ts';
-import { writeXml } from '../../../core/cib/xml/write.ts';
-import { parseCib } from '../../../core/cib/xml.ts';
-import type { Terminal } from '../../common/terminal.ts';
+} from '../core/cib/mutable-tree.ts';
+import { writeXml } from '../core/cib/xml/write.ts';
+import { parseCib } from '../core/cib/xml.ts';
 
 export { ensureChild, ensureSection, findId, type MutableElement, toMutableTree, walk };
 

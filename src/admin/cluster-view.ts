@@ -1,12 +1,12 @@
 /** The cluster as the policy reads it, for commands that tell what runs where. */
 
-import { md5 } from '../../../admin/preview/prepare-simulation.ts';
-import { type ResourceView, type StatusView, statusView } from '../../../admin/status-view.ts';
-import type { CibSource } from '../../../client/cib-source.ts';
-import { type Result, success } from '../../../core/base/result.ts';
-import { readClusterState } from '../../../core/scheduler/cluster-state/read-cluster-state.ts';
-import type { ClusterState } from '../../../core/scheduler/model.ts';
-import { type OpenTree, readTree } from './cib-tree.ts';
+import type { CibSource } from '../client/cib-source.ts';
+import { type Result, success } from '../core/base/result.ts';
+import { readClusterState } from '../core/scheduler/cluster-state/read-cluster-state.ts';
+import type { ClusterState } from '../core/scheduler/model.ts';
+import { type OpenTree, readTree } from './cib-session.ts';
+import { md5 } from './preview/prepare-simulation.ts';
+import { type ResourceView, type StatusView, statusView } from './status-view.ts';
 
 export interface ClusterView {
   readonly tree: OpenTree;
