@@ -25,9 +25,10 @@ import { headerAgain, isTransportType, readHeader, type VerifiedPacket } from '.
 import { namesParts, partType } from './parts.ts';
 import { noteCompleteStatus, receiveSizeMessage, sizeType } from './path-probe.ts';
 import { cannotReadUs, noteKeysOf } from './peer-keys.ts';
+import { receiveControl } from './receive-control.ts';
 import { isExpectedPart, receivePart } from './receive-part.ts';
 import { readRefusal } from './refused-life.ts';
-import { acknowledge, firstRequestUs, receiveControl } from './retransmission.ts';
+import { acknowledge, firstRequestUs } from './retransmission.ts';
 import { sendKeepalive } from './send.ts';
 import { takeSequence } from './sequence-window.ts';
 import { isShortStatus } from './short-status.ts';

@@ -6,12 +6,10 @@ import { type BackOff, pauseAfter } from '../base/back-off.ts';
 import { randomBetween } from '../base/random.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../base/types.ts';
 import { count } from './accounts.ts';
-import { parseDecimalNumber, parseHexNumber } from './bytes.ts';
+import { parseDecimalNumber } from './bytes.ts';
 import { largeMessages, smallestLimit } from './datagram-size.ts';
-import { answerProbe, noteEcho } from './link-test.ts';
 import { type Field, type Message, textOf } from './message.ts';
 import { netstringBytes } from './netstring.ts';
-import { deadtimeArrived } from './own-deadtime.ts';
 import type { VerifiedPacket } from './packet-header.ts';
 import { noteRetransmission } from './path-probe.ts';
 import { sendControl, transmit } from './send.ts';
@@ -106,22 +104,8 @@ export function acknowledge(turn: Turn, peer: PeerState, sequence: number): void
   sendControl(turn, 'NS_ackmsg', peer.name, [{ name: 'ackseq', value: peer.window.last.toString(16) }]);
 }
 
-/** A message of the peer's transport to ours. */
-export function receiveControl(turn: Turn, peer: PeerState, packet: VerifiedPacket): void {
-  const { message, type } = packet;
-  if (type === 'NS_rexmit') resend(turn, peer, packet);
-  if (type === 'NS_pbprobe') answerProbe(turn, peer, packet);
-  if (type === 'NS_pbecho') noteEcho(turn, packet);
-  if (type === 'NS_ackmsg') {
-    const sequence = parseHexNumber(textOf(message, 'ackseq')) ?? 0;
-    if (sequence <= turn.state.sequence) peer.acknowledged = Math.max(peer.acknowledged, sequence);
-    deadtimeArrived(turn, peer);
-  }
-  // The owner no longer has it.
-  if (type === 'NS_nak_rexmit') peer.window.missing.delete(parseHexNumber(textOf(message, 'firstseq')) ?? 0);
-}
-
-function resend(turn: Turn, peer: PeerState, packet: VerifiedPacket): void {
+/** Answers an `NS_rexmit` request from the history, within the limits per request, per message and per second. */
+export function resend(turn: Turn, peer: PeerState, packet: VerifiedPacket): void {
   const first = parseDecimalNumber(textOf(packet.message, 'firstseq'));
   const last = parseDecimalNumber(textOf(packet.message, 'lastseq'));
   if (first === undefined || last === undefined) return;
