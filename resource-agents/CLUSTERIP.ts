@@ -1,6 +1,6 @@
 /**
  * One part of an address that both nodes answer: a share of its clients, or the role of the one who is asked for the address
- * on the network. haresources names the address once; the parts are made from that line (src/core/config/cluster-address.ts),
+ * on the network. haresources names the address once; the parts are made from that line (src/core/config/resources/cluster-address.ts),
  * and each is a group with one owner.
  *
  * The director hears every packet and sends on those of shares that are not held there. So a share has always somebody who

@@ -6,7 +6,7 @@
  * Rules go before the address and are taken away after it: without them both nodes would answer everything.
  */
 import { failure, type Result, success } from '../../src/core/base/result.ts';
-import type { ClusterAddressPart } from '../../src/core/config/cluster-address.ts';
+import type { ClusterAddressPart } from '../../src/core/config/resources/cluster-address.ts';
 import type { AgentContext, NetworkAddress, NetworkLink } from '../context.ts';
 import { isInSubnet, textOfAddress } from '../ipaddr/address-text.ts';
 import { announceOnce } from '../ipaddr/announce.ts';

@@ -4,7 +4,7 @@ import {
   type ClusterAddress,
   type ClusterAddressPart,
   readClusterAddress,
-} from '../../src/core/config/cluster-address.ts';
+} from '../../src/core/config/resources/cluster-address.ts';
 import { bytesOfAddress } from '../ipaddr/address-text.ts';
 import { type AddressRequest, requestFromParameters } from '../ipaddr/parameters.ts';
 

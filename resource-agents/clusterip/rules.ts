@@ -8,7 +8,7 @@
  *
  * With a shared hardware address both nodes hear every packet, and each drops what is not its own.
  */
-import type { ClusterAddressHash } from '../../src/core/config/cluster-address.ts';
+import type { ClusterAddressHash } from '../../src/core/config/resources/cluster-address.ts';
 import type { AddressFamily } from '../context.ts';
 
 export interface ClusterRules {

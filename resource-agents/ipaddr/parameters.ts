@@ -5,7 +5,7 @@
  */
 
 import { failure, type Result, success } from '../../src/core/base/result.ts';
-import { wordsOfAddress } from '../../src/core/config/parse-resource.ts';
+import { addressParts } from '../../src/core/config/parse/resource.ts';
 import type { AddressFamily } from '../context.ts';
 import { bytesOfAddress, prefixOfNetmask } from './address-text.ts';
 
@@ -40,7 +40,7 @@ const namePattern = /^[A-Za-z0-9_.@-]+$/;
 
 export function parametersFromArguments(args: readonly string[]): Result<Parameters> {
   // haresources separates arguments by `::`, which also occurs inside IPv6 addresses.
-  const words = wordsOfAddress(args.join('::'));
+  const words = addressParts(args.join('::'));
   const [ip = '', netmask = '', third = '', fourth = ''] = words;
   if (ip === '') return failure('address-missing', {});
   if (words.length > 4) return failure('address-argument-invalid', { argument: args.join('::') });

@@ -6,7 +6,7 @@ import type { CibSource } from '../client/cib-source.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import { emptyCibText } from '../core/cib/empty.ts';
 import { parseCib } from '../core/cib/xml.ts';
-import { readText } from '../core/config/decode-text.ts';
+import { readText } from '../core/config/syntax/decode-text.ts';
 import { replaceFile } from './replace-file.ts';
 
 /** Passwords are in it. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { ask } from '../client/connection.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import type { Cib } from '../core/cib/model.ts';
-import { readText } from '../core/config/decode-text.ts';
+import { readText } from '../core/config/syntax/decode-text.ts';
 import { formerNodeAttribute } from '../core/scheduler/cluster-state/nodes.ts';
 import type { Directories } from '../protocol/directories.ts';
 

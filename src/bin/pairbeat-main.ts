@@ -21,9 +21,9 @@ await runAsProcess((argv, terminal) =>
     },
     async whyCannotStart(haDir, word) {
       const { resourceNamed } = await import('../admin/local/resource-probe.ts');
-      const { whyNotOn } = await import('../daemon/reload/why-not-here.ts');
+      const { createStartCheck } = await import('../daemon/reload/start-check.ts');
       const resource = resourceNamed(word, []);
-      return resource === undefined ? undefined : whyNotOn(haDir)(resource, false);
+      return resource === undefined ? undefined : createStartCheck(haDir)(resource, false);
     },
     agents: {
       async list() {
@@ -48,14 +48,14 @@ await runAsProcess((argv, terminal) =>
       return readHaresourcesCluster(haDir);
     },
     async loadLinks(haDir) {
-      const { loadConfiguration } = await import('../daemon/load-configuration.ts');
+      const { loadConfiguration } = await import('../daemon/configuration/load-configuration.ts');
       const { configuration, findings } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
       if (configuration !== undefined) return { ok: true, value: configuration };
       const errors = findings.filter(({ severity }) => severity === 'error').length;
       return { ok: false, problem: { code: 'observe-configuration-invalid', fields: { directory: haDir, errors } } };
     },
     async testLinksAlone(haDir, options) {
-      const { loadConfiguration } = await import('../daemon/load-configuration.ts');
+      const { loadConfiguration } = await import('../daemon/configuration/load-configuration.ts');
       const { testLinksAlone } = await import('../admin/local/standalone-link-test.ts');
       const { configuration, findings } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
       if (configuration !== undefined) return testLinksAlone(configuration, options);
@@ -63,11 +63,11 @@ await runAsProcess((argv, terminal) =>
       return { ok: false, problem: { code: 'observe-configuration-invalid', fields: { directory: haDir, errors } } };
     },
     async probeFenceDevices({ haDir, stateDir }) {
-      const { loadConfiguration } = await import('../daemon/load-configuration.ts');
-      const { probeFenceDevicesAlone } = await import('../daemon/fence-probe.ts');
+      const { loadConfiguration } = await import('../daemon/configuration/load-configuration.ts');
+      const { probeFenceDevicesWithoutDaemon } = await import('../daemon/control/fence-probe.ts');
       const { configuration, findings } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
       if (configuration !== undefined)
-        return probeFenceDevicesAlone(configuration, join(stateDir, 'fencing'), tmpdir());
+        return probeFenceDevicesWithoutDaemon(configuration, join(stateDir, 'fencing'), tmpdir());
       const errors = findings.filter(({ severity }) => severity === 'error').length;
       return {
         ok: false,

@@ -5,7 +5,7 @@ import { failure } from '../core/base/result.ts';
 
 export async function resourceServices(): Promise<ResourceServices> {
   const [{ loadConfiguration }, { createResourceProbe, resourceNamed }] = await Promise.all([
-    import('../daemon/load-configuration.ts'),
+    import('../daemon/configuration/load-configuration.ts'),
     import('../admin/local/resource-probe.ts'),
   ]);
   return {

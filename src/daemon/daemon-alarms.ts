@@ -12,14 +12,14 @@ export interface DaemonAlarm {
 
 export interface DaemonAlarms {
   /** Exactly these subjects have the trouble `code` now. */
-  keep(code: string, subjects: readonly string[], fields?: Problem['fields']): void;
+  set(code: string, subjects: readonly string[], fields?: Problem['fields']): void;
   list(): readonly DaemonAlarm[];
 }
 
 export function createDaemonAlarms(clock: Pick<Clock, 'nowUs'>): DaemonAlarms {
   const alarms = new Map<string, DaemonAlarm>();
   return {
-    keep(code, subjects, fields = {}) {
+    set(code, subjects, fields = {}) {
       for (const [key, { problem }] of alarms)
         if (problem.code === code && !subjects.includes(String(problem.fields['subject']))) alarms.delete(key);
       for (const subject of subjects) {

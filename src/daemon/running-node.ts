@@ -23,36 +23,36 @@ import type { Ping } from '../ports/ping.ts';
 import type { Directories } from '../protocol/directories.ts';
 import type { KeysReport } from '../protocol/schemas.ts';
 import type { StatusReport } from '../protocol/status.ts';
-import { afterTheStep, createAlerts } from './alerts/alerts.ts';
+import { createAlerts, deferredAlerts } from './alerts/alerts.ts';
 import { AlertWatcher } from './alerts/watcher.ts';
-import { type ChangeKeysOptions, changeKeys } from './change-keys.ts';
-import { clientAccess } from './client-access.ts';
-import { type Administration, createAdministration } from './cluster-administration.ts';
+import { guardianCredentialsOf, guardianSettingsOf } from './configuration/guardian-settings.ts';
+import type { LiveConfiguration } from './configuration/live-configuration.ts';
+import { clientAccess } from './control/client-access.ts';
+import { type Administration, createAdministration } from './control/cluster-administration.ts';
+import { createControlHandler } from './control/control-handler.ts';
 import { type ControlServer, createControlServer } from './control/control-server.ts';
-import { createControlHandler } from './control-handler.ts';
-import type { CrmMode } from './crm-mode.ts';
-import { tracing } from './debug-trace.ts';
-import { createDriver, type Driver, type DriverPorts } from './driver.ts';
-import { createFenceProber, type FenceProber } from './fence-probe.ts';
-import type { FlightRecorder } from './flight-recorder.ts';
-import { guardianTerms, hostVoice } from './guardian-terms.ts';
+import { createFenceProber, type FenceProber } from './control/fence-probe.ts';
+import { createLinkTester } from './control/link-test.ts';
+import { openScriptFifo } from './control/script-messages.ts';
+import type { CrmMode } from './crm/crm-mode.ts';
+import { afterSteps } from './crm/store-link.ts';
+import { type AgentHostEvents, createAgentHostEvents } from './driver/agent-host-events.ts';
+import { createDriver, type Driver, type DriverPorts } from './driver/driver.ts';
+import { createNetworkEvents, type NetworkEvents } from './driver/network-events.ts';
 import { createHooks, type Hooks } from './hooks/hooks.ts';
 import { createStartStop, type StartStop } from './hooks/start-stop.ts';
-import { createHostCache, type HostCache } from './host-cache.ts';
-import { createHostNews, type HostNews } from './host-news.ts';
-import { createLinkTester } from './link-test.ts';
-import { createMachineCare, type MachineCare } from './machine-care.ts';
-import { createNetworkEvents, type NetworkEvents } from './network-events.ts';
-import { prepare } from './preparation.ts';
-import type { Records } from './records.ts';
+import { withDebugTrace } from './journal/debug-trace.ts';
+import type { FlightRecorder } from './journal/flight-recorder.ts';
+import { pidFilesOf, removePidFiles, writePidFiles } from './pid-files.ts';
+import { type ChangeKeysOptions, changeKeys } from './reload/change-keys.ts';
 import { type ConfigurationChange, createConfigurationChange } from './reload/configuration-change.ts';
-import type { LiveConfiguration } from './reload/live-configuration.ts';
-import type { RunRecord } from './run-record.ts';
-import { pidFilesOf, removePidFiles, writePidFiles } from './running-daemon.ts';
-import { hearScripts } from './script-messages.ts';
-import { hearSignals } from './signals.ts';
-import { buildStatus, configurationReport } from './status-report.ts';
-import { afterSteps } from './store-link.ts';
+import { handleSignals } from './signals.ts';
+import { startWarmUp } from './startup/background-warm-up.ts';
+import { createHostCache, type HostCache } from './state/host-cache.ts';
+import type { Records } from './state/records.ts';
+import type { RunRecord } from './state/run-record.ts';
+import { buildStatus, configurationReport } from './status/status-report.ts';
+import { createMachineSupervision, type MachineSupervision } from './supervision/machine-supervision.ts';
 import { productVersion } from './version.ts';
 
 export interface NodeParts {
@@ -71,7 +71,7 @@ export interface NodeParts {
   readonly engine: Engine;
   readonly journal: Journal;
   readonly recorder: FlightRecorder;
-  readonly attributeSaid: DriverPorts['attributeSaid'];
+  readonly attributeChanged: DriverPorts['attributeChanged'];
   readonly attributeReceived: (receipt: string) => void;
   readonly crm?: CrmMode;
 }
@@ -85,11 +85,11 @@ export class RunningNode {
   readonly #hooks: Hooks;
   readonly #startStop: StartStop;
   readonly #hostCache: HostCache;
-  readonly #hostNews: HostNews;
+  readonly #hostEvents: AgentHostEvents;
   readonly #administration: Administration;
   readonly #failedLinks = new Set<string>();
   readonly #pidFiles: readonly string[];
-  readonly #care: MachineCare;
+  readonly #supervision: MachineSupervision;
   readonly #fenceProber: FenceProber;
   readonly #change: ConfigurationChange;
   readonly #networkEvents: NetworkEvents;
@@ -109,7 +109,7 @@ export class RunningNode {
       log: parts.log,
     });
     this.#startStop = createStartStop(parts.configuration.directory, parts.host, parts.log);
-    this.#care = createMachineCare(parts);
+    this.#supervision = createMachineSupervision(parts);
     const { self, peer } = parts.engine.node.options;
     this.#fenceProber = createFenceProber(parts.configuration, peer, parts.host);
     this.#hostCache = createHostCache({
@@ -118,26 +118,27 @@ export class RunningNode {
       uuidOf: (node) => (node === self ? parts.engine.node.options.uuid : parts.engine.node.peer.uuid),
       log: parts.log,
     });
-    const tell = createAlerts({ ...parts, configuration: () => parts.configuration });
-    const alerts = new AlertWatcher(parts.engine, afterTheStep(tell, parts.log));
+    const sendAlert = createAlerts({ ...parts, configuration: () => parts.configuration });
+    const alerts = new AlertWatcher(parts.engine, deferredAlerts(sendAlert, parts.log));
     this.#driver = createDriver(parts.engine, {
       ...parts,
-      journal: afterSteps(alerts.watching(tracing(parts.recorder, parts.log)), () => parts.crm?.look()),
+      journal: afterSteps(alerts.wrapJournal(withDebugTrace(parts.recorder, parts.log)), () => parts.crm?.afterStep()),
       loadAverage: () => readLoadAverage(),
-      ownDeadtime: (deadtimeMs) => parts.host.reconfigure({ terms: guardianTerms(parts.configuration, deadtimeMs) }),
-      guardianVoice: (voice) => parts.host.speakFor(hostVoice(voice, parts)),
+      ownDeadtime: (deadtimeMs) =>
+        parts.host.reconfigure({ terms: guardianSettingsOf(parts.configuration, deadtimeMs) }),
+      guardianVoice: (voice) => parts.host.speakFor(guardianCredentialsOf(voice, parts)),
       ask: (question) => parts.crm?.ask(question),
       storeMessage: (message) => parts.crm?.fromPeer(message),
-      attributeSaid: alerts.alsoHearing(parts.attributeSaid),
+      attributeChanged: alerts.wrapAttributeListener(parts.attributeChanged),
       clusterEvent: (event) => {
-        this.#hostCache.told(event);
-        this.#hooks.told(event);
+        this.#hostCache.onClusterEvent(event);
+        this.#hooks.onClusterEvent(event);
       },
-      keepaliveSent: () => this.#care.keepaliveSent(),
+      keepaliveSent: () => this.#supervision.keepaliveSent(),
       exit: (code, keepHost) => void this.#leave(code, keepHost),
       fault: (error) => this.#fault(error),
     });
-    this.#hostNews = createHostNews((event) => this.#driver.feed({ to: 'node', event }), parts.clock);
+    this.#hostEvents = createAgentHostEvents((event) => this.#driver.feed({ to: 'node', event }), parts.clock);
     this.#networkEvents = createNetworkEvents({ ...parts, watch: parts.networkWatch, driver: this.#driver });
     this.#change = createConfigurationChange({
       ...parts,
@@ -166,32 +167,32 @@ export class RunningNode {
     // are open: the guardian of an earlier release stops reporting to the peer at the hello, even if this start then fails.
     let connecting = isHostThere(this.#parts.directories.runDir) ? undefined : this.#connectHost();
     const opened = await this.#openLinks();
-    if (!opened.ok) return this.#giveUp(opened, connecting);
+    if (!opened.ok) return this.#abortStart(opened, connecting);
     this.#openPing();
-    const served = await this.#serveTools();
-    if (!served.ok) return this.#giveUp(served, connecting);
+    const served = await this.#openControlSockets();
+    if (!served.ok) return this.#abortStart(served, connecting);
     this.#control = served.value;
     connecting ??= this.#connectHost();
     // What is heavy is done before this process may starve others: the kernel stops a real-time thread that runs for
     // most of a second, longer than a short deadtime lasts. A daemon that has to adopt in time goes on with it afterwards.
-    const preparation = prepare(this.#parts.configuration, this.#parts.log);
+    const warmUp = startWarmUp(this.#parts.configuration, this.#parts.log);
     const connected = await connecting;
-    if (!connected.ok) return this.#giveUp(connected, connecting);
-    this.#hearSignals();
-    if (connected.value.adopted) preparation.goOnBeside();
-    else await Promise.all([preparation.done, this.#startStop.run('pre-start')]);
-    this.#care.takePriority(() => this.#hostPid);
+    if (!connected.ok) return this.#abortStart(connected, connecting);
+    this.#handleSignals();
+    if (connected.value.adopted) warmUp.continueInBackground();
+    else await Promise.all([warmUp.done, this.#startStop.run('pre-start')]);
+    this.#supervision.applyPriority(() => this.#hostPid);
     // The peer goes on counting by what it was told before a restart, until a keepalive says otherwise.
     const promisedMs = connected.value.promisedDeadtimeMs ?? 0;
     const isLonger = promisedMs > this.#parts.configuration.timing.deadtimeMs;
     if (isLonger) this.#change.advertise(promisedMs);
-    const left = { ...this.#parts.records, predecessor: this.#parts.runRecord.begin() };
-    this.#driver.boot(connected.value, left, this.#networkEvents.open());
+    const persisted = { ...this.#parts.records, predecessor: this.#parts.runRecord.begin() };
+    this.#driver.boot(connected.value, persisted, this.#networkEvents.open());
     if (isLonger) this.#change.advertise(this.#parts.configuration.timing.deadtimeMs);
     this.#booted = true;
-    this.#hostNews.begin();
+    this.#hostEvents.begin();
     this.#parts.crm?.connect({ ...this.#parts, driver: this.#driver });
-    this.#hearScripts();
+    this.#openScriptFifo();
     if (this.#stopAsked) void this.#startStop.run('pre-stop').then(() => this.#driver.requestStop());
     // `heartbeat` in the background returns when it finds this.
     writePidFiles(this.#pidFiles, this.#parts.log);
@@ -203,7 +204,7 @@ export class RunningNode {
   /** What a reload tells the core; when the new configuration holds, the network may mean something else for it. */
   #feedChange(event: EngineEvent): void {
     this.#driver.feed(event);
-    if (event.event.type === 'reconfigure') setImmediate(() => this.#networkEvents.reconsider());
+    if (event.event.type === 'reconfigure') setImmediate(() => this.#networkEvents.reevaluate());
   }
 
   async #openLinks(): Promise<Result<void>> {
@@ -239,7 +240,7 @@ export class RunningNode {
   }
 
   /** Nothing is left that keeps this process from ending, or a host that holds nothing. */
-  async #giveUp<Failed extends Result<never>>(failed: Failed, connecting?: Promise<unknown>): Promise<Failed> {
+  async #abortStart<Failed extends Result<never>>(failed: Failed, connecting?: Promise<unknown>): Promise<Failed> {
     this.#driver.close();
     this.#parts.network.close();
     this.#parts.ping.close();
@@ -252,17 +253,17 @@ export class RunningNode {
   async #connectHost(): Promise<Result<HostHello>> {
     const { host, clock, configuration, log } = this.#parts;
     const handlers: AgentHostHandlers = {
-      ...this.#hostNews.handlers,
+      ...this.#hostEvents.handlers,
       ready: (hello) => {
         this.#hostPid = hello.hostPid;
-        this.#hostNews.handlers.ready(hello);
+        this.#hostEvents.handlers.ready(hello);
       },
-      ...this.#care.handlers,
+      ...this.#supervision.handlers,
       ...this.#fenceProber.handlers((event) => this.#driver.feed({ to: 'node', event }), clock),
       saveLog: () => log.save(),
     };
     try {
-      const hello = await withoutStartTimeout(host.connect(guardianTerms(configuration), handlers));
+      const hello = await withoutStartTimeout(host.connect(guardianSettingsOf(configuration), handlers));
       this.#hostPid = hello.hostPid;
       return success(hello);
     } catch (error) {
@@ -270,7 +271,7 @@ export class RunningNode {
     }
   }
 
-  #serveTools(): Promise<Result<ControlServer>> {
+  #openControlSockets(): Promise<Result<ControlServer>> {
     const { directories, configuration, log, clock, recorder, engine } = this.#parts;
     const linkTester = createLinkTester(configuration, engine.transport, (durationMs) =>
       this.#driver.feed({ to: 'transport', event: { type: 'linkTest', nowUs: clock.nowUs(), durationMs } }),
@@ -281,7 +282,7 @@ export class RunningNode {
       self: engine.node.options.self,
       peer: engine.node.options.peer,
       hasClient: (name) => hasClient(engine.node, name),
-      retryServices: () => this.#care.retry(),
+      retryRespawnPrograms: () => this.#supervision.retry(),
       nowMs: () => Math.round(clock.nowUs() / 1000),
       parameters: () => configuration.parameters,
       reload: (options) => this.#change.reload(options),
@@ -307,13 +308,13 @@ export class RunningNode {
     });
   }
 
-  #hearScripts(): void {
+  #openScriptFifo(): void {
     const { directories, log, clock, crm } = this.#parts;
-    this.#closeFifo = hearScripts({
+    this.#closeFifo = openScriptFifo({
       file: join(directories.stateDir, 'fifo'),
       driver: this.#driver,
       administration: this.#administration,
-      keepPermanent: crm === undefined ? undefined : (wish) => crm.keepPermanent(wish),
+      keepPermanent: crm === undefined ? undefined : (request) => crm.keepPermanent(request),
       received: this.#parts.attributeReceived,
       log,
       nowMs: () => Math.round(clock.nowUs() / 1000),
@@ -338,28 +339,28 @@ export class RunningNode {
       failedLinks: this.#failedLinks,
       lastFailover: recorder.lastFailover(nowUs),
       counters: { ...this.#control?.counters(), kernelDropped: network.dropped?.() ?? 0 },
-      placeOf: (node) => this.#hostCache.placeOf(node),
-      care: this.#care.report(),
+      weightAndSiteOf: (node) => this.#hostCache.weightAndSiteOf(node),
+      supervision: this.#supervision.report(),
     });
   }
 
-  #hearSignals(): void {
+  #handleSignals(): void {
     const reload = (): void => void this.#change.reload({ who: 'SIGHUP' });
-    hearSignals({ log: this.#parts.log, stop: () => this.#stop(), reload });
+    handleSignals({ log: this.#parts.log, stop: () => this.#stop(), reload });
   }
 
   /** Asked to stop before it has said anything: it stops as soon as it knows what already runs here. */
   #stop(): void {
-    const again = this.#stopAsked;
+    const wasRequested = this.#stopAsked;
     this.#stopAsked = true;
-    if (this.#booted && !again) void this.#startStop.run('pre-stop').then(() => this.#driver.requestStop());
+    if (this.#booted && !wasRequested) void this.#startStop.run('pre-stop').then(() => this.#driver.requestStop());
   }
 
   /** The programs end after the resources, and keepalives go on until they have: nobody takes this node for dead. */
   async #leave(code: number, keepHost: boolean): Promise<void> {
     const { host, network } = this.#parts;
     notifyServiceManager('STOPPING=1');
-    await this.#care.end();
+    await this.#supervision.end();
     // The host runs it to its end, also when it is dismissed.
     void this.#startStop.run('post-stop', code);
     host.dismiss(keepHost);

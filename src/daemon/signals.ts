@@ -8,7 +8,7 @@ export interface SignalActions {
 }
 
 /** SIGTERM hands over and stops; so does SIGINT, from somebody at a terminal. SIGHUP opens log files anew and reloads. */
-export function hearSignals({ log, stop, reload }: SignalActions): void {
+export function handleSignals({ log, stop, reload }: SignalActions): void {
   /** How much is logged: SIGUSR1 raises it, SIGUSR2 lowers it. */
   const debug = (by: 1 | -1): void =>
     log.write('notice', { code: 'debug-level', fields: { level: log.setDebugLevel(log.debugLevel() + by) } });

@@ -6,7 +6,7 @@ import { renameSync, rmSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { failure, type Result } from '../core/base/result.ts';
-import { admitClient, anonymousClient, type ClientAccess } from '../core/config/client-access.ts';
+import { admitClient, anonymousClient, type ClientAccess } from '../core/config/runtime/client-access.ts';
 import { groupIdOf, listenAt } from '../io/system/listen.ts';
 import { peerCredentials } from '../io/system/peer-credentials.ts';
 import { findUserName } from '../io/system/users.ts';

@@ -4,8 +4,8 @@
  * asked for the address on the network. With `unique_clone_address` each instance has an address of its own.
  */
 import { parseBoolean } from '../core/cib/values.ts';
-import { clusterAddressType } from '../core/config/cluster-address.ts';
-import { isIPv4Address } from '../core/config/values.ts';
+import { clusterAddressType } from '../core/config/resources/cluster-address.ts';
+import { isIPv4Address } from '../core/config/syntax/values.ts';
 import type { AgentName } from './agent-of.ts';
 
 export interface ClonedAddress {

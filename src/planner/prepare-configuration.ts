@@ -3,7 +3,7 @@ import { compareText } from '../core/base/types.ts';
 import type { Cib, Clone, Group, NvSet, Primitive } from '../core/cib/model.ts';
 import { parseBoolean, parseDurationMs } from '../core/cib/values.ts';
 import type { CrmConfiguration, CrmResource } from '../core/config/crm-configuration.ts';
-import { addressTypes } from '../core/config/parse-resource.ts';
+import { addressTypes } from '../core/config/parse/resource.ts';
 import { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
 import { readClusterState } from '../core/scheduler/cluster-state/read-cluster-state.ts';
 import type { ClusterState, Environment } from '../core/scheduler/model.ts';

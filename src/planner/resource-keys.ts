@@ -3,13 +3,14 @@
  * the name of its primitive on either node; a unique one by its number (`web:1`). The Promoted role is a thing beside the
  * instance that has it: it may exist once where the instances run everywhere.
  */
-import { promotedMark } from '../core/config/crm-configuration.ts';
+
+import { promotedSuffix } from '../core/config/crm-configuration.ts';
 import type { Clone, ClusterState, Primitive } from '../core/scheduler/model.ts';
 import { enclosingClone } from '../core/scheduler/report/state-tables.ts';
 
-export const roleKey = (key: string): string => `${key}${promotedMark}`;
+export const roleKey = (key: string): string => `${key}${promotedSuffix}`;
 
-export const isRole = (key: string): boolean => key.endsWith(promotedMark);
+export const isRole = (key: string): boolean => key.endsWith(promotedSuffix);
 
 export function resourceKeyOf(primitive: Primitive): string {
   return enclosingClone(primitive)?.unique === true ? primitive.id : primitive.name;

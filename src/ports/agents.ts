@@ -8,11 +8,11 @@ import type {
   Authentication,
   LinkConfiguration,
   ResourceConfiguration,
-  ServiceConfiguration,
+  RespawnConfiguration,
 } from '../core/config/configuration.ts';
 import type { FenceDevice } from '../core/config/fencing/fence-device.ts';
-import type { LettingGoTable } from '../core/config/letting-go.ts';
-import type { WatchdogView } from '../core/config/watchdog.ts';
+import type { StopOrderTable } from '../core/config/resources/stop-order.ts';
+import type { WatchdogView } from '../core/config/runtime/watchdog.ts';
 import type {
   AddressConflict,
   GroupRenamed,
@@ -65,7 +65,7 @@ export interface HostChanges {
   /** What resources of a CIB are called with, by name. */
   readonly calls?: Readonly<Record<string, AgentCall>>;
   /** Crm mode: how things are let go of when the daemon is gone. */
-  readonly lettingGo?: LettingGoTable;
+  readonly lettingGo?: StopOrderTable;
 }
 
 export interface HookCall {
@@ -142,7 +142,7 @@ export interface AgentHost {
    * The programs of respawn and failfast lines that are to run from now on: what runs already goes on, what is not
    * listed is stopped. Not said: whatever an earlier daemon wanted goes on.
    */
-  runServices(services: readonly ServiceConfiguration[]): void;
+  runServices(services: readonly RespawnConfiguration[]): void;
   /** Programs that were given up are tried again. */
   retryServices(): void;
   /** Answered by `outdated`; not at all when the host is lost. */

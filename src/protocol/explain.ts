@@ -2,7 +2,7 @@
  * What a code or a line of the log means, and what to do about it: `pairbeat explain`. The log has no room for advice, and
  * whoever reads a code in JSON has seen no words at all.
  */
-import { type FindingCode, findingCodes, findingText } from '../core/config/finding-texts.ts';
+import { type FindingCode, findingCodes, findingText } from '../core/config/messages/finding-texts.ts';
 import { catalogue, type Description, describe, wordsOf } from '../messages/catalogue.ts';
 
 export interface Explanation extends Description {

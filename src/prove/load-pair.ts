@@ -2,9 +2,9 @@
 import { existsSync } from 'node:fs';
 import { type Problem, success } from '../core/base/result.ts';
 import type { Configuration } from '../core/config/configuration.ts';
-import { type ConfiguredProtection, configuredProtection } from '../core/config/protection.ts';
-import { renderFinding } from '../core/config/render-finding.ts';
-import { type LoadedConfiguration, loadConfiguration } from '../daemon/load-configuration.ts';
+import { type ConfiguredProtection, configuredProtection } from '../core/config/messages/protection.ts';
+import { renderFinding } from '../core/config/messages/render-finding.ts';
+import { type LoadedConfiguration, loadConfiguration } from '../daemon/configuration/load-configuration.ts';
 import { type UserPair, userPair } from './user-pair.ts';
 
 export interface LoadedFiles {
@@ -38,7 +38,7 @@ export async function loadPair(directory: string): Promise<LoadedPair> {
   const [first, second] = views.map(({ configuration }) => configuration) as [Configuration, Configuration];
   const judged = [first, second].map((configuration) => configuredProtection(configuration));
   const protection = judged.find(({ state }) => state === 'CANNOT FAIL OVER') ?? judged[0]!;
-  return success({ pair: userPair([first, second]), meaning: any.configuration.meaning, protection });
+  return success({ pair: userPair([first, second]), meaning: any.configuration.digestLines, protection });
 }
 
 /** The files say themselves whose they are. */

@@ -2,7 +2,7 @@
  * The other node's copy of the files, where it is not the same: what it runs with, as it has told the daemon here. Its times
  * and its `auto_failback` are tried as they are; whatever else differs is only named.
  */
-import { readTime } from '../core/config/values.ts';
+import { readTime } from '../core/config/syntax/values.ts';
 import type { PeerCopy } from '../protocol/prove-report.ts';
 import type { Setup } from '../simulator/world/setup.ts';
 import type { UserPair } from './user-pair.ts';

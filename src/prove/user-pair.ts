@@ -6,7 +6,7 @@
 import { mapNonEmpty } from '../core/base/non-empty.ts';
 import type { NodeName } from '../core/base/types.ts';
 import type { Configuration, GroupConfiguration } from '../core/config/configuration.ts';
-import { guardianMarginMs } from '../core/config/guardian-margin.ts';
+import { guardianMarginMs } from '../core/config/runtime/guardian-margin.ts';
 import { isAddressResource } from '../core/network/view.ts';
 import type { FenceSetup } from '../simulator/world/fence-devices.ts';
 import { nodeNames, plainSetup, type Setup } from '../simulator/world/setup.ts';
@@ -57,7 +57,7 @@ export function userPair(views: readonly [Configuration, Configuration]): UserPa
       serviceNetwork: tuning.detour && hasOtherNetwork,
       groups: groups.map((group) => simulatedGroup(group, names)),
       pingNodes: first.pingNodes.map(({ name }) => name),
-      ipfail: first.helpers.some(({ kind }) => kind === 'ipfail'),
+      ipfail: first.builtInPrograms.some(({ kind }) => kind === 'ipfail'),
       messageFormat: first.messageFormat,
       fencing: fencingOf(views),
       ...ordinaryMachines,

@@ -12,8 +12,8 @@ import { type EngineEffect, type EngineEvent, engineDeadline, runEngine, runTime
 import type { NetworkOutlook } from '../../src/core/network/outlook.ts';
 import type { NodeEvent } from '../../src/core/node/events.ts';
 import { createEngine } from '../../src/daemon/engine-factory.ts';
-import { createFlightRecorder } from '../../src/daemon/flight-recorder.ts';
-import { answerTo } from '../../src/daemon/rehearsal.ts';
+import { createFlightRecorder } from '../../src/daemon/journal/flight-recorder.ts';
+import { answerTo } from '../../src/daemon/startup/warm-up.ts';
 import { resultsTogetherMax } from '../../src/io/agent-host/host-line.ts';
 import { encodeLine } from '../../src/io/journal/line.ts';
 import { realtimeNodeFlags } from '../../src/io/system/replace-process.ts';

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Problem, Result } from '../../src/core/base/result.ts';
 import { success } from '../../src/core/base/result.ts';
-import type { ClientAccess } from '../../src/core/config/client-access.ts';
+import type { ClientAccess } from '../../src/core/config/runtime/client-access.ts';
 import { type Caller, type ControlServer, createControlServer } from '../../src/daemon/control/control-server.ts';
 import type { ControlLimits } from '../../src/daemon/control/limits.ts';
 import type { Verb } from '../../src/protocol/verbs.ts';

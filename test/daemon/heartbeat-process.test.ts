@@ -11,7 +11,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { HeartbeatOptions } from '../../src/cli/heartbeat/daemon/heartbeat-options.ts';
 import { heartbeatServices } from '../../src/cli/heartbeat/daemon/heartbeat-services.ts';
 import { ask } from '../../src/client/connection.ts';
-import { findDaemon } from '../../src/daemon/running-daemon.ts';
+import { findDaemon } from '../../src/daemon/pid-files.ts';
 import { temporaryDirectory } from '../cli/fake-daemon.ts';
 
 const bin = join(import.meta.dirname, '../../dist/bin');

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { outlookOf } from '../../src/core/network/outlook.ts';
 import type { NetworkView } from '../../src/core/network/view.ts';
-import { withResources } from '../../src/daemon/crm-mode.ts';
+import { withResources } from '../../src/daemon/crm/crm-mode.ts';
 import { prepareConfiguration } from '../../src/planner/prepare-configuration.ts';
 import { cibOf, environment } from './cluster.ts';
 

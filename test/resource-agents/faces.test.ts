@@ -5,7 +5,7 @@ import { metaData } from '../../resource-agents/meta-data.ts';
 import { agentReference } from '../../resource-agents/reference.ts';
 import { ownAgent, ownAgentTypes } from '../../resource-agents/registry.ts';
 import { groupKey } from '../../src/core/base/types.ts';
-import { ownAgentTypes as typesOfHaresources } from '../../src/core/config/parse-resource.ts';
+import { builtInAgentTypes as typesOfHaresources } from '../../src/core/config/parse/resource.ts';
 import { runExecutableFace } from '../../src/io/agent-host/executable-face.ts';
 import { createOwnRunner } from '../../src/io/agent-host/own-runner.ts';
 import { expectGolden } from '../golden.ts';

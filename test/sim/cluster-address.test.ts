@@ -1,6 +1,6 @@
 /** An address that both nodes answer: the director and each share, under the same faults and checkers as every other group. */
 import { expect, it } from 'vitest';
-import { clusterAddressGroups, readClusterAddress } from '../../src/core/config/cluster-address.ts';
+import { clusterAddressGroups, readClusterAddress } from '../../src/core/config/resources/cluster-address.ts';
 import { nodeNames, plainSetup } from '../../src/simulator/world/setup.ts';
 import { drawFaults } from './draw-faults.ts';
 import { runPlan } from './run-seed.ts';

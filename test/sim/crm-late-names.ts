@@ -7,7 +7,7 @@
 import { argv } from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { groupKey } from '../../src/core/base/types.ts';
-import { promotedMark } from '../../src/core/config/crm-configuration.ts';
+import { promotedSuffix } from '../../src/core/config/crm-configuration.ts';
 import type { Fault } from '../../src/simulator/faults/fault.ts';
 import { faultKinds } from '../../src/simulator/faults/kinds.ts';
 import type { Plan } from '../../src/simulator/plan.ts';
@@ -33,7 +33,7 @@ function renamed({ groups, orders, resources, constraints }: CrmScene, draw: Dra
   // Above all others in one half of the cases, and below them in the other.
   const present = `${draw.pick(['a', 'z'])}${version}`;
   const nameNow = (name: string): string =>
-    name === former || name === `${former}${promotedMark}` ? name.replace(former, present) : name;
+    name === former || name === `${former}${promotedSuffix}` ? name.replace(former, present) : name;
   const inText = (text: string): string => text.replaceAll(`"${former}"`, `"${present}"`);
   return {
     groups: groups.map((group) => ({

@@ -55,7 +55,7 @@ export const ledger: readonly LedgerEntry[] = [
   {
     what: 'before a disk that was slow and failing, records were asked for again faster than they could be written, and the generation of a peer that came back waited behind them for minutes (seed 20023718 of the long run)',
     found: 'simulator',
-    test: 'test/daemon/newest-write.test.ts',
+    test: 'test/daemon/state/coalescing-writer.test.ts',
     named: 'of one file: one is under way and only the newest waits, however many there were',
   },
   {
@@ -203,7 +203,7 @@ export const ledger: readonly LedgerEntry[] = [
   },
   {
     what: 'a user without rights who asked without end kept the daemon from its keepalives, and it grew by 150 MB in two seconds',
-    test: 'test/daemon/control/turns.test.ts',
+    test: 'test/daemon/control/request-queue.test.ts',
     found: 'hostile input',
   },
   {
@@ -213,17 +213,17 @@ export const ledger: readonly LedgerEntry[] = [
   },
   {
     what: 'a node whose generation could be read nowhere began with one from the clock, which may be lower',
-    test: 'test/daemon/malformed-state.test.ts',
+    test: 'test/daemon/state/malformed-state.test.ts',
     found: 'hostile input',
   },
   {
     what: 'hb_generation cut short was read as a lower generation',
-    test: 'test/daemon/malformed-state.test.ts',
+    test: 'test/daemon/state/malformed-state.test.ts',
     found: 'hostile input',
   },
   {
     what: 'a FIFO in place of a state file made the daemon wait for ever at its start',
-    test: 'test/daemon/malformed-state.test.ts',
+    test: 'test/daemon/state/malformed-state.test.ts',
     found: 'hostile input',
   },
   {
@@ -372,7 +372,7 @@ export const ledger: readonly LedgerEntry[] = [
   {
     what: 'a device that does nothing, or only looks, or only takes the disks away, made the pair PROTECTED and was believed',
     found: 'use',
-    test: 'test/core/config/fencing.test.ts',
+    test: 'test/core/config/check/fencing.test.ts',
     named: 'alone protects nothing, and that is said',
     mutant: 'a device that proves nothing counts as one',
   },

@@ -64,10 +64,10 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'an answer that was foreseen for another situation is used',
-    file: 'src/daemon/foresight.ts',
+    file: 'src/daemon/crm/failover-plan-cache.ts',
     find: ' && withoutId(question) === this.#basis',
     replace: '',
-    test: 'test/daemon/foresight.test.ts',
+    test: 'test/daemon/crm/failover-plan-cache.test.ts',
   },
   {
     name: 'one vote of two is a majority without two_node',
@@ -727,10 +727,10 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a device that proves nothing counts as one',
-    file: 'src/core/config/fencing/check-fencing.ts',
+    file: 'src/core/config/check/fencing.ts',
     find: 'if (noProofReason(type) !== undefined) return false;',
     replace: '',
-    test: 'test/core/config/fencing.test.ts',
+    test: 'test/core/config/check/fencing.test.ts',
   },
   {
     name: 'a torn uuid goes before the copy that verifies',

@@ -11,7 +11,7 @@ import { withRootVersion } from '../../src/core/cib/store/root-element.ts';
 import { type Candidate, currentDigest, type StoreEffect, type StoreEvent } from '../../src/core/cib/store/state.ts';
 import { type Digest, noPrecedence, type VersionEntry } from '../../src/core/cib/store/version-file.ts';
 import type { EngineEffect, EngineEvent } from '../../src/core/engine.ts';
-import { StoreLink } from '../../src/daemon/store-link.ts';
+import { StoreLink } from '../../src/daemon/crm/store-link.ts';
 import { nodeSha256 } from '../../src/io/files/configuration-store.ts';
 import { PeerStore } from '../../src/planner/peer-store.ts';
 import type { PairWord } from '../../src/ports/planner.ts';
@@ -177,7 +177,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
   }
 
   stepped(_world: World, daemon: Daemon, _event: EngineEvent | undefined): void {
-    if (!daemon.ended) this.#linkOf(this.#placeOf(daemon.machine), daemon).look();
+    if (!daemon.ended) this.#linkOf(this.#placeOf(daemon.machine), daemon).reportPairState();
   }
 
   #linkOf(place: Place, daemon: Daemon): StoreLink {

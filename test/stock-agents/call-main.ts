@@ -4,7 +4,7 @@
  */
 
 import { groupKey } from '../../src/core/base/types.ts';
-import { agentEnvironment } from '../../src/daemon/agent-environment.ts';
+import { agentEnvironment } from '../../src/daemon/configuration/agent-environment.ts';
 import { actionVariable, ocfEnvironment } from '../../src/io/agent-host/agent-environment.ts';
 import { runAgentProcess } from '../../src/io/agent-host/agent-process.ts';
 import { lastWords } from '../../src/io/agent-host/last-words.ts';

@@ -12,9 +12,9 @@ const textOf = new Map(files.map((file) => [file, readFileSync(join(root, file),
 /** Source that no program in src/bin reaches, and why it is there all the same. */
 const excused: Readonly<Record<string, string>> = {
   'resource-agents/reference.ts': 'writes docs/reference/agents.md',
-  'src/core/config/reference.ts': 'writes pages of docs/reference',
-  'src/core/config/differences.ts': 'writes docs/reference/differences.md',
-  'src/core/config/schema.ts': 'describes what `check --json` answers',
+  'src/core/config/messages/reference-pages.ts': 'writes pages of docs/reference',
+  'src/core/config/messages/differences-page.ts': 'writes docs/reference/differences.md',
+  'src/core/config/directives/json-schema.ts': 'describes what `check --json` answers',
   'src/protocol/problem-reference.ts': 'writes docs/reference/problems.md',
   'src/cli/pacemaker/crm-commands-reference.ts': 'writes docs/reference/crm-commands.md',
   'src/protocol/option-reference.ts': 'writes docs/reference/cluster-options.md',

@@ -6,8 +6,8 @@
 import { spawnSync } from 'node:child_process';
 import { chmodSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { judgeAsHeartbeat } from '../../src/core/config/as-heartbeat.ts';
-import { loadConfiguration } from '../../src/daemon/load-configuration.ts';
+import { heartbeatVerdictOf } from '../../src/core/config/messages/heartbeat-verdict.ts';
+import { loadConfiguration } from '../../src/daemon/configuration/load-configuration.ts';
 import type { Job } from './generate.ts';
 
 export interface Judged {
@@ -38,7 +38,7 @@ async function judge(job: Job): Promise<Judged> {
   put('haresources', job.haresources, 0o644);
   put('authkeys', job.authkeys, Number.parseInt(job.mode, 8));
   const { findings, configuration } = await loadConfiguration({ haDir });
-  const verdict = judgeAsHeartbeat(findings);
+  const verdict = heartbeatVerdictOf(findings);
   const real = spawnSync('/usr/libexec/heartbeat/heartbeat', ['-v'], { encoding: 'utf8', timeout: 20_000 });
   const code = real.status ?? -1;
   return {

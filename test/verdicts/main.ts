@@ -5,7 +5,7 @@
  */
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { differingCodes } from '../../src/core/config/differences.ts';
+import { differingCodes } from '../../src/core/config/messages/differences-page.ts';
 import { enterLab } from '../lab/enter.ts';
 import type { Host } from '../lab/host.ts';
 import { createLab } from '../lab/lab.ts';

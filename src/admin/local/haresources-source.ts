@@ -6,18 +6,18 @@ import { accessSync, constants, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { nodeName } from '../../core/base/types.ts';
-import { readAsSaved } from '../../core/config/as-saved.ts';
 import { effectiveFailback, effectiveTuning } from '../../core/config/build-configuration.ts';
-import { readText } from '../../core/config/decode-text.ts';
-import type { FenceLine } from '../../core/config/fencing/parse-fence-line.ts';
 import { type ConfigurationFile, createReporter, hasErrors, type Reporter } from '../../core/config/findings.ts';
 import type { HostFacts } from '../../core/config/host-facts.ts';
-import { parseHaCf, parsePairbeatConf } from '../../core/config/parse-ha-cf.ts';
-import { parseHaresources } from '../../core/config/parse-haresources.ts';
-import { findingSentence } from '../../core/config/render-finding.ts';
+import { findingSentence } from '../../core/config/messages/render-finding.ts';
+import type { FenceLine } from '../../core/config/parse/fence-line.ts';
+import { parseHaCf, parsePairbeatConf } from '../../core/config/parse/ha-cf.ts';
+import { parseHaresources } from '../../core/config/parse/haresources.ts';
+import { readText } from '../../core/config/syntax/decode-text.ts';
+import { normalizeText } from '../../core/config/syntax/normalize-text.ts';
 import type { HaresourcesCluster } from '../../core/migration/import-cib.ts';
 import type { InstalledScripts } from '../../core/migration/resource.ts';
-import { readFenceFile } from '../../daemon/fence-file.ts';
+import { readFenceFile } from '../../daemon/configuration/fence-file.ts';
 import { installedHere } from '../../io/agent-host/installed.ts';
 import { readOcfParameters } from '../../io/agent-host/ocf-parameters.ts';
 
@@ -31,7 +31,7 @@ export function readHaresourcesCluster(haDir: string): Result<HaresourcesSource>
   const reporter = createReporter();
   const read = (file: ConfigurationFile): string | undefined => {
     try {
-      return readAsSaved(file, readText(readFileSync(join(haDir, file))), reporter).text;
+      return normalizeText(file, readText(readFileSync(join(haDir, file))), reporter).text;
     } catch {
       return undefined;
     }
@@ -63,7 +63,7 @@ export function readHaresourcesCluster(haDir: string): Result<HaresourcesSource>
       autoFailback: effectiveFailback(parsedHaCf),
       tuning: effectiveTuning(tuning),
       fenceLines,
-      helpers: parsedHaCf.helpers.map(({ helper }) => helper.kind),
+      helpers: parsedHaCf.builtInPrograms.map(({ helper }) => helper.kind),
     },
     places: placesOf(haDir),
   });

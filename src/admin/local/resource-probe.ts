@@ -6,7 +6,7 @@
 import { type GroupKey, groupKey } from '../../core/base/types.ts';
 import type { GroupConfiguration, ResourceConfiguration } from '../../core/config/configuration.ts';
 import { createReporter, wholeFile } from '../../core/config/findings.ts';
-import { parseResource } from '../../core/config/parse-resource.ts';
+import { parseResource } from '../../core/config/parse/resource.ts';
 import { createExecutor, type Executor } from '../../io/agent-host/executor.ts';
 import { createInventory } from '../../io/agent-host/inventory.ts';
 import { createOwnRunner } from '../../io/agent-host/own-runner.ts';

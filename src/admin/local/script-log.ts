@@ -3,7 +3,7 @@ import { accessSync, constants, openSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { LoggingConfiguration } from '../../core/config/configuration.ts';
-import { loadConfiguration } from '../../daemon/load-configuration.ts';
+import { loadConfiguration } from '../../daemon/configuration/load-configuration.ts';
 import { createLogger } from '../../io/log/logger.ts';
 
 export interface ScriptLine {

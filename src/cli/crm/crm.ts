@@ -3,7 +3,7 @@
  * prompt. A line that fails changes nothing, and the exit code tells that there was one.
  */
 import { readFileSync } from 'node:fs';
-import { readText } from '../../core/config/decode-text.ts';
+import { readText } from '../../core/config/syntax/decode-text.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
 import { logicalLines } from './configure/tokenize.ts';
 import { loadPreferences } from './context/preferences.ts';

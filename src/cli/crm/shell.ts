@@ -3,7 +3,7 @@
  * what is near when there is none.
  */
 import type { Problem } from '../../core/base/result.ts';
-import { nearestWord } from '../../core/config/nearest.ts';
+import { nearestWord } from '../../core/config/syntax/nearest.ts';
 import { describe } from '../../messages/catalogue.ts';
 import { exitCodeOf, exitCodes } from '../../protocol/exit-codes.ts';
 import { type Invocation, succeed } from '../common/report.ts';

@@ -4,7 +4,7 @@
  */
 import { ask } from '../../client/connection.ts';
 import type { Problem, Result } from '../../core/base/result.ts';
-import { nearestWord } from '../../core/config/nearest.ts';
+import { nearestWord } from '../../core/config/syntax/nearest.ts';
 import { describe, describeLine } from '../../messages/catalogue.ts';
 import { plainText } from '../../messages/plain-text.ts';
 import { directoriesFrom } from '../../protocol/directories.ts';

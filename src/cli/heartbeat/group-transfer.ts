@@ -6,7 +6,7 @@
 import { ask } from '../../client/connection.ts';
 import { failure, type Problem, type Result } from '../../core/base/result.ts';
 import type { GroupConfiguration, ResourceConfiguration } from '../../core/config/configuration.ts';
-import { nearestWord } from '../../core/config/nearest.ts';
+import { nearestWord } from '../../core/config/syntax/nearest.ts';
 import type { Directories } from '../../protocol/directories.ts';
 import type { GroupReport, StatusReport } from '../../protocol/status.ts';
 import { printProblem } from '../common/report.ts';

@@ -6,7 +6,7 @@
 import { ask } from '../../client/connection.ts';
 import { failure } from '../../core/base/result.ts';
 import type { GroupConfiguration } from '../../core/config/configuration.ts';
-import { nearestWord } from '../../core/config/nearest.ts';
+import { nearestWord } from '../../core/config/syntax/nearest.ts';
 import { readClassicOptions } from '../common/classic-options.ts';
 import type { Terminal } from '../common/terminal.ts';
 import {

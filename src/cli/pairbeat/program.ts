@@ -1,6 +1,6 @@
 /** How every command line of `pairbeat` is run: the same help, the same texts, codes and JSON envelope for every way to fail. */
 import { Command, CommanderError } from 'commander';
-import { nearestWord } from '../../core/config/nearest.ts';
+import { nearestWord } from '../../core/config/syntax/nearest.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
 import { fail } from '../common/report.ts';
 import type { Terminal } from '../common/terminal.ts';

@@ -87,7 +87,7 @@ export interface HaresourcesSource {
   readonly places: InstalledScripts;
 }
 
-export interface LinkPlan extends Pick<Configuration, 'nodes' | 'links' | 'udpport' | 'meaning'> {
+export interface LinkPlan extends Pick<Configuration, 'nodes' | 'links' | 'udpport' | 'digestLines'> {
   readonly authentication?: Authentication;
 }
 

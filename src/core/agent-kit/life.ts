@@ -3,7 +3,7 @@
  * whoever calls the agent says what it answered.
  */
 import type { Problem } from '../base/result.ts';
-import { nearestWord } from '../config/nearest.ts';
+import { nearestWord } from '../config/syntax/nearest.ts';
 import type { AgentSheet } from './sheet.ts';
 
 export interface Step {

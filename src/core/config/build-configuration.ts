@@ -1,10 +1,17 @@
 /** From what the files say to what they mean: defaults filled in, times and links compared with each other. */
 
 import { linkId, nodeName } from '../base/types.ts';
-import { checkHelpers } from './check-helpers.ts';
-import { checkManager, resourceManagerOf } from './check-manager.ts';
-import { checkPingNodes } from './check-ping.ts';
-import { checkTiming, effectiveTiming } from './check-timing.ts';
+import { checkBuiltInPrograms } from './check/built-in-programs.ts';
+import {
+  checkFencing,
+  defaultFenceDelayMs,
+  defaultFenceProbeIntervalMs,
+  defaultFenceTimeoutMs,
+  fencingOf,
+} from './check/fencing.ts';
+import { checkPingNodes } from './check/ping-nodes.ts';
+import { checkManager, resourceManagerOf } from './check/resource-manager.ts';
+import { checkTiming, effectiveTiming } from './check/timing.ts';
 import type {
   AlertingConfiguration,
   Authentication,
@@ -12,31 +19,29 @@ import type {
   GroupConfiguration,
   Tuning,
 } from './configuration.ts';
-import { meaningOf } from './digest.ts';
+import { digestLinesOf } from './digest.ts';
 import { effectiveParameters } from './effective-parameters.ts';
-import {
-  checkFencing,
-  defaultFenceDelayMs,
-  defaultFenceProbeIntervalMs,
-  defaultFenceTimeoutMs,
-  fencingOf,
-} from './fencing/check-fencing.ts';
 import type { Reporter } from './findings.ts';
 import { wholeFile } from './findings.ts';
-import type { HaCf } from './ha-cf.ts';
 import type { HostFacts } from './host-facts.ts';
-import { nearestNode } from './nearest-node.ts';
-import { defaultPort } from './parse-list-item.ts';
-import { unsetLimitMs } from './unset-limit.ts';
+import { defaultPort } from './parse/list-directive.ts';
+import type { ParsedDirectives } from './parse/parsed-directives.ts';
+import { defaultOperationTimeoutMs } from './resources/default-timeout.ts';
+import { nearestNode } from './syntax/nearest-node.ts';
 
 /** Everything about ha.cf that more than one line decides. */
-export function checkWhole(haCf: HaCf, tuning: HaCf, host: HostFacts, reporter: Reporter): void {
+export function checkDirectives(
+  haCf: ParsedDirectives,
+  tuning: ParsedDirectives,
+  host: HostFacts,
+  reporter: Reporter,
+): void {
   checkNodes(haCf, host, reporter);
   checkLinks(haCf, reporter);
   checkTiming(haCf, tuning, reporter);
   checkManager(haCf, reporter);
   checkFailback(haCf, reporter);
-  checkHelpers(haCf, effectiveFailback(haCf), reporter);
+  checkBuiltInPrograms(haCf, effectiveFailback(haCf), reporter);
   checkPingNodes(haCf, host, reporter);
   checkFencing(haCf, tuning, host, reporter);
   const useLogd = haCf.scalars.get('use_logd');
@@ -45,18 +50,18 @@ export function checkWhole(haCf: HaCf, tuning: HaCf, host: HostFacts, reporter: 
 }
 
 export function buildConfiguration(
-  haCf: HaCf,
-  tuning: HaCf,
+  haCf: ParsedDirectives,
+  tuning: ParsedDirectives,
   groups: readonly GroupConfiguration[],
   authentication: Authentication,
   host: HostFacts,
 ): Configuration {
   const text = (name: string): string | undefined => haCf.scalars.get(name)?.value.toString();
-  const number = (name: string, otherwise: number): number => Number(haCf.scalars.get(name)?.value ?? otherwise);
+  const number = (name: string, fallback: number): number => Number(haCf.scalars.get(name)?.value ?? fallback);
   const facility = effectiveFacility(haCf);
   const logfile = text('logfile');
   const debugfile = text('debugfile');
-  const withoutDigest: Omit<Configuration, 'digest' | 'meaning'> = {
+  const settings: Omit<Configuration, 'digest' | 'digestLines'> = {
     directory: host.directory,
     nodes: haCf.nodes.map((node) => nodeName(node.name)),
     localNode: nodeName(host.nodeName),
@@ -74,7 +79,7 @@ export function buildConfiguration(
     resourceManager: resourceManagerOf(haCf),
     groups,
     pingNodes: haCf.pingNodes,
-    helpers: haCf.helpers.map(({ helper }) => helper),
+    builtInPrograms: haCf.builtInPrograms.map(({ helper }) => helper),
     logging: {
       ...(logfile === undefined ? {} : { logfile }),
       ...(debugfile === undefined ? {} : { debugfile }),
@@ -84,7 +89,7 @@ export function buildConfiguration(
       badPackets: haCf.scalars.get('log_badpack')?.value !== false,
       ...(tuning.scalars.get('log_format')?.value === 'json' ? { json: true } : {}),
     },
-    services: haCf.services,
+    respawnPrograms: haCf.respawnPrograms,
     clients: haCf.clients,
     ...(haCf.watchdog === undefined ? {} : { watchdog: haCf.watchdog }),
     ...fencingOf(haCf, host),
@@ -93,22 +98,23 @@ export function buildConfiguration(
     environment: Object.fromEntries(haCf.environment),
     parameters: effectiveParameters(haCf, host),
   };
-  const meaning = meaningOf(withoutDigest);
+  const meaning = digestLinesOf(settings);
   // What it is compared by is the whole; what is shown and sent for a comparison tells no secret.
   const digest = host.sha256(meaning.join('\n'));
-  return { ...withoutDigest, meaning: meaning.map((line) => withoutSecret(line, host)), digest };
+  return { ...settings, digestLines: meaning.map((line) => withoutSecret(line, host)), digest };
 }
 
-const namesLogFile = ({ scalars }: HaCf): boolean => ['logfile', 'debugfile'].some((name) => scalars.has(name));
+const namesLogFile = ({ scalars }: ParsedDirectives): boolean =>
+  ['logfile', 'debugfile'].some((name) => scalars.has(name));
 
 /** The logging daemon writes to syslog as `daemon`, and is used when asked for or when nothing else is named. */
-function effectiveFacility(haCf: HaCf): string {
+function effectiveFacility(haCf: ParsedDirectives): string {
   const named = haCf.scalars.get('logfacility')?.value.toString() ?? 'none';
   const useLogd = haCf.scalars.get('use_logd')?.value ?? (named === 'none' && !namesLogFile(haCf));
   return named === 'none' && useLogd === true ? 'daemon' : named;
 }
 
-function effectiveCompression({ scalars }: HaCf): Pick<Configuration, 'compression'> {
+function effectiveCompression({ scalars }: ParsedDirectives): Pick<Configuration, 'compression'> {
   const algorithm = scalars.get('compression')?.value;
   if (algorithm !== 'zlib' && algorithm !== 'bz2') return {};
   const thresholdBytes = Number(scalars.get('compression_threshold')?.value ?? 2) * 1024;
@@ -117,18 +123,18 @@ function effectiveCompression({ scalars }: HaCf): Pick<Configuration, 'compressi
   };
 }
 
-export function effectiveFailback(haCf: HaCf): Configuration['autoFailback'] {
+export function effectiveFailback(haCf: ParsedDirectives): Configuration['autoFailback'] {
   const written = haCf.scalars.get('auto_failback')?.value;
   if (written === 'on' || written === 'off') return written;
   return haCf.scalars.get('nice_failback')?.value === true && written === undefined ? 'off' : 'legacy';
 }
 
-export function effectiveTuning({ scalars, monitorIntervals }: HaCf): Tuning {
-  const number = (name: string, otherwise: number): number => Number(scalars.get(name)?.value ?? otherwise);
+export function effectiveTuning({ scalars, monitorIntervals }: ParsedDirectives): Tuning {
+  const number = (name: string, fallback: number): number => Number(scalars.get(name)?.value ?? fallback);
   return {
     announceIntervalMs: number('announce_interval', 60_000),
-    startTimeoutMs: number('start_timeout', unsetLimitMs),
-    stopTimeoutMs: number('stop_timeout', unsetLimitMs),
+    startTimeoutMs: number('start_timeout', defaultOperationTimeoutMs),
+    stopTimeoutMs: number('stop_timeout', defaultOperationTimeoutMs),
     statusTimeoutMs: number('status_timeout', 60_000),
     stopRetryDelayMs: number('stop_retry_delay', 1000),
     stopRetryMax: number('stop_retry_max', 10),
@@ -153,7 +159,7 @@ export function effectiveTuning({ scalars, monitorIntervals }: HaCf): Tuning {
   };
 }
 
-function effectiveAlerting({ scalars, alerts }: HaCf, { nodeName }: HostFacts): AlertingConfiguration {
+function effectiveAlerting({ scalars, alerts }: ParsedDirectives, { nodeName }: HostFacts): AlertingConfiguration {
   return {
     targets: alerts,
     smtp: String(scalars.get('alert_smtp')?.value ?? 'localhost:25'),
@@ -162,7 +168,7 @@ function effectiveAlerting({ scalars, alerts }: HaCf, { nodeName }: HostFacts): 
   };
 }
 
-function checkNodes({ nodes, pingNodes }: HaCf, host: HostFacts, reporter: Reporter): void {
+function checkNodes({ nodes, pingNodes }: ParsedDirectives, host: HostFacts, reporter: Reporter): void {
   const names = nodes.map((node) => node.name);
   const first = nodes[0];
   if (first === undefined) {
@@ -179,7 +185,7 @@ function checkNodes({ nodes, pingNodes }: HaCf, host: HostFacts, reporter: Repor
   if (nodes.length > 2) reporter.report('nodes-too-many', nodes[2]!.place, { count: nodes.length });
 }
 
-function checkLinks(haCf: HaCf, reporter: Reporter): void {
+function checkLinks(haCf: ParsedDirectives, reporter: Reporter): void {
   const { links, unsupported } = haCf;
   if (links.length > 1 || (links.length === 0 && haCf.linkErrors > 0)) return;
   if (links.length === 1) {
@@ -193,7 +199,7 @@ function checkLinks(haCf: HaCf, reporter: Reporter): void {
   }
 }
 
-function checkFailback({ scalars, failed }: HaCf, reporter: Reporter): void {
+function checkFailback({ scalars, invalid: failed }: ParsedDirectives, reporter: Reporter): void {
   if (failed.has('auto_failback') || failed.has('nice_failback')) return;
   const failback = scalars.get('auto_failback');
   const nice = scalars.get('nice_failback');

@@ -2,7 +2,7 @@
  * What a reload changes, as lines of text in one spelling, and whether a running daemon can take each of them up. Lines
  * that both configurations have in another order are no change.
  */
-import type { ClientRule, Configuration, HelperConfiguration, LinkConfiguration } from './configuration.ts';
+import type { BuiltInProgramConfiguration, ClientRule, Configuration, LinkConfiguration } from './configuration.ts';
 
 /** `restart`: `heartbeat -R` takes it up, and keeps the resources. */
 export type ChangeEffect = 'now' | 'restart';
@@ -15,13 +15,16 @@ export interface ConfigurationChange {
 
 export function configurationChanges(before: Configuration, after: Configuration): ConfigurationChange[] {
   const [old, fresh] = [linesOf(before), linesOf(after)];
-  const gone = without(old, fresh).map((line) => ({ sign: '-' as const, line, effect: effectOf(line) }));
-  const come = without(fresh, old).map((line) => ({ sign: '+' as const, line, effect: effectOf(line) }));
-  return [...gone, ...come, ...otherParameters(before, after)];
+  const removed = without(old, fresh).map((line) => ({ sign: '-' as const, line, effect: effectOf(line) }));
+  const added = without(fresh, old).map((line) => ({ sign: '+' as const, line, effect: effectOf(line) }));
+  return [...removed, ...added, ...fenceParameterChanges(before, after)];
 }
 
 /** Parameters of fence devices are secret: only that they are others is said. */
-function otherParameters({ fencing: old }: Configuration, { fencing: fresh }: Configuration): ConfigurationChange[] {
+function fenceParameterChanges(
+  { fencing: old }: Configuration,
+  { fencing: fresh }: Configuration,
+): ConfigurationChange[] {
   const changed = (fresh?.devices ?? []).filter(({ name, parameters }) => {
     const same = old?.devices.find((device) => device.name === name);
     return same !== undefined && textOf(same.parameters) !== textOf(parameters);
@@ -30,14 +33,32 @@ function otherParameters({ fencing: old }: Configuration, { fencing: fresh }: Co
 }
 
 /** Takes over what holds now; what needs a restart stays as it was. */
-export function withoutRestart(before: Configuration, after: Configuration): Configuration {
-  const { nodes, localNode, realtime, services, clients, generationFromClock, resourceManager, helpers, tuning } =
-    before;
+export function reloadableConfiguration(before: Configuration, after: Configuration): Configuration {
+  const {
+    nodes,
+    localNode,
+    realtime,
+    respawnPrograms: services,
+    clients,
+    generationFromClock,
+    resourceManager,
+    builtInPrograms: helpers,
+    tuning,
+  } = before;
   const { journalMaxBytes, journalSegments, detour } = tuning;
   const { watchdog: _watchdog, compression: _compression, ...rest } = after;
   return {
     ...rest,
-    ...{ nodes, localNode, realtime, services, clients, generationFromClock, resourceManager, helpers },
+    ...{
+      nodes,
+      localNode,
+      realtime,
+      respawnPrograms: services,
+      clients,
+      generationFromClock,
+      resourceManager,
+      builtInPrograms: helpers,
+    },
     ...(before.watchdog === undefined ? {} : { watchdog: before.watchdog }),
     ...(before.compression === undefined ? {} : { compression: before.compression }),
     links: [...after.links.filter((link) => link.kind !== 'serial'), ...serialLinks(before)],
@@ -52,7 +73,16 @@ export function keepsALink(before: Configuration, after: Configuration): boolean
 }
 
 function linesOf(configuration: Configuration): string[] {
-  const { meaning, parameters, links, services, clients, tuning, helpers, watchdog } = configuration;
+  const {
+    digestLines: meaning,
+    parameters,
+    links,
+    respawnPrograms: services,
+    clients,
+    tuning,
+    builtInPrograms: helpers,
+    watchdog,
+  } = configuration;
   const named = new Set(meaning.map(nameOf));
   return [
     ...meaning,
@@ -60,7 +90,7 @@ function linesOf(configuration: Configuration): string[] {
     ...Object.entries(parameters)
       .filter(([name]) => !named.has(name) && name !== 'auto_failback')
       .map(([name, value]) => `${name} ${value}`),
-    ...helpers.map(helperLine),
+    ...helpers.map(builtInProgramLine),
     ...(watchdog === undefined ? [] : [`watchdog ${watchdog}`]),
     ...services.map(({ kind, user, file, args }) => [kind, user, file, ...args].join(' ')),
     ...clients.map(clientLine),
@@ -87,7 +117,7 @@ function linkLine(link: LinkConfiguration): string {
 }
 
 /** Built in, wherever the line had it. What pingd was told is in its own names. */
-function helperLine(helper: HelperConfiguration): string {
+function builtInProgramLine(helper: BuiltInProgramConfiguration): string {
   if (helper.kind !== 'pingd') return `respawn ${helper.kind}`;
   const { kind, ...options } = helper;
   return `respawn ${kind} ${Object.entries(options)

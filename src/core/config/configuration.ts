@@ -7,7 +7,7 @@ import type { NonEmpty } from '../base/non-empty.ts';
 import type { GroupKey, LinkId, NodeName } from '../base/types.ts';
 import type { CrmConfiguration } from './crm-configuration.ts';
 import type { FencingConfiguration } from './fencing/fence-device.ts';
-import type { MonitoringOptions } from './monitoring.ts';
+import type { MonitoringOptions } from './resources/monitoring.ts';
 
 export interface Configuration {
   /** The directory the files came from, for messages. */
@@ -35,10 +35,10 @@ export interface Configuration {
   /** Addresses outside the cluster that tell whether this node still reaches the world. */
   readonly pingNodes: readonly PingNodeConfiguration[];
   /** Heartbeat's helper programs that a `respawn` line asks for and that are built in here. */
-  readonly helpers: readonly HelperConfiguration[];
+  readonly builtInPrograms: readonly BuiltInProgramConfiguration[];
   readonly logging: LoggingConfiguration;
   /** Programs of `respawn` and `failfast` lines, in the order in which they are started. */
-  readonly services: readonly ServiceConfiguration[];
+  readonly respawnPrograms: readonly RespawnConfiguration[];
   /** `apiauth` lines: which users may come under which client name. */
   readonly clients: readonly ClientRule[];
   /** Device of the `watchdog` line. */
@@ -56,7 +56,7 @@ export interface Configuration {
   /** sha256 hex over the meaning of ha.cf (without node-local lines) and haresources; equal on a healthy pair. */
   readonly digest: string;
   /** The lines behind the digest, so that two nodes that differ can say in what. No secrets. */
-  readonly meaning: readonly string[];
+  readonly digestLines: readonly string[];
 }
 
 /** Who is told when something happens, in the order of the file. */
@@ -122,7 +122,7 @@ export interface PingTarget {
   readonly family: 4 | 6;
 }
 
-export type HelperConfiguration =
+export type BuiltInProgramConfiguration =
   /** Moves resources to the node that reaches more ping nodes. */
   | { readonly kind: 'ipfail' }
   /** Lets DRBD mark its copy on the other node as outdated. */
@@ -141,7 +141,7 @@ export interface PingdConfiguration {
   readonly attempts: number;
 }
 
-export interface ServiceConfiguration {
+export interface RespawnConfiguration {
   /** `failfast`: its death reboots the machine. */
   readonly kind: 'respawn' | 'failfast';
   readonly user: string;
@@ -203,9 +203,9 @@ export interface SerialLink {
 export type HmacMethod = 'md5' | 'sha1' | 'sha256' | 'sha512';
 
 /** The packet is encrypted as a whole, and signed by the same step. Between Pairbeat nodes only. */
-export type SealedMethod = 'aes256gcm' | 'chacha20poly1305';
+export type EncryptionMethod = 'aes256gcm' | 'chacha20poly1305';
 
-export type AuthenticationMethod = 'crc' | HmacMethod | SealedMethod;
+export type AuthenticationMethod = 'crc' | HmacMethod | EncryptionMethod;
 
 export interface AuthenticationKey {
   readonly index: number;

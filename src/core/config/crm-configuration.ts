@@ -1,15 +1,15 @@
 /** What the configuration of the cluster (the CIB) means for the daemon in crm mode. */
 
-import type { LettingGoTable } from './letting-go.ts';
+import type { StopOrderTable } from './resources/stop-order.ts';
 
 /** Second argument of the `call` that stands for the Promoted role of an instance. */
 export const promotedRole = 'promoted';
 /** Behind the name of the instance it makes that of the role. */
-export const promotedMark = '#promoted';
+export const promotedSuffix = '#promoted';
 
 /** The instance that has the role; of everything else the name itself. */
 export const instanceOf = (name: string): string =>
-  name.endsWith(promotedMark) ? name.slice(0, -promotedMark.length) : name;
+  name.endsWith(promotedSuffix) ? name.slice(0, -promotedSuffix.length) : name;
 
 /** A primitive, a member of a group, an instance of a clone, or the Promoted role of one. */
 export interface CrmResource {
@@ -63,7 +63,7 @@ export interface CrmConfiguration {
   /** A resource that could not be started somewhere is not tried there again before a cleanup. */
   readonly isStartFailureFatal: boolean;
   /** By resource: how it stops where no plan says when. */
-  readonly lettingGo?: LettingGoTable;
+  readonly lettingGo?: StopOrderTable;
   /** What a node without quorum does about its resources. */
   readonly noQuorumPolicy?: string;
   /** `stop-orphan-resources=false`: what the configuration does not name any more goes on running. */
@@ -94,7 +94,8 @@ const indexes = new WeakMap<CrmConfiguration, ReadonlyMap<string, CrmResource>>(
 /** Asked for with each operation, of hundreds of resources. */
 export function crmResource(configuration: CrmConfiguration | undefined, id: string): CrmResource | undefined {
   if (configuration === undefined) return undefined;
-  const known = indexes.get(configuration) ?? new Map(configuration.resources.map((each) => [each.id, each]));
+  const known =
+    indexes.get(configuration) ?? new Map(configuration.resources.map((resource) => [resource.id, resource]));
   indexes.set(configuration, known);
   return known.get(id);
 }

@@ -4,9 +4,9 @@
  */
 import { compareText } from '../base/types.ts';
 import type { Configuration } from './configuration.ts';
-import { printTime } from './values.ts';
+import { printTime } from './syntax/values.ts';
 
-export function meaningOf(configuration: Omit<Configuration, 'digest' | 'meaning'>): string[] {
+export function digestLinesOf(configuration: Omit<Configuration, 'digest' | 'digestLines'>): string[] {
   const { timing } = configuration;
   return [
     `node ${[...configuration.nodes].sort(compareText).join(' ')}`,

@@ -2,8 +2,8 @@
  * What the parsers have to say about a file: where it is and which of the known findings it is. The words live in
  * finding-texts.ts. Findings are data, so that `check`, the daemon's log, JSON and the tests show the same thing.
  */
-import type { FindingCode } from './finding-texts.ts';
-import { findingText } from './finding-texts.ts';
+import type { FindingCode } from './messages/finding-texts.ts';
+import { findingText } from './messages/finding-texts.ts';
 
 export type ConfigurationFile = 'ha.cf' | 'haresources' | 'authkeys' | 'pairbeat.conf';
 export type Severity = 'error' | 'warning' | 'note';

@@ -1,5 +1,5 @@
 import type { ResourceConfiguration } from './configuration.ts';
-import type { FenceFile } from './fencing/fence-file.ts';
+import type { FenceFile } from './parse/fence-file.ts';
 
 /**
  * What the parsers may know about the machine. The core asks nobody: whoever calls hands these in. A question that
@@ -29,11 +29,11 @@ export interface HostFacts {
   /** Whether an own agent or a script in resource.d or init.d serves this resource type. */
   readonly scriptExists?: (type: string) => boolean;
   /** What runs in the place of a script that is not there. */
-  readonly standIn?: (resource: ResourceConfiguration) => StandInHere | undefined;
+  readonly fallbackAgent?: (resource: ResourceConfiguration) => FallbackAgentFacts | undefined;
   /** Names of the scripts in resource.d and init.d, to point at a mistyped one. */
   readonly scriptNames?: () => readonly string[];
   /** A file that the script of this type needs and that this machine does not have. */
-  readonly scriptLacks?: (type: string) => string | undefined;
+  readonly missingScriptDependency?: (type: string) => string | undefined;
   /** Why the script of this type, which lies in its place, cannot be run. */
   readonly scriptFault?: (type: string) => ScriptFault | undefined;
   /** Why the own agent could not start an address with these arguments on this machine. */
@@ -44,7 +44,7 @@ export interface HostFacts {
   /** Permissions of ha.cf, which may name passwords of fence devices. */
   readonly haCfMode?: number;
   /** Present if a user other than root and the user of this process can change ha.cf. */
-  readonly haCfOpenTo?: { readonly mode: string; readonly owner: number; readonly isWorldWritable: boolean };
+  readonly haCfWritableByOthers?: { readonly mode: string; readonly owner: number; readonly isWorldWritable: boolean };
   /** Where a fence device of this type was looked for and not found; undefined when it is installed. */
   readonly fenceProgramMissing?: (type: string) => { readonly places: string; readonly agent: boolean } | undefined;
   readonly fenceFile?: (path: string) => FenceFile;
@@ -52,7 +52,7 @@ export interface HostFacts {
 
 export type AwaitedDevices = 'any' | readonly string[];
 
-export interface StandInHere {
+export interface FallbackAgentFacts {
   /** In words. */
   readonly runs: string;
   /** Why it would not start. */

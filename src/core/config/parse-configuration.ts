@@ -4,25 +4,25 @@
  */
 import type { NodeName } from '../base/types.ts';
 import { nodeName } from '../base/types.ts';
-import { judgeAsHeartbeat } from './as-heartbeat.ts';
-import { readAsSaved } from './as-saved.ts';
-import { buildConfiguration, checkWhole } from './build-configuration.ts';
-import { resourceManagerOf } from './check-manager.ts';
-import { checkSerial } from './check-serial.ts';
-import { checkServiceAddresses } from './check-service-address.ts';
-import { checkRelease } from './check-timing.ts';
+import { buildConfiguration, checkDirectives } from './build-configuration.ts';
+import { resourceManagerOf } from './check/resource-manager.ts';
+import { checkSerial } from './check/serial-speed.ts';
+import { checkServiceAddresses } from './check/service-addresses.ts';
+import { checkGuardianStopTime } from './check/timing.ts';
 import type { Authentication, Configuration } from './configuration.ts';
-import { findingText } from './finding-texts.ts';
 import type { ConfigurationFile, Finding, Reporter } from './findings.ts';
 import { createReporter, hasErrors, sortFindings, wholeFile } from './findings.ts';
-import { emptyHaCf } from './ha-cf.ts';
 import type { HostFacts } from './host-facts.ts';
-import { checkMonitorIntervals } from './monitor-intervals.ts';
-import { checkAuthkeysFile, parseAuthkeys } from './parse-authkeys.ts';
-import { parseHaCf, parsePairbeatConf } from './parse-ha-cf.ts';
-import type { ParsedGroup } from './parse-haresources.ts';
-import { parseHaresources } from './parse-haresources.ts';
-import { ownAgentTypes } from './parse-resource.ts';
+import { findingText } from './messages/finding-texts.ts';
+import { heartbeatVerdictOf } from './messages/heartbeat-verdict.ts';
+import { checkAuthkeysFile, parseAuthkeys } from './parse/authkeys.ts';
+import { parseHaCf, parsePairbeatConf } from './parse/ha-cf.ts';
+import type { ParsedGroup } from './parse/haresources.ts';
+import { parseHaresources } from './parse/haresources.ts';
+import { checkMonitorIntervals } from './parse/monitor-intervals.ts';
+import { emptyParsedDirectives } from './parse/parsed-directives.ts';
+import { builtInAgentTypes } from './parse/resource.ts';
+import { normalizeText } from './syntax/normalize-text.ts';
 
 /** Absent: there is no such file. */
 export interface ConfigurationTexts {
@@ -46,10 +46,10 @@ export const maxFileBytes = 1_048_576;
 
 export function parseConfiguration(texts: ConfigurationTexts, host: HostFacts): ParsedConfiguration {
   const reporter = createReporter();
-  const { meant, written } = readTexts(texts, reporter);
-  const parsed = parseTexts(meant, host, reporter);
-  if (written === undefined || !judgeAsHeartbeat(parsed.findings).loads) return parsed;
-  const refusal = judgeAsHeartbeat(parseTexts(written, host, createReporter()).findings).refusals[0];
+  const { normalized, asHeartbeatReads } = readTexts(texts, reporter);
+  const parsed = parseTexts(normalized, host, reporter);
+  if (asHeartbeatReads === undefined || !heartbeatVerdictOf(parsed.findings).loads) return parsed;
+  const refusal = heartbeatVerdictOf(parseTexts(asHeartbeatReads, host, createReporter()).findings).refusals[0];
   if (refusal === undefined) return parsed;
   reporter.report('saved-form-unknown-to-heartbeat', refusal, {
     reason: findingText(refusal.code).problem(refusal.fields),
@@ -59,9 +59,9 @@ export function parseConfiguration(texts: ConfigurationTexts, host: HostFacts): 
 
 interface ReadTexts {
   /** As their authors see them. */
-  readonly meant: ConfigurationTexts;
+  readonly normalized: ConfigurationTexts;
   /** As Heartbeat sees them, where that is something else. */
-  readonly written: ConfigurationTexts | undefined;
+  readonly asHeartbeatReads: ConfigurationTexts | undefined;
 }
 
 const fileOf = {
@@ -73,29 +73,29 @@ const fileOf = {
 const configurationNames = ['haCf', 'pairbeatConf', 'authkeys', 'haresources'] as const;
 
 function readTexts(texts: ConfigurationTexts, reporter: Reporter): ReadTexts {
-  const meant: { -readonly [Name in keyof ConfigurationTexts]: ConfigurationTexts[Name] } = { ...texts };
-  const written = { ...meant };
+  const normalized: { -readonly [Name in keyof ConfigurationTexts]: ConfigurationTexts[Name] } = { ...texts };
+  const asHeartbeatReads = { ...normalized };
   for (const name of configurationNames) {
     const content = texts[name];
     if (typeof content !== 'string') continue;
-    const saved = readAsSaved(fileOf[name], content, reporter);
-    meant[name] = saved.text;
+    const saved = normalizeText(fileOf[name], content, reporter);
+    normalized[name] = saved.text;
     // It never opens pairbeat.conf.
-    written[name] = name === 'pairbeatConf' ? saved.text : saved.written;
+    asHeartbeatReads[name] = name === 'pairbeatConf' ? saved.text : saved.heartbeatText;
   }
-  const differs = configurationNames.some((name) => written[name] !== meant[name]);
-  return { meant, written: differs ? written : undefined };
+  const differs = configurationNames.some((name) => asHeartbeatReads[name] !== normalized[name]);
+  return { normalized, asHeartbeatReads: differs ? asHeartbeatReads : undefined };
 }
 
 function parseTexts(texts: ConfigurationTexts, host: HostFacts, reporter: Reporter): ParsedConfiguration {
   const haCfText = textOf('ha.cf', texts.haCf, host, reporter);
-  const haCf = haCfText === undefined ? emptyHaCf() : parseHaCf(haCfText, host, reporter);
+  const haCf = haCfText === undefined ? emptyParsedDirectives() : parseHaCf(haCfText, host, reporter);
   const tuningText =
     texts.pairbeatConf === undefined ? '' : textOf('pairbeat.conf', texts.pairbeatConf, host, reporter);
   const tuning = parsePairbeatConf(tuningText ?? '', host, reporter);
-  if (haCfText !== undefined) checkWhole(haCf, tuning, host, reporter);
-  if (host.haCfOpenTo !== undefined) {
-    const { mode, owner, isWorldWritable } = host.haCfOpenTo;
+  if (haCfText !== undefined) checkDirectives(haCf, tuning, host, reporter);
+  if (host.haCfWritableByOthers !== undefined) {
+    const { mode, owner, isWorldWritable } = host.haCfWritableByOthers;
     const code = isWorldWritable ? 'file-writable-by-others' : 'file-writable-by-non-root';
     reporter.report(code, wholeFile('ha.cf'), { mode, owner, path: pathOf('ha.cf', host) });
   }
@@ -104,20 +104,20 @@ function parseTexts(texts: ConfigurationTexts, host: HostFacts, reporter: Report
 
   const nodes: NodeName[] = haCf.nodes.map((node) => nodeName(node.name));
   // crm mode does not read it, as in Heartbeat: it may be missing, or be from another time.
-  const managed = resourceManagerOf(haCf) === 'haresources';
-  const haresourcesText = managed ? textOf('haresources', texts.haresources, host, reporter) : undefined;
+  const usesHaresources = resourceManagerOf(haCf) === 'haresources';
+  const haresourcesText = usesHaresources ? textOf('haresources', texts.haresources, host, reporter) : undefined;
   const groups = haresourcesText === undefined ? [] : parseHaresources(haresourcesText, nodes, host, reporter);
 
   checkMonitorIntervals(tuning, groups, reporter);
   const scripts = groups.flatMap((group) => group.words.filter((_word, index) => isScript(group, index)));
-  if (haCfText !== undefined) checkRelease(haCf, tuning, scripts, reporter);
-  const plain = groups.map(({ group }) => group);
-  checkServiceAddresses(haCf, plain, reporter);
-  if (authentication !== undefined) checkSerial(haCf, plain, authentication, reporter);
+  if (haCfText !== undefined) checkGuardianStopTime(haCf, tuning, scripts, reporter);
+  const groupConfigurations = groups.map(({ group }) => group);
+  checkServiceAddresses(haCf, groupConfigurations, reporter);
+  if (authentication !== undefined) checkSerial(haCf, groupConfigurations, authentication, reporter);
 
   const findings = sortFindings(reporter.findings);
   if (hasErrors(findings) || authentication === undefined) return { findings };
-  return { findings, configuration: buildConfiguration(haCf, tuning, plain, authentication, host) };
+  return { findings, configuration: buildConfiguration(haCf, tuning, groupConfigurations, authentication, host) };
 }
 
 export interface ParsedAuthkeys {
@@ -129,7 +129,7 @@ export interface ParsedAuthkeys {
 /** authkeys alone: what is read again while a daemon runs. */
 export function parseAuthkeysFile(content: FileText | undefined, host: AuthkeysFacts): ParsedAuthkeys {
   const reporter = createReporter();
-  const text = typeof content === 'string' ? readAsSaved('authkeys', content, reporter).text : content;
+  const text = typeof content === 'string' ? normalizeText('authkeys', content, reporter).text : content;
   const authentication = readAuthentication(text, host, reporter);
   const findings = sortFindings(reporter.findings);
   return hasErrors(findings) || authentication === undefined ? { findings } : { findings, authentication };
@@ -152,7 +152,7 @@ function readAuthentication(
 function isScript({ group, words }: ParsedGroup, index: number): boolean {
   const resource = group.resources.find((candidate) => candidate.written === words[index]?.text);
   if (resource === undefined) return false;
-  return resource.kind === 'ocf' || !ownAgentTypes.includes(resource.type);
+  return resource.kind === 'ocf' || !builtInAgentTypes.includes(resource.type);
 }
 
 function textOf(

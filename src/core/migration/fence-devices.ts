@@ -1,7 +1,7 @@
 /** `stonith` and `stonith_host` lines as fence devices of a CIB. Parameters hold passwords: they go into the CIB and nowhere else. */
 import type { LocationConstraint, Primitive } from '../cib/model.ts';
 import { fenceKindOf, fenceProgramOf } from '../config/fencing/fence-device.ts';
-import type { FenceLine } from '../config/fencing/parse-fence-line.ts';
+import type { FenceLine } from '../config/parse/fence-line.ts';
 import { emptyAttributeSets, toNvSets } from './attribute-sets.ts';
 import type { ImportNote } from './import-note.ts';
 

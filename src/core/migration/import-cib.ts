@@ -7,11 +7,11 @@
  */
 import { completeIds, newId } from '../cib/ids.ts';
 import type { Cib, LocationConstraint, Operation, Primitive, ResourceDefinition } from '../cib/model.ts';
-import { clusterAddressType } from '../config/cluster-address.ts';
 import type { GroupConfiguration, ResourceConfiguration, Tuning } from '../config/configuration.ts';
 import { noProofReason } from '../config/fencing/no-proof.ts';
-import type { FenceLine } from '../config/fencing/parse-fence-line.ts';
-import { addressTypes } from '../config/parse-resource.ts';
+import type { FenceLine } from '../config/parse/fence-line.ts';
+import { addressTypes } from '../config/parse/resource.ts';
+import { clusterAddressType } from '../config/resources/cluster-address.ts';
 import { intervalOf } from '../node/groups/watch.ts';
 import { emptyAttributeSets, toNvSets } from './attribute-sets.ts';
 import { importFenceLines } from './fence-devices.ts';

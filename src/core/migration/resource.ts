@@ -1,8 +1,8 @@
 /** A word of haresources as a primitive of a CIB: the agent that does the same, and its parameters by name. */
 import type { Primitive } from '../cib/model.ts';
 import type { ResourceConfiguration } from '../config/configuration.ts';
-import { addressTypes, wordsOfAddress } from '../config/parse-resource.ts';
-import { type Installed, standInFor, wrappedParameters } from '../config/stand-in.ts';
+import { addressParts, addressTypes } from '../config/parse/resource.ts';
+import { fallbackAgentFor, type Installed, wrappedParameters } from '../config/resources/fallback-agent.ts';
 
 export type Agent = Required<Pick<Primitive, 'class' | 'type'>> &
   Pick<Primitive, 'provider'> & { readonly parameters: Readonly<Record<string, string>> };
@@ -55,7 +55,7 @@ function translateScript(resource: ResourceConfiguration, installed: InstalledSc
   }
   const lost = args.length === 0 ? {} : ({ remark: 'import-arguments-lost' } as const);
   if (installed.initScript(type)) return { agent: { class: 'lsb', type, parameters: {} }, ...lost };
-  const found = standInFor(resource, installed);
+  const found = fallbackAgentFor(resource, installed);
   if (found?.kind === 'unit')
     return { agent: { class: 'systemd', type: found.unit.replace(/\.service$/, ''), parameters: {} } };
   if (found?.kind === 'agent') return { agent: ocf(found.type, found.parameters) };
@@ -66,7 +66,7 @@ function translateScript(resource: ResourceConfiguration, installed: InstalledSc
 
 /** `ip[/prefix[/device[:label][/broadcast]]]`; a third part that begins with a digit is a broadcast address. */
 function addressParameters(argument: string): Record<string, string> {
-  const [ip = '', cidr_netmask = '', third = '', fourth = ''] = wordsOfAddress(argument);
+  const [ip = '', cidr_netmask = '', third = '', fourth = ''] = addressParts(argument);
   const isBroadcast = /^\d/.test(third);
   const [nic = '', iflabel = ''] = isBroadcast ? [] : third.split(':');
   const broadcast = isBroadcast ? third : fourth;

@@ -1,5 +1,5 @@
 /** Is an address in a subnet? Both as text, of either family. */
-import { readIPv6 } from '../config/ipv6.ts';
+import { readIPv6 } from '../config/syntax/ipv6.ts';
 
 export function isInSubnet(address: string, network: string, prefixLength: number): boolean {
   const [one, other] = [bitsOf(address), bitsOf(network)];

@@ -1,7 +1,7 @@
 /** What the kernel says of this machine's network: devices, addresses and routes, as plain data. */
 import type { ResourceConfiguration } from '../config/configuration.ts';
-import { printIPv6, readIPv6 } from '../config/ipv6.ts';
-import { addressTypes } from '../config/parse-resource.ts';
+import { addressTypes } from '../config/parse/resource.ts';
+import { printIPv6, readIPv6 } from '../config/syntax/ipv6.ts';
 
 export interface NetworkDevice {
   readonly index: number;

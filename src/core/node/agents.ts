@@ -5,7 +5,7 @@
 
 import type { GroupKey, Microseconds } from '../base/types.ts';
 import type { ResourceConfiguration } from '../config/configuration.ts';
-import type { LettingGoTable } from '../config/letting-go.ts';
+import type { StopOrderTable } from '../config/resources/stop-order.ts';
 
 export type AgentAction =
   | 'start'
@@ -123,7 +123,7 @@ export interface HostHello {
   readonly adopted: boolean;
   readonly inventory: readonly InventoryEntry[];
   /** Crm mode: in which order things stop, where some of them are in no configuration that this daemon knows. */
-  readonly lettingGo?: LettingGoTable;
+  readonly lettingGo?: StopOrderTable;
   /** What an earlier host wrote down is damaged: more may run than the inventory says. */
   readonly inventoryLost?: boolean;
   /** The guardian has acted since the last daemon was heard: it released and stopped everything by itself. */

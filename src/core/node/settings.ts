@@ -3,7 +3,7 @@
 import type { NodeName } from '../base/types.ts';
 import type { GroupConfiguration } from '../config/configuration.ts';
 import type { CrmConfiguration } from '../config/crm-configuration.ts';
-import type { MonitoringOptions } from '../config/monitoring.ts';
+import type { MonitoringOptions } from '../config/resources/monitoring.ts';
 import type { FencingSettings } from './fencing/settings.ts';
 import type { ReachOptions } from './ping/reach-state.ts';
 

@@ -5,7 +5,7 @@ import type { Problem } from '../base/result.ts';
 import { createTimers, type Timers } from '../base/timers.ts';
 import { type Microseconds, usPerMs } from '../base/types.ts';
 import type { ResourceConfiguration } from '../config/configuration.ts';
-import type { LettingGoTable } from '../config/letting-go.ts';
+import type { StopOrderTable } from '../config/resources/stop-order.ts';
 import type { Field } from '../transport/message.ts';
 import { type AttributeStore, createAttributes } from './attributes-state.ts';
 import { type ClientQuestions, createClientQuestions } from './client-questions-state.ts';
@@ -74,7 +74,7 @@ export interface NodeState {
   /** Groups that the configuration has ceased to name; the peer may still go by it (groups/former-names.ts). */
   formerGroups?: readonly FormerGroup[];
   /** In which order an earlier daemon let go; holds until there is a configuration (groups/removed.ts). */
-  formerOrder?: LettingGoTable;
+  formerOrder?: StopOrderTable;
   /** The digest of these lists, which is asked for with every message. */
   listsMemo: { readonly present: readonly (readonly ResourceConfiguration[])[]; readonly digest: string } | undefined;
   nextOperationId: number;

@@ -7,8 +7,8 @@ import type {
   Authentication,
   AuthenticationKey,
   AuthenticationMethod,
+  EncryptionMethod,
   HmacMethod,
-  SealedMethod,
 } from '../config/configuration.ts';
 
 export interface Hashes extends SealFunctions {
@@ -23,10 +23,10 @@ export interface SealFunctions {
   /** HKDF-SHA256 (RFC 5869) of `secret` (its UTF-8 bytes), without a salt, bound to `info`. */
   derive(secret: string, info: Uint8Array, bytes: number): Uint8Array;
   /** Ciphertext and, behind it, the tag of 16 bytes. `key` has 32 bytes, `nonce` 12. */
-  seal(method: SealedMethod, key: Uint8Array, nonce: Uint8Array, plain: Uint8Array, clear: Uint8Array): Uint8Array;
+  seal(method: EncryptionMethod, key: Uint8Array, nonce: Uint8Array, plain: Uint8Array, clear: Uint8Array): Uint8Array;
   /** `undefined` when the tag does not verify: nothing of the plaintext leaves then. */
   open(
-    method: SealedMethod,
+    method: EncryptionMethod,
     key: Uint8Array,
     nonce: Uint8Array,
     sealed: Uint8Array,
@@ -35,13 +35,13 @@ export interface SealFunctions {
 }
 
 /** A key that signs text; the others seal. */
-export type SigningKey = AuthenticationKey & { readonly method: Exclude<AuthenticationMethod, SealedMethod> };
+export type SigningKey = AuthenticationKey & { readonly method: Exclude<AuthenticationMethod, EncryptionMethod> };
 
-export function isSealed(method: AuthenticationMethod): method is SealedMethod {
+export function isSealed(method: AuthenticationMethod): method is EncryptionMethod {
   return method === 'aes256gcm' || method === 'chacha20poly1305';
 }
 
-export type SealingKey = AuthenticationKey & { readonly method: SealedMethod };
+export type SealingKey = AuthenticationKey & { readonly method: EncryptionMethod };
 
 export function isSealingKey(key: AuthenticationKey): key is SealingKey {
   return isSealed(key.method);

@@ -2,7 +2,7 @@
  * `pbaddr`: the port on which a node hears what comes by unicast, and its own addresses, with blanks between them. Those of
  * services are not among them: they may be on either node.
  */
-import { printIPv6, readIPv6 } from '../config/ipv6.ts';
+import { printIPv6, readIPv6 } from '../config/syntax/ipv6.ts';
 
 /** More are neither told nor asked. */
 export const addressesMax = 16;

@@ -7,7 +7,7 @@ import type { Alert } from '../../protocol/alerts.ts';
 import { productVersion } from '../version.ts';
 import { formatTime } from './time-format.ts';
 
-export interface Occasion {
+export interface AlertContext {
   readonly alert: Alert;
   /** Counts the alerts of this node. */
   readonly sequence: number;
@@ -19,10 +19,10 @@ export interface Occasion {
 const textBytesMax = 4096;
 
 export function agentVariables(
-  occasion: Occasion,
+  context: AlertContext,
   { recipient, parameters, timestampFormat }: AlertAgent,
 ): Record<string, string> {
-  const { alert, sequence, wallMs } = occasion;
+  const { alert, sequence, wallMs } = context;
   const seconds = Math.floor(wallMs / 1000);
   const microseconds = String(Math.round((wallMs % 1000) * 1000)).padStart(6, '0');
   const variables: Record<string, string> = {
@@ -35,24 +35,24 @@ export function agentVariables(
     CRM_alert_timestamp: formatTime(timestampFormat ?? '%H:%M:%S.%06N', new Date(wallMs)),
     CRM_alert_timestamp_epoch: String(seconds),
     CRM_alert_timestamp_usec: microseconds,
-    ...ofKind(occasion),
+    ...variablesOfKind(context),
   };
-  return Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, plain(value)]));
+  return Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, sanitize(value)]));
 }
 
-function ofKind({ alert, nodes }: Occasion): Record<string, string> {
+function variablesOfKind({ alert, nodes }: AlertContext): Record<string, string> {
   switch (alert.kind) {
     case 'node':
       return { CRM_alert_desc: alert.state, CRM_alert_nodeid: String(nodes.indexOf(alert.node) + 1) };
     case 'fencing':
       return { CRM_alert_desc: alert.text, CRM_alert_task: alert.action, CRM_alert_rc: alert.succeeded ? '0' : '1' };
     case 'resource': {
-      const [status, words] = statuses[alert.outcome];
+      const [status, description] = statuses[alert.outcome];
       return {
         CRM_alert_rsc: alert.resource,
         CRM_alert_task: alert.task,
         CRM_alert_interval: '0',
-        CRM_alert_desc: words,
+        CRM_alert_desc: description,
         CRM_alert_status: status,
         CRM_alert_rc: String(alert.exitCode),
         CRM_alert_target_rc: '0',
@@ -79,7 +79,7 @@ const statuses = {
 } as const;
 
 /** A variable holds no zero byte, and an agent that prints one should not move anybody's cursor. */
-function plain(text: string): string {
+function sanitize(text: string): string {
   const clean = text.replace(/\p{Cc}+/gu, ' ');
   return Buffer.byteLength(clean) <= textBytesMax ? clean : Buffer.from(clean).subarray(0, textBytesMax).toString();
 }

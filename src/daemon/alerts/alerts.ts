@@ -4,13 +4,13 @@
  * mails and nothing else.
  */
 import type { AlertAgent, AlertTarget, Configuration } from '../../core/config/configuration.ts';
-import { describeAlertTarget } from '../../core/config/values-text.ts';
+import { describeAlertTarget } from '../../core/config/messages/effective-values.ts';
 import { productFile } from '../../io/system/product-files.ts';
 import type { AgentHost, HookCall } from '../../ports/agents.ts';
 import type { Log } from '../../ports/log.ts';
 import { type Alert, isBad, type Message } from '../../protocol/alerts.ts';
 import { whyNotRun } from '../hooks/hook-list.ts';
-import { agentVariables, type Occasion } from './alert-environment.ts';
+import { type AlertContext, agentVariables } from './alert-environment.ts';
 
 export interface AlertsOptions {
   readonly configuration: () => Configuration;
@@ -26,11 +26,11 @@ export function createAlerts(options: AlertsOptions): (alert: Alert) => void {
     if (targets.length === 0) return;
     sequence++;
     const nodes = [...configuration.nodes].sort();
-    const occasion = { alert, sequence, wallMs: Date.now(), nodes };
+    const context = { alert, sequence, wallMs: Date.now(), nodes };
     for (const target of targets) {
-      if (!wants(target, alert)) continue;
+      if (!isSubscribed(target, alert)) continue;
       const call =
-        target.kind === 'agent' ? agentCall(target, occasion, options) : senderCall(target, occasion, configuration);
+        target.kind === 'agent' ? agentCall(target, context, options) : senderCall(target, context, configuration);
       if (call !== undefined)
         options.host.runHook({ ...call, name: describeAlertTarget(target), queue: queueOf(target) });
     }
@@ -38,11 +38,11 @@ export function createAlerts(options: AlertsOptions): (alert: Alert) => void {
 }
 
 /** The step that an alert tells of may be bringing up an address: it waits for no file, and no fault here ends the daemon. */
-export function afterTheStep(tell: (alert: Alert) => void, log: Log): (alert: Alert) => void {
+export function deferredAlerts(send: (alert: Alert) => void, log: Log): (alert: Alert) => void {
   return (alert) => {
     setImmediate(() => {
       try {
-        tell(alert);
+        send(alert);
       } catch (error) {
         log.write('error', { code: 'hook-failed', fields: { hook: 'alert', how: String(error) } });
       }
@@ -50,12 +50,12 @@ export function afterTheStep(tell: (alert: Alert) => void, log: Log): (alert: Al
   };
 }
 
-const usuallyHeard: NonNullable<AlertAgent['hears']> = ['node', 'fencing', 'resource'];
+const defaultAlertKinds: NonNullable<AlertAgent['hears']> = ['node', 'fencing', 'resource'];
 
 /** Agents of Pacemaker know four of the kinds; people are spared attributes, and each single step that went well. */
-function wants(target: AlertTarget, alert: Alert): boolean {
+function isSubscribed(target: AlertTarget, alert: Alert): boolean {
   if (target.kind !== 'agent') return alert.kind !== 'attribute' && (alert.kind !== 'resource' || isBad(alert));
-  const { hears = usuallyHeard, attributes } = target;
+  const { hears = defaultAlertKinds, attributes } = target;
   if (!hears.some((kind) => kind === alert.kind)) return false;
   return alert.kind !== 'attribute' || attributes === undefined || attributes.includes(alert.name);
 }
@@ -64,7 +64,7 @@ const queueOf = (target: AlertTarget): string => `alert ${JSON.stringify(target)
 
 function agentCall(
   target: AlertAgent,
-  occasion: Occasion,
+  context: AlertContext,
   { configuration, log }: AlertsOptions,
 ): HookCall | undefined {
   const reason = whyNotRun(target.file);
@@ -75,7 +75,7 @@ function agentCall(
     return undefined;
   }
   const { timeoutMs = configuration().alerting.timeoutMs } = target;
-  return { file: target.file, args: [], environment: agentVariables(occasion, target), timeoutMs };
+  return { file: target.file, args: [], environment: agentVariables(context, target), timeoutMs };
 }
 
 /** So much longer than the sender's own patience is it given, to say itself what was wrong. */
@@ -83,7 +83,7 @@ const graceMs = 2000;
 
 function senderCall(
   target: Exclude<AlertTarget, { kind: 'agent' }>,
-  { alert, sequence, wallMs }: Occasion,
+  { alert, sequence, wallMs }: AlertContext,
   { alerting, localNode }: Configuration,
 ): HookCall {
   const message: Message = {

@@ -1,17 +1,17 @@
 /** `timestamp-format` of an alert: what date(1) and strftime(3) call it, in the local time of this node. */
-const two = (value: number): string => String(value).padStart(2, '0');
+const twoDigits = (value: number): string => String(value).padStart(2, '0');
 const days = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
-const letters: Readonly<Record<string, (time: Date) => string>> = {
+const conversions: Readonly<Record<string, (time: Date) => string>> = {
   Y: (time) => String(time.getFullYear()),
-  y: (time) => two(time.getFullYear() % 100),
-  m: (time) => two(time.getMonth() + 1),
-  d: (time) => two(time.getDate()),
+  y: (time) => twoDigits(time.getFullYear() % 100),
+  m: (time) => twoDigits(time.getMonth() + 1),
+  d: (time) => twoDigits(time.getDate()),
   e: (time) => String(time.getDate()).padStart(2),
-  H: (time) => two(time.getHours()),
-  M: (time) => two(time.getMinutes()),
-  S: (time) => two(time.getSeconds()),
+  H: (time) => twoDigits(time.getHours()),
+  M: (time) => twoDigits(time.getMinutes()),
+  S: (time) => twoDigits(time.getSeconds()),
   s: (time) => String(Math.floor(time.getTime() / 1000)),
   a: (time) => days[time.getDay()]!,
   b: (time) => months[time.getMonth()]!,
@@ -26,7 +26,7 @@ const letters: Readonly<Record<string, (time: Date) => string>> = {
 /** `%6N` and `%06N` are six digits of the second's fraction, as in Pacemaker. An unknown letter stays as it is written. */
 export function formatTime(format: string, time: Date): string {
   return format.replace(/%0?(\d?)N|%(.)/g, (written, digits: string | undefined, letter: string | undefined) => {
-    if (letter !== undefined) return letters[letter]?.(time) ?? written;
+    if (letter !== undefined) return conversions[letter]?.(time) ?? written;
     return `${String(time.getMilliseconds()).padStart(3, '0')}000000`.slice(0, Number(digits) || 9);
   });
 }
@@ -34,5 +34,5 @@ export function formatTime(format: string, time: Date): string {
 function offsetOf(time: Date): string {
   const minutes = -time.getTimezoneOffset();
   const size = Math.abs(minutes);
-  return `${minutes < 0 ? '-' : '+'}${two(Math.floor(size / 60))}${two(size % 60)}`;
+  return `${minutes < 0 ? '-' : '+'}${twoDigits(Math.floor(size / 60))}${twoDigits(size % 60)}`;
 }

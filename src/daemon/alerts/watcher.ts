@@ -7,35 +7,35 @@ import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
 import { describe } from '../../messages/catalogue.ts';
 import type { Operation, OperationResult } from '../../ports/agents.ts';
 import type { Alert, ResourceAlert } from '../../protocol/alerts.ts';
-import type { DriverJournal, DriverPorts } from '../driver.ts';
+import type { DriverJournal, DriverPorts } from '../driver/driver.ts';
 
 /** Answers that are still to come; a node never waits for more. */
 const pendingMax = 2000;
 
 export class AlertWatcher {
   readonly #engine: Engine;
-  readonly #tell: (alert: Alert) => void;
+  readonly #send: (alert: Alert) => void;
   readonly #operations = new Map<number, Operation>();
   readonly #attempts = new Map<number, { readonly action: string; readonly target: string; readonly device: string }>();
   /** Alarms that were told, with their texts for the day on which they end. */
   readonly #alarms = new Map<string, Problem>();
-  #peerWas = '';
+  #lastPeerState = '';
 
-  constructor(engine: Engine, tell: (alert: Alert) => void) {
+  constructor(engine: Engine, send: (alert: Alert) => void) {
     this.#engine = engine;
-    this.#tell = tell;
+    this.#send = send;
   }
 
-  watching(journal: DriverJournal): DriverJournal {
+  wrapJournal(journal: DriverJournal): DriverJournal {
     return {
       milestone: (record) => journal.milestone(record),
       event: (nowUs, event) => {
         journal.event(nowUs, event);
-        this.#takeEvent(event);
+        this.#onEvent(event);
       },
       effect: (nowUs, effect) => {
         journal.effect(nowUs, effect);
-        this.#takeEffect(effect);
+        this.#onEffect(effect);
       },
       settled: (nowUs) => {
         journal.settled(nowUs);
@@ -45,17 +45,17 @@ export class AlertWatcher {
   }
 
   /** Attributes pass by the journal: there may be many of them. Names with a mark of ours are for scripts alone. */
-  alsoHearing(next: DriverPorts['attributeSaid']): DriverPorts['attributeSaid'] {
-    return (said) => {
-      next?.(said);
-      const { node, name, value = '' } = said;
+  wrapAttributeListener(next: DriverPorts['attributeChanged']): DriverPorts['attributeChanged'] {
+    return (attribute) => {
+      next?.(attribute);
+      const { node, name, value = '' } = attribute;
       if (name.startsWith('#')) return;
-      this.#tell({ kind: 'attribute', node, name, value, text: `${name} of ${node} is ${value || 'gone'}` });
+      this.#send({ kind: 'attribute', node, name, value, text: `${name} of ${node} is ${value || 'gone'}` });
     };
   }
 
-  #takeEvent({ event }: EngineEvent): void {
-    if (event.type === 'operationResult') this.#takeResult(event.result);
+  #onEvent({ event }: EngineEvent): void {
+    if (event.type === 'operationResult') this.#onOperationResult(event.result);
     if (event.type === 'fenceResult') {
       const attempt = this.#attempts.get(event.attempt);
       this.#attempts.delete(event.attempt);
@@ -63,42 +63,42 @@ export class AlertWatcher {
       const { action, target, device } = attempt;
       const succeeded = event.outcome === 'confirmed';
       const text = `${device} ${succeeded ? 'has switched' : 'could not switch'} ${target} off (${action}): ${event.outcome}`;
-      this.#tell({ kind: 'fencing', node: target, action, succeeded, text });
+      this.#send({ kind: 'fencing', node: target, action, succeeded, text });
     }
   }
 
-  #takeEffect(effect: EngineEffect): void {
+  #onEffect(effect: EngineEffect): void {
     if (effect.type === 'operation' && isChange(effect.operation))
       remember(this.#operations, effect.operation.id, effect.operation);
     else if (effect.type === 'fence') {
       const { attempt, action, target, device } = effect;
       remember(this.#attempts, attempt, { action, target, device });
-    } else if (effect.type === 'log') this.#takeLog(effect.message);
+    } else if (effect.type === 'log') this.#onLog(effect.message);
     else if (effect.type === 'clusterEvent' && effect.event.fields['t'] === 'status')
-      this.#takeStatus(effect.event.fields['st'] ?? '');
+      this.#onPeerStatus(effect.event.fields['st'] ?? '');
   }
 
   /** What a status says is no news by itself: the core knows which of them can be relied upon. */
-  #takeLog({ code, fields }: Problem): void {
+  #onLog({ code, fields }: Problem): void {
     const { self: node } = this.#engine.node.options;
     const group = String(fields['group']);
     if (code === 'group-running' || code === 'group-restarted')
-      this.#tell({ kind: 'group', node, group, text: `${group} runs on ${node}` });
+      this.#send({ kind: 'group', node, group, text: `${group} runs on ${node}` });
     else if (code === 'resource-failed') {
       const resource = String(fields['resource']);
       const exitCode = fields['said'] === 'not-running' ? 7 : 1;
       const text = `${resource} on ${node} has failed by itself`;
-      this.#tell({ kind: 'resource', node, resource, task: 'monitor', outcome: 'failed', exitCode, tookMs: 0, text });
+      this.#send({ kind: 'resource', node, resource, task: 'monitor', outcome: 'failed', exitCode, tookMs: 0, text });
     }
   }
 
   /** On its way up a node is `up` first, then `active`: that is told once. */
-  #takeStatus(status: string): void {
+  #onPeerStatus(status: string): void {
     const { peer } = this.#engine.node.options;
     const now = status === 'dead' ? 'lost' : status === 'active' ? 'member' : '';
-    if (now === '' || now === this.#peerWas) return;
-    this.#peerWas = now;
-    this.#tell({
+    if (now === '' || now === this.#lastPeerState) return;
+    this.#lastPeerState = now;
+    this.#send({
       kind: 'node',
       node: peer,
       state: now,
@@ -106,30 +106,30 @@ export class AlertWatcher {
     });
   }
 
-  #takeResult(result: OperationResult): void {
+  #onOperationResult(result: OperationResult): void {
     const operation = this.#operations.get(result.id);
     this.#operations.delete(result.id);
     if (operation === undefined) return;
-    this.#tell(resourceAlert(this.#engine.node.options.self, operation, result));
+    this.#send(resourceAlert(this.#engine.node.options.self, operation, result));
   }
 
   #compareAlarms(): void {
     const { alarms, options } = this.#engine.node;
     if (alarms.size === 0 && this.#alarms.size === 0) return;
-    const tell = (problem: Problem, isOver: boolean): void => {
+    const send = (problem: Problem, isOver: boolean): void => {
       const { what, advice } = describe(problem);
       const text = isOver ? `over: ${what}` : `${what}${advice === '' ? '' : ` -> ${advice}`}`;
-      this.#tell({ kind: 'alarm', node: options.self, code: problem.code, isOver, text });
+      this.#send({ kind: 'alarm', node: options.self, code: problem.code, isOver, text });
     };
     for (const [name, { problem }] of alarms) {
       if (this.#alarms.has(name)) continue;
       this.#alarms.set(name, problem);
-      tell(problem, false);
+      send(problem, false);
     }
     for (const [name, problem] of this.#alarms) {
       if (alarms.has(name)) continue;
       this.#alarms.delete(name);
-      tell(problem, true);
+      send(problem, true);
     }
   }
 }

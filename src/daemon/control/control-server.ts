@@ -6,15 +6,15 @@ import { unlinkSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
-import type { ClientAccess } from '../../core/config/client-access.ts';
+import type { ClientAccess } from '../../core/config/runtime/client-access.ts';
 import { clearStaleSocket, groupIdOf, listenAt, prepareRunDirectory } from '../../io/system/listen.ts';
 import type { Log } from '../../ports/log.ts';
 import type { VerbArguments } from '../../protocol/schemas.ts';
 import { type ControlSocket, controlSockets, operatorGroup } from '../../protocol/sockets.ts';
 import type { RightsClass, Verb } from '../../protocol/verbs.ts';
-import { serveClient } from './client.ts';
+import { serveClient } from './client-connection.ts';
 import { type ControlLimits, defaultLimits } from './limits.ts';
-import { createTurns } from './turns.ts';
+import { createRequestQueue } from './request-queue.ts';
 
 export interface Caller {
   readonly rights: RightsClass;
@@ -60,12 +60,12 @@ export async function createControlServer(options: ControlServerOptions): Promis
   const prepared = prepareRunDirectory(options.runDir);
   if (!prepared.ok) return prepared;
   const limits = { ...defaultLimits, ...options.limits };
-  const turns = createTurns(limits);
+  const requestQueue = createRequestQueue(limits);
   const tally = { refused: 0, slowReaders: 0, unreadable: 0, idle: 0 };
   const open: { readonly server: Server; readonly path: string; readonly clients: Set<Socket> }[] = [];
 
   const close = async () => {
-    turns.close();
+    requestQueue.close();
     for (const { server, path, clients } of open) {
       for (const client of clients) client.destroy();
       await new Promise<void>((resolve) => server.close(() => resolve()));
@@ -85,10 +85,10 @@ export async function createControlServer(options: ControlServerOptions): Promis
     const clients = new Set<Socket>();
     const server = createServer({ allowHalfOpen: true }, (client) => {
       // Each socket has room of its own: whoever fills the public one does not lock the administrator out.
-      if (clients.size >= limits.clientsPerSocket) return turnAway(client, limits, tally);
+      if (clients.size >= limits.clientsPerSocket) return rejectClient(client, limits, tally);
       clients.add(client);
       client.once('close', () => clients.delete(client));
-      serveClient(client, socket, { ...options, limits, turns, tally, operators });
+      serveClient(client, socket, { ...options, limits, requestQueue, tally, operators });
     });
     const cleared = await clearStaleSocket(path);
     const listening = cleared.ok ? await listenAt(server, path, socket, groupId) : cleared;
@@ -111,7 +111,7 @@ export async function createControlServer(options: ControlServerOptions): Promis
   });
 }
 
-function turnAway(client: Socket, limits: ControlLimits, tally: { refused: number }): void {
+function rejectClient(client: Socket, limits: ControlLimits, tally: { refused: number }): void {
   tally.refused += 1;
   const problem = failure('too-many-clients', { limit: limits.clientsPerSocket }).problem;
   client.on('error', () => {});

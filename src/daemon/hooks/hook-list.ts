@@ -7,7 +7,7 @@
 import { readdirSync, type Stats, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Problem } from '../../core/base/result.ts';
-import { builtInHooks, hookNamePattern } from '../../core/config/hook-names.ts';
+import { builtInHooks, hookNamePattern } from '../../core/config/runtime/hook-names.ts';
 
 export interface HookList {
   /** Type in lower case to the files to run, in order. */
@@ -36,7 +36,7 @@ export function readHookList(haDir: string): HookList {
   for (const name of entriesOf(directory)) {
     if (!name.endsWith('.d')) continue;
     const type = name.slice(0, -2).toLowerCase();
-    for (const each of entriesOf(join(directory, name))) add(type, join(directory, name, each));
+    for (const entry of entriesOf(join(directory, name))) add(type, join(directory, name, entry));
   }
   const giveIp = join(directory, 'local_giveip');
   add('local_giveip', giveIp);

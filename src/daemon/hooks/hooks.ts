@@ -18,7 +18,7 @@ export interface HookOptions {
 }
 
 export interface Hooks {
-  told(event: ClusterEvent): void;
+  onClusterEvent(event: ClusterEvent): void;
   /** Reads the list of files again. */
   reload(): void;
 }
@@ -28,34 +28,36 @@ export const hookTimeoutMs = 60_000;
 
 export function createHooks(options: HookOptions): Hooks {
   let list = readHookList(options.configuration().directory);
-  complain();
+  logProblems();
 
-  function complain(): void {
+  function logProblems(): void {
     for (const problem of list.problems) options.log.write('warning', problem);
   }
 
   return {
-    told(event) {
+    onClusterEvent(event) {
       const type = event.fields['t']?.toLowerCase() ?? '';
       const files = list.files.get(type);
       if (files === undefined) return;
       const configuration = options.configuration();
-      const giving = type === 'local_giveip';
-      const told = giving ? { ...event, fields: { ...event.fields, t: 'ip-request' } } : named(event, configuration);
-      const environment = hookEnvironment(told, { configuration, alone: options.alone() });
+      const isGiveIp = type === 'local_giveip';
+      const hookEvent = isGiveIp
+        ? { ...event, fields: { ...event.fields, t: 'ip-request' } }
+        : withDeviceName(event, configuration);
+      const environment = hookEnvironment(hookEvent, { configuration, alone: options.alone() });
       // Heartbeat's harc calls the script with the type as its argument; `local_giveip` was called by `ip-request`.
       for (const file of files)
-        options.host.runHook({ file, args: [giving ? 'ip-request' : type], environment, timeoutMs: hookTimeoutMs });
+        options.host.runHook({ file, args: [isGiveIp ? 'ip-request' : type], environment, timeoutMs: hookTimeoutMs });
     },
     reload() {
       list = readHookList(options.configuration().directory);
-      complain();
+      logProblems();
     },
   };
 }
 
 /** Heartbeat calls a link by its device. */
-function named(event: ClusterEvent, { links }: Configuration): ClusterEvent {
+function withDeviceName(event: ClusterEvent, { links }: Configuration): ClusterEvent {
   const id = event.fields['ifname'];
   const link = links.find((candidate) => candidate.id === id);
   return link === undefined ? event : { ...event, fields: { ...event.fields, ifname: link.device } };

@@ -14,18 +14,18 @@ import type { AgentHost } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Directories } from '../../protocol/directories.ts';
 import type { CommandReport, ReloadReport } from '../../protocol/schemas.ts';
-import { agentEnvironment } from '../agent-environment.ts';
-import type { CrmMode } from '../crm-mode.ts';
-import type { Driver } from '../driver.ts';
+import { agentEnvironment } from '../configuration/agent-environment.ts';
+import { guardianSettingsOf } from '../configuration/guardian-settings.ts';
+import { loadConfiguration } from '../configuration/load-configuration.ts';
+import type { CrmMode } from '../crm/crm-mode.ts';
+import type { Driver } from '../driver/driver.ts';
 import { nodeSettings, transportSettings } from '../engine-factory.ts';
-import { guardianTerms } from '../guardian-terms.ts';
 import type { Hooks } from '../hooks/hooks.ts';
-import { loadConfiguration } from '../load-configuration.ts';
-import type { RunRecord } from '../run-record.ts';
+import type { RunRecord } from '../state/run-record.ts';
 import { findObstacle } from './obstacles.ts';
 import { type ReloadOptions, type ReloadParts, reload } from './reload.ts';
 import { prepareRestart } from './restart.ts';
-import { whyNotOn } from './why-not-here.ts';
+import { createStartCheck } from './start-check.ts';
 
 export interface ConfigurationChangeParts
   extends Pick<ReloadParts, 'live' | 'engine' | 'network' | 'ping' | 'log' | 'reloadKeys' | 'openPing'> {
@@ -55,10 +55,10 @@ const lastAnswerMs = 20;
 
 export function createConfigurationChange(parts: ConfigurationChangeParts): ConfigurationChange {
   const { configuration, directories, clock, driver } = parts;
-  const whyCannotStart = whyNotOn(directories.haDir);
+  const whyCannotStart = createStartCheck(directories.haDir);
   let before: Promise<void> = Promise.resolve();
 
-  function inTurn<Value>(work: () => Promise<Value>): Promise<Value> {
+  function serialized<Value>(work: () => Promise<Value>): Promise<Value> {
     const done = before.then(work);
     before = done.then(() => undefined, parts.fault);
     return done;
@@ -84,10 +84,10 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
   }
 
   function advertise(deadtimeMs: number): void {
-    const told = { ...configuration, timing: { ...configuration.timing, deadtimeMs } };
+    const withDeadtime = { ...configuration, timing: { ...configuration.timing, deadtimeMs } };
     const nowUs = clock.nowUs();
-    driver.feed({ to: 'transport', event: { type: 'reconfigure', nowUs, settings: transportSettings(told) } });
-    driver.feed({ to: 'node', event: { type: 'reconfigure', nowUs, settings: nodeSettings(told) } });
+    driver.feed({ to: 'transport', event: { type: 'reconfigure', nowUs, settings: transportSettings(withDeadtime) } });
+    driver.feed({ to: 'node', event: { type: 'reconfigure', nowUs, settings: nodeSettings(withDeadtime) } });
   }
 
   /** The files are checked first: a daemon that would not start with them must not end. */
@@ -102,24 +102,25 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
       engine: parts.engine,
       configuration: () => configuration,
       advertise,
-      promiseAlone: (deadtimeMs) => parts.host.reconfigure({ terms: guardianTerms(configuration, deadtimeMs) }),
+      setGuardianDeadtime: (deadtimeMs) =>
+        parts.host.reconfigure({ terms: guardianSettingsOf(configuration, deadtimeMs) }),
       pause: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
     });
     if (!ready.ok) return ready;
     parts.log.write('notice', { code: 'restarting', fields: { who } });
-    setTimeout(() => beginAgain(parts), lastAnswerMs);
+    setTimeout(() => reexecute(parts), lastAnswerMs);
     return success({ state: 'accepted' });
   }
 
   return {
-    reload: (options) => inTurn(() => reloadNow(options)),
+    reload: (options) => serialized(() => reloadNow(options)),
     advertise,
-    restart: (who) => inTurn(() => restartNow(who)),
+    restart: (who) => serialized(() => restartNow(who)),
   };
 }
 
 /** No goodbye: to the other node this is a short silence, and the agent host knows what it holds. */
-function beginAgain(parts: ConfigurationChangeParts): void {
+function reexecute(parts: ConfigurationChangeParts): void {
   const { driver, host, network, journal, log, pidFiles, fault } = parts;
   parts.runRecord.end('restart');
   driver.close();

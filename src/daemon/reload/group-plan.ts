@@ -34,13 +34,13 @@ function changeOf(
   group: string,
   plan: NonNullable<ReturnType<typeof planChange>>,
 ): Omit<GroupPlanReport, 'change' | 'runsHere'> {
-  const word = (at: number): string => plan.merged[at]!.written;
+  const resourceAt = (at: number): string => plan.merged[at]!.written;
   const restarts = plan.stops.filter((at) => plan.starts.includes(at));
   return {
     group,
-    stops: plan.stops.filter((at) => !restarts.includes(at)).map(word),
-    restarts: restarts.toReversed().map(word),
-    starts: plan.starts.filter((at) => !restarts.includes(at)).map(word),
+    stops: plan.stops.filter((at) => !restarts.includes(at)).map(resourceAt),
+    restarts: restarts.toReversed().map(resourceAt),
+    starts: plan.starts.filter((at) => !restarts.includes(at)).map(resourceAt),
   };
 }
 

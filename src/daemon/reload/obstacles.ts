@@ -15,12 +15,12 @@ export interface Obstacle {
 }
 
 /** `isHeldHere`: this machine has the address because a group of this node has put it there. */
-export type WhyNotHere = (resource: ResourceConfiguration, isHeldHere: boolean) => Promise<string | undefined>;
+export type StartCheck = (resource: ResourceConfiguration, isHeldHere: boolean) => Promise<string | undefined>;
 
 export async function findObstacle(
   { groups }: Pick<NodeState, 'groups'>,
   wanted: readonly GroupConfiguration[],
-  whyCannotStart: WhyNotHere,
+  whyCannotStart: StartCheck,
 ): Promise<Obstacle | undefined> {
   const known = groups.flatMap((group) => [...group.configuration.resources, ...(group.wanted?.resources ?? [])]);
   for (const { key, resources } of wanted)

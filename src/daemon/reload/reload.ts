@@ -6,23 +6,23 @@
 
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
-import { configurationChanges, keepsALink, withoutRestart } from '../../core/config/configuration-changes.ts';
+import { configurationChanges, keepsALink, reloadableConfiguration } from '../../core/config/configuration-changes.ts';
 import { hasErrors } from '../../core/config/findings.ts';
-import { renderFinding } from '../../core/config/render-finding.ts';
+import { renderFinding } from '../../core/config/messages/render-finding.ts';
 import type { Engine } from '../../core/engine.ts';
 import type { Logger } from '../../io/log/logger.ts';
 import type { AgentHost } from '../../ports/agents.ts';
 import type { Network } from '../../ports/network.ts';
 import type { Ping } from '../../ports/ping.ts';
 import type { KeysReport, ReloadReport } from '../../protocol/schemas.ts';
-import type { ChangeKeysOptions } from '../change-keys.ts';
-import type { Driver } from '../driver.ts';
+import type { LiveConfiguration } from '../configuration/live-configuration.ts';
+import type { LoadedConfiguration } from '../configuration/load-configuration.ts';
+import type { Driver } from '../driver/driver.ts';
 import { nodeSettings, transportSettings } from '../engine-factory.ts';
-import type { LoadedConfiguration } from '../load-configuration.ts';
+import type { ChangeKeysOptions } from './change-keys.ts';
 import { groupPlan } from './group-plan.ts';
-import type { LiveConfiguration } from './live-configuration.ts';
-import { findObstacle, type WhyNotHere } from './obstacles.ts';
-import { startsOfReload } from './starts-of-reload.ts';
+import { findObstacle, type StartCheck } from './obstacles.ts';
+import { previewStarts } from './preview-starts.ts';
 
 export interface ReloadParts {
   readonly live: LiveConfiguration;
@@ -38,7 +38,7 @@ export interface ReloadParts {
   /** What agents get of it, by the names that they see. */
   readonly environmentOf: (configuration: Configuration) => Readonly<Record<string, string>>;
   readonly openPing: () => void;
-  readonly whyCannotStart: WhyNotHere;
+  readonly whyCannotStart: StartCheck;
 }
 
 export interface ReloadOptions {
@@ -76,8 +76,8 @@ export async function reload(parts: ReloadParts, options: ReloadOptions): Promis
     dryRun: options.dryRun === true,
   };
   if (options.dryRun === true) {
-    const settings = nodeSettings(withoutRestart(before, after), before.fencing?.devices ?? []);
-    return success({ ...report, starts: startsOfReload(parts.engine.node, settings, parts.nowUs()) });
+    const settings = nodeSettings(reloadableConfiguration(before, after), before.fencing?.devices ?? []);
+    return success({ ...report, starts: previewStarts(parts.engine.node, settings, parts.nowUs()) });
   }
   const { who } = options;
   const nothing = changes.length === 0 && !keys.value.changed;
@@ -91,7 +91,7 @@ export async function reload(parts: ReloadParts, options: ReloadOptions): Promis
       fields: { text: `${sign} ${line}${effect === 'restart' ? ' (only "heartbeat -R" takes this up)' : ''}` },
     });
   if (keys.value.changed) await parts.reloadKeys({ who });
-  apply(parts, before, withoutRestart(before, after));
+  apply(parts, before, reloadableConfiguration(before, after));
   return success(report);
 }
 
@@ -102,7 +102,7 @@ function apply(parts: ReloadParts, before: Configuration, after: Configuration):
   for (const { link, problem } of opened)
     log.write('warning', { code: problem.code, fields: { ...problem.fields, link } });
   const fenceDevices = live.configuration.fencing?.devices ?? [];
-  live.exchange(after);
+  live.replace(after);
   driver.feed({
     to: 'transport',
     event: { type: 'reconfigure', nowUs: parts.nowUs(), settings: transportSettings(after) },

@@ -6,7 +6,7 @@
 
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
-import { guardianMarginMs } from '../../core/config/guardian-margin.ts';
+import { guardianMarginMs } from '../../core/config/runtime/guardian-margin.ts';
 import type { Engine } from '../../core/engine.ts';
 import { isHandingOver } from '../../core/node/groups/handover-phase.ts';
 import { isInTransition } from '../../core/node/holdings/letters.ts';
@@ -18,7 +18,7 @@ export interface RestartParts {
   /** Goes on with the same configuration and another deadtime. */
   readonly advertise: (deadtimeMs: number) => void;
   /** Nobody hears this node: the guardian alone counts by another deadtime, from the next keepalive on. */
-  readonly promiseAlone: (deadtimeMs: number) => void;
+  readonly setGuardianDeadtime: (deadtimeMs: number) => void;
   readonly pause: (milliseconds: number) => Promise<void>;
 }
 
@@ -34,12 +34,16 @@ const patienceMs = 15_000;
 /** Resolves when the daemon may go. Problem codes: restart-busy, restart-not-covered, restart-alone-too-short. */
 export async function prepareRestart(parts: RestartParts): Promise<Result<void>> {
   const { engine, pause } = parts;
-  if (!(await within(() => isAtRest(engine), pause))) return failure('restart-busy', {});
-  if (isCovered(parts)) return success(undefined);
+  if (!(await waitUntil(() => isIdle(engine), pause))) return failure('restart-busy', {});
+  if (hasTimeToRestart(parts)) return success(undefined);
   const { deadtimeMs } = parts.configuration().timing;
   if (isAlone(engine)) return prepareAlone(parts);
   parts.advertise(deadtimeMs + extraMs);
-  if ((await within(() => isCovered(parts), pause)) && (await anotherKeepalive(engine, pause)) && isAtRest(engine))
+  if (
+    (await waitUntil(() => hasTimeToRestart(parts), pause)) &&
+    (await waitForKeepalive(engine, pause)) &&
+    isIdle(engine)
+  )
     return success(undefined);
   parts.advertise(deadtimeMs);
   return failure('restart-not-covered', { deadtimeMs });
@@ -53,12 +57,13 @@ const isAlone = ({ node }: Engine): boolean => stageOf(node) === 'member' && nod
  */
 async function prepareAlone(parts: RestartParts): Promise<Result<void>> {
   const { deadtimeMs, initdeadMs } = parts.configuration().timing;
-  const patienceMs = Math.min(deadtimeMs + extraMs, initdeadMs);
-  if (leftAfterMargin(parts, patienceMs) < neededAloneMs) return failure('restart-alone-too-short', { initdeadMs });
-  parts.promiseAlone(patienceMs);
-  if ((await anotherKeepalive(parts.engine, parts.pause)) && isAtRest(parts.engine) && isAlone(parts.engine))
+  const extendedDeadtimeMs = Math.min(deadtimeMs + extraMs, initdeadMs);
+  if (leftAfterMargin(parts, extendedDeadtimeMs) < neededAloneMs)
+    return failure('restart-alone-too-short', { initdeadMs });
+  parts.setGuardianDeadtime(extendedDeadtimeMs);
+  if ((await waitForKeepalive(parts.engine, parts.pause)) && isIdle(parts.engine) && isAlone(parts.engine))
     return success(undefined);
-  parts.promiseAlone(deadtimeMs);
+  parts.setGuardianDeadtime(deadtimeMs);
   return failure('restart-busy', {});
 }
 
@@ -68,25 +73,25 @@ function leftAfterMargin({ configuration }: RestartParts, deadtimeMs: number): n
 }
 
 /** The guardian counts by the longer deadtime from the first keepalive that it hears of afterwards. */
-function anotherKeepalive({ transport }: Engine, pause: RestartParts['pause']): Promise<boolean> {
+function waitForKeepalive({ transport }: Engine, pause: RestartParts['pause']): Promise<boolean> {
   const { sequence, lastKeepaliveUs } = transport;
-  return within(() => transport.lastKeepaliveUs > lastKeepaliveUs && transport.sequence > sequence, pause);
+  return waitUntil(() => transport.lastKeepaliveUs > lastKeepaliveUs && transport.sequence > sequence, pause);
 }
 
 /** Without the peer's word the guardian goes on counting by what the peer was told before. */
-function isCovered(parts: RestartParts): boolean {
+function hasTimeToRestart(parts: RestartParts): boolean {
   const { node, transport } = parts.engine;
   const holdsNothing = node.groups.every((group) => group.ownership === 'stopped');
   return holdsNothing || leftAfterMargin(parts, transport.ownDeadtime.deadtimeMs) >= neededMs;
 }
 
 /** An operation that is cut in two would make its group unknown, and the next daemon would stop it. */
-function isAtRest({ node }: Engine): boolean {
-  const calm = node.groups.every((group) => group.inFlight === undefined && !isInTransition(group.ownership));
-  return calm && !isHandingOver(node) && (stageOf(node) === 'member' || stageOf(node) === 'joining');
+function isIdle({ node }: Engine): boolean {
+  const areGroupsIdle = node.groups.every((group) => group.inFlight === undefined && !isInTransition(group.ownership));
+  return areGroupsIdle && !isHandingOver(node) && (stageOf(node) === 'member' || stageOf(node) === 'joining');
 }
 
-async function within(condition: () => boolean, pause: RestartParts['pause']): Promise<boolean> {
+async function waitUntil(condition: () => boolean, pause: RestartParts['pause']): Promise<boolean> {
   for (let waitedMs = 0; !condition(); waitedMs += pollMs) {
     if (waitedMs >= patienceMs) return false;
     await pause(pollMs);

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
-import { limitForAgents } from '../../core/config/unset-limit.ts';
+import { timeoutForAgents } from '../../core/config/resources/default-timeout.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { AgentCall } from '../../ports/planner.ts';
 import type { HostSettings } from './host-settings.ts';
@@ -60,7 +60,7 @@ export function ocfEnvironment(
     OCF_OUTPUT_FORMAT: 'text',
     // Below this version agents would call crm_master, which only crm mode has.
     OCF_RESKEY_crm_feature_set: '3.10.0',
-    OCF_RESKEY_CRM_meta_timeout: String(limitForAgents(operation.timeoutMs)),
+    OCF_RESKEY_CRM_meta_timeout: String(timeoutForAgents(operation.timeoutMs)),
     // 0 tells an agent that it is only asked whether something runs: many look less closely then.
     OCF_RESKEY_CRM_meta_interval: String(intervalMs),
     [actionVariable]: name,

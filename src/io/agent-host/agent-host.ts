@@ -7,11 +7,11 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { PacketFilter } from '../../../resource-agents/context.ts';
 import { success } from '../../core/base/result.ts';
-import { clusterAddressType } from '../../core/config/cluster-address.ts';
-import type { ServiceConfiguration } from '../../core/config/configuration.ts';
+import type { RespawnConfiguration } from '../../core/config/configuration.ts';
 import type { FenceDevice } from '../../core/config/fencing/fence-device.ts';
-import type { LettingGoTable } from '../../core/config/letting-go.ts';
-import type { WatchdogSettings } from '../../core/config/watchdog.ts';
+import { clusterAddressType } from '../../core/config/resources/cluster-address.ts';
+import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
+import type { WatchdogSettings } from '../../core/config/runtime/watchdog.ts';
 import type {
   AgentHost,
   AgentHostHandlers,
@@ -52,7 +52,7 @@ export interface AgentHostOptions {
   /** Of crm mode, by name. */
   readonly calls?: Readonly<Record<string, AgentCall>>;
   /** Crm mode: how things are let go of when the daemon is gone. */
-  readonly lettingGo?: LettingGoTable;
+  readonly lettingGo?: StopOrderTable;
   /** The built entry of the host process. */
   readonly hostEntry?: string;
 }
@@ -101,7 +101,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     fenced: (result) => connected?.handlers.fenced?.(result),
     probed: (result) => connected?.handlers.fenceDeviceProbed?.(result),
   });
-  let services: readonly ServiceConfiguration[] | undefined;
+  let services: readonly RespawnConfiguration[] | undefined;
   let dismissed = false;
   const relaunchPause = createBackoff(relaunchPauseMs);
   const patience = createBackoff(hangPatience);

@@ -3,7 +3,7 @@
  * nothing of it since, and both the daemon and the host that knew it are gone. So calls and order of the last settings lie in the run
  * directory, with those of earlier ones that something still runs by.
  */
-import { type LettingGoTable, withFormer } from '../../core/config/letting-go.ts';
+import { type StopOrderTable, withRemovedResources } from '../../core/config/resources/stop-order.ts';
 import type { InventoryEntry } from '../../ports/agents.ts';
 import type { AgentCall } from '../../ports/planner.ts';
 import { readPlainFile, replacePlainFile } from '../files/plain-file.ts';
@@ -11,7 +11,7 @@ import type { HostSettings } from './host-settings.ts';
 
 interface Known {
   readonly calls: Readonly<Record<string, AgentCall>>;
-  readonly lettingGo: LettingGoTable;
+  readonly lettingGo: StopOrderTable;
 }
 
 const nothingKnown: Known = { calls: {}, lettingGo: {} };
@@ -38,7 +38,7 @@ export function createCallMemory(
     const gone = new Set(held.flatMap(({ group }) => (next[group] === undefined ? [group] : [])));
     known = {
       calls: { ...Object.fromEntries(former), ...settings.calls },
-      lettingGo: withFormer(next, known.lettingGo, gone),
+      lettingGo: withRemovedResources(next, known.lettingGo, gone),
     };
     const text = JSON.stringify(known);
     try {
@@ -52,7 +52,7 @@ export function createCallMemory(
 }
 
 /** The table of the last settings that any agent host of this boot was given. */
-export const lastLettingGo = (file: string): LettingGoTable => lastKnown(file).lettingGo;
+export const lastLettingGo = (file: string): StopOrderTable => lastKnown(file).lettingGo;
 
 function lastKnown(file: string): Known {
   try {

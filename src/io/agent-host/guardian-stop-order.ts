@@ -1,6 +1,6 @@
 /** The order in which the guardian stops resources: groups by their ordering constraints, and each group last resource first. */
 import { instanceOf } from '../../core/config/crm-configuration.ts';
-import { heldBefore, inStopOrder, type LettingGoTable } from '../../core/config/letting-go.ts';
+import { heldStoppingBefore, inStopOrder, type StopOrderTable } from '../../core/config/resources/stop-order.ts';
 import type { InventoryEntry } from '../../ports/agents.ts';
 
 /** Stops the entries of one group in the given order, and calls `done` whether or not that succeeded. */
@@ -9,7 +9,7 @@ export type StopGroup = (entries: readonly InventoryEntry[], done: () => void) =
 /** Stops each group as soon as the groups that must stop before it are done. Unrelated groups stop in parallel. */
 export function stopInOrder(
   entries: readonly InventoryEntry[],
-  table: LettingGoTable | undefined,
+  table: StopOrderTable | undefined,
   stopGroup: StopGroup,
   allDone: () => void,
 ): void {
@@ -19,7 +19,7 @@ export function stopInOrder(
   const waiting = new Map<string, readonly string[]>();
   for (const key of inStopOrder(held, table)) {
     // In a cycle a group waits only for the groups before it, so that one of them begins.
-    const before = heldBefore(key, held, table).filter((sooner) => waiting.has(sooner));
+    const before = heldStoppingBefore(key, held, table).filter((sooner) => waiting.has(sooner));
     waiting.set(key, before);
   }
   const finished = new Set<string>();

@@ -13,7 +13,7 @@
 
 import type { Problem } from '../../core/base/result.ts';
 import type { GroupKey } from '../../core/base/types.ts';
-import type { LettingGoTable } from '../../core/config/letting-go.ts';
+import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
 import type { InventoryEntry, Operation, OperationResult } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { LogLevel } from '../../ports/log.ts';
@@ -36,7 +36,7 @@ export interface GuardianSystem {
   servesAddress(entry: InventoryEntry): boolean;
   stopTimeoutMs(): number;
   /** Crm mode: what stops before what. */
-  lettingGo?(): LettingGoTable | undefined;
+  lettingGo?(): StopOrderTable | undefined;
   log(level: LogLevel, message: Problem): void;
   /** Addresses are released; what is listed is still being stopped, or is marked as left running. */
   acted(remaining: readonly InventoryEntry[]): void;

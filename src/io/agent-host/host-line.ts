@@ -5,7 +5,7 @@
 import type { Socket } from 'node:net';
 import type { Problem } from '../../core/base/result.ts';
 import type { Microseconds } from '../../core/base/types.ts';
-import type { WatchdogView } from '../../core/config/watchdog.ts';
+import type { WatchdogView } from '../../core/config/runtime/watchdog.ts';
 import type { ServiceView } from '../../core/node/helpers/helper.ts';
 import type {
   AddressConflict,

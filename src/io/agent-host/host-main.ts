@@ -8,8 +8,8 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Problem } from '../../core/base/result.ts';
-import type { LettingGoTable } from '../../core/config/letting-go.ts';
-import type { WatchdogView } from '../../core/config/watchdog.ts';
+import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
+import type { WatchdogView } from '../../core/config/runtime/watchdog.ts';
 import type { FenceProbe, GuardianTerms, InventoryEntry, Operation, OutdateCall } from '../../ports/agents.ts';
 import type { LogLevel } from '../../ports/log.ts';
 import { readPlainFile, replacePlainFile } from '../files/plain-file.ts';
@@ -83,7 +83,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
     sessions.current()?.send({ type: 'log', level, message });
   };
   let settings: HostSettings | undefined;
-  let formerOrder: LettingGoTable | undefined;
+  let formerOrder: StopOrderTable | undefined;
   let recordFileBroken = false;
   const recordFile = openRecordFile(files.inventory, before.entries.map(asRecord), (reason) => {
     if (!recordFileBroken) log('error', { code: 'host-inventory-unwritable', fields: { reason } });
@@ -326,7 +326,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
     }
   };
   /** With a word of its own for this daemon, once that of the one before has been read for the last time. */
-  const greet = (session: Session, terms: GuardianTerms, order: LettingGoTable = {}): void => {
+  const greet = (session: Session, terms: GuardianTerms, order: StopOrderTable = {}): void => {
     const abilities = { fences: true, power: true, crm: true, maintenance: true } as const;
     const answer = { type: 'hello', version: hostProtocolVersion, hello: hello(order), ...abilities } as const;
     beats?.close();
@@ -336,7 +336,7 @@ function serve(files: HostFiles, before: LeftBehind, writeLog: (level: LogLevel,
     session.send(beats === undefined ? answer : { ...answer, beats: beats.place });
   };
   let spokenTo = false;
-  const hello = (order: LettingGoTable) => {
+  const hello = (order: StopOrderTable) => {
     const adopted = spokenTo;
     spokenTo = true;
     const held = inventory.entries();

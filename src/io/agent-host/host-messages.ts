@@ -5,8 +5,8 @@
 
 import type { Problem } from '../../core/base/result.ts';
 import type { GroupKey } from '../../core/base/types.ts';
-import type { ServiceConfiguration } from '../../core/config/configuration.ts';
-import type { WatchdogView } from '../../core/config/watchdog.ts';
+import type { RespawnConfiguration } from '../../core/config/configuration.ts';
+import type { WatchdogView } from '../../core/config/runtime/watchdog.ts';
 import type { ServiceView } from '../../core/node/helpers/helper.ts';
 import type {
   AddressConflict,
@@ -51,7 +51,7 @@ export type ToHost =
   /** A host of an older version does not know it, and lets the attempt run. */
   | { readonly type: 'endFence'; readonly attempt: number }
   | { readonly type: 'probeFenceDevice'; readonly probe: FenceProbe }
-  | { readonly type: 'services'; readonly services: readonly ServiceConfiguration[] }
+  | { readonly type: 'services'; readonly services: readonly RespawnConfiguration[] }
   | { readonly type: 'retryServices' }
   /** A reload: these from now on. */
   | { readonly type: 'terms'; readonly terms: GuardianTerms; readonly settings: HostSettings }

@@ -1,6 +1,6 @@
 import type { FenceDevice } from '../../core/config/fencing/fence-device.ts';
-import type { LettingGoTable } from '../../core/config/letting-go.ts';
-import type { WatchdogSettings } from '../../core/config/watchdog.ts';
+import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
+import type { WatchdogSettings } from '../../core/config/runtime/watchdog.ts';
 import type { AgentCall } from '../../ports/planner.ts';
 
 /** What the host needs to know about this installation; a restarted daemon may bring other values. */
@@ -21,7 +21,7 @@ export interface HostSettings {
   /** Of crm mode, passwords included. */
   readonly calls?: Readonly<Record<string, AgentCall>>;
   /** Crm mode: how things are let go of when the daemon is gone. */
-  readonly lettingGo?: LettingGoTable;
+  readonly lettingGo?: StopOrderTable;
   /** Directory for the tools that fence scripts expect; programs can be run from there. */
   readonly fenceToolsDir?: string;
 }

@@ -1,7 +1,7 @@
 /** Which agents and units this machine has, by their files: nothing is run, and no service manager asked. */
 import { existsSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Installed } from '../../core/config/stand-in.ts';
+import type { Installed } from '../../core/config/resources/fallback-agent.ts';
 
 /** systemd.unit(5), those that are searched first in front. */
 const unitDirectories = [

@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { failure, type Result, success } from '../../core/base/result.ts';
-import { readText } from '../../core/config/decode-text.ts';
+import { readText } from '../../core/config/syntax/decode-text.ts';
 
 const namePattern = /^[A-Za-z_][A-Za-z0-9_-]*$/;
 const pathPattern = /^[A-Za-z0-9_][A-Za-z0-9_.:-]*$/;

@@ -1,9 +1,9 @@
 /** What an own agent thinks of the parameters that `OCF::TYPE::INSTANCE` has in its file; nothing is started. */
 import { ownAgent, spareAgent } from '../../../resource-agents/registry.ts';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
-import type { ParameterFault, StandInHere } from '../../core/config/host-facts.ts';
-import { nearestWord } from '../../core/config/nearest.ts';
-import { standInFor, standInText, wrappedParameters } from '../../core/config/stand-in.ts';
+import type { FallbackAgentFacts, ParameterFault } from '../../core/config/host-facts.ts';
+import { fallbackAgentFor, fallbackAgentText, wrappedParameters } from '../../core/config/resources/fallback-agent.ts';
+import { nearestWord } from '../../core/config/syntax/nearest.ts';
 import { installedHere, missingProgram } from './installed.ts';
 import { readOcfParameters } from './ocf-parameters.ts';
 
@@ -28,7 +28,7 @@ export function parameterFaults(haDir: string, type: string, instance: string): 
 }
 
 /** Where the script of a resource is missing. As the host does it: an own agent first, then what is installed. */
-export function standInHere(resource: ResourceConfiguration, ocfRoot = '/usr/lib/ocf'): StandInHere | undefined {
+export function standInHere(resource: ResourceConfiguration, ocfRoot = '/usr/lib/ocf'): FallbackAgentFacts | undefined {
   const own = spareAgent(resource.type);
   if (own !== undefined) {
     const runs = `the built-in agent ${resource.type}`;
@@ -36,10 +36,10 @@ export function standInHere(resource: ResourceConfiguration, ocfRoot = '/usr/lib
     const valid = parameters.ok ? own.validate(parameters.value) : parameters;
     return valid.ok ? { runs } : { runs, refusal: own.explain(valid.problem) };
   }
-  const found = standInFor(resource, installedHere(ocfRoot));
-  if (found !== undefined) return { runs: standInText(found) };
+  const found = fallbackAgentFor(resource, installedHere(ocfRoot));
+  if (found !== undefined) return { runs: fallbackAgentText(found) };
   // A word with arguments can be no unit: it means that agent and nothing else.
   const [parameters, lacks] = [wrappedParameters(resource), missingProgram(ocfRoot, resource.type)];
   if (parameters === undefined || lacks === undefined || resource.args.length === 0) return undefined;
-  return { runs: standInText({ kind: 'agent', type: resource.type, parameters }), lacks };
+  return { runs: fallbackAgentText({ kind: 'agent', type: resource.type, parameters }), lacks };
 }

@@ -1,7 +1,7 @@
 /**
  * Which file runs for a resource: `<ha-dir>/resource.d/NAME`, then `/etc/init.d/NAME` for R1 words of haresources, and
  * `<ocf-root>/resource.d/heartbeat/TYPE` for `OCF::type::instance`; `systemd::UNIT` is a unit of systemd. Where there is no
- * script any more, the agent or unit that does the same stands in for it (core/config/stand-in.ts). The host runs as root, so a
+ * script any more, the agent or unit that does the same stands in for it (core/config/resources/fallback-agent.ts). The host runs as root, so a
  * name cannot leave its directory and a file that somebody else may write to is refused (security: agent path and parameters).
  *
  * IPaddr, IPaddr2 and IPv6addr never come here: the own agent serves them even where an installation of Heartbeat left
@@ -12,7 +12,7 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
-import { standInFor } from '../../core/config/stand-in.ts';
+import { fallbackAgentFor } from '../../core/config/resources/fallback-agent.ts';
 import type { AgentCall } from '../../ports/planner.ts';
 import { installedHere } from './installed.ts';
 import { unitName } from './systemctl.ts';
@@ -86,7 +86,7 @@ export function findAgentFile(resource: ResourceConfiguration, directories: Agen
 }
 
 function standIn(resource: ResourceConfiguration, ocfRoot: string): Result<AgentFile> | undefined {
-  const found = standInFor(resource, installedHere(ocfRoot));
+  const found = fallbackAgentFor(resource, installedHere(ocfRoot));
   if (found === undefined) return undefined;
   if (found.kind === 'unit') return success({ file: found.unit, convention: 'unit', standsIn: true });
   const file = join(ocfRoot, 'resource.d', 'heartbeat', found.type);

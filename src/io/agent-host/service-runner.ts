@@ -5,7 +5,7 @@
  */
 import type { ChildProcess } from 'node:child_process';
 import type { Problem } from '../../core/base/result.ts';
-import type { ServiceConfiguration } from '../../core/config/configuration.ts';
+import type { RespawnConfiguration } from '../../core/config/configuration.ts';
 import type { ServiceEffect, ServiceEnd, ServiceEvent, ServiceView } from '../../core/node/helpers/helper.ts';
 import { programText, viewOf } from '../../core/node/helpers/helper.ts';
 import { createServices, servicesDeadline, stepServices } from '../../core/node/helpers/helpers.ts';
@@ -31,7 +31,7 @@ export interface ServiceSystem {
 }
 
 export interface ServiceRunner {
-  configure(services: readonly ServiceConfiguration[]): void;
+  configure(services: readonly RespawnConfiguration[]): void;
   retry(): void;
   views(): readonly ServiceView[];
   /** Stops all, last first; `done` when none is left, at once if there is none. A configuration meanwhile forgets it. */
@@ -82,7 +82,7 @@ export function createServiceRunner(system: ServiceSystem): ServiceRunner {
     }
   };
 
-  const spawn = async (id: string, configuration: ServiceConfiguration): Promise<void> => {
+  const spawn = async (id: string, configuration: RespawnConfiguration): Promise<void> => {
     const user = await (system.findUser ?? findUser)(configuration.user);
     const end =
       user === undefined ? notStarted(`there is no user ${configuration.user}`) : start(id, configuration, user);
@@ -90,7 +90,7 @@ export function createServiceRunner(system: ServiceSystem): ServiceRunner {
   };
 
   /** Undefined when it runs. */
-  const start = (id: string, configuration: ServiceConfiguration, user: User): ServiceEnd | undefined => {
+  const start = (id: string, configuration: RespawnConfiguration, user: User): ServiceEnd | undefined => {
     try {
       const { child, withGroups } = spawnAs(user, configuration.file, configuration.args, {
         cwd: '/',
@@ -111,7 +111,7 @@ export function createServiceRunner(system: ServiceSystem): ServiceRunner {
     }
   };
 
-  const begun = (id: string, configuration: ServiceConfiguration, child: ChildProcess, pid: number): void => {
+  const begun = (id: string, configuration: RespawnConfiguration, child: ChildProcess, pid: number): void => {
     normalOutOfMemoryScore(pid);
     processes.set(id, child);
     record();

@@ -2,7 +2,7 @@
  * systemd through its own command. `systemctl start` and `stop` come back when the job is done, and their exit code is
  * the job's; states are read with `show`, whose output is made for programs. No shell, a unit name can be no option.
  */
-import { isUnitName } from '../../core/config/parse-resource.ts';
+import { isUnitName } from '../../core/config/parse/resource.ts';
 import type { JobEnd, ServiceManager, UnitState, UnitUnknown } from '../../ports/service-manager.ts';
 import type { AgentEnd } from './agent-process.ts';
 import { lastWords } from './last-words.ts';

@@ -8,7 +8,7 @@
  * go or not. When the guardian could not let go of something, no keepalive counts any more.
  */
 import type { Problem, Result } from '../../core/base/result.ts';
-import type { WatchdogSettings, WatchdogView } from '../../core/config/watchdog.ts';
+import type { WatchdogSettings, WatchdogView } from '../../core/config/runtime/watchdog.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { LogLevel } from '../../ports/log.ts';
 import type { WatchdogDevice } from '../system/watchdog-device.ts';

@@ -4,7 +4,7 @@ import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ownAgent, ownAgentTypes, spareAgent, spareAgentTypes } from '../../../resource-agents/registry.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
-import { nearestWord } from '../../core/config/nearest.ts';
+import { nearestWord } from '../../core/config/syntax/nearest.ts';
 
 export interface CallableAgent {
   /** `ocf:heartbeat:IPaddr2`, or the path as it was given. */

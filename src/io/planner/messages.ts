@@ -1,7 +1,7 @@
 /** What daemon and planner say to each other: one JSON object a line over the planner's standard input and output. */
 
 import type { Problem } from '../../core/base/result.ts';
-import type { ClientAccess } from '../../core/config/client-access.ts';
+import type { ClientAccess } from '../../core/config/runtime/client-access.ts';
 import type { CrmPlan, CrmQuestion } from '../../core/node/crm-plan.ts';
 import type { Configured, OwedAttribute, PairWord } from '../../ports/planner.ts';
 

@@ -3,7 +3,7 @@
  * Restarts back off: a configuration on which it breaks must not cost the machine its processor.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
-import type { ClientAccess } from '../../core/config/client-access.ts';
+import type { ClientAccess } from '../../core/config/runtime/client-access.ts';
 import type { CrmQuestion } from '../../core/node/crm-plan.ts';
 import type { OwedAttribute, PairWord, Planner, PlannerHandlers } from '../../ports/planner.ts';
 import { createBackoff } from '../system/backoff.ts';

@@ -1,6 +1,6 @@
 /** `struct sockaddr_in6` as bytes. See ipv6(7). */
 import { assert } from '../../core/base/assert.ts';
-import { printIPv6, readIPv6 } from '../../core/config/ipv6.ts';
+import { printIPv6, readIPv6 } from '../../core/config/syntax/ipv6.ts';
 import { linux, littleEndian } from '../system/libc.ts';
 
 export const anyAddress6 = '::';

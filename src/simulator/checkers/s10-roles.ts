@@ -2,7 +2,7 @@
  * S10 for promotable clones: what is promoted runs, and is demoted before it is stopped. An agent that was killed in the middle of
  * its stop, or a service that ended by itself, takes its role along.
  */
-import { promotedMark } from '../../core/config/crm-configuration.ts';
+import { promotedSuffix } from '../../core/config/crm-configuration.ts';
 import type { Checker } from './checker.ts';
 
 export function createRoles(): Checker {
@@ -18,8 +18,8 @@ export function createRoles(): Checker {
         world.violate('S10', `${machine.name}: stops ${group}, which is promoted (${role.ownership})`);
     },
     started(world, node, { group }) {
-      if (!group.endsWith(promotedMark)) return;
-      if (world.truth.ofGroup(node, group.slice(0, -promotedMark.length)).length === 0)
+      if (!group.endsWith(promotedSuffix)) return;
+      if (world.truth.ofGroup(node, group.slice(0, -promotedSuffix.length)).length === 0)
         world.violate('S10', `${world.machines[node]!.name}: ${group} without its instance`);
     },
   };

@@ -2,7 +2,7 @@
  * S14: what a daemon reads when it begins is what an earlier one wrote last, or what it was writing when it died: never
  * an older one, never a mixture, never nothing. And a generation is used once (S16). Told by the disk of each machine.
  */
-import { peersFile } from '../../daemon/records.ts';
+import { peersFile } from '../../daemon/state/records.ts';
 import type { Machine } from '../world/machine.ts';
 
 interface Versions {

@@ -4,7 +4,7 @@
  */
 
 import type { GroupKey } from '../../core/base/types.ts';
-import type { LettingGoTable } from '../../core/config/letting-go.ts';
+import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
 import type { StartEvidence } from '../../core/node/evidence.ts';
 import type { Guardian } from '../../io/agent-host/guardian.ts';
 import { createGuardianSpeech, type GuardianSpeech, type SpeechSystem } from '../../io/agent-host/guardian-speech.ts';
@@ -60,7 +60,7 @@ export class AgentHost {
   readonly #guardian: Guardian;
   readonly #machine: Machine;
   readonly #lanes = new Map<string, Lane>();
-  #lettingGo: LettingGoTable | undefined;
+  #lettingGo: StopOrderTable | undefined;
 
   /** `recorded`: what the host before it wrote down. Whether any of it still runs is not in the record. */
   constructor(machine: Machine, recorded: ReadonlyMap<string, InventoryEntry>) {
@@ -86,7 +86,7 @@ export class AgentHost {
   }
 
   /** As a daemon last sent it. The guardian knows nothing of a configuration that no daemon has read. */
-  get lettingGo(): LettingGoTable | undefined {
+  get lettingGo(): StopOrderTable | undefined {
     return this.daemon?.engine.node.options.crm?.lettingGo ?? this.#lettingGo;
   }
 

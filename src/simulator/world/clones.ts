@@ -1,5 +1,5 @@
 /** What clones of crm mode are in the simulated world: instances that may run on both nodes, and roles that go with one of them. */
-import { instanceOf, promotedMark } from '../../core/config/crm-configuration.ts';
+import { instanceOf, promotedSuffix } from '../../core/config/crm-configuration.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { Machine } from './machine.ts';
 import type { Truth } from './truth.ts';
@@ -14,7 +14,7 @@ export const isShared = ({ files, machines }: World, group: string): boolean =>
 /** Stock agents refuse to stop what is promoted, and to promote what does not run. */
 export function isRefused(truth: Truth, node: number, { action, group }: Operation): boolean {
   const instance = instanceOf(group);
-  if (action === 'stop') return truth.ofGroup(node, `${group}${promotedMark}`).length > 0;
+  if (action === 'stop') return truth.ofGroup(node, `${group}${promotedSuffix}`).length > 0;
   return action === 'start' && instance !== group && truth.ofGroup(node, instance).length === 0;
 }
 
@@ -40,5 +40,5 @@ export const hasGoneWithItsInstance = (truth: Truth, node: number, { action, gro
 /** The exit code with which the monitor of a running instance reports its role. */
 export function roleCodeOf(truth: Truth, node: number, { action, group }: Operation): { readonly exitCode?: number } {
   if (action !== 'status' || instanceOf(group) !== group) return {};
-  return { exitCode: truth.ofGroup(node, `${group}${promotedMark}`).length > 0 ? 8 : 0 };
+  return { exitCode: truth.ofGroup(node, `${group}${promotedSuffix}`).length > 0 ? 8 : 0 };
 }

@@ -32,7 +32,7 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
   };
 }
 
-/** As src/daemon/run-record.ts reports it. */
+/** As src/daemon/state/run-record.ts reports it. */
 function predecessorOf({ machine, engine: { node } }: Daemon): Predecessor {
   const end = stageOf(node) === 'left' ? { kind: 'stop' as const, atUs: node.nowUs } : { kind: 'crash' as const };
   return { beganUs: node.bootUs, end, followedUs: machine.clock() };

@@ -1,12 +1,12 @@
 /**
  * The daemon process: the real engine, and a driver that carries its effects out with the world's ports, the way
- * src/daemon/driver.ts does with the real ones. While the process is stopped everything waits in its queues.
+ * src/daemon/driver/driver.ts does with the real ones. While the process is stopped everything waits in its queues.
  */
 
 import type { LinkId } from '../../core/base/types.ts';
 import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { NodeCommand } from '../../core/node/events.ts';
-import type { WrittenDown } from '../../daemon/records.ts';
+import type { StoredRecords } from '../../daemon/state/records.ts';
 import type { HostHello, HostVoice, InventoryEntry, OperationResult } from '../../ports/agents.ts';
 import { expectRelease } from '../checkers/own-pause.ts';
 import type { ReferenceModel } from '../checkers/reference-model.ts';
@@ -39,7 +39,7 @@ export class Daemon {
   readonly engine: Engine;
   readonly bootedUs: number;
   /** What the daemons before it had written down. */
-  readonly written: WrittenDown;
+  readonly written: StoredRecords;
   /** SIGSTOP: the machine goes on, this process does not. */
   stopped = false;
   ended = false;
@@ -68,7 +68,7 @@ export class Daemon {
   #armedForUs: number | undefined;
   #nextRequestId = 1;
 
-  constructor(machine: Machine, generation: number, written: WrittenDown) {
+  constructor(machine: Machine, generation: number, written: StoredRecords) {
     const { world } = machine;
     this.machine = machine;
     this.written = written;

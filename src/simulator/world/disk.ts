@@ -1,20 +1,20 @@
 /**
  * The disk of one machine under the product's own procedures for its small files (src/io/files/durable-file.ts,
- * src/io/files/node-identity.ts, src/daemon/records.ts): the same steps in the same order, in virtual time. It can be slow, refuse a
+ * src/io/files/node-identity.ts, src/daemon/state/records.ts): the same steps in the same order, in virtual time. It can be slow, refuse a
  * write in each way that a disk knows, spoil a bit, and lose power between any two steps.
  */
 
 import { type Result, success } from '../../core/base/result.ts';
 import type { PersistedPeer } from '../../core/transport/settings.ts';
-import { NewestWrites } from '../../daemon/newest-write.ts';
+import { CoalescingWriter } from '../../daemon/state/coalescing-writer.ts';
 import {
   peersContent,
   peersFile,
   readRecords,
   recordContent,
-  type WrittenDown,
+  type StoredRecords,
   withPeer,
-} from '../../daemon/records.ts';
+} from '../../daemon/state/records.ts';
 import { readDurableFile, writeDurableFile } from '../../io/files/durable-file.ts';
 import type { FileAnswer, FileProcedure, FileStep } from '../../io/files/file-procedure.ts';
 import { beginGeneration } from '../../io/files/node-identity.ts';
@@ -61,7 +61,7 @@ export class SimDisk {
   }
 
   /** What a new daemon does with it before anything else; `undefined`: it cannot start (or the power went meanwhile). */
-  open(): { readonly generation: number; readonly written: WrittenDown } | undefined {
+  open(): { readonly generation: number; readonly written: StoredRecords } | undefined {
     this.#waiting = [];
     this.#writes = this.#newWrites();
     this.#busy = false;
@@ -183,7 +183,7 @@ export class SimDisk {
     return identity.ok ? success(identity.value.generation) : identity;
   }
 
-  #readRecords(): Result<WrittenDown> | undefined {
+  #readRecords(): Result<StoredRecords> | undefined {
     const reading = readRecords(this.#bootId);
     let next = reading.next();
     while (next.done !== true) {
@@ -212,8 +212,8 @@ export class SimDisk {
   }
 
   /** As the daemon has it: of one file, only the newest content waits. */
-  #newWrites(): NewestWrites {
-    return new NewestWrites((name, bytes, done) => {
+  #newWrites(): CoalescingWriter {
+    return new CoalescingWriter((name, bytes, done) => {
       this.#oldOrNew.writing(name, bytes);
       this.#inTurn(writeDurableFile(directory, name, bytes), { contents: 1, directories: 1 }, (result) => {
         if (result.ok) this.#oldOrNew.written(name, bytes);

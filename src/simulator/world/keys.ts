@@ -27,7 +27,7 @@ export function withOnly(keys: Authentication, index: number): Authentication {
 }
 
 /**
- * Writes authkeys and has the daemon read it, as `src/daemon/change-keys.ts` does: what would cut the pair is refused, and
+ * Writes authkeys and has the daemon read it, as `src/daemon/reload/change-keys.ts` does: what would cut the pair is refused, and
  * then the file is put back. Whether it was taken; nobody does this to a node that is down.
  */
 export function changeKeys(machine: Machine, keys: Authentication): boolean {

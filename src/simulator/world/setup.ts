@@ -3,8 +3,8 @@
 import { nonEmpty } from '../../core/base/non-empty.ts';
 import { groupKey, type LinkId, linkId, type NodeName, nodeName } from '../../core/base/types.ts';
 import type { GroupConfiguration } from '../../core/config/configuration.ts';
-import type { LettingGoTable } from '../../core/config/letting-go.ts';
-import type { MonitoringOptions } from '../../core/config/monitoring.ts';
+import type { MonitoringOptions } from '../../core/config/resources/monitoring.ts';
+import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
 import type { FenceSetup } from './fence-devices.ts';
 import type { NodeMaintenance } from './maintenance.ts';
 import type { Version } from './versions.ts';
@@ -26,7 +26,7 @@ export interface Setup {
   /** Names the version of the CIB that `groups` are of; questions to the planner are about it. */
   readonly crmDigest?: string;
   /** What that version says of the order in which things stop; they start the other way round. */
-  readonly lettingGo?: LettingGoTable;
+  readonly lettingGo?: StopOrderTable;
   /** By node: what that version leaves unmanaged there. */
   readonly maintenance?: Readonly<Record<string, NodeMaintenance>>;
   /** For whoever looks on: the second of two starts only where the first one runs, and stops before it. */

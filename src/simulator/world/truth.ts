@@ -2,7 +2,7 @@
  * What really runs where: the ground truth that the nodes only have opinions about. A resource counts as running from
  * the moment its start begins until its stop has succeeded, which is the worst case that an agent allows.
  */
-import { promotedMark } from '../../core/config/crm-configuration.ts';
+import { promotedSuffix } from '../../core/config/crm-configuration.ts';
 import type { StartEvidence } from '../../core/node/evidence.ts';
 
 export interface Instance {
@@ -40,7 +40,7 @@ export class Truth {
     this.#running[node]!.delete(written);
     this.onStopped(node, instance);
     // With an instance of a clone its role is gone.
-    for (const { written: role } of this.ofGroup(node, `${instance.group}${promotedMark}`)) this.stop(node, role);
+    for (const { written: role } of this.ofGroup(node, `${instance.group}${promotedSuffix}`)) this.stop(node, role);
   }
 
   /** Its group has another name. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { summarize } from '../../../src/cli/common/check/check-summary.ts';
-import { configuredProtection } from '../../../src/core/config/protection.ts';
+import { configuredProtection } from '../../../src/core/config/messages/protection.ts';
 import { parse } from '../../core/config/parsing.ts';
 
 it('says in one line who answers which part of an address that both nodes have', () => {

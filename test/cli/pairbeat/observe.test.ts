@@ -209,7 +209,7 @@ describe('pairbeat observe', () => {
         success({
           nodes: [],
           links,
-          meaning: [],
+          digestLines: [],
           udpport: 694,
           ...(authentication === undefined ? {} : { authentication }),
         }),

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import type { Configuration } from '../../../src/core/config/configuration.ts';
-import { configurationChanges, withoutRestart } from '../../../src/core/config/configuration-changes.ts';
+import { configurationChanges, reloadableConfiguration } from '../../../src/core/config/configuration-changes.ts';
 import { parseConfiguration } from '../../../src/core/config/parse-configuration.ts';
 
 const base = 'keepalive 1\ndeadtime 10\nbcast eth0\nbcast eth1\nnode node1 node2\nauto_failback on\n';
@@ -46,7 +46,7 @@ describe('a line that is added to ha.cf', () => {
 
   it('that only a restart takes up does not hold before', () => {
     const after = load('respawn hacluster /usr/lib/heartbeat/ipfail\nwatchdog /dev/watchdog');
-    expect(withoutRestart(before, after)).toMatchObject({ helpers: [] });
-    expect(withoutRestart(before, after).watchdog).toBeUndefined();
+    expect(reloadableConfiguration(before, after)).toMatchObject({ helpers: [] });
+    expect(reloadableConfiguration(before, after).watchdog).toBeUndefined();
   });
 });

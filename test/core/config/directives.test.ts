@@ -1,12 +1,16 @@
 /** The table is the source of parser, schema and reference; here it is held against each of them. */
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { describe, expect, test } from 'vitest';
-import { differencesReference } from '../../../src/core/config/differences.ts';
+import { parametersSchema } from '../../../src/core/config/directives/json-schema.ts';
 import { directives, isScalar } from '../../../src/core/config/directives.ts';
-import { findingCodes, findingText } from '../../../src/core/config/finding-texts.ts';
-import { findingsReference, haCfReference, pairbeatConfReference } from '../../../src/core/config/reference.ts';
-import { parametersSchema } from '../../../src/core/config/schema.ts';
-import { effectiveValuesText } from '../../../src/core/config/values-text.ts';
+import { differencesReference } from '../../../src/core/config/messages/differences-page.ts';
+import { effectiveValuesText } from '../../../src/core/config/messages/effective-values.ts';
+import { findingCodes, findingText } from '../../../src/core/config/messages/finding-texts.ts';
+import {
+  findingsReference,
+  haCfReference,
+  pairbeatConfReference,
+} from '../../../src/core/config/messages/reference-pages.ts';
 import { expectGolden } from '../../golden.ts';
 import { baseHaCf, parse, parseAdded } from './parsing.ts';
 
@@ -85,7 +89,7 @@ describe('texts made from the tables', () => {
     expect(after.findings.filter((finding) => finding.severity === 'error')).toEqual([]);
     expect(after.configuration?.digest).toBe(before.digest);
     expect(after.configuration?.links).toEqual(before.links);
-    const { services, clients, watchdog, pingNodes, tuning } = before;
+    const { respawnPrograms: services, clients, watchdog, pingNodes, tuning } = before;
     expect(after.configuration).toMatchObject({ services, clients, watchdog, pingNodes, tuning });
     expect(pingNodes.length).toBe(3);
     expect(services.length).toBe(1);

@@ -6,8 +6,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { judgeAsHeartbeat } from '../../../src/core/config/as-heartbeat.ts';
-import { findingText } from '../../../src/core/config/finding-texts.ts';
+import { findingText } from '../../../src/core/config/messages/finding-texts.ts';
+import { heartbeatVerdictOf } from '../../../src/core/config/messages/heartbeat-verdict.ts';
 import type { ParsedConfiguration } from '../../../src/core/config/parse-configuration.ts';
 import { parseConfiguration } from '../../../src/core/config/parse-configuration.ts';
 import { baseHaCf, baseTexts, testHost } from './parsing.ts';
@@ -38,7 +38,7 @@ describe('verdicts of Heartbeat 3.0.6', () => {
     const codes = parsed.findings.map((finding) => finding.code).join(' ');
     expect(parsed.configuration === undefined ? 'refuses' : 'accepts', codes).toBe(ours);
     if (heartbeat !== 'depends') {
-      expect(judgeAsHeartbeat(parsed.findings).loads ? 'accepts' : 'refuses', codes).toBe(heartbeat);
+      expect(heartbeatVerdictOf(parsed.findings).loads ? 'accepts' : 'refuses', codes).toBe(heartbeat);
     }
   });
 

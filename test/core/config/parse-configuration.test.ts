@@ -118,7 +118,7 @@ describe('the digest', () => {
   });
 
   test('the lines behind it hold no key', () => {
-    const meaning = parse().configuration?.meaning.join('\n');
+    const meaning = parse().configuration?.digestLines.join('\n');
     expect(meaning).toContain('group node1 IPaddr::192.168.1.100/24/eth0');
     expect(meaning).not.toContain('0123456789abcdef');
   });

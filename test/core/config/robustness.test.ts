@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { directiveNames } from '../../../src/core/config/directives.ts';
 import { maxFindings } from '../../../src/core/config/findings.ts';
+import { renderFinding } from '../../../src/core/config/messages/render-finding.ts';
 import { parseConfiguration } from '../../../src/core/config/parse-configuration.ts';
-import { renderFinding } from '../../../src/core/config/render-finding.ts';
 import { parse, testHost } from './parsing.ts';
 
 const anyText = fc.string({ unit: 'binary', maxLength: 400 });

@@ -8,8 +8,8 @@ import type { Cib } from '../../../src/core/cib/model.ts';
 import { hasCibErrors, validateCib } from '../../../src/core/cib/validate.ts';
 import { parseCib, printCib } from '../../../src/core/cib/xml.ts';
 import { createReporter } from '../../../src/core/config/findings.ts';
-import { parseHaCf } from '../../../src/core/config/parse-ha-cf.ts';
-import { parseHaresources } from '../../../src/core/config/parse-haresources.ts';
+import { parseHaCf } from '../../../src/core/config/parse/ha-cf.ts';
+import { parseHaresources } from '../../../src/core/config/parse/haresources.ts';
 import {
   type HaresourcesCluster,
   type ImportResult,

@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { sendMail, serverOf } from '../../../src/cli/pairbeat/alerts/mail.ts';
 import { callWebhook } from '../../../src/cli/pairbeat/alerts/webhook.ts';
 import type { Problem } from '../../../src/core/base/result.ts';
-import { afterTheStep, createAlerts } from '../../../src/daemon/alerts/alerts.ts';
+import { createAlerts, deferredAlerts } from '../../../src/daemon/alerts/alerts.ts';
 import { createHookRunner, type HookRunner, hooksWaitingMax } from '../../../src/io/agent-host/hook-runner.ts';
 import type { HookCall } from '../../../src/ports/agents.ts';
 import type { Alert, Message } from '../../../src/protocol/alerts.ts';
@@ -77,7 +77,7 @@ function agent(body: string): string {
 it('waits for the step that it tells of, and a fault of its own is a line in the log', async () => {
   const told: string[] = [];
   const log = { write: (_level: string, message: Problem) => void logged.push(message) };
-  const later = afterTheStep(({ kind }) => {
+  const later = deferredAlerts(({ kind }) => {
     told.push(kind);
     if (kind === 'node') throw new Error('stale file handle');
   }, log);

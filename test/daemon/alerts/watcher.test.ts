@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { AlertWatcher } from '../../../src/daemon/alerts/watcher.ts';
 import type { Alert } from '../../../src/protocol/alerts.ts';
-import { address, bootPair, letTimeGo, pass, stopTime, type TwinDaemon, type TwinOptions } from '../twin-daemon.ts';
+import { address, bootPair, letTimeGo, pass, stopTime, type TwinDaemon, type TwinOptions } from '../fake-daemon.ts';
 
 const started: TwinDaemon[] = [];
 let watcher: AlertWatcher | undefined;
@@ -16,7 +16,7 @@ async function watchedPair() {
   const alerts: Alert[] = [];
   const ports: TwinOptions['ports'] = ({ journal }, engine) => {
     watcher = new AlertWatcher(engine, (alert) => void alerts.push(alert));
-    return { journal: watcher.watching(journal) };
+    return { journal: watcher.wrapJournal(journal) };
   };
   const nodes = await bootPair({ node2: { ports } });
   started.push(...nodes);
@@ -46,7 +46,7 @@ it('tells of a service that has died once the core believes it, and never what a
   const monitors = () => alerts.filter((alert) => alert.kind === 'resource' && alert.task === 'monitor');
   expect(monitors()).toEqual([]);
   const message = { code: 'resource-failed', fields: { group: address, resource: 'web', said: 'not-running' } };
-  watcher!.watching(nodes[1].recorder).effect(0, { type: 'log', level: 'error', message });
+  watcher!.wrapJournal(nodes[1].recorder).effect(0, { type: 'log', level: 'error', message });
   expect(monitors()).toMatchObject([{ resource: 'web', exitCode: 7 }]);
 });
 

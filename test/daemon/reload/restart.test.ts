@@ -1,7 +1,7 @@
 /** `heartbeat -R` while nobody is there who could acknowledge a longer deadtime. */
 import { expect, it } from 'vitest';
 import { prepareRestart } from '../../../src/daemon/reload/restart.ts';
-import { configurationOf, engineOf } from '../twin-daemon.ts';
+import { configurationOf, engineOf } from '../fake-daemon.ts';
 
 async function restartAlone(initdeadMs: number) {
   const configuration = configurationOf('node1');
@@ -16,7 +16,7 @@ async function restartAlone(initdeadMs: number) {
     engine,
     configuration: () => ({ ...configuration, timing: { ...timing, initdeadMs } }),
     advertise: () => expect.unreachable('nobody would hear it'),
-    promiseAlone: (deadtimeMs) => promised.push(deadtimeMs),
+    setGuardianDeadtime: (deadtimeMs) => promised.push(deadtimeMs),
     pause() {
       engine.transport.lastKeepaliveUs += 1000;
       engine.transport.sequence += 1;

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { guardianMarginMs } from '../../../src/core/config/guardian-margin.ts';
+import { guardianMarginMs } from '../../../src/core/config/runtime/guardian-margin.ts';
 import {
   acceptBeat,
   type GuardianClockwork,

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { groupKey } from '../../../src/core/base/types.ts';
-import type { LettingGoTable } from '../../../src/core/config/letting-go.ts';
+import type { StopOrderTable } from '../../../src/core/config/resources/stop-order.ts';
 import { createGuardian, type Guardian } from '../../../src/io/agent-host/guardian.ts';
 import { eventLoopTimers } from '../../../src/io/agent-host/guardian-timers.ts';
 import type { InventoryEntry, Operation, OperationResult } from '../../../src/ports/agents.ts';
@@ -13,7 +13,7 @@ let nowMs = 0;
 let stuck: ReadonlySet<string>;
 /** In the memory that is shared with the daemon. */
 let notedUs: number | undefined;
-let chains: LettingGoTable | undefined;
+let chains: StopOrderTable | undefined;
 
 const entry = (type: string, index: number): InventoryEntry => ({
   group: groupKey('g'),

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { groupKey } from '../../../src/core/base/types.ts';
-import { promotedMark, promotedRole } from '../../../src/core/config/crm-configuration.ts';
+import { promotedRole, promotedSuffix } from '../../../src/core/config/crm-configuration.ts';
 import { createOwnRunner } from '../../../src/io/agent-host/own-runner.ts';
 import type { AgentAction } from '../../../src/ports/agents.ts';
 import { fakeNetwork } from '../../resource-agents/fake-network.ts';
@@ -27,7 +27,7 @@ function stateful() {
     const resource = { written, kind: 'call', type: 'ocf:pairbeat:Stateful', args } as const;
     return runner.run({ id: 1, group: groupKey(written), index: 0, resource, action, timeoutMs: 60_000 });
   };
-  return { instance: as('db', ['db']), role: as(`db${promotedMark}`, ['db', promotedRole]) };
+  return { instance: as('db', ['db']), role: as(`db${promotedSuffix}`, ['db', promotedRole]) };
 }
 
 it('is promoted, stays promoted through a repeated start, and is demoted', async () => {

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Problem } from '../../../src/core/base/result.ts';
-import type { ServiceConfiguration } from '../../../src/core/config/configuration.ts';
+import type { RespawnConfiguration } from '../../../src/core/config/configuration.ts';
 import type { ServiceView } from '../../../src/core/node/helpers/helper.ts';
 import { createServiceRecord } from '../../../src/io/agent-host/service-record.ts';
 import { createServiceRunner, type ServiceRunner } from '../../../src/io/agent-host/service-runner.ts';
@@ -53,7 +53,7 @@ function createRunner(users: Partial<User> = {}, clock: Clock = createClock()): 
   return runner;
 }
 
-function program(name: string, body: string, kind: ServiceConfiguration['kind'] = 'respawn'): ServiceConfiguration {
+function program(name: string, body: string, kind: RespawnConfiguration['kind'] = 'respawn'): RespawnConfiguration {
   const file = join(directory, name);
   writeFileSync(file, `#!/bin/sh\n${body}\n`, { mode: 0o755 });
   return { kind, user: 'somebody', file, args: ['a b', '$(id)'] };

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { failure, success } from '../../../src/core/base/result.ts';
-import { type WatchdogView, watchdogTimeoutSeconds } from '../../../src/core/config/watchdog.ts';
+import { type WatchdogView, watchdogTimeoutSeconds } from '../../../src/core/config/runtime/watchdog.ts';
 import { createWatchdog, type Watchdog } from '../../../src/io/agent-host/watchdog.ts';
 import { openWatchdogDevice } from '../../../src/io/system/watchdog-device.ts';
 

@@ -1,5 +1,5 @@
 /**
- * S14: real daemons over damaged files. Every file and every damage is gone through in test/daemon/malformed-state.test.ts;
+ * S14: real daemons over damaged files. Every file and every damage is gone through in test/daemon/state/malformed-state.test.ts;
  * here is what a whole process makes of some of them: it starts, or it ends at once with a reason and an exit code.
  */
 import { execFileSync } from 'node:child_process';

@@ -5,7 +5,7 @@
 
 import type { Cib } from '../../../src/core/cib/model.ts';
 import { parseCib, printCib } from '../../../src/core/cib/xml.ts';
-import { promotedMark } from '../../../src/core/config/crm-configuration.ts';
+import { promotedSuffix } from '../../../src/core/config/crm-configuration.ts';
 import type { Operation } from '../../../src/core/node/agents.ts';
 import { wantAttribute } from '../../../src/core/node/attributes.ts';
 import { situationOf } from '../../../src/core/node/crm/question.ts';
@@ -75,7 +75,7 @@ export class PairAtWork {
 
   die(name: Name, key: string): void {
     this.#alive[name].delete(key);
-    this.#alive[name].delete(`${key}${promotedMark}`);
+    this.#alive[name].delete(`${key}${promotedSuffix}`);
   }
 
   failNextStart(name: Name, key: string): void {
@@ -131,7 +131,7 @@ export class PairAtWork {
     if (action === 'status') return alive.has(group) ? 'running' : 'not-running';
     // The agents of these walks know no parameter that they could take in while they run: a restart follows.
     if (action === 'reload-agent') return 'failed';
-    const resource = group.replace(promotedMark, '');
+    const resource = group.replace(promotedSuffix, '');
     const isRole = resource !== group;
     const task = isRole ? { start: 'promote', stop: 'demote' }[action as 'start' | 'stop'] : action;
     const isTidying = action === 'stop' && this.#toTidy === `${group} on ${name}`;

@@ -6,15 +6,13 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Problem } from '../../../core/base/result.ts';
-import { judgeAsHeartbeat, ownFindings } from '../../../core/config/as-heartbeat.ts';
 import type { FencingConfiguration } from '../../../core/config/fencing/fence-device.ts';
-import { findingText } from '../../../core/config/finding-texts.ts';
-import type { Finding } from '../../../core/config/findings.ts';
-import { hasErrors } from '../../../core/config/findings.ts';
-import { configuredProtection } from '../../../core/config/protection.ts';
-import { renderFinding } from '../../../core/config/render-finding.ts';
-import type { LoadedConfiguration } from '../../../daemon/load-configuration.ts';
-import { loadConfiguration } from '../../../daemon/load-configuration.ts';
+import { type Finding, hasErrors } from '../../../core/config/findings.ts';
+import { findingText } from '../../../core/config/messages/finding-texts.ts';
+import { heartbeatVerdictOf, pairbeatFindings } from '../../../core/config/messages/heartbeat-verdict.ts';
+import { configuredProtection } from '../../../core/config/messages/protection.ts';
+import { renderFinding } from '../../../core/config/messages/render-finding.ts';
+import { type LoadedConfiguration, loadConfiguration } from '../../../daemon/configuration/load-configuration.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { directoriesFrom } from '../../../protocol/directories.ts';
 import { lsb } from '../../../protocol/exit-codes.ts';
@@ -33,7 +31,7 @@ export interface CheckOptions {
 export async function runCheck(options: CheckOptions, write: (text: string) => void): Promise<number> {
   const { haDir } = directoriesFrom({ haDir: options.directory }, process.env);
   const loaded = await loadConfiguration({ haDir }, options.node === undefined ? {} : { node: options.node });
-  const refused = options.asHeartbeat ? !judgeAsHeartbeat(loaded.findings).loads : hasErrors(loaded.findings);
+  const refused = options.asHeartbeat ? !heartbeatVerdictOf(loaded.findings).loads : hasErrors(loaded.findings);
   const code = refused || options.refusal !== undefined ? lsb.notConfigured : lsb.ok;
   if (options.json) write(`${JSON.stringify(jsonAnswer(options, loaded, code), undefined, 2)}\n`);
   else write(options.asHeartbeat ? heartbeatText(loaded) : pairbeatText(loaded, options));
@@ -44,7 +42,7 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
 const hasCib = (): boolean => existsSync(join(directoriesFrom({}, process.env).stateDir, 'crm', 'cib.xml'));
 
 function pairbeatText(loaded: LoadedConfiguration, { node, refusal }: CheckOptions): string {
-  const findings = ownFindings(loaded.findings);
+  const findings = pairbeatFindings(loaded.findings);
   const parts = findings.map((finding) => `${renderFinding(finding)}\n`);
   const counted = countText(findings);
   if (loaded.configuration === undefined) {
@@ -67,7 +65,7 @@ function pairbeatText(loaded: LoadedConfiguration, { node, refusal }: CheckOptio
 }
 
 function heartbeatText(loaded: LoadedConfiguration): string {
-  const { loads, refusals, differences } = judgeAsHeartbeat(loaded.findings);
+  const { loads, refusals, differences } = heartbeatVerdictOf(loaded.findings);
   const parts = [
     ...refusals.map((finding) => `${renderFinding(finding, 'Heartbeat refuses')}\n`),
     ...differences.map((finding) => `${renderFinding(finding, 'Heartbeat differs')}\n`),
@@ -95,7 +93,7 @@ function countText(findings: readonly Finding[]): string {
 }
 
 function jsonAnswer(options: CheckOptions, loaded: LoadedConfiguration, code: number): object {
-  const verdict = judgeAsHeartbeat(loaded.findings);
+  const verdict = heartbeatVerdictOf(loaded.findings);
   const { configuration } = loaded;
   const status = code === 0 ? 'OK' : 'Not configured';
   return {

@@ -1,5 +1,5 @@
 /** What a valid configuration would run, in the words that `status` uses while it runs. */
-import { clusterAddressPartOf } from '../../../core/config/cluster-address.ts';
+
 import type {
   Configuration,
   GroupConfiguration,
@@ -7,9 +7,10 @@ import type {
   Tuning,
 } from '../../../core/config/configuration.ts';
 import type { FencingConfiguration } from '../../../core/config/fencing/fence-device.ts';
-import { guardianMarginMs } from '../../../core/config/guardian-margin.ts';
-import type { ConfiguredProtection } from '../../../core/config/protection.ts';
-import { watchdogTimeoutSeconds } from '../../../core/config/watchdog.ts';
+import type { ConfiguredProtection } from '../../../core/config/messages/protection.ts';
+import { clusterAddressPartOf } from '../../../core/config/resources/cluster-address.ts';
+import { guardianMarginMs } from '../../../core/config/runtime/guardian-margin.ts';
+import { watchdogTimeoutSeconds } from '../../../core/config/runtime/watchdog.ts';
 import { isSealed } from '../../../core/transport/mac.ts';
 
 export function summarize(configuration: Configuration, protection: ConfiguredProtection): string {
@@ -25,7 +26,8 @@ export function summarize(configuration: Configuration, protection: ConfiguredPr
     ['daemon dies', guardianText(configuration)],
     ['signature', signatureText(configuration)],
   ];
-  if (configuration.services.length > 0) rows.push(['programs', configuration.services.map(respawnText).join('\n')]);
+  if (configuration.respawnPrograms.length > 0)
+    rows.push(['programs', configuration.respawnPrograms.map(respawnText).join('\n')]);
   if (configuration.fencing !== undefined) rows.push(['fencing', fencingText(configuration, configuration.fencing)]);
   if (configuration.watchdog !== undefined) rows.push(['watchdog', watchdogText(configuration)]);
   if (authentication.weaknesses.length > 0) rows.push(['WEAK AUTH', authentication.weaknesses.join('\n')]);
@@ -102,7 +104,12 @@ function failbackText({ autoFailback, groups }: Configuration): string {
     : 'groups return to their node when it comes back';
 }
 
-function connectivityRows({ pingNodes, helpers, timing, autoFailback }: Configuration): [string, string][] {
+function connectivityRows({
+  pingNodes,
+  builtInPrograms: helpers,
+  timing,
+  autoFailback,
+}: Configuration): [string, string][] {
   const rows: [string, string][] = [];
   if (pingNodes.length > 0) {
     const names = pingNodes.map(({ name }) => name).join(', ');
@@ -135,7 +142,7 @@ function guardianText(configuration: Configuration): string {
   return `restarted within ${duration(configuration.timing.deadtimeMs - margin)} nothing stops; else everything is released before the peer starts it`;
 }
 
-function respawnText({ kind, user, file, args }: Configuration['services'][number]): string {
+function respawnText({ kind, user, file, args }: Configuration['respawnPrograms'][number]): string {
   const program = `${[file, ...args].join(' ')} as ${user}`;
   return kind === 'failfast' ? `${program} (failfast: its death reboots this machine)` : program;
 }

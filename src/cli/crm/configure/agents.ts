@@ -2,7 +2,7 @@
 import type { RawElement } from '../../../core/cib/model.ts';
 import { optionNamed } from '../../../core/cib/options.ts';
 import { parseBoolean, parseDurationMs, parseRole } from '../../../core/cib/values.ts';
-import { editDistance } from '../../../core/config/nearest.ts';
+import { editDistance } from '../../../core/config/syntax/nearest.ts';
 import type { Draft } from './draft.ts';
 import { element, idOf } from './elements.ts';
 

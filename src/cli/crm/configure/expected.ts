@@ -1,5 +1,5 @@
 /** What could have stood at a place, as the second half of a message. */
-import { nearestWord } from '../../../core/config/nearest.ts';
+import { nearestWord } from '../../../core/config/syntax/nearest.ts';
 import type { Expected } from './cursor.ts';
 
 /** More than that and nobody reads them. */

@@ -4,7 +4,7 @@
  */
 
 import type { RawElement } from '../../../core/cib/model.ts';
-import { nearestWord } from '../../../core/config/nearest.ts';
+import { nearestWord } from '../../../core/config/syntax/nearest.ts';
 import { Cursor, type Expected, type Remark, StatementError } from './cursor.ts';
 import { Draft, isResource, isSection } from './draft.ts';
 import { edits } from './edits.ts';

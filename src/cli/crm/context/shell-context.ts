@@ -10,7 +10,7 @@ import { configurationDifferences, differenceLines } from '../../../core/cib/dif
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { cibToTree, parseCib } from '../../../core/cib/xml.ts';
-import { nearestWord } from '../../../core/config/nearest.ts';
+import { nearestWord } from '../../../core/config/syntax/nearest.ts';
 import { pause } from '../../common/pause.ts';
 import type { Remark } from '../configure/cursor.ts';
 import { WorkingCopy } from '../configure/working-copy.ts';

@@ -3,7 +3,7 @@
 import { formerNodesOf } from '../../../admin/nodes.ts';
 import { isValidValue, namesOf, optionNamed, optionsByScope } from '../../../core/cib/options.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
-import { nearestWord } from '../../../core/config/nearest.ts';
+import { nearestWord } from '../../../core/config/syntax/nearest.ts';
 import { type DoctorRule, isFenceDevice } from './checked-configuration.ts';
 
 const leftoverMoveConstraints: DoctorRule = ({ cib }) =>

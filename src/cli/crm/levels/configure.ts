@@ -1,7 +1,7 @@
 /** `configure`: statements change a draft, `commit` makes it the configuration. */
 import { readFileSync } from 'node:fs';
 import { writeXml } from '../../../core/cib/xml/write.ts';
-import { readText } from '../../../core/config/decode-text.ts';
+import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { graphText } from '../configure/graph.ts';

@@ -1,7 +1,7 @@
 /** `script`: ready configurations, filled in and committed as if somebody had typed them. */
 
 import { pairNodesOf } from '../../../admin/nodes.ts';
-import { nearestWord } from '../../../core/config/nearest.ts';
+import { nearestWord } from '../../../core/config/syntax/nearest.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { type ClusterScript, clusterScripts } from '../configure/cluster-scripts.ts';
 import type { Call, Level } from '../context/command.ts';

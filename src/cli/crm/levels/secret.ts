@@ -9,7 +9,7 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import { findById, setAttribute } from '../../../core/cib/edit.ts';
 import type { Cib, NvSet } from '../../../core/cib/model.ts';
 import { isPassword } from '../../../core/cib/secret.ts';
-import { readText } from '../../../core/config/decode-text.ts';
+import { readText } from '../../../core/config/syntax/decode-text.ts';
 import type { Call, Command } from '../context/command.ts';
 import { noSuchObject } from '../context/shell-context.ts';
 import { commitChange } from './commit-change.ts';

@@ -4,7 +4,7 @@ import { actionsCausedBy, actionText, type Preview, previewCluster } from '../..
 import { locationsOf } from '../../../admin/resource-locations.ts';
 import { failure, type Result } from '../../../core/base/result.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
-import { readText } from '../../../core/config/decode-text.ts';
+import { readText } from '../../../core/config/syntax/decode-text.ts';
 import type { Injection } from '../../../core/scheduler/simulation/inject.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { load } from '../configure/load.ts';

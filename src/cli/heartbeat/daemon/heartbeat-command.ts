@@ -5,8 +5,8 @@
 import { hostname } from 'node:os';
 import type { Problem, Result } from '../../../core/base/result.ts';
 import type { Configuration } from '../../../core/config/configuration.ts';
-import { effectiveValuesText } from '../../../core/config/values-text.ts';
-import { findDaemon, isStillRunning, nodeNameIn } from '../../../daemon/running-daemon.ts';
+import { effectiveValuesText } from '../../../core/config/messages/effective-values.ts';
+import { findDaemon, isStillRunning, nodeNameIn } from '../../../daemon/pid-files.ts';
 import { describe, describeLine } from '../../../messages/catalogue.ts';
 import type { Directories } from '../../../protocol/directories.ts';
 import { lsb, lsbStatus } from '../../../protocol/exit-codes.ts';

@@ -5,9 +5,9 @@ import type { Problem } from '../../../core/base/result.ts';
 import type { Configuration } from '../../../core/config/configuration.ts';
 import { directives } from '../../../core/config/directives.ts';
 import { type Finding, hasErrors } from '../../../core/config/findings.ts';
-import { renderFinding } from '../../../core/config/render-finding.ts';
-import type { LoadedConfiguration } from '../../../daemon/load-configuration.ts';
-import { findDaemon } from '../../../daemon/running-daemon.ts';
+import { renderFinding } from '../../../core/config/messages/render-finding.ts';
+import type { LoadedConfiguration } from '../../../daemon/configuration/load-configuration.ts';
+import { findDaemon } from '../../../daemon/pid-files.ts';
 import { productVersion } from '../../../daemon/version.ts';
 import { realtimeNodeFlags } from '../../../io/system/replace-process.ts';
 import type { Directories } from '../../../protocol/directories.ts';
@@ -17,10 +17,10 @@ import type { HeartbeatOptions } from './heartbeat-options.ts';
 
 /** What `heartbeat -s` and the other short questions need not wait for. */
 const lazy = {
-  daemon: () => import('../../../daemon/start-daemon.ts'),
+  daemon: () => import('../../../daemon/startup/start-daemon.ts'),
   check: () => import('../../common/check/check-command.ts'),
-  configuration: () => import('../../../daemon/load-configuration.ts'),
-  lateDevices: () => import('../../../daemon/late-devices.ts'),
+  configuration: () => import('../../../daemon/configuration/load-configuration.ts'),
+  lateDevices: () => import('../../../daemon/startup/late-devices.ts'),
 } as const;
 
 /** For who becomes the daemon: what cannot be read is to be known before anything begins. */

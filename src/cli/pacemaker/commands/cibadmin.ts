@@ -14,7 +14,7 @@ import { validateCib } from '../../../core/cib/validate.ts';
 import { readXml } from '../../../core/cib/xml/read.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { type CibPositions, parseCib } from '../../../core/cib/xml.ts';
-import { readText } from '../../../core/config/decode-text.ts';
+import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { OptionTable } from '../../common/options.ts';
 import { type Call, type CrmCommand, featureSet } from '../../common/pacemaker/command.ts';

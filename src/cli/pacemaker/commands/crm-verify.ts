@@ -5,7 +5,7 @@ import { ask } from '../../../client/connection.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
-import { readText } from '../../../core/config/decode-text.ts';
+import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { readClusterState } from '../../../core/scheduler/cluster-state/read-cluster-state.ts';
 import { describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';

@@ -42,6 +42,6 @@ async function compare(services: PairbeatServices, { haDir, runDir }: Directorie
   if (peer?.meaning === undefined) return failure('peer-configuration-unknown', { node });
   const files = await services.loadLinks(haDir);
   if (!files.ok) return files;
-  const { onlyHere, onlyThere } = differenceOf(files.value.meaning, peer.meaning);
+  const { onlyHere, onlyThere } = differenceOf(files.value.digestLines, peer.meaning);
   return success({ node, peer: peer.node, difference: { onlyHere, onlyThere, omitted: 0 } });
 }

@@ -9,9 +9,9 @@ import { spawn } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import { readText } from '../../../core/config/decode-text.ts';
-import { withoutFenceSecrets } from '../../../core/config/fencing/parse-fence-line.ts';
-import { sourceOf } from '../../../core/config/lexer.ts';
+import { withoutFenceSecrets } from '../../../core/config/parse/fence-line.ts';
+import { readText } from '../../../core/config/syntax/decode-text.ts';
+import { sourceOf } from '../../../core/config/syntax/lexer.ts';
 
 export const pushedFiles = ['ha.cf', 'haresources', 'authkeys', 'pairbeat.conf'] as const;
 type FileName = (typeof pushedFiles)[number];

@@ -3,8 +3,8 @@ import { closeSync, constants, fstatSync, openSync, readFileSync } from 'node:fs
 import { join } from 'node:path';
 import { replaceFile } from '../../../admin/replace-file.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import { readText } from '../../../core/config/decode-text.ts';
-import { maxAuthkeysBytes } from '../../../core/config/parse-authkeys.ts';
+import { maxAuthkeysBytes } from '../../../core/config/parse/authkeys.ts';
+import { readText } from '../../../core/config/syntax/decode-text.ts';
 
 export interface AuthkeysOnDisk {
   readonly path: string;

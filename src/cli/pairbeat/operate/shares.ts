@@ -11,7 +11,7 @@ import {
   clusterAddressPartOf,
   clusterAddressType,
   readClusterAddress,
-} from '../../../core/config/cluster-address.ts';
+} from '../../../core/config/resources/cluster-address.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { fail, succeed } from '../../common/report.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';

@@ -1,5 +1,5 @@
 /** Ids are given once, and every id that is used is given to something of the right kind. */
-import { nearestWord } from '../../config/nearest.ts';
+import { nearestWord } from '../../config/syntax/nearest.ts';
 import type { RawElement } from '../model.ts';
 import type { Findings } from './findings.ts';
 import type { IdOccurrence, IdUsage } from './structure.ts';

@@ -1,5 +1,5 @@
 /** What the schema allows and nobody means: unknown options, values that will not be understood, things said twice. */
-import { nearestWord } from '../../config/nearest.ts';
+import { nearestWord } from '../../config/syntax/nearest.ts';
 import type { RawElement } from '../model.ts';
 import type { OptionDefinition } from '../options/option.ts';
 import { isValidValue, namesOf, type OptionScope, optionNamed, optionsByScope } from '../options.ts';

@@ -2,7 +2,7 @@
  * Walks a tree along the schema: unknown and misplaced elements and attributes, what is missing, what excludes another,
  * values of the wrong type. Notes on its way who has which id and who refers to whom.
  */
-import { nearestWord } from '../../config/nearest.ts';
+import { nearestWord } from '../../config/syntax/nearest.ts';
 import type { RawElement } from '../model.ts';
 import { commentName } from '../xml/tree.ts';
 import type { Findings, FindingTarget } from './findings.ts';

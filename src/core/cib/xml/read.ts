@@ -35,7 +35,7 @@ interface OpenElement {
   children: XmlElement[] | undefined;
 }
 
-/** What files are decoded from before they come here (config/decode-text.ts). */
+/** What files are decoded from before they come here (core/config/syntax/decode-text.ts). */
 const supportedEncodings = /^(utf-?8|utf-?16(le|be)?|us-ascii|iso-8859-1|latin-?1|windows-1252)$/i;
 
 const tab = 9;

@@ -19,7 +19,7 @@ const modes = [
   '1',
   '0',
 ];
-const idle = 'It belongs to daemons of Heartbeat 2 that are built in here, or not needed.';
+const notNeeded = 'It belongs to daemons of Heartbeat 2 that are built in here, or not needed.';
 
 export const clusterManagerDirectives: readonly Directive[] = [
   {
@@ -50,7 +50,7 @@ export const clusterManagerDirectives: readonly Directive[] = [
     usage: 'directory',
     status: 'no-effect',
     summary: 'Where the programs of crm mode lie.',
-    reason: idle,
+    reason: notNeeded,
   },
   {
     ...common,
@@ -60,7 +60,7 @@ export const clusterManagerDirectives: readonly Directive[] = [
     default: 'on',
     status: 'no-effect',
     summary: 'Who starts the policy engine.',
-    reason: idle,
+    reason: notNeeded,
   },
   {
     ...common,
@@ -70,7 +70,7 @@ export const clusterManagerDirectives: readonly Directive[] = [
     default: 'on',
     status: 'no-effect',
     summary: 'Log changes of the configuration.',
-    reason: idle,
+    reason: notNeeded,
   },
   {
     ...common,
@@ -80,7 +80,7 @@ export const clusterManagerDirectives: readonly Directive[] = [
     default: 'on',
     status: 'no-effect',
     summary: 'Keep what the policy engine decided upon.',
-    reason: idle,
+    reason: notNeeded,
   },
   {
     ...common,
@@ -90,6 +90,6 @@ export const clusterManagerDirectives: readonly Directive[] = [
     default: 'on',
     status: 'no-effect',
     summary: 'Keep the configuration on disk.',
-    reason: idle,
+    reason: notNeeded,
   },
 ];

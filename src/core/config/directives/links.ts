@@ -2,7 +2,7 @@
 import type { Directive } from '../directives.ts';
 
 const common = { file: 'ha.cf', chapter: 'Links', nodeLocal: true } as const;
-const absent =
+const unsupportedMediumReason =
   'The packaged Heartbeat is not built with this medium either, and does not start with the line. Use bcast, mcast, ucast, their IPv6 forms, or serial.';
 
 export const linkDirectives: readonly Directive[] = [
@@ -83,7 +83,7 @@ export const linkDirectives: readonly Directive[] = [
     status: 'no-effect',
     unknownToHeartbeat: true,
     summary: 'Keepalives over TIPC.',
-    reason: absent,
+    reason: unsupportedMediumReason,
   },
   {
     ...common,
@@ -93,7 +93,7 @@ export const linkDirectives: readonly Directive[] = [
     status: 'no-effect',
     unknownToHeartbeat: true,
     summary: 'Keepalives over RDS.',
-    reason: absent,
+    reason: unsupportedMediumReason,
   },
   {
     ...common,
@@ -103,7 +103,7 @@ export const linkDirectives: readonly Directive[] = [
     status: 'no-effect',
     unknownToHeartbeat: true,
     summary: 'Keepalives over OpenAIS.',
-    reason: absent,
+    reason: unsupportedMediumReason,
   },
   {
     ...common,

@@ -62,9 +62,9 @@ export function deviceTimes(type: string, parameters: FenceParameters | undefine
   const program = fenceProgramOf(type);
   const own = Object.hasOwn(agents, program) ? agents[program]! : {};
   const seconds = (name: Timing): number => {
-    const otherwise = own[name] ?? library[name];
-    const written = Number(parameters.values[name] ?? otherwise);
-    return Number.isFinite(written) && written >= 0 ? written : otherwise;
+    const fallback = own[name] ?? library[name];
+    const written = Number(parameters.values[name] ?? fallback);
+    return Number.isFinite(written) && written >= 0 ? written : fallback;
   };
   const waits = seconds('power_wait') + seconds('delay');
   // Who made the agent found the usual time too short for it.

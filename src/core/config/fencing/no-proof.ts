@@ -5,9 +5,9 @@
  */
 import { fenceKindOf, fenceProgramOf } from './fence-device.ts';
 
-export type NoProofReason = keyof typeof noProofWords;
+export type NoProofReason = keyof typeof noProofTexts;
 
-export const noProofWords = {
+export const noProofTexts = {
   pretends: 'it does nothing to any machine and says that it has',
   looks: 'it only looks at the network from here, and switches nothing',
   asks: 'it asks the other machine itself to reboot, and takes one that cannot be reached for rebooted',

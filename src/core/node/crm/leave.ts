@@ -1,6 +1,6 @@
 /** A node that leaves in crm mode: the other one moves everything away by its plan. Without it, one after the other from the end. */
 
-import { heldBefore, inStopOrder } from '../../config/letting-go.ts';
+import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
 import { stopGroup } from '../groups/groups.ts';
 import { isUnmanaged, staysRunning } from '../groups/maintenance.ts';
 import { digestDigits } from '../holdings/crm-word.ts';
@@ -35,7 +35,7 @@ export function leftRunning(state: NodeState, crm: CrmState): string[] {
   );
   // In a circle somebody has to begin.
   const [first] = inStopOrder(held, table);
-  const isNext = (key: string): boolean => key === first || heldBefore(key, held, table).length === 0;
+  const isNext = (key: string): boolean => key === first || heldStoppingBefore(key, held, table).length === 0;
   return report.groups.flatMap(({ key, ownership }) =>
     held.has(key) && ownership === 'running' && isNext(key) ? [key] : [],
   );

@@ -5,9 +5,9 @@
 
 import { arm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
-import { clusterAddressType } from '../../config/cluster-address.ts';
 import type { ResourceConfiguration } from '../../config/configuration.ts';
-import { addressTypes } from '../../config/parse-resource.ts';
+import { addressTypes } from '../../config/parse/resource.ts';
+import { clusterAddressType } from '../../config/resources/cluster-address.ts';
 import { isHeld } from '../holdings/letters.ts';
 import type { NodeState } from '../state.ts';
 import type { GroupState } from './group-state.ts';

@@ -3,7 +3,7 @@
  * it. Those of a clone also look for one another's attributes by that name, and say by it who may be promoted: an instance that starts
  * beside one with a former name is called by that too, and a role is called like its instance.
  */
-import { promotedMark } from '../../config/crm-configuration.ts';
+import { promotedSuffix } from '../../config/crm-configuration.ts';
 import { isHeld } from '../holdings/letters.ts';
 import type { NodeState } from '../state.ts';
 import { takeName } from './change.ts';
@@ -38,7 +38,7 @@ function nameForStart(state: NodeState, { key, configuration: { roleOf }, isShar
   const instance = groupNamed(state, roleOf);
   if (instance !== undefined) {
     const former = formerNameOf(instance);
-    return former === undefined ? key : `${former}${promotedMark}`;
+    return former === undefined ? key : `${former}${promotedSuffix}`;
   }
   const there = isShared && state.peer.presence === 'up' ? state.peer.report?.crm?.called?.[key] : undefined;
   return there === undefined || isInUse(state, there) ? key : there;

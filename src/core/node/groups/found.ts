@@ -19,7 +19,7 @@
 import { arm } from '../../base/timers.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import type { ResourceConfiguration } from '../../config/configuration.ts';
-import { heldBefore, inStopOrder } from '../../config/letting-go.ts';
+import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
 import { type InventoryEntry, type Operation, type OperationResult, saysGone } from '../agents.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import { factsFor, statementOf } from '../holdings/facts.ts';
@@ -270,7 +270,7 @@ function endWhatRestsOn(state: NodeState, base: GroupState): boolean {
     !isUnmanaged(state, group) &&
     (group.ownership === 'running' ? group.unmanaged === undefined : group.found !== undefined);
   const up = new Map<string, GroupState>(groups.flatMap((each) => (isUp(each) ? [[each.key, each]] : [])));
-  const sooner = heldBefore(base.key, new Set(up.keys()), options.crm.lettingGo);
+  const sooner = heldStoppingBefore(base.key, new Set(up.keys()), options.crm.lettingGo);
   for (const name of sooner) end(state, up.get(name)!);
   return sooner.length > 0;
 }
@@ -286,7 +286,7 @@ function waitsForDependent(state: NodeState, base: GroupState): boolean {
   const table = state.options.crm?.lettingGo;
   // In a circle of orders, the first one waits for nothing.
   const earlier = inStopOrder(ending, table);
-  return heldBefore(base.key, ending, table).some((key) => earlier.indexOf(key) < earlier.indexOf(base.key));
+  return heldStoppingBefore(base.key, ending, table).some((key) => earlier.indexOf(key) < earlier.indexOf(base.key));
 }
 
 function end(state: NodeState, group: GroupState): void {

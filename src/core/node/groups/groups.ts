@@ -8,7 +8,7 @@ import { advance } from '../../base/machine.ts';
 import { arm, disarm } from '../../base/timers.ts';
 import { type GroupKey, usPerMs, usPerSecond } from '../../base/types.ts';
 import { crmResource } from '../../config/crm-configuration.ts';
-import { heldBefore } from '../../config/letting-go.ts';
+import { heldStoppingBefore } from '../../config/resources/stop-order.ts';
 import type { AgentAction, InventoryEntry, Operation, OperationResult } from '../agents.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import type { StartEvidence } from '../evidence.ts';
@@ -126,7 +126,7 @@ function carriesSomething({ groups, options }: NodeState, { key }: GroupState): 
   const isUp = ({ ownership }: GroupState): boolean =>
     ownership === 'running' || ownership === 'unknown' || ownership === 'stopping';
   const up = new Set<string>(groups.filter(isUp).map((group) => group.key));
-  return heldBefore(key, up, options.crm?.lettingGo).length > 0;
+  return heldStoppingBefore(key, up, options.crm?.lettingGo).length > 0;
 }
 
 /** What a host that outlived the daemon says of a group: all of it running is adopted, anything else is suspect. */

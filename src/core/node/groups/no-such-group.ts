@@ -1,7 +1,7 @@
 /** A group that was named and does not exist: the groups that do, and the nearest of them, help a tired person most. */
 
 import type { Problem } from '../../base/result.ts';
-import { nearestWord } from '../../config/nearest.ts';
+import { nearestWord } from '../../config/syntax/nearest.ts';
 import type { NodeState } from '../state.ts';
 
 export function noSuchGroup(state: NodeState, group: string): Problem {

@@ -3,7 +3,7 @@
  * configuration that named both goes first, on whichever node it is.
  */
 import type { CrmConfiguration } from '../../config/crm-configuration.ts';
-import { type LettingGoTable, withFormer } from '../../config/letting-go.ts';
+import { type StopOrderTable, withRemovedResources } from '../../config/resources/stop-order.ts';
 import { isHeld } from '../holdings/letters.ts';
 import type { NodeState } from '../state.ts';
 import type { GroupState } from './group-state.ts';
@@ -50,7 +50,7 @@ function stopRemoved(state: NodeState, group: GroupState): void {
 }
 
 /** A daemon before this one may have been killed while it stopped something, and its host knows in which order. */
-export function adoptOrder(state: NodeState, former: LettingGoTable | undefined): void {
+export function adoptOrder(state: NodeState, former: StopOrderTable | undefined): void {
   if (former === undefined) return;
   state.formerOrder = former;
   const { crm } = state.options;
@@ -61,10 +61,10 @@ export function adoptOrder(state: NodeState, former: LettingGoTable | undefined)
 export function withFormerOrder(
   { groups }: Pick<NodeState, 'groups'>,
   crm: CrmConfiguration,
-  former: LettingGoTable | undefined,
+  former: StopOrderTable | undefined,
 ): CrmConfiguration {
   const named = new Set(crm.resources.map(({ id }) => id));
   const gone = new Set<string>(groups.flatMap(({ key }) => (named.has(key) ? [] : [key])));
   if (gone.size === 0 || crm.lettingGo === undefined) return crm;
-  return { ...crm, lettingGo: withFormer(crm.lettingGo, former, gone) };
+  return { ...crm, lettingGo: withRemovedResources(crm.lettingGo, former, gone) };
 }

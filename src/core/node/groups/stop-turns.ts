@@ -3,7 +3,7 @@
  * The order is that of the guardian: from the end of each chain, and a role before its instance (S10).
  */
 import type { CrmConfiguration } from '../../config/crm-configuration.ts';
-import { heldBefore, inStopOrder } from '../../config/letting-go.ts';
+import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
 import type { NodeState } from '../state.ts';
 import { groupNamed } from './group-named.ts';
 import type { GroupState } from './group-state.ts';
@@ -20,7 +20,8 @@ export function endWhatRestsOnIt(state: NodeState): void {
   const isUp = (group: GroupState): boolean =>
     group.ownership === 'running' && group.unmanaged === undefined && !isUnmanaged(state, group);
   const held = new Set<string>(groups.filter(isUp).map(({ key }) => key));
-  for (const key of ending) for (const sooner of heldBefore(key, held, options.crm.lettingGo)) ending.add(sooner);
+  for (const key of ending)
+    for (const sooner of heldStoppingBefore(key, held, options.crm.lettingGo)) ending.add(sooner);
   for (const group of groups) if (isUp(group) && ending.has(group.key)) sendToGroup(state, group, { type: 'suspect' });
 }
 
@@ -33,7 +34,11 @@ export function groundUnder(state: NodeState, { key }: GroupState): 'there' | 'o
   let ground: 'there' | 'open' = 'there';
   for (const name of table?.[key]?.restsOn ?? []) {
     const base = groupNamed(state, name);
-    if (base === undefined || base.ownership === 'running' || heldBefore(key, new Set([name]), table).length > 0)
+    if (
+      base === undefined ||
+      base.ownership === 'running' ||
+      heldStoppingBefore(key, new Set([name]), table).length > 0
+    )
       continue;
     const isOpen = base.ownership === 'starting' || (base.ownership === 'unknown' && base.found !== undefined);
     if (!isOpen) return { missing: name };
@@ -72,7 +77,7 @@ export function waitingAmong(
   const earlier = new Set<string>();
   for (const key of inStopOrder(keys, lettingGo)) {
     // In a circle the first one waits for nobody.
-    if (heldBefore(key, keys, lettingGo).some((sooner) => earlier.has(sooner))) waiting.add(key);
+    if (heldStoppingBefore(key, keys, lettingGo).some((sooner) => earlier.has(sooner))) waiting.add(key);
     earlier.add(key);
   }
   return waiting;

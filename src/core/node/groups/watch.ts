@@ -3,8 +3,8 @@
 import { type Microseconds, usPerMs } from '../../base/types.ts';
 import type { GroupConfiguration, ResourceConfiguration } from '../../config/configuration.ts';
 import type { CrmMonitor } from '../../config/crm-configuration.ts';
-import type { MonitoringOptions } from '../../config/monitoring.ts';
-import { ownAgentTypes } from '../../config/parse-resource.ts';
+import { builtInAgentTypes } from '../../config/parse/resource.ts';
+import type { MonitoringOptions } from '../../config/resources/monitoring.ts';
 import type { Operation } from '../agents.ts';
 
 /** What its status said last. `unknown`: it gave no answer in time, or none that means anything. */
@@ -124,7 +124,7 @@ export function createWatch(resource: ResourceConfiguration): Watch {
  * mean somebody's own script.
  */
 export function hasContract(resource: ResourceConfiguration): boolean {
-  return resource.kind !== 'script' || ownAgentTypes.includes(resource.type);
+  return resource.kind !== 'script' || builtInAgentTypes.includes(resource.type);
 }
 
 /** The most particular interval counts: the word as written, then the group, then the type. */

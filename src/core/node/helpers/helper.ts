@@ -3,7 +3,7 @@
 import type { LogLevel } from '../../base/log-level.ts';
 import type { Problem } from '../../base/result.ts';
 import type { Microseconds } from '../../base/types.ts';
-import type { ServiceConfiguration } from '../../config/configuration.ts';
+import type { RespawnConfiguration } from '../../config/configuration.ts';
 
 export type ServicePhase =
   | 'running'
@@ -21,7 +21,7 @@ export type ServicePhase =
 export interface Service {
   /** Equal lines are different programs. */
   readonly id: string;
-  readonly configuration: ServiceConfiguration;
+  readonly configuration: RespawnConfiguration;
   phase: ServicePhase;
   /** Of its present or last life. */
   startedUs: Microseconds;
@@ -43,7 +43,7 @@ export type ServiceEnd =
 
 export type ServiceEvent =
   /** What is to run from now on, in the order of starting; what is not listed is stopped, last first. */
-  | { readonly type: 'configured'; readonly services: readonly ServiceConfiguration[] }
+  | { readonly type: 'configured'; readonly services: readonly RespawnConfiguration[] }
   | { readonly type: 'ended'; readonly id: string; readonly end: ServiceEnd }
   | { readonly type: 'timer' }
   /** The operator says that the cause is dealt with: what was given up is started again. */
@@ -51,7 +51,7 @@ export type ServiceEvent =
   | { readonly type: 'rebootFailed'; readonly id: string };
 
 export type ServiceEffect =
-  | { readonly type: 'spawn'; readonly id: string; readonly configuration: ServiceConfiguration }
+  | { readonly type: 'spawn'; readonly id: string; readonly configuration: RespawnConfiguration }
   | { readonly type: 'signal'; readonly id: string; readonly signal: 'SIGTERM' | 'SIGKILL' }
   /** Let go of the addresses, then reboot this machine. */
   | { readonly type: 'reboot'; readonly id: string }
@@ -59,7 +59,7 @@ export type ServiceEffect =
 
 /** What tools are told. */
 export interface ServiceView {
-  readonly kind: ServiceConfiguration['kind'];
+  readonly kind: RespawnConfiguration['kind'];
   readonly user: string;
   /** Path and arguments. */
   readonly program: string;
@@ -70,6 +70,6 @@ export function viewOf({ configuration, phase }: Service): ServiceView {
   return { kind: configuration.kind, user: configuration.user, program: programText(configuration), phase };
 }
 
-export function programText({ file, args }: ServiceConfiguration): string {
+export function programText({ file, args }: RespawnConfiguration): string {
   return [file, ...args].join(' ');
 }

@@ -11,7 +11,7 @@
 
 import type { LogLevel } from '../../base/log-level.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
-import type { ServiceConfiguration } from '../../config/configuration.ts';
+import type { RespawnConfiguration } from '../../config/configuration.ts';
 import { programText, type Service, type ServiceEffect, type ServiceEnd, type ServiceEvent } from './helper.ts';
 
 export interface Services {
@@ -66,8 +66,8 @@ export function servicesDeadline(state: Services): Microseconds | undefined {
 
 /** Equal lines are told apart by their number. */
 export function identify(
-  services: readonly ServiceConfiguration[],
-): { id: string; configuration: ServiceConfiguration }[] {
+  services: readonly RespawnConfiguration[],
+): { id: string; configuration: RespawnConfiguration }[] {
   const seen = new Map<string, number>();
   return services.map((configuration) => {
     const text = `${configuration.kind} ${configuration.user} ${JSON.stringify([configuration.file, ...configuration.args])}`;
@@ -79,7 +79,7 @@ export function identify(
 
 function configure(
   state: Services,
-  services: readonly ServiceConfiguration[],
+  services: readonly RespawnConfiguration[],
   nowUs: Microseconds,
   effects: ServiceEffect[],
 ): void {

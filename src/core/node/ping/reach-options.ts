@@ -8,7 +8,12 @@ import type { ReachOptions } from './reach-state.ts';
 const oftenEnoughMs = 100;
 const questionsInDeadping = 4;
 
-export function reachOptions({ pingNodes, helpers, timing, autoFailback }: Configuration): ReachOptions {
+export function reachOptions({
+  pingNodes,
+  builtInPrograms: helpers,
+  timing,
+  autoFailback,
+}: Configuration): ReachOptions {
   const pingd = helpers.filter((helper) => helper.kind === 'pingd');
   const listed = pingNodes.map(
     (node): PingNodeOptions => ({

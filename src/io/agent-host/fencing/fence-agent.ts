@@ -10,7 +10,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { nodeName } from '../../../core/base/types.ts';
 import { type FenceDevice, plugOf } from '../../../core/config/fencing/fence-device.ts';
-import { noProofWords } from '../../../core/config/fencing/no-proof.ts';
+import { noProofTexts } from '../../../core/config/fencing/no-proof.ts';
 import type { AgentEnd } from '../agent-process.ts';
 import { exitCodeOf, type FenceAdapter, type FenceReport, notDone, type ProbeReport, wordsOf } from './fence-report.ts';
 import type { FenceRun } from './fence-run.ts';
@@ -99,7 +99,7 @@ export function createFenceAgent(device: FenceDevice, file: string): FenceAdapte
   return { fence, probe, power, switchOn };
 }
 
-const noProof = `${noProofWords.fabric}: no proof; use a device that cuts its power`;
+const noProof = `${noProofTexts.fabric}: no proof; use a device that cuts its power`;
 
 const refused = (detail: string): FenceReport => ({ outcome: 'failed', verified: false, detail });
 

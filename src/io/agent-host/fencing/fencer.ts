@@ -8,7 +8,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Problem } from '../../../core/base/result.ts';
 import { type NodeName, nodeName } from '../../../core/base/types.ts';
 import { type FenceDevice, ownOutletOf } from '../../../core/config/fencing/fence-device.ts';
-import { noProofReason, noProofWords } from '../../../core/config/fencing/no-proof.ts';
+import { noProofReason, noProofTexts } from '../../../core/config/fencing/no-proof.ts';
 import type { FenceCall, FenceProbe, FenceProbeResult, FenceResult } from '../../../ports/agents.ts';
 import type { LogLevel } from '../../../ports/log.ts';
 import { allProcesses, signal } from '../process-identity.ts';
@@ -110,7 +110,7 @@ export function createFencer(system: FencerSystem): Fencer {
 
   function adapterFor(device: FenceDevice, target: NodeName): Found | string {
     const reason = noProofReason(device.type);
-    if (reason !== undefined) return `${noProofWords[reason]}: no proof; use a device that cuts its power`;
+    if (reason !== undefined) return `${noProofTexts[reason]}: no proof; use a device that cuts its power`;
     const own = ownOutletOf(device, target);
     if (own !== undefined)
       return `its parameters name ${own}, which is this machine itself: not used against ${target}`;

@@ -9,7 +9,7 @@ import type { JournalRecord, StepRecord } from '../../../../src/core/journal/rec
 import type { NodeEffect } from '../../../../src/core/node/effects.ts';
 import { encodeLine } from '../../../../src/io/journal/line.ts';
 import { openJournal } from '../../../../src/io/journal/read.ts';
-import { bootPair, letTimeGo, pass, stopTime } from '../../../daemon/twin-daemon.ts';
+import { bootPair, letTimeGo, pass, stopTime } from '../../../daemon/fake-daemon.ts';
 import { expectGolden, type Run, run, transcribe } from '../../run-command.ts';
 
 const services = { version: '0.1.0', openJournal } as unknown as PairbeatServices;

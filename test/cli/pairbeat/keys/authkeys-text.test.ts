@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { exchangeIn, signingWith, withKey, withoutKey } from '../../../../src/cli/pairbeat/keys/authkeys-text.ts';
 import { createReporter } from '../../../../src/core/config/findings.ts';
-import { parseAuthkeys } from '../../../../src/core/config/parse-authkeys.ts';
+import { parseAuthkeys } from '../../../../src/core/config/parse/authkeys.ts';
 
 const exchange = { next: 2, old: 1 };
 const parsed = (text: string) => {

@@ -7,7 +7,7 @@ import type { PairbeatServices } from '../../../../src/cli/pairbeat/session.ts';
 import { failure, type Result, success } from '../../../../src/core/base/result.ts';
 import type { Authentication } from '../../../../src/core/config/configuration.ts';
 import { createReporter } from '../../../../src/core/config/findings.ts';
-import { parseAuthkeys } from '../../../../src/core/config/parse-authkeys.ts';
+import { parseAuthkeys } from '../../../../src/core/config/parse/authkeys.ts';
 import { nodeHashes } from '../../../../src/io/system/hashes.ts';
 import type { KeysOfNode, NodeReport, StatusReport } from '../../../../src/protocol/status.ts';
 import { type FakeDaemon, startFakeDaemon, temporaryDirectory } from '../../fake-daemon.ts';

@@ -2,7 +2,7 @@
 import type { CrmConfiguration } from '../../../../src/core/config/crm-configuration.ts';
 import type { NodeOptions } from '../../../../src/core/node/settings.ts';
 import { messageOf } from '../../../../src/core/transport/message.ts';
-import { withResources } from '../../../../src/daemon/crm-mode.ts';
+import { withResources } from '../../../../src/daemon/crm/crm-mode.ts';
 import { CallNames } from '../../../../src/planner/call-name.ts';
 import { PlanService } from '../../../../src/planner/plan-service.ts';
 import { prepareConfiguration } from '../../../../src/planner/prepare-configuration.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
-import type { MonitoringOptions } from '../../../../src/core/config/monitoring.ts';
+import type { MonitoringOptions } from '../../../../src/core/config/resources/monitoring.ts';
 import type { OperationOutcome } from '../../../../src/core/node/agents.ts';
 import { answering, inventoryOf, LoneNode, ms, node1, resourceOf, vip, wordsOf } from '../lone-node.ts';
 

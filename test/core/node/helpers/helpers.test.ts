@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import type { ServiceConfiguration } from '../../../../src/core/config/configuration.ts';
+import type { RespawnConfiguration } from '../../../../src/core/config/configuration.ts';
 import type { ServiceEffect, ServiceEnd } from '../../../../src/core/node/helpers/helper.ts';
 import { createServices, identify, servicesDeadline, stepServices } from '../../../../src/core/node/helpers/helpers.ts';
 
 const second = 1_000_000;
-const program = (file: string, kind: 'respawn' | 'failfast' = 'respawn'): ServiceConfiguration => ({
+const program = (file: string, kind: 'respawn' | 'failfast' = 'respawn'): RespawnConfiguration => ({
   kind,
   user: 'root',
   file,
@@ -13,7 +13,7 @@ const program = (file: string, kind: 'respawn' | 'failfast' = 'respawn'): Servic
 const exited = (exitCode: number): ServiceEnd => ({ kind: 'exited', exitCode });
 
 /** Plays events at given seconds; what comes out is a short text per effect. */
-function scene(...services: ServiceConfiguration[]) {
+function scene(...services: RespawnConfiguration[]) {
   const state = createServices();
   let nowUs = 0;
   const id = (file: string): string => identify(services).find(({ configuration }) => configuration.file === file)!.id;
@@ -25,7 +25,7 @@ function scene(...services: ServiceConfiguration[]) {
   const step = (event: Parameters<typeof stepServices>[1]): string[] => stepServices(state, event, nowUs).map(text);
   return {
     state,
-    configure: (...wanted: ServiceConfiguration[]) => step({ type: 'configured', services: wanted }),
+    configure: (...wanted: RespawnConfiguration[]) => step({ type: 'configured', services: wanted }),
     ends: (file: string, end: ServiceEnd, afterSeconds = 0) => {
       nowUs += afterSeconds * second;
       return step({ type: 'ended', id: id(file), end });

@@ -1,0 +1,17 @@
+/** What the built-in helpers need from the rest of ha.cf to be of any use. */
+import type { Configuration } from '../configuration.ts';
+import type { Reporter } from '../findings.ts';
+import type { ParsedDirectives } from '../parse/parsed-directives.ts';
+
+export function checkBuiltInPrograms(
+  haCf: ParsedDirectives,
+  failback: Configuration['autoFailback'],
+  reporter: Reporter,
+): void {
+  for (const { helper, place } of haCf.builtInPrograms) {
+    if (helper.kind === 'ipfail' && failback === 'legacy') reporter.report('ipfail-legacy', place);
+    const needsPingNodes = helper.kind === 'ipfail' || (helper.kind === 'pingd' && helper.hosts.length === 0);
+    if (needsPingNodes && haCf.pingNodes.length === 0)
+      reporter.report('helper-without-ping', place, { helper: helper.kind });
+  }
+}

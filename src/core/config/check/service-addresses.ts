@@ -1,0 +1,30 @@
+/** An address that moves between the nodes says nothing about either of them, and is no way to the other one. */
+import type { GroupConfiguration } from '../configuration.ts';
+import type { Reporter } from '../findings.ts';
+import type { ParsedDirectives } from '../parse/parsed-directives.ts';
+import { addressTypes } from '../parse/resource.ts';
+import { printIPv6, readIPv6 } from '../syntax/ipv6.ts';
+
+export function checkServiceAddresses(
+  haCf: ParsedDirectives,
+  groups: readonly GroupConfiguration[],
+  reporter: Reporter,
+): void {
+  const serviceAddresses = new Set(groups.flatMap(({ resources }) => resources.flatMap(addressOf)));
+  for (const { link, place } of haCf.links) {
+    const address = 'peerAddress' in link ? link.peerAddress : undefined;
+    if (address !== undefined && serviceAddresses.has(address))
+      reporter.report('link-to-service-address', place, { address });
+  }
+  for (const { targets, place } of haCf.pingPlaces) {
+    const target = targets.find(({ address }) => serviceAddresses.has(address));
+    if (target !== undefined) reporter.report('ping-is-a-service-address', place, { address: target.address });
+  }
+}
+
+function addressOf({ kind, type, args }: GroupConfiguration['resources'][number]): string[] {
+  if (kind !== 'script' || !addressTypes.includes(type)) return [];
+  const text = args.join('::').split('/')[0] ?? '';
+  const groups = text.includes(':') ? readIPv6(text) : undefined;
+  return [groups === undefined ? text : printIPv6(groups)];
+}

@@ -1,0 +1,66 @@
+/** `alert_mail`, `alert_webhook`, `alert_agent` of pairbeat.conf: who is told when something happens. */
+import type { AlertTarget } from '../configuration.ts';
+import type { Directive } from '../directives.ts';
+import type { Word } from '../syntax/lexer.ts';
+import type { ParserContext } from './parsed-directives.ts';
+
+/** One @ between two parts without blanks; what a mail server makes of it is its business. */
+const address = /^[^\s@<>()[\],;:"\\]+@[^\s@<>()[\],;:"\\]+$/;
+const parameter = /^([A-Za-z_][A-Za-z0-9_]*)=(.*)$/s;
+
+export function parseAlert(context: ParserContext, { name }: Directive, words: readonly Word[]): void {
+  const { result } = context;
+  if (name === 'alert_mail') for (const word of words) parseMail(context, word);
+  else if (name === 'alert_webhook') parseWebhook(context, words);
+  else {
+    const agent = parseAgent(context, words);
+    if (agent !== undefined) result.alerts.push(agent);
+  }
+}
+
+function parseMail({ reporter, result }: ParserContext, word: Word): void {
+  const to = word.text.replace(/,+$/, '');
+  if (address.test(to)) result.alerts.push({ kind: 'mail', to });
+  else reporter.report('alert-address', word, { address: word.text });
+}
+
+function parseWebhook({ reporter, result }: ParserContext, [word, ...rest]: readonly Word[]): void {
+  if (word === undefined) return;
+  if (rest[0] !== undefined)
+    reporter.report('words-ignored', rest[0], {
+      words: rest.map(({ text }) => text).join(' '),
+      usage: 'alert_webhook url',
+    });
+  if (/^https?:\/\/[^/\s]+/i.test(word.text)) result.alerts.push({ kind: 'webhook', url: word.text });
+  else reporter.report('alert-url', word, {});
+}
+
+function parseAgent({ host, reporter }: ParserContext, [file, ...words]: readonly Word[]): AlertTarget | undefined {
+  if (file === undefined) return undefined;
+  if (!file.text.startsWith('/')) {
+    reporter.report('alert-agent-path', file, { file: file.text });
+    return undefined;
+  }
+  if (host.fileKind !== undefined && host.fileKind(file.text) !== 'executable')
+    reporter.report('alert-agent-missing', file, { file: file.text });
+  const pairs = words.flatMap(({ text }) => {
+    const [, name, value] = parameter.exec(text) ?? [];
+    return name === undefined || value === undefined ? [] : [[name, value] as const];
+  });
+  const plain = words.filter(({ text }) => !parameter.test(text));
+  if (plain[1] !== undefined)
+    reporter.report('words-ignored', plain[1], {
+      words: plain
+        .slice(1)
+        .map(({ text }) => text)
+        .join(' '),
+      usage: 'alert_agent file [recipient] [name=value ...]',
+    });
+  const recipient = plain[0]?.text;
+  return {
+    kind: 'agent',
+    file: file.text,
+    ...(recipient === undefined ? {} : { recipient }),
+    parameters: Object.fromEntries(pairs),
+  };
+}

@@ -1,0 +1,217 @@
+/**
+ * haresources: `node resource resource ...`, one group a line. A line ends in a blank and `\` to go on below; `#`
+ * starts a comment that runs to the end of the whole logical line (tried out on 3.0.6, whose shell script joins first).
+ */
+
+import { isNonEmpty } from '../../base/non-empty.ts';
+import type { NodeName } from '../../base/types.ts';
+import { groupKey, nodeName } from '../../base/types.ts';
+import type { GroupConfiguration } from '../configuration.ts';
+import type { Place, Reporter } from '../findings.ts';
+import { wholeFile } from '../findings.ts';
+import type { HostFacts } from '../host-facts.ts';
+import { clusterAddressGroups, clusterAddressType, readClusterAddress } from '../resources/cluster-address.ts';
+import type { Line, Word } from '../syntax/lexer.ts';
+import { maxLineLength, splitLines, splitWords, withoutComment } from '../syntax/lexer.ts';
+import { nearestNode } from '../syntax/nearest-node.ts';
+import { isReadable } from './ha-cf.ts';
+import { parseResource } from './resource.ts';
+import { checkSourceAddresses } from './source-address.ts';
+
+export interface ParsedGroup {
+  readonly group: GroupConfiguration;
+  readonly words: readonly Word[];
+}
+
+/** `nodes` is empty when ha.cf named none: then the names are not compared. */
+export function parseHaresources(
+  text: string,
+  nodes: readonly NodeName[],
+  host: HostFacts,
+  reporter: Reporter,
+): ParsedGroup[] {
+  const groups: ParsedGroup[] = [];
+  for (const parts of logicalLines(text, reporter)) {
+    const group = parseGroup(parts, groups, nodes, host, reporter);
+    if (group !== undefined) groups.push(...splitClusterAddress(group, groups, nodes, reporter));
+  }
+  // A file whose only groups were refused is not empty.
+  const hasErrors = reporter.findings.some(({ file, severity }) => file === 'haresources' && severity === 'error');
+  if (groups.length === 0 && !hasErrors) reporter.report('groups-missing', wholeFile('haresources'));
+  return groups;
+}
+
+/** The physical lines of each logical one. A line that is all comment neither goes on nor is part of another. */
+function* logicalLines(text: string, reporter: Reporter): Generator<Line[]> {
+  let parts: Line[] = [];
+  for (const line of splitLines('haresources', text)) {
+    if (!isReadable(line, reporter)) continue;
+    if (parts.length === 0 && /^[ \t\f\v]*#/.test(line.text)) continue;
+    parts.push(line);
+    if (line.text.endsWith('\\') && !tooLong(parts)) continue;
+    yield parts;
+    parts = [];
+  }
+  if (parts.length > 0) yield parts;
+}
+
+function tooLong(parts: readonly Line[]): boolean {
+  return parts.reduce((sum, part) => sum + part.text.length, 0) > maxLineLength;
+}
+
+/** Words of all parts with the places of the physical lines; nothing behind the first `#`. */
+function groupWords(parts: readonly Line[], reporter: Reporter): Word[] {
+  const words: Word[] = [];
+  for (const [position, part] of parts.entries()) {
+    const isContinued = position < parts.length - 1 || part.text.endsWith('\\');
+    const text = isContinued ? part.text.slice(0, -1) : part.text;
+    // The first word is a node's name in the eyes of Heartbeat's daemon, a backslash or # in it included.
+    const isBackslashInNodeName = words.length === 0 && /^[ \t\f\v]*[^ \t\f\v]*\\$/.test(part.text);
+    const line = { ...part, text: isBackslashInNodeName ? part.text : text };
+    const nodeNameWithHash = words.length === 0 ? /^[ \t\f\v]*[^ \t\f\v#]+#[^ \t\f\v]*/.exec(part.text) : null;
+    if (nodeNameWithHash !== null) return splitWords({ ...part, text: nodeNameWithHash[0] }, 'blank');
+    for (const word of splitWords(withoutComment(line), 'blank')) words.push({ ...word, source: part.text });
+    if (!line.text.includes('#')) continue;
+    if (position < parts.length - 1) {
+      const hash = {
+        ...words[0]!,
+        line: part.number,
+        column: part.text.indexOf('#') + 1,
+        length: 1,
+        source: part.text,
+      };
+      reporter.report('continuation-in-comment', hash);
+    }
+    break;
+  }
+  return words;
+}
+
+function parseGroup(
+  parts: readonly Line[],
+  groups: readonly ParsedGroup[],
+  nodes: readonly NodeName[],
+  host: HostFacts,
+  reporter: Reporter,
+): ParsedGroup | undefined {
+  const [first, ...words] = groupWords(parts, reporter);
+  if (first === undefined) return undefined;
+  const owner = nodeName(first.text);
+  if (nodes.length > 0 && !nodes.includes(owner)) {
+    const fields = {
+      node: first.text.slice(0, 120),
+      nodes: nodes.join(', '),
+      nearest: nearestNode(owner, nodes) ?? '',
+    };
+    reporter.report('resource-node-unknown', first, fields);
+  }
+  const last = words.at(-1);
+  if (last?.text === '\\') {
+    reporter.report('continuation-broken', last);
+    words.pop();
+  }
+  const key = words[0];
+  if (key === undefined) {
+    reporter.report('group-empty', first, { node: owner });
+    return undefined;
+  }
+  const duplicate = checkKey(key, words, groups, reporter);
+  const resources = words
+    .map((word) => parseResource(word, host, reporter))
+    .filter((resource) => resource !== undefined);
+  checkSourceAddresses(words, resources, reporter);
+  if (!duplicate) checkShared(words, owner, groups, reporter);
+  // Each word of the line has been reported as an error.
+  if (!isNonEmpty(resources)) return undefined;
+  return { group: { key: groupKey(key.text), index: groups.length, owner, resources }, words };
+}
+
+/** An address that both nodes answer is as many groups as it has parts. */
+function splitClusterAddress(
+  parsed: ParsedGroup,
+  before: readonly ParsedGroup[],
+  nodes: readonly NodeName[],
+  reporter: Reporter,
+): readonly ParsedGroup[] {
+  const { group, words } = parsed;
+  const resource = group.resources.find(({ kind, type }) => kind === 'script' && type === clusterAddressType);
+  const address = resource === undefined ? undefined : readClusterAddress(resource.args);
+  if (resource === undefined || address?.ok !== true) return [parsed];
+  const word = words.find(({ text }) => text === resource.written)!;
+  const otherResource = words.find((other) => other !== word);
+  if (otherResource !== undefined) {
+    reporter.report('cluster-address-alone', otherResource, { resource: otherResource.text.slice(0, 120) });
+    return [parsed];
+  }
+  const groups = clusterAddressGroups(resource, address.value, group.owner, nodes, group.index);
+  const duplicate = before.find((other) => groups.some(({ key }) => key === other.group.key));
+  if (duplicate !== undefined) {
+    const isReported = reporter.findings.some(({ severity, line }) => severity === 'error' && line === word.line);
+    if (!isReported) reporter.report('group-twice', word, { key: address.value.ip, line: duplicate.words[0]!.line });
+    return [];
+  }
+  return groups.map((part) => ({ group: part, words: [word] }));
+}
+
+/** True when the group is there already. */
+function checkKey(key: Word, words: readonly Word[], groups: readonly ParsedGroup[], reporter: Reporter): boolean {
+  for (const other of groups) {
+    const otherKey = other.words[0]!;
+    if (otherKey.text === key.text) {
+      reporter.report('group-twice', key, { key: key.text, line: otherKey.line });
+      return true;
+    }
+    // Heartbeat greps for ` key ` with every dot standing for any character.
+    if (other.words.some((word) => matchesAsPattern(key.text, word.text))) {
+      reporter.report('group-ambiguous', key, { key: key.text, line: otherKey.line });
+    }
+    const hit = words.find((word) => matchesAsPattern(otherKey.text, word.text));
+    if (hit !== undefined) reporter.report('group-ambiguous', hit, { key: otherKey.text, line: hit.line });
+  }
+  return false;
+}
+
+function matchesAsPattern(key: string, text: string): boolean {
+  return (
+    key.length === text.length && [...key].every((character, index) => character === '.' || character === text[index])
+  );
+}
+
+/** The same resource in two groups; for an address with different owners that is a split written down. */
+function checkShared(
+  words: readonly Word[],
+  owner: NodeName,
+  groups: readonly ParsedGroup[],
+  reporter: Reporter,
+): void {
+  for (const word of words) {
+    // The groups that were made from one line are one thing to whoever wrote it.
+    const lines = new Set<number>();
+    for (const other of groups) {
+      const place = findShared(word, other);
+      if (place === undefined || lines.has(place.line)) continue;
+      lines.add(place.line);
+      const address = addressOf(word.text);
+      if (address !== undefined && other.group.owner !== owner) {
+        reporter.report('address-in-two-groups', word, { address, line: place.line });
+      } else if (word !== words[0] || place !== other.words[0]) {
+        reporter.report('resource-twice', word, { resource: word.text, line: place.line });
+      }
+    }
+  }
+}
+
+function findShared(word: Word, other: ParsedGroup): Place | undefined {
+  // Mail may be sent for every group.
+  if (word.text.startsWith('MailTo::')) return undefined;
+  const address = addressOf(word.text);
+  return other.words.find((candidate) =>
+    address === undefined ? candidate.text === word.text : addressOf(candidate.text) === address,
+  );
+}
+
+/** The bare address of `10.0.0.1/24/eth0`, `IPaddr::10.0.0.1/24`, `IPaddr2::10.0.0.1`, `CLUSTERIP::10.0.0.1/24`. */
+function addressOf(written: string): string | undefined {
+  const match = /^(?:(?:IPaddr2?|CLUSTERIP)::)?(\d+\.\d+\.\d+\.\d+)(?:\/|::|$)/.exec(written);
+  return match?.[1];
+}

@@ -1,0 +1,105 @@
+/**
+ * `CLUSTERIP::ADDRESS/PREFIX/DEVICE[::SHARES][::HASH][::mac[=HARDWARE ADDRESS]]`: one address that both nodes answer. Its clients are
+ * divided into shares. What may exist once only is each share, and who is asked for the address on the network (the
+ * director): so each of them becomes a group of its own, with one owner, evidence for its start, and a way to the other node
+ * like any other. The address itself is on both nodes.
+ */
+import { failure, type Result, success } from '../../base/result.ts';
+import { groupKey, type NodeName } from '../../base/types.ts';
+import type { GroupConfiguration, ResourceConfiguration } from '../configuration.ts';
+import { isIPv4Address } from '../syntax/values.ts';
+
+export const clusterAddressType = 'CLUSTERIP';
+
+export const clusterAddressHashes = ['sourceip', 'sourceip-sourceport', 'sourceip-sourceport-destport'] as const;
+export type ClusterAddressHash = (typeof clusterAddressHashes)[number];
+
+export interface ClusterAddress {
+  /** `192.168.1.100/24/eth0` */
+  readonly place: string;
+  readonly ip: string;
+  readonly shares: number;
+  readonly hash: ClusterAddressHash;
+  /** Both nodes hear every packet, sent to this hardware address; `auto`: one made from the address. Absent: a director. */
+  readonly mac?: string;
+  /** In a group made from the line. */
+  readonly part?: ClusterAddressPart;
+  /** With a share: whoever has it is the director as well. */
+  readonly leads?: true;
+}
+
+/** The number of a share counts from 1. */
+export type ClusterAddressPart = 'director' | number;
+
+/** As many as the kernel's CLUSTERIP had. */
+const sharesMax = 16;
+const defaultShares = 8;
+
+export function readClusterAddress(args: readonly string[]): Result<ClusterAddress> {
+  const text = args.join('::');
+  const slash = text.indexOf('/');
+  // An IPv6 address has `::` inside: only behind its prefix length does it begin something else.
+  const end = text.indexOf('::', Math.max(0, slash));
+  const place = end < 0 ? text : text.slice(0, end);
+  const words = end < 0 ? [] : text.slice(end + 2).split('::');
+  const ip = place.split('/')[0] ?? '';
+  const isVersion6 = ip.includes(':');
+  if (isVersion6 ? slash < 0 || !/^[0-9a-f:.]+$/i.test(ip) : !isIPv4Address(ip))
+    return failure('cluster-address-invalid', { word: ip === '' ? text : ip });
+  let found: ClusterAddress = { place, ip, shares: defaultShares, hash: 'sourceip' };
+  for (const word of words) {
+    const option = readOption(word);
+    if (option === undefined || (isVersion6 && option.mac !== undefined))
+      return failure('cluster-address-invalid', { word });
+    found = { ...found, ...option };
+  }
+  return success(found);
+}
+
+function readOption(word: string): Partial<ClusterAddress> | undefined {
+  const hash = clusterAddressHashes.find((name) => name === word.toLowerCase());
+  if (hash !== undefined) return { hash };
+  if (/^\d{1,2}$/.test(word) && Number(word) >= 2 && Number(word) <= sharesMax) return { shares: Number(word) };
+  if (word === 'mac') return { mac: 'auto' };
+  const mac = /^mac=((?:[0-9a-f]{2}:){5}[0-9a-f]{2})$/i.exec(word)?.[1];
+  if (mac !== undefined) return { mac: mac.toLowerCase() };
+  if (word === 'director') return { part: 'director' };
+  const [, share, leads] = /^share=(\d{1,2})(\+director)?$/.exec(word) ?? [];
+  if (share === undefined) return undefined;
+  return { part: Number(share), ...(leads === undefined ? {} : { leads: true }) };
+}
+
+/** The line's node is the director and has the odd shares, the other node the even ones. */
+export function clusterAddressGroups(
+  resource: ResourceConfiguration,
+  address: ClusterAddress,
+  owner: NodeName,
+  nodes: readonly NodeName[],
+  firstIndex: number,
+): GroupConfiguration[] {
+  const other = nodes.find((node) => node !== owner) ?? owner;
+  const shares = Array.from({ length: address.shares }, (_, at) => at + 1);
+  const parts: readonly ClusterAddressPart[] = address.mac === undefined ? ['director', ...shares] : shares;
+  return parts.map((part, at) => ({
+    key: groupKey(clusterAddressKey(address.ip, part)),
+    index: firstIndex + at,
+    owner: part === 'director' || part % 2 === 1 ? owner : other,
+    resources: [partOf(resource, part)],
+  }));
+}
+
+/** `192.168.1.100#director`, `192.168.1.100#3` */
+export const clusterAddressKey = (ip: string, part: ClusterAddressPart): string => `${ip}#${part}`;
+
+export function clusterAddressPartOf(
+  key: string,
+): { readonly ip: string; readonly part: ClusterAddressPart } | undefined {
+  const match = /^([0-9a-fA-F.:]+)#(director|\d{1,2})$/.exec(key);
+  if (match === null) return undefined;
+  return { ip: match[1]!, part: match[2] === 'director' ? 'director' : Number(match[2]) };
+}
+
+function partOf(resource: ResourceConfiguration, part: ClusterAddressPart): ResourceConfiguration {
+  const word = part === 'director' ? part : `share=${part}`;
+  return { ...resource, written: `${resource.written}::${word}`, args: [...resource.args, word] };
+}

@@ -1,0 +1,74 @@
+/**
+ * What editors, web pages and word processors leave in a file without showing it: marks, blanks that are none, line ends
+ * of other systems, bytes of old encodings. In comments all of it is nobody's business. Elsewhere the text is read as its
+ * author sees it, and each place is named; in authkeys nothing is guessed, since a key must be the same on both nodes.
+ */
+
+import type { ConfigurationFile, Reporter } from '../findings.ts';
+import { byteOrderMark, decodeEscapedBytes, escapedByte } from './decode-text.ts';
+import { maxLineLength } from './lexer.ts';
+
+export interface NormalizedText {
+  /** As its author sees it. */
+  readonly text: string;
+  /** As Heartbeat sees it: the same but for what it stumbles over. */
+  readonly heartbeatText: string;
+}
+
+const unusualSpace = /[\u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]/g;
+const invisible = /[\u00ad\u200b-\u200f\u2060\ufeff]/g;
+const unusualCharacter = new RegExp(`${unusualSpace.source}|${invisible.source}`);
+const control = /[\u0000-\u0008\u000e-\u001f\u007f-\u009f\ufffd]/g;
+
+export function normalizeText(file: ConfigurationFile, saved: string, reporter: Reporter): NormalizedText {
+  const plain = saved.startsWith(byteOrderMark) ? saved.slice(1) : saved;
+  const text = plain.includes('\n') ? plain : plain.replace(/\r(?!$)/g, '\n');
+  if (/^[\t\n\r\x20-\x7e]*$/.test(text)) return { text, heartbeatText: saved };
+  const lines = text.split('\n').map((line, index) => normalizeLine(file, line, index + 1, reporter));
+  const written = lines.map(([, line]) => line).join('\n');
+  return {
+    text: lines.map(([line]) => line).join('\n'),
+    heartbeatText: text === plain ? saved.slice(0, saved.length - plain.length) + written : saved,
+  };
+}
+
+/** The line for us, and the line for Heartbeat. */
+function normalizeLine(file: ConfigurationFile, line: string, number: number, reporter: Reporter): [string, string] {
+  // The parser refuses it whole.
+  if (line.length > maxLineLength) return [line, line];
+  const [content, comment] = splitOffComment(file, line);
+  const cleanComment = decodeEscapedBytes(comment).replace(control, '?');
+  const unusual = firstUnusualCharacter(content);
+  const decoded = decodeEscapedBytes(content);
+  if (unusual === undefined) return [decoded + cleanComment, decoded + cleanComment];
+  const normalized = file === 'authkeys' ? decoded : decoded.replace(unusualSpace, ' ').replace(invisible, '');
+  const source = file === 'authkeys' ? '********' : (normalized + cleanComment).replace(control, '?');
+  const column = Math.min(unusual.index, source.length) + 1;
+  const place = { file, line: number, column: file === 'authkeys' ? 1 : column, length: 1, source };
+  if (file === 'authkeys') reporter.report('authkeys-character', place, { character: unusual.name });
+  else if (unusual.isNotUtf8) reporter.report('text-not-utf8', place, { character: decoded.charAt(unusual.index) });
+  else reporter.report('text-strange-blank', place, { character: unusual.name });
+  return [normalized + cleanComment, decoded + cleanComment];
+}
+
+interface UnusualCharacter {
+  readonly index: number;
+  readonly isNotUtf8: boolean;
+  readonly name: string;
+}
+
+function firstUnusualCharacter(content: string): UnusualCharacter | undefined {
+  const [byteIndex, spaceIndex] = [content.search(escapedByte), content.search(unusualCharacter)];
+  if (spaceIndex >= 0 && (byteIndex < 0 || spaceIndex < byteIndex)) {
+    const code = content.charCodeAt(spaceIndex).toString(16).toUpperCase().padStart(4, '0');
+    return { index: spaceIndex, isNotUtf8: false, name: `U+${code}` };
+  }
+  if (byteIndex < 0) return undefined;
+  return { index: byteIndex, isNotUtf8: true, name: `byte 0x${(content.charCodeAt(byteIndex) - 0xdc00).toString(16)}` };
+}
+
+/** In authkeys a # begins a comment only at the beginning: behind it may be a key. */
+function splitOffComment(file: ConfigurationFile, line: string): [content: string, comment: string] {
+  const at = file === 'authkeys' ? (/^[ \t\ufeff]*#/.test(line) ? 0 : -1) : line.indexOf('#');
+  return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at)];
+}

@@ -1,0 +1,27 @@
+import type { Configuration } from '../../core/config/configuration.ts';
+import { productFile } from '../../io/system/product-files.ts';
+import type { Directories } from '../../protocol/directories.ts';
+
+const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
+
+/** What scripts written for Heartbeat look for: `env` lines with the prefix HA_, and where to log. */
+export function agentEnvironment(
+  { environment, logging }: Pick<Configuration, 'environment' | 'logging'>,
+  { runDir, stateDir }: Directories,
+): Record<string, string> {
+  const commands = productFile('dist/commands');
+  const variables: Record<string, string> = {
+    // Half of the stock agents call attrd_updater, crm_attribute and the like by name, half in this directory.
+    PATH: `${commands}:${usualPath}`,
+    HA_SBIN_DIR: commands,
+    PAIRBEAT_RUN_DIR: runDir,
+    PAIRBEAT_STATE_DIR: stateDir,
+    PAIRBEAT_NODE: process.execPath,
+    HA_debug: String(logging.debug),
+    HA_LOGFACILITY: logging.facility ?? 'none',
+  };
+  if (logging.logfile !== undefined) variables['HA_LOGFILE'] = logging.logfile;
+  if (logging.debugfile !== undefined) variables['HA_DEBUGLOG'] = logging.debugfile;
+  for (const [name, value] of Object.entries(environment)) variables[`HA_${name}`] = value;
+  return variables;
+}

@@ -1,0 +1,207 @@
+/**
+ * One connected tool: reads its requests, checks each one's rights, writes the answers. Whatever the tool does, from
+ * silence to garbage, costs the daemon no more than `ControlLimits` allows.
+ */
+import type { Socket } from 'node:net';
+import { failure, type Problem, type Result } from '../../core/base/result.ts';
+import { admitClient, anonymousClient } from '../../core/config/runtime/client-access.ts';
+import { fencingAttribute } from '../../core/node/attributes-state.ts';
+import { createFrameSplitter, encodeFrame } from '../../protocol/frames.ts';
+import { type Answer, noRequest, type Request } from '../../protocol/messages.ts';
+import type { VerbArguments } from '../../protocol/schemas.ts';
+import { type ControlSocket, controlSockets, mayUse } from '../../protocol/sockets.ts';
+import { readRequest, requestIdOf } from '../../protocol/validate.ts';
+import { protocolVersion, verbs } from '../../protocol/verbs.ts';
+import type { Caller, ControlServerOptions, VerbCall } from './control-server.ts';
+import type { ControlLimits } from './limits.ts';
+import type { RequestQueue } from './request-queue.ts';
+
+export interface ClientService extends Omit<ControlServerOptions, 'limits'> {
+  readonly limits: ControlLimits;
+  readonly requestQueue: RequestQueue;
+  /** Who may read everything, besides root. */
+  readonly operators: { readonly uid: number; readonly gid?: number };
+  readonly tally: { slowReaders: number; unreadable: number; idle: number };
+}
+
+const ordinaryRequestBytes = 8192;
+
+export function serveClient(client: Socket, socket: ControlSocket, service: ClientService): void {
+  const { limits, tally } = service;
+  const gone = new AbortController();
+  const requests = createFrameSplitter(limits.frameBytes[socket.rights]);
+  const credentials = credentialsOf(client, service);
+  const who = describeCaller(credentials, socket);
+  const isOperator = socket.rights !== 'read' || isOperatorUser(service.operators, credentials);
+  let inFlight = 0;
+  let hasEndedInput = false;
+
+  const write = (message: object) => {
+    if (client.destroyed) return;
+    const frame = encodeFrame(message);
+    if (!frame.ok) {
+      const id = requestIdOf(message);
+      client.write(`${JSON.stringify(answerOf(id, failure('answer-too-large', frame.problem.fields), false))}\n`);
+      return;
+    }
+    client.write(frame.value);
+    if (client.writableLength > limits.unreadBytes) {
+      tally.slowReaders += 1;
+      client.destroy();
+    }
+  };
+  const finishIfDone = () => {
+    if (hasEndedInput && inFlight === 0) client.end();
+  };
+  const serve = async (request: Request) => {
+    inFlight += 1;
+    const caller: Caller = { rights: socket.rights, isOperator, who, gone: gone.signal };
+    try {
+      await answerRequest(request, caller, service, write);
+    } finally {
+      inFlight -= 1;
+      finishIfDone();
+    }
+  };
+  const handleFrame = (frame: unknown) => {
+    const request = admit(frame, socket, credentials, inFlight, service);
+    if (request.ok) void serve(request.value);
+    else write(answerOf(requestIdOf(frame), request, false));
+  };
+
+  const refuse = (unreadable: Result<never>) => {
+    tally.unreadable += 1;
+    write(answerOf(noRequest, unreadable, false));
+    client.end();
+    client.removeAllListeners('data').resume();
+  };
+  /** Nothing more is read from it before all that it has asked was taken. */
+  const serveNext = (): number => {
+    const frame = client.destroyed ? undefined : requests.next();
+    if (frame === undefined) {
+      client.resume();
+      return 0;
+    }
+    if (!frame.ok) {
+      refuse(frame);
+      return 0;
+    }
+    if (frame.value.message !== undefined) handleFrame(frame.value.message);
+    return 1 + Math.floor(frame.value.bytes / ordinaryRequestBytes);
+  };
+  const requestSource = { serveNext };
+
+  client.on('data', (chunk: Buffer) => {
+    client.pause();
+    requests.feed(chunk);
+    service.requestQueue.enqueue(socket.name, requestSource);
+  });
+  client.on('end', () => {
+    hasEndedInput = true;
+    finishIfDone();
+  });
+  client.on('error', () => {});
+  client.once('close', () => gone.abort());
+  client.setTimeout(limits.idleMs, () => {
+    if (inFlight > 0) return;
+    tally.idle += 1;
+    client.destroy();
+  });
+  const { min, max } = protocolVersion;
+  write({
+    hello: { min, max, product: 'pairbeat', version: service.version, node: service.node, rights: socket.rights },
+  });
+}
+
+/** Rights are checked for every request, not once per connection (CVE-2016-7035). */
+function admit(
+  frame: unknown,
+  socket: ControlSocket,
+  credentials: ClientCredentials | undefined,
+  inFlight: number,
+  { limits, access, operators }: ClientService,
+): Result<Request> {
+  if (inFlight >= limits.requestsInFlight) return failure('too-many-requests', { limit: limits.requestsInFlight });
+  const request = readRequest(frame);
+  if (!request.ok) return request;
+  const needed = verbs[request.value.verb].rights;
+  if (!mayUse(socket.rights, needed)) {
+    return failure('rights-missing', {
+      verb: request.value.verb,
+      socket: socket.name,
+      needed: controlSockets[needed].name,
+    });
+  }
+  if (
+    isFenceRequest(request.value) &&
+    socket.rights !== 'admin' &&
+    credentials?.uid !== 0 &&
+    credentials?.uid !== operators.uid
+  )
+    return failure('cib-root-needed');
+  if (access === undefined) return request;
+  const { client = anonymousClient, verb } = request.value;
+  const user = credentials === undefined ? undefined : { uid: credentials.uid, gids: credentials.gids ?? [] };
+  const admitted = admitClient(access, { client, verb, reads: needed === 'read' }, user);
+  return admitted.ok ? request : admitted;
+}
+
+const isFenceRequest = ({ verb, args }: Request): boolean =>
+  verb === 'attribute' && (args as VerbArguments['attribute']).name === fencingAttribute;
+
+async function answerRequest(
+  request: Request,
+  caller: Caller,
+  service: ClientService,
+  write: (message: object) => void,
+): Promise<void> {
+  const { verb, args, id } = request;
+  if (verbs[verb].rights !== 'read') service.log.write('notice', auditLine(request, caller));
+  try {
+    const outcome = service.handle(...([verb, args, caller] as VerbCall));
+    if (!(Symbol.asyncIterator in outcome)) return write(answerOf(id, await outcome, false));
+    for await (const item of outcome) {
+      if (caller.gone.aborted) return;
+      write(answerOf(id, item, item.ok));
+      if (!item.ok) return;
+    }
+    write({ v: protocolVersion.max, id, ok: true });
+  } catch (error) {
+    write(answerOf(id, failure('internal-fault', { verb }), false));
+    service.fault(error);
+  }
+}
+
+function answerOf(id: number, outcome: Result<unknown>, more: boolean): Answer {
+  const v = protocolVersion.max;
+  if (!outcome.ok) return { v, id, ok: false, problem: outcome.problem };
+  return { v, id, ok: true, ...(more ? { more: true } : {}), result: outcome.value ?? null };
+}
+
+function auditLine(request: Request, caller: Caller): Problem {
+  const who = request.client === undefined ? caller.who : `${request.client} of ${caller.who}`;
+  const fields: Record<string, string | number | boolean> = { verb: request.verb, who };
+  for (const [name, value] of Object.entries(request.args))
+    fields[name] = typeof value === 'boolean' ? value : String(value);
+  return { code: 'operator-request', fields };
+}
+
+type ClientCredentials = NonNullable<ReturnType<NonNullable<ControlServerOptions['credentials']>>>;
+
+function credentialsOf(client: Socket, service: ClientService): ClientCredentials | undefined {
+  // net.Socket does not show its descriptor; its handle does.
+  const handle = (client as unknown as { readonly _handle?: { readonly fd?: number } })._handle;
+  return service.credentials?.(handle?.fd ?? -1);
+}
+
+function isOperatorUser({ uid, gid }: ClientService['operators'], credentials: ClientCredentials | undefined): boolean {
+  if (credentials === undefined) return false;
+  return (
+    credentials.uid === 0 || credentials.uid === uid || (gid !== undefined && (credentials.gids ?? []).includes(gid))
+  );
+}
+
+function describeCaller(credentials: ClientCredentials | undefined, socket: ControlSocket): string {
+  if (credentials === undefined) return `unknown on ${socket.name}`;
+  return `${credentials.uid === 0 ? 'root' : `uid ${credentials.uid}`} (pid ${credentials.pid}) on ${socket.name}`;
+}

@@ -1,0 +1,48 @@
+/** What the core asks of the agent host, put to its port. */
+import type { NodeEffect } from '../../core/node/effects.ts';
+import type { AgentHost } from '../../ports/agents.ts';
+
+type HostEffect = Extract<
+  NodeEffect,
+  {
+    type:
+      | 'fence'
+      | 'endFence'
+      | 'probeFenceDevice'
+      | 'outdate'
+      | 'keep'
+      | 'regroup'
+      | 'rename'
+      | 'operation'
+      | 'releaseAddresses';
+  }
+>;
+
+export function sendToAgentHost(host: AgentHost, effect: HostEffect): void {
+  switch (effect.type) {
+    case 'fence': {
+      const { type: _, ...call } = effect;
+      return host.fence(call);
+    }
+    case 'endFence':
+      return host.endFence(effect.attempt);
+    case 'probeFenceDevice': {
+      const { type: _, ...probe } = effect;
+      return host.probeFenceDevice(probe);
+    }
+    case 'outdate':
+      return host.outdate({ id: effect.id, resource: effect.resource });
+    case 'keep':
+      return host.keep(effect.operations);
+    case 'regroup':
+      return host.reorder(effect.group, effect.resources);
+    case 'rename': {
+      const { type: _, ...renamed } = effect;
+      return host.rename(renamed);
+    }
+    case 'operation':
+      return host.run(effect.operation);
+    case 'releaseAddresses':
+      return host.releaseAddresses(effect.operations);
+  }
+}

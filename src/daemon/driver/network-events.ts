@@ -1,0 +1,75 @@
+/** From what the kernel says of the network to what the core must know of it. */
+import type { Configuration } from '../../core/config/configuration.ts';
+import { type NetworkOutlook, outlookOf } from '../../core/network/outlook.ts';
+import { ownAddresses } from '../../core/network/own-addresses.ts';
+import { emptyView, type NetworkView } from '../../core/network/view.ts';
+import type { Clock } from '../../ports/clock.ts';
+import type { Log } from '../../ports/log.ts';
+import type { NetworkWatch } from '../../ports/network-watch.ts';
+import type { Driver } from './driver.ts';
+
+export interface NetworkEventsParts {
+  readonly watch: NetworkWatch;
+  /** As it holds now. */
+  readonly configuration: Pick<Configuration, 'groups' | 'crm' | 'links' | 'tuning' | 'udpport'>;
+  readonly driver: Pick<Driver, 'feed'>;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+export interface NetworkEvents {
+  /** From now on the core is told. What holds at this moment is returned, for its boot. */
+  open(): NetworkOutlook | undefined;
+  /** The configuration is another one: the same network may mean something else. */
+  reevaluate(): void;
+  close(): void;
+}
+
+export function createNetworkEvents({ watch, configuration, driver, clock, log }: NetworkEventsParts): NetworkEvents {
+  let view = emptyView;
+  let lastReachability = '';
+  let lastAddresses = '';
+  let isOpen = false;
+
+  /** Where the peer looks for this node when no heartbeat link carries. */
+  function reportAddresses(): void {
+    const addresses = ownAddresses(view);
+    const text = addresses.join(' ');
+    if (!configuration.tuning.detour || text === lastAddresses) return;
+    lastAddresses = text;
+    const port = configuration.udpport;
+    driver.feed({ to: 'node', event: { type: 'ownAddresses', nowUs: clock.nowUs(), port, addresses } });
+  }
+
+  function changed(now: NetworkView): void {
+    view = now;
+    if (!isOpen) return;
+    reportAddresses();
+    const reachability = outlookOf(view, configuration);
+    const text = JSON.stringify(reachability);
+    if (text === lastReachability) return;
+    lastReachability = text;
+    driver.feed({ to: 'node', event: { type: 'network', nowUs: clock.nowUs(), outlook: reachability } });
+  }
+
+  return {
+    open() {
+      const opened = watch.open(changed);
+      if (!opened.ok) {
+        log.write('warning', { code: 'network-unknown', fields: opened.problem.fields });
+        return undefined;
+      }
+      isOpen = true;
+      view = opened.value;
+      reportAddresses();
+      const reachability = outlookOf(view, configuration);
+      lastReachability = JSON.stringify(reachability);
+      return reachability;
+    },
+    reevaluate: () => changed(view),
+    close() {
+      isOpen = false;
+      watch.close();
+    },
+  };
+}

@@ -1,0 +1,66 @@
+/** Why a resource could not start on this machine, as far as that can be known without starting it. */
+import { execFile } from 'node:child_process';
+import { networkInterfaces } from 'node:os';
+import type { ResourceConfiguration } from '../../core/config/configuration.ts';
+import { addressFault, addressTypes, builtInAgentTypes } from '../../core/config/parse/resource.ts';
+import { nearestWord } from '../../core/config/syntax/nearest.ts';
+import { addressRefusal } from '../../io/agent-host/address-questions.ts';
+import { whyNotCallable } from '../../io/agent-host/agent-reasons.ts';
+import { whyFirstLine } from '../../io/agent-host/first-line.ts';
+import { ownAgentFor } from '../../io/agent-host/own-agents.ts';
+import { standInHere } from '../../io/agent-host/parameter-questions.ts';
+import { type AgentFile, findAgentFile } from '../../io/agent-host/script-lookup.ts';
+import { loadStateQuestion, refusedLoadState } from '../../io/agent-host/systemctl.ts';
+import { machineFacts } from '../configuration/machine-facts.ts';
+import { missingDependency } from '../configuration/script-dependencies.ts';
+import type { StartCheck } from './obstacles.ts';
+
+const systemctlTimeoutMs = 5000;
+
+export function createStartCheck(haDir: string): StartCheck {
+  return async (resource, isHeldHere) => {
+    if (addressTypes.includes(resource.type)) return whyNoAddress(resource, isHeldHere);
+    if (builtInAgentTypes.includes(resource.type)) return undefined;
+    const places = { haDir, initDir: '/etc/init.d', ocfRoot: '/usr/lib/ocf' };
+    if (ownAgentFor(resource, places) !== undefined) return standInHere(resource)?.refusal?.replace(/\.$/, '');
+    const found = findAgentFile(resource, places);
+    if (!found.ok) {
+      const hint = found.problem.code === 'agent-missing' ? spellingHint(resource, haDir) : '';
+      return `${whyNotCallable(found.problem).replace(/\.$/, '')}${hint}`;
+    }
+    return found.value.convention === 'unit' ? whyNoUnit(found.value) : whyNoScript(found.value);
+  };
+}
+
+function whyNoAddress({ args }: ResourceConfiguration, isHeldHere: boolean): string | undefined {
+  const fault = addressFault(args.join('::') || undefined) ?? addressRefusal(args)?.replace(/\.$/, '');
+  if (fault !== undefined || isHeldHere) return fault;
+  const bare = args.join('::').split('/')[0] ?? '';
+  const own = Object.entries(networkInterfaces()).find(([, entries]) =>
+    entries?.some(({ address }) => address === bare),
+  );
+  return own === undefined
+    ? undefined
+    : `${bare} is an address of this machine already (${own[0]}): a stop of the group would take it away. If it was added by hand, remove it first`;
+}
+
+function whyNoScript({ file }: AgentFile): string | undefined {
+  const first = whyFirstLine(file);
+  if (first !== undefined) return first;
+  const missing = missingDependency(file);
+  return missing === undefined ? undefined : `${file} needs ${missing}, which this machine does not have`;
+}
+
+function whyNoUnit({ file }: AgentFile): Promise<string | undefined> {
+  return new Promise((resolve) => {
+    execFile('systemctl', loadStateQuestion(file), { timeout: systemctlTimeoutMs }, (_error, stdout) => {
+      const state = refusedLoadState(String(stdout));
+      resolve(state === undefined ? undefined : `systemd says of ${file}: ${state}`);
+    });
+  });
+}
+
+function spellingHint({ kind, type }: ResourceConfiguration, haDir: string): string {
+  const nearest = kind === 'script' ? nearestWord(type, machineFacts(haDir).scriptNames?.() ?? []) : undefined;
+  return nearest === undefined ? '' : `; did you mean ${nearest}`;
+}

@@ -1,0 +1,217 @@
+/**
+ * Makes the parts of a node from its configuration: identity, records, core, links, agent host, journal, in the order in
+ * which each needs the one before. The first packet leaves only after the new generation is on disk and the host has
+ * said what already runs here.
+ */
+import { randomBytes } from 'node:crypto';
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Problem, type Result, success } from '../../core/base/result.ts';
+import { usPerSecond } from '../../core/base/types.ts';
+import type { Configuration } from '../../core/config/configuration.ts';
+import { type WatchdogSettings, watchdogTimeoutSeconds } from '../../core/config/runtime/watchdog.ts';
+import { packetStarts } from '../../core/transport/packet.ts';
+import { testAuthentication } from '../../core/transport/self-test.ts';
+import { createAgentHost } from '../../io/agent-host/agent-host.ts';
+import { isHostThere } from '../../io/agent-host/host-launch.ts';
+import { createAttributeFiles, forgetPermanentFiles } from '../../io/files/attribute-files.ts';
+import { createDurableFiles } from '../../io/files/durable-file.ts';
+import { nextGeneration, readIdentity } from '../../io/files/node-identity.ts';
+import { OwedAttributes } from '../../io/files/owed-attributes.ts';
+import { createJournal } from '../../io/journal/journal.ts';
+import { createLogger, type Logger } from '../../io/log/logger.ts';
+import { createNetworkWatch } from '../../io/netlink/network-watch.ts';
+import { createNetwork } from '../../io/network.ts';
+import { createPing } from '../../io/ping/ping.ts';
+import { lastConfigured } from '../../io/planner/last-configured.ts';
+import { createPlanner } from '../../io/planner/planner.ts';
+import { createClock } from '../../io/system/clock.ts';
+import { nodeHashes } from '../../io/system/hashes.ts';
+import { clearStaleSocket, prepareRunDirectory } from '../../io/system/listen.ts';
+import { readLoadAverage } from '../../io/system/load.ts';
+import { describeLine } from '../../messages/catalogue.ts';
+import type { Directories } from '../../protocol/directories.ts';
+import { controlSockets } from '../../protocol/sockets.ts';
+import { agentEnvironment } from '../configuration/agent-environment.ts';
+import { createLiveConfiguration } from '../configuration/live-configuration.ts';
+import { clientAccess } from '../control/client-access.ts';
+import { CrmMode } from '../crm/crm-mode.ts';
+import { createEngine } from '../engine-factory.ts';
+import { createFlightRecorder } from '../journal/flight-recorder.ts';
+import { RunningNode } from '../running-node.ts';
+import { openRecords, readBootId } from '../state/records.ts';
+import { createRunRecord } from '../state/run-record.ts';
+import { productVersion } from '../version.ts';
+import { keepReserve, retryWhileDiskFull } from './full-disk.ts';
+
+export interface DaemonOptions {
+  readonly directories: Directories;
+  readonly configuration: Configuration;
+  /** Warnings of the configuration, for the log. */
+  readonly warnings: readonly Problem[];
+}
+
+/** Resolves once the node is up; the process then lives until it is stopped. */
+export async function startDaemon(options: DaemonOptions): Promise<Result<void>> {
+  const { directories } = options;
+  // Before anybody in there is talked to: it may have belonged to another user.
+  const prepared = prepareRunDirectory(directories.runDir);
+  if (!prepared.ok) return prepared;
+  mkdirSync(directories.stateDir, { recursive: true, mode: 0o755 });
+  // Before anything of a running daemon is touched: its generation, its ports, its agent host.
+  const free = await findRunningDaemon(directories.runDir);
+  if (!free.ok) return free;
+  const clock = createClock();
+  const log = createLogger({
+    configuration: options.configuration.logging,
+    words: describeLine,
+    identifier: 'heartbeat',
+  });
+  for (const warning of options.warnings) log.write('warning', warning);
+  const selfTest = testAuthentication(options.configuration.authentication, nodeHashes);
+  if (!selfTest.ok) return refuse(log, selfTest.problem);
+  const crm = await openCrmMode(options, log, () => clock.nowUs());
+  const live = createLiveConfiguration(crm?.apply(options.configuration) ?? options.configuration);
+  const { configuration } = live;
+  const numbering = { wallSeconds: () => clock.wallSeconds(), fromClock: configuration.generationFromClock };
+  const firstStart = !(await readIdentity(directories.stateDir)).ok;
+  const identity = await retryWhileDiskFull(directories.stateDir, log, () =>
+    nextGeneration(directories.stateDir, { ...numbering, onDamage: (problem) => log.write('error', problem) }),
+  );
+  if (!identity.ok) return refuse(log, identity.problem);
+  const disk = createDurableFiles(directories.stateDir, { onDamage: (problem) => log.write('error', problem) });
+  const records = await openRecords(disk, async (atLeast = 0) => {
+    const next = await nextGeneration(directories.stateDir, { ...numbering, atLeast });
+    return next.ok ? success(next.value.generation) : next;
+  });
+  if (!records.ok) return refuse(log, records.problem);
+  const engine = createEngine(configuration, {
+    uuid: identity.value.uuid,
+    generation: identity.value.generation,
+    persistedPeers: records.value.persistedPeers,
+    seed: randomBytes(4).readUInt32LE(),
+    entropy: randomBytes(32).toString('hex'),
+    wallSeconds: clock.wallSeconds(),
+    loadAverage: readLoadAverage(),
+  });
+  if (!engine.ok) return refuse(log, engine.problem);
+  const network = createNetwork(configuration.links, {
+    nowUs: () => clock.nowUs(),
+    starts: packetStarts,
+    detourPort: configuration.tuning.detour ? configuration.udpport : undefined,
+  });
+  const host = createAgentHost({
+    runDir: directories.runDir,
+    haDir: directories.haDir,
+    stateDir: directories.stateDir,
+    environment: agentEnvironment(configuration, directories),
+    log,
+    conflictCheck: configuration.tuning.conflictCheck,
+    stopTimeoutMs: configuration.tuning.stopTimeoutMs,
+    fenceDevices: configuration.fencing?.devices ?? [],
+    ...(crm === undefined ? {} : { calls: crm.calls }),
+    ...(configuration.crm?.lettingGo === undefined ? {} : { lettingGo: configuration.crm.lettingGo }),
+    ...watchdogSettings(configuration),
+  });
+  const journal = createJournal({
+    directory: join(directories.stateDir, 'journal'),
+    maxBytes: configuration.tuning.journalMaxBytes,
+    segments: configuration.tuning.journalSegments,
+    nowUs: () => clock.nowUs(),
+    wallSeconds: () => clock.wallSeconds(),
+    version: productVersion,
+    onProblem: (problem) => log.write('warning', problem),
+  });
+  const recorder = createFlightRecorder({
+    self: configuration.localNode,
+    engine: engine.value,
+    sink: journal,
+    describeLine,
+    onFault: (problem) => log.write('error', problem),
+  });
+  journal.checkpoint(() => recorder.checkpoint());
+  journal.beforeFlush(() => recorder.flush());
+  engine.value.witness = recorder.witness;
+  const attributes = openAttributeFiles(directories.runDir, engine.value.node.options, log);
+  const processStartedUs = clock.nowUs() - Math.round(process.uptime() * usPerSecond);
+  const node = new RunningNode({
+    ...options,
+    configuration,
+    live,
+    clock,
+    log,
+    network,
+    networkWatch: createNetworkWatch(),
+    host,
+    ping: createPing(),
+    records: { ...records.value, firstStart, attributes: attributes.left },
+    runRecord: createRunRecord({ runDir: directories.runDir, bootId: readBootId(), processStartedUs, clock, log }),
+    engine: engine.value,
+    journal,
+    recorder,
+    attributeChanged: attributes.said,
+    attributeReceived: attributes.received,
+    ...(crm === undefined ? {} : { crm }),
+  });
+  keepReserve(directories.stateDir);
+  const up = await node.bringUp();
+  return up.ok ? up : refuse(log, up.problem);
+}
+
+/** The planner has the configuration of the cluster: what runs here is known when it has answered. */
+async function openCrmMode(
+  { configuration, directories }: DaemonOptions,
+  log: Logger,
+  nowUs: () => number,
+): Promise<CrmMode | undefined> {
+  forgetPermanentFiles(join(directories.runDir, 'known'));
+  if (configuration.resourceManager !== 'crm') return undefined;
+  const directory = join(directories.stateDir, 'crm');
+  mkdirSync(directory, { recursive: true, mode: 0o700 });
+  const planner = createPlanner({
+    directory,
+    node: configuration.localNode,
+    peer: configuration.nodes.find((node) => node !== configuration.localNode),
+    runDir: directories.runDir,
+    access: clientAccess(configuration.clients),
+  });
+  const hasRunningAgentHost = isHostThere(directories.runDir);
+  const { runDir } = directories;
+  const pendingAttributes = new OwedAttributes(join(runDir, 'owed'), (error) => reportUnwritable(runDir, log, error));
+  const crm = new CrmMode({
+    planner,
+    log,
+    nowUs,
+    last: lastConfigured(runDir),
+    pendingAttributes,
+    hasRunningAgentHost,
+  });
+  await crm.open();
+  return crm;
+}
+
+/** For scripts that cannot wait for a program to start. */
+function openAttributeFiles(runDir: string, nodes: { readonly self: string; readonly peer: string }, log: Logger) {
+  return createAttributeFiles(join(runDir, 'known'), nodes, (error) => reportUnwritable(runDir, log, error));
+}
+
+function reportUnwritable(directory: string, log: Logger, { code, message }: NodeJS.ErrnoException): void {
+  log.write('warning', { code: 'attribute-files-unwritable', fields: { directory, error: code ?? message } });
+}
+
+/** A pid file may be missing; the socket that every tool uses is answered by a daemon that lives. */
+function findRunningDaemon(runDir: string): Promise<Result<void>> {
+  return clearStaleSocket(join(runDir, controlSockets.read.name));
+}
+
+function watchdogSettings({ watchdog, timing }: Configuration): { watchdog?: WatchdogSettings } {
+  if (watchdog === undefined) return {};
+  const { deadtimeMs, keepaliveMs } = timing;
+  return { watchdog: { device: watchdog, timeoutSeconds: watchdogTimeoutSeconds(deadtimeMs), keepaliveMs } };
+}
+
+function refuse(log: Logger, problem: Problem): Result<void> {
+  log.write('critical', problem);
+  log.flushSync();
+  return { ok: false, problem };
+}

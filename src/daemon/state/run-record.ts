@@ -1,0 +1,113 @@
+/**
+ * Records whether a daemon runs or how it ended, so that the next daemon of this boot can tell a crash from a stop or a restart. The
+ * record also counts the crashes that no operator has acknowledged.
+ *
+ * It is a file in the run directory, written synchronously: a full or slow state directory must not turn a stop into a crash.
+ */
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Microseconds } from '../../core/base/types.ts';
+import type { DaemonEnd, Predecessor } from '../../core/node/fencing/predecessor-state.ts';
+import { fileProblem } from '../../io/files/file-operations.ts';
+import { readPlainFile, replacePlainFile } from '../../io/files/plain-file.ts';
+import type { Clock } from '../../ports/clock.ts';
+import type { Log } from '../../ports/log.ts';
+import type { DaemonAlarm } from '../daemon-alarms.ts';
+import { fieldsOf, isCount, parseJson } from './peer-contact.ts';
+
+export interface RunRecord {
+  /** Called when this daemon is about to join. Returns how the previous daemon ended, if that is known. */
+  begin(): Predecessor | undefined;
+  /** Called before this daemon ends on purpose. */
+  end(kind: 'stop' | 'restart'): void;
+  acknowledgeCrashes(): void;
+  alarms(): readonly DaemonAlarm[];
+}
+
+export interface RunRecordParts {
+  readonly runDir: string;
+  readonly bootId: string;
+  readonly processStartedUs: Microseconds;
+  readonly clock: Pick<Clock, 'nowUs'>;
+  readonly log: Pick<Log, 'write'>;
+}
+
+interface Crashes {
+  readonly count: number;
+  /** When the daemon after the last crash began. */
+  readonly lastUs: Microseconds;
+}
+
+interface StoredRun {
+  readonly beganUs: Microseconds;
+  readonly end: DaemonEnd;
+  readonly crashes: Crashes | undefined;
+}
+
+const fileBytesMax = 4096;
+
+export function createRunRecord({ runDir, bootId, processStartedUs, clock, log }: RunRecordParts): RunRecord {
+  const file = join(runDir, 'daemon.json');
+  let crashes: Crashes | undefined;
+  /** The conclusion that the next daemon draws if this one writes nothing more. */
+  let end: DaemonEnd = { kind: 'crash' };
+  const alarms = (): DaemonAlarm[] =>
+    crashes === undefined
+      ? []
+      : [{ problem: { code: 'daemon-crashed', fields: { count: crashes.count } }, sinceUs: crashes.lastUs }];
+
+  function write(): void {
+    try {
+      // If the new content cannot be written, no record is better than an outdated one.
+      rmSync(file, { force: true });
+      replacePlainFile(file, `${JSON.stringify({ bootId, beganUs: processStartedUs, end, crashes })}\n`, 0o600);
+    } catch (error) {
+      log.write('error', fileProblem(error, file));
+    }
+  }
+
+  return {
+    begin() {
+      const before = read(file, bootId);
+      const hasCrashed = before?.end.kind === 'crash';
+      crashes = hasCrashed ? { count: (before.crashes?.count ?? 0) + 1, lastUs: processStartedUs } : before?.crashes;
+      write();
+      if (hasCrashed) for (const { problem } of alarms()) log.write('error', problem);
+      return before === undefined
+        ? undefined
+        : { beganUs: before.beganUs, end: before.end, followedUs: processStartedUs };
+    },
+    end(kind) {
+      end = { kind, atUs: clock.nowUs() };
+      write();
+    },
+    acknowledgeCrashes() {
+      if (crashes === undefined) return;
+      crashes = undefined;
+      write();
+    },
+    alarms,
+  };
+}
+
+function read(file: string, thisBoot: string): StoredRun | undefined {
+  const record = fieldsOf(parseJson(textOf(file)));
+  const { bootId, beganUs } = record;
+  if (bootId !== thisBoot || !isCount(beganUs)) return undefined;
+  const { kind, atUs } = fieldsOf(record['end']);
+  const { count, lastUs } = fieldsOf(record['crashes']);
+  const crashes = isCount(count) && isCount(lastUs) ? { count, lastUs } : undefined;
+  if (kind === 'crash') return { beganUs, end: { kind }, crashes };
+  return (kind === 'stop' || kind === 'restart') && isCount(atUs)
+    ? { beganUs, end: { kind, atUs }, crashes }
+    : undefined;
+}
+
+/** A file that cannot be read counts as empty. Writing it reports the error. */
+function textOf(file: string): string {
+  try {
+    return readPlainFile(file, fileBytesMax)?.toString() ?? '';
+  } catch {
+    return '';
+  }
+}

@@ -1,0 +1,44 @@
+/** How the pair is, from what the core knows, the links, and every alarm. */
+
+import type { Problem } from '../../core/base/result.ts';
+import { type Microseconds, usPerMs } from '../../core/base/types.ts';
+import type { Engine } from '../../core/engine.ts';
+import { type Trouble, troublesOf } from '../../core/node/condition.ts';
+import type { NodeState } from '../../core/node/state.ts';
+import { obstaclesSince } from '../../core/transport/view.ts';
+import { describe } from '../../messages/catalogue.ts';
+import type { ConditionReport, NodeReport } from '../../protocol/status.ts';
+
+export function conditionReport(
+  { node, transport }: Pick<Engine, 'node' | 'transport'>,
+  nodes: readonly NodeReport[],
+  alarms: readonly Problem[],
+  nowUs: Microseconds,
+): ConditionReport {
+  const known = [...troublesOf(node), ...rejectedPacketTroubles(node, transport, nowUs), ...deadLinks(node, nodes)];
+  // An alarm is a reason of its own only where nothing else says that something is wrong.
+  const all = known.length > 0 ? known : alarms.map((problem) => ({ state: 'degraded' as const, problem }));
+  const troubles = all.map(({ state, problem }) => {
+    const { what, advice } = describe(problem);
+    return { state, code: problem.code, text: what, advice };
+  });
+  return { state: troubles[0]?.state ?? 'healthy', troubles };
+}
+
+/** Packets that are refused, while nothing of the other node is believed: its keys, its generation, a copy of this machine. */
+function rejectedPacketTroubles(
+  { peer, options }: NodeState,
+  transport: Engine['transport'],
+  nowUs: Microseconds,
+): Trouble[] {
+  if (peer.presence === 'up' && peer.deafSinceUs === undefined) return [];
+  const sinceUs = nowUs - Math.max(2 * options.deadtimeMs, 2000) * usPerMs;
+  return obstaclesSince(transport, sinceUs).map((problem) => ({ state: 'degraded', problem }));
+}
+
+function deadLinks({ peer, options }: NodeState, nodes: readonly NodeReport[]) {
+  const dead = nodes.filter(({ self }) => !self).flatMap(({ links }) => links.filter(({ up }) => !up));
+  if (peer.presence !== 'up' || dead.length === 0) return [];
+  const fields = { peer: options.peer, links: dead.map(({ link }) => link).join(', ') };
+  return [{ state: 'degraded' as const, problem: { code: 'condition-link-dead', fields } }];
+}

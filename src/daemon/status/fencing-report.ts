@@ -1,0 +1,83 @@
+/** The part of the status about fencing: the devices as they last answered, and what is under way or proven. */
+
+import { usPerMs } from '../../core/base/types.ts';
+import { fencePhaseOf, healthOf } from '../../core/node/fencing/fencing-state.ts';
+import { hasPowerAgain } from '../../core/node/fencing/power.ts';
+import type { NodeState } from '../../core/node/state.ts';
+import { describeLine } from '../../messages/catalogue.ts';
+import type { FencingReport } from '../../protocol/status.ts';
+
+export function fencingReport(node: NodeState, nowUs: number): { readonly fencing?: FencingReport } {
+  const settings = node.options.fencing;
+  if (settings === undefined) return {};
+  const now = currentActivityText(node);
+  return {
+    fencing: {
+      devices: settings.devices.map(({ name, type }) => {
+        const { state, saidUs, detail } = healthOf(node.fencing, name);
+        const age = saidUs === 0 ? {} : { ageMs: Math.round((nowUs - saidUs) / usPerMs) };
+        return {
+          name,
+          type,
+          state: state === 'lied' ? 'failing' : state,
+          ...age,
+          ...(detail === '' ? {} : { detail }),
+        };
+      }),
+      ...peerReport(node, nowUs),
+      action: settings.action,
+      timeoutMs: settings.timeoutMs,
+      delayMs: settings.delayMs,
+      waitForAll: settings.waitForAll,
+      request: fencePhaseOf(node.fencing),
+      attempts: node.fencing.attempts,
+      ...(node.fencing.lastFailure === undefined ? {} : { lastFailure: node.fencing.lastFailure }),
+      ...(now === undefined ? {} : { now }),
+      ...historyOf(node, nowUs),
+    },
+  };
+}
+
+function historyOf({ fencing }: NodeState, nowUs: number): Pick<FencingReport, 'history'> {
+  if (fencing.history.length === 0) return {};
+  const past = fencing.history.toReversed();
+  return {
+    history: past.map(({ atUs, who, ...rest }) => ({
+      ageMs: Math.round((nowUs - atUs) / usPerMs),
+      ...rest,
+      ...(who === undefined ? {} : { who }),
+    })),
+  };
+}
+
+function peerReport({ peer, fencing }: NodeState, nowUs: number): Pick<FencingReport, 'peer'> {
+  const { peerWord: reported } = fencing;
+  if (peer.presence !== 'up' || reported === undefined || reported.ability === 'untold') return {};
+  const { ability, device, saidUs } = reported;
+  return {
+    peer: {
+      state: ability,
+      ...(device === '' ? {} : { device }),
+      ...(saidUs === 0 ? {} : { ageMs: Math.round((nowUs - saidUs) / usPerMs) }),
+    },
+  };
+}
+
+function currentActivityText(node: NodeState): string | undefined {
+  const { fencing, options } = node;
+  const { proof } = fencing;
+  const { peer } = options;
+  if (hasPowerAgain(node))
+    return describeLine({ code: 'fencing-now-power', fields: { peer, device: fencing.power?.device ?? '' } });
+  if (proof?.by === 'operator')
+    return describeLine({ code: 'fencing-now-operator', fields: { peer, who: proof.name } });
+  if (proof?.action === 'reset')
+    return describeLine({ code: 'fencing-now-reset', fields: { peer, device: proof.name } });
+  if (proof !== undefined)
+    return describeLine({ code: 'fencing-now-off', fields: { peer, device: proof.name, verified: proof.verified } });
+  const phase = fencePhaseOf(fencing);
+  if (phase === 'idle' || phase === 'confirmed') return undefined;
+  const { attempts, lastFailure } = fencing;
+  const failed = lastFailure === undefined ? {} : { lastFailure };
+  return describeLine({ code: `fencing-now-${phase}`, fields: { peer, attempts, ...failed } });
+}

@@ -1,0 +1,31 @@
+/** The part of the status that shows that this node waits for a peer that it has not heard, and what ends the wait. */
+
+import { type Microseconds, usPerMs } from '../../core/base/types.ts';
+import { fencePhaseOf } from '../../core/node/fencing/fencing-state.ts';
+import { isFencingSuspended } from '../../core/node/fencing/maintenance.ts';
+import { fencesUnheardPeer } from '../../core/node/fencing/unheard-peer.ts';
+import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../../core/node/state.ts';
+import { describeLine } from '../../messages/catalogue.ts';
+import type { PeerWaitReport, StatusReport } from '../../protocol/status.ts';
+
+export function peerWaitReport(node: NodeState, nowUs: Microseconds): Pick<StatusReport, 'peerWait'> {
+  const stage = stageOf(node);
+  const isWaiting = node.peer.presence === 'never' && fencePhaseOf(node.fencing) === 'idle';
+  if (!isWaiting || (stage !== 'joining' && stage !== 'member')) return {};
+  const next = nextStep(node);
+  const remainingMs = Math.round((waitsUntilUs(node) - nowUs) / usPerMs);
+  if (next !== 'wait' && remainingMs <= 0) return {};
+  const waitedMs = Math.round((nowUs - node.waitingSinceUs) / usPerMs);
+  const fields = {
+    peer: node.options.peer,
+    waitedSeconds: Math.floor(waitedMs / 1000),
+    remainingSeconds: Math.ceil(remainingMs / 1000),
+  };
+  const text = describeLine({ code: `peer-wait-${next}`, fields });
+  return { peerWait: { next, waitedMs, ...(next === 'wait' ? {} : { remainingMs }), text } };
+}
+
+function nextStep(node: NodeState): PeerWaitReport['next'] {
+  if (!needsProof(node)) return 'takeover';
+  return fencesUnheardPeer(node) && !isFencingSuspended(node) ? 'fence' : 'wait';
+}

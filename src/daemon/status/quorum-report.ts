@@ -1,0 +1,23 @@
+/** The part of the status about quorum. */
+import { quorumOf, votes } from '../../core/node/quorum.ts';
+import type { NodeState } from '../../core/node/state.ts';
+import { describeLine } from '../../messages/catalogue.ts';
+import type { QuorumReport } from '../../protocol/status.ts';
+
+export function quorumReport(node: NodeState): QuorumReport {
+  const { self, peer, crm } = node.options;
+  const { isQuorate, code, isPeerHere, isTwoNode, waitsForAll } = quorumOf(node);
+  return {
+    quorate: isQuorate,
+    votes: isPeerHere ? 2 : 1,
+    expected: votes.expected,
+    reason: describeLine({ code, fields: { self, peer } }),
+    nodes: [
+      { name: self, votes: 1, here: true },
+      { name: peer, votes: 1, here: isPeerHere },
+    ],
+    twoNode: isTwoNode,
+    waitForAll: waitsForAll,
+    ...(crm?.noQuorumPolicy === undefined ? {} : { noQuorumPolicy: crm.noQuorumPolicy }),
+  };
+}

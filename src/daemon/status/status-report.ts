@@ -1,0 +1,278 @@
+/** Puts the status together from both machines. Ages instead of times, "unknown" where nothing is known (S20). */
+
+import type { Problem } from '../../core/base/result.ts';
+import { usPerMs } from '../../core/base/types.ts';
+import type { Configuration } from '../../core/config/configuration.ts';
+import type { Engine } from '../../core/engine.ts';
+import { ownStatus, peerStatus } from '../../core/node/cluster-events.ts';
+import { whyIdle } from '../../core/node/condition.ts';
+import type { GroupState } from '../../core/node/groups/group-state.ts';
+import { runsUnconfirmed } from '../../core/node/groups/maintenance.ts';
+import { statementOf } from '../../core/node/holdings/facts.ts';
+import type { OwnershipState } from '../../core/node/holdings/letters.ts';
+import { unmanagedAtPeer } from '../../core/node/holdings/unmanaged-at-peer.ts';
+import { peerReach, reachReport } from '../../core/node/ping/reach.ts';
+import { protectionOf } from '../../core/node/protection.ts';
+import { resourceClass } from '../../core/node/publish.ts';
+import type { NodeState } from '../../core/node/state.ts';
+import { transportView } from '../../core/transport/view.ts';
+import { describe } from '../../messages/catalogue.ts';
+import type { Directories } from '../../protocol/directories.ts';
+import type { ConfigurationReport } from '../../protocol/schemas.ts';
+import type { FailoverReport, GroupReport, NodeReport, PingNodeReport, StatusReport } from '../../protocol/status.ts';
+import { defaultWeightAndSite, type WeightAndSite } from '../state/host-cache.ts';
+import type { MachineSupervision } from '../supervision/machine-supervision.ts';
+import { conditionReport } from './condition-report.ts';
+import { fencingReport } from './fencing-report.ts';
+import { monitoringReport, unmanagedReport } from './monitoring-report.ts';
+import { peerWaitReport } from './peer-wait-report.ts';
+import { quorumReport } from './quorum-report.ts';
+import { processGroupsIn, slowOperationReport } from './slow-operation-report.ts';
+
+export interface StatusInputs {
+  readonly engine: Engine;
+  readonly configuration: Configuration;
+  readonly nowUs: number;
+  readonly version: string;
+  readonly pid: number;
+  readonly hostPid: number;
+  /** Links whose own socket does not work at present. */
+  readonly failedLinks: ReadonlySet<string>;
+  readonly lastFailover: FailoverReport | undefined;
+  readonly counters: Readonly<Record<string, number>>;
+  readonly weightAndSiteOf: (node: string) => WeightAndSite;
+  /** Programs, watchdog, and the alarms about them. */
+  readonly supervision?: ReturnType<MachineSupervision['report']>;
+  readonly directories?: Pick<Directories, 'runDir'>;
+}
+
+export function buildStatus(inputs: StatusInputs): StatusReport {
+  const { engine, configuration, nowUs } = inputs;
+  const { node } = engine;
+  const protection = protectionOf(node);
+  const text = describe({ code: protection.code, fields: protection.fields });
+  const nodes = nodeReports(inputs);
+  const alarms = [...node.alarms.values(), ...(inputs.supervision?.alarms ?? [])];
+  return {
+    apiVersion: '1',
+    product: { name: 'pairbeat', version: inputs.version },
+    node: node.options.self,
+    generation: node.generation,
+    uptimeMs: ms(nowUs - node.bootUs),
+    pid: inputs.pid,
+    hostPid: inputs.hostPid,
+    configuration: {
+      directory: configuration.directory,
+      digest: configuration.digest,
+      keepaliveMs: configuration.timing.keepaliveMs,
+      deadtimeMs: configuration.timing.deadtimeMs,
+      autoFailback: configuration.autoFailback,
+      ...(configuration.tuning.statusExitCode === 'zero' ? { statusExitCode: 'zero' } : {}),
+    },
+    condition: conditionReport(
+      engine,
+      nodes,
+      alarms.map(({ problem }) => problem),
+      nowUs,
+    ),
+    protection: { state: protection.state, reason: text.what, advice: text.advice },
+    resourceManager: configuration.resourceManager,
+    resourceStatus: resourceClass(node),
+    nodes,
+    ...pingNodeReports(node, nowUs),
+    groups: node.groups.map((group) => ({
+      ...groupReport(node, group, nowUs),
+      ...slowOperationReport(group, nowUs, processGroupsIn(inputs.directories?.runDir)),
+    })),
+    weakAuthentication: engine.transport.authentication.weaknesses,
+    ...fencingReport(node, nowUs),
+    quorum: quorumReport(node),
+    ...peerWaitReport(node, nowUs),
+    ...supervisionReport(inputs.supervision),
+    ...differenceReport(node),
+    alarms: alarms.map(({ problem, sinceUs }) => alarmReport(problem, ms(nowUs - sinceUs))),
+    counters: { ...transportView(engine.transport).counters, ...inputs.counters },
+    ...(node.split === undefined ? {} : { split: splitReport(node, nowUs) }),
+    ...(inputs.lastFailover === undefined ? {} : { lastFailover: inputs.lastFailover }),
+  };
+}
+
+function supervisionReport(supervision: StatusInputs['supervision']): Pick<StatusReport, 'services' | 'watchdog'> {
+  const { services = [], watchdog } = supervision ?? {};
+  return { ...(services.length === 0 ? {} : { services }), ...(watchdog === undefined ? {} : { watchdog }) };
+}
+
+function nodeReports({ engine, configuration, nowUs, failedLinks, weightAndSiteOf }: StatusInputs): NodeReport[] {
+  const { node, transport } = engine;
+  const { peer } = node;
+  const view = transportView(transport);
+  const links = configuration.links.map((link) => {
+    const seen = view.links.find((candidate) => candidate.link === link.id);
+    const lastReceived = seen?.lastHeardUs === undefined ? {} : { lastHeardMs: ms(nowUs - seen.lastHeardUs) };
+    return { link: link.id, device: link.device, up: seen?.up ?? false, ...lastReceived };
+  });
+  const self: NodeReport = {
+    name: node.options.self,
+    self: true,
+    uuid: node.options.uuid,
+    status: ownStatus(node),
+    generation: node.generation,
+    deadtimeMs: configuration.timing.deadtimeMs,
+    product: 'pairbeat',
+    configurationDigest: configuration.digest.slice(0, 16),
+    keys: {
+      signsWith: transport.authentication.sendIndex,
+      accepts: transport.authentication.keys.map(({ index, method }) => ({ index, method })),
+    },
+    ...nonDefaultWeightAndSite(weightAndSiteOf(node.options.self)),
+    ...reachOf(reachReport(node)?.live),
+    ...attributesOf(node.attributes.own),
+    links: configuration.links.map((link) => ({ link: link.id, device: link.device, up: !failedLinks.has(link.id) })),
+  };
+  const lastReceived = peer.lastHeardUs === 0 ? {} : { lastHeardMs: ms(nowUs - peer.lastHeardUs) };
+  const digest = peer.configurationDigest === undefined ? {} : { configurationDigest: peer.configurationDigest };
+  const other: NodeReport = {
+    name: node.options.peer,
+    self: false,
+    uuid: peer.uuid,
+    status: peerStatus(node),
+    generation: peer.generation,
+    ...lastReceived,
+    ...(peer.deadtimeMs === 0 ? {} : { deadtimeMs: peer.deadtimeMs }),
+    product: peer.product,
+    ...digest,
+    ...(view.peer?.keys === undefined ? {} : { keys: view.peer.keys }),
+    ...nonDefaultWeightAndSite(weightAndSiteOf(node.options.peer)),
+    ...reachOf(peerReach(node)),
+    ...(peer.presence === 'up' ? attributesOf(node.attributes.peer) : {}),
+    links,
+  };
+  return [self, other];
+}
+
+/** What nobody has changed goes without saying. */
+function nonDefaultWeightAndSite({ weight, site }: WeightAndSite): Partial<WeightAndSite> {
+  return {
+    ...(weight === defaultWeightAndSite.weight ? {} : { weight }),
+    ...(site === defaultWeightAndSite.site ? {} : { site }),
+  };
+}
+
+function groupReport(node: NodeState, group: GroupState, nowUs: number): GroupReport {
+  const statement = statementOf(node, group);
+  const current = node.peer.presence === 'up' && node.peer.fresh;
+  const theirs =
+    node.peer.presence === 'left' && !unmanagedAtPeer(node).includes(group.key)
+      ? 'stopped'
+      : current && statement !== undefined
+        ? statusNameOf(statement.ownership)
+        : 'unknown';
+  const { evidence } = group;
+  const because =
+    evidence === undefined
+      ? {}
+      : {
+          because: describe({
+            code: `evidence-${evidence.kind}`,
+            fields: { peer: node.options.peer, ...flat(evidence) },
+          }).what,
+        };
+  return {
+    key: group.configuration.key,
+    owner: group.configuration.owner,
+    resources: group.configuration.resources.map((resource) => resource.written),
+    ...(group.isShared ? { shared: true } : {}),
+    ...(group.configuration.roleOf === undefined ? {} : { roleOf: group.configuration.roleOf }),
+    holdings: {
+      [node.options.self]: statusNameOf(runsUnconfirmed(node, group) ? 'running' : group.ownership),
+      [node.options.peer]: theirs,
+    },
+    ...(node.peer.reportUs === 0 ? {} : { peerStatementMs: ms(nowUs - node.peer.reportUs) }),
+    ...because,
+    ...(group.lastFailure === undefined ? {} : { lastFailure: group.lastFailure }),
+    ...idleReport(node, group),
+    ...unmanagedReport(node, group),
+    ...monitoringReport(node, group, nowUs),
+  };
+}
+
+/** Only the node that asks the planner knows. */
+function idleReport(state: NodeState, { key }: GroupState): Pick<GroupReport, 'idle'> {
+  const why = whyIdle(state, key);
+  return why === undefined ? {} : { idle: why };
+}
+
+function pingNodeReports({ reach }: NodeState, nowUs: number): { readonly pingNodes?: readonly PingNodeReport[] } {
+  const listed = reach.nodes.filter((pingNode) => pingNode.options.listed);
+  if (listed.length === 0) return {};
+  return {
+    pingNodes: listed.map(({ options, status, answered, heardUs }) => ({
+      name: options.name,
+      kind: options.kind,
+      addresses: options.targets.map((target) => target.address),
+      status,
+      ...(answered ? { lastHeardMs: ms(nowUs - heardUs) } : {}),
+    })),
+  };
+}
+
+const reachOf = (livePingNodes: number | undefined): { readonly livePingNodes?: number } =>
+  livePingNodes === undefined ? {} : { livePingNodes };
+
+const attributesOf = (attributes: ReadonlyMap<string, string>): Pick<NodeReport, 'attributes'> =>
+  attributes.size === 0 ? {} : { attributes: Object.fromEntries(attributes) };
+
+function flat(evidence: object): Record<string, string | number | boolean> {
+  return Object.fromEntries(Object.entries(evidence).filter(([, value]) => typeof value !== 'object')) as Record<
+    string,
+    string | number | boolean
+  >;
+}
+
+function alarmReport(problem: Problem, ageMs: number): { code: string; text: string; ageMs: number } {
+  const text = describe(problem);
+  return { code: problem.code, text: `${text.what} ${text.advice}`.trim(), ageMs };
+}
+
+function splitReport(node: NodeState, nowUs: number): { sinceMs: number; groups: readonly string[]; text: string } {
+  const split = node.split!;
+  const text = describe({
+    code: 'split-record',
+    fields: {
+      groups: split.groups.join(' '),
+      ...(split.healedUs > split.sinceUs ? { forMs: ms(split.healedUs - split.sinceUs) } : {}),
+    },
+  });
+  return { sinceMs: ms(nowUs - split.healedUs), groups: split.groups, text: `${text.what} ${text.advice}`.trim() };
+}
+
+/** For `pairbeat check --peer`. Nodes that agree have the same lines. */
+export function configurationReport({ options, peer, exchange }: NodeState): ConfigurationReport {
+  const { self, configurationDigest: digest, configurationMeaning: meaning } = options;
+  const { configurationDigest: theirs } = peer;
+  const own = { node: self, digest, meaning };
+  if (theirs === undefined) return own;
+  const peerLines = digest.startsWith(theirs) ? meaning : exchange.theirs;
+  return {
+    ...own,
+    peer: { node: options.peer, digest: theirs, ...(peerLines === undefined ? {} : { meaning: peerLines }) },
+  };
+}
+
+const differenceLinesMax = 100;
+
+function differenceReport({ exchange }: NodeState): Pick<StatusReport, 'configurationDifference'> {
+  if (exchange.difference === undefined) return {};
+  const { onlyHere, onlyThere } = exchange.difference;
+  const [here, there] = [onlyHere.slice(0, differenceLinesMax), onlyThere.slice(0, differenceLinesMax)];
+  const omitted = onlyHere.length + onlyThere.length - here.length - there.length;
+  return { configurationDifference: { onlyHere: here, onlyThere: there, omitted } };
+}
+
+const ms = (us: number): number => Math.round(us / usPerMs);
+
+/** Returns an ownership state as `status` and its JSON spell it. */
+function statusNameOf(ownership: OwnershipState): string {
+  if (ownership === 'startFailed') return 'start-failed';
+  return ownership === 'stopFailed' ? 'stop-failed' : ownership;
+}

@@ -1,0 +1,104 @@
+/**
+ * What the daemon does for its machine beside managing resources, in one place: programs of respawn and failfast lines,
+ * the watchdog, systemd's supervision, and the alarms about them. All of it hangs on one sign, that a keepalive has gone
+ * out.
+ */
+
+import type { Configuration } from '../../core/config/configuration.ts';
+import type { WatchdogView } from '../../core/config/runtime/watchdog.ts';
+import type { Engine } from '../../core/engine.ts';
+import { ownStatus, peerStatus } from '../../core/node/cluster-events.ts';
+import type { ServiceView } from '../../core/node/helpers/helper.ts';
+import { protectionOf } from '../../core/node/protection.ts';
+import { stageOf } from '../../core/node/state.ts';
+import type { Journal } from '../../io/journal/journal.ts';
+import type { AgentHost, AgentHostHandlers } from '../../ports/agents.ts';
+import type { Clock } from '../../ports/clock.ts';
+import { createDaemonAlarms, type DaemonAlarm } from '../daemon-alarms.ts';
+import type { RunRecord } from '../state/run-record.ts';
+import { applyPriority, type PriorityParts } from './priority.ts';
+import { createRespawnPrograms } from './respawn-programs.ts';
+import { createSystemdNotifier } from './systemd-notifier.ts';
+
+export interface MachineSupervision {
+  /** For the agent host's words about programs and watchdog. */
+  readonly handlers: Required<Pick<AgentHostHandlers, 'services' | 'watchdog'>>;
+  /** Switches from the startup priority to the configured one. */
+  applyPriority(hostPid: () => number): void;
+  keepaliveSent(): void;
+  /** An operator's cleanup. */
+  retry(): void;
+  /** Before the daemon ends on purpose: stops the programs, last first. */
+  end(): Promise<void>;
+  report(): {
+    readonly services: readonly ServiceView[];
+    readonly watchdog: WatchdogView | undefined;
+    readonly alarms: readonly DaemonAlarm[];
+  };
+}
+
+export interface MachineSupervisionParts extends PriorityParts {
+  readonly configuration: Configuration;
+  readonly engine: Engine;
+  readonly host: Pick<AgentHost, 'runServices' | 'retryServices'>;
+  readonly clock: Clock;
+  readonly journal: Pick<Journal, 'trouble'>;
+  readonly runRecord: Pick<RunRecord, 'alarms' | 'acknowledgeCrashes'>;
+}
+
+/** Programs get 5 s each before they are killed; a long list is not waited for to its end. */
+const stopTimeoutMs = 60_000;
+const diskCodes = ['disk-full', 'disk-read-only', 'disk-failed'];
+
+export function createMachineSupervision(parts: MachineSupervisionParts): MachineSupervision {
+  const { configuration, engine, host, clock, journal, runRecord } = parts;
+  const alarms = createDaemonAlarms(clock);
+  const respawnPrograms = createRespawnPrograms(host, alarms);
+  const systemd = createSystemdNotifier({
+    clock,
+    keepaliveMs: configuration.timing.keepaliveMs,
+    status: () => statusLine(engine),
+  });
+  let watchdog: WatchdogView | undefined;
+  return {
+    handlers: {
+      services: (views) => respawnPrograms.onViews(views),
+      watchdog(view) {
+        watchdog = view;
+        const deviceIfIn = (state: WatchdogView['state']) => (view?.state === state ? [view.device] : []);
+        alarms.set('watchdog-not-guarding', deviceIfIn('unavailable'), { reason: view?.reason ?? '' });
+        alarms.set('watchdog-will-reset', deviceIfIn('condemned'));
+      },
+    },
+    applyPriority: (hostPid) => applyPriority(parts, alarms, hostPid),
+    keepaliveSent() {
+      if (stageOf(engine.node) === 'member') respawnPrograms.begin(configuration.respawnPrograms);
+      systemd.keepaliveSent();
+    },
+    retry() {
+      respawnPrograms.retry();
+      runRecord.acknowledgeCrashes();
+    },
+    end: () => respawnPrograms.stopAll(stopTimeoutMs),
+    report() {
+      const problem = journal.trouble();
+      for (const code of diskCodes)
+        alarms.set(code, problem?.code === code ? [String(problem.fields['file'])] : [], problem?.fields);
+      return { services: respawnPrograms.views(), watchdog, alarms: [...alarms.list(), ...runRecord.alarms()] };
+    },
+  };
+}
+
+function statusLine({ node }: Engine): string {
+  const { self, peer } = node.options;
+  const running = node.groups.filter((group) => group.ownership === 'running').map((group) => group.configuration.key);
+  const runs = node.options.unmanaged
+    ? 'crm mode, manages no resources'
+    : running.length === 0
+      ? 'runs no group'
+      : `runs ${running.join(' ')}`;
+  return `${self} is ${ownStatus(node)}, ${peer} is ${peerStatus(node)}; ${runs}; ${protectionOf(node).state}`.slice(
+    0,
+    500,
+  );
+}

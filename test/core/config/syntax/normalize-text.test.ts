@@ -1,0 +1,71 @@
+/** Files as editors, web pages and word processors save them mean what their author sees, or the place is named. */
+import { describe, expect, test } from 'vitest';
+import { decodeText, readText } from '../../../../src/core/config/syntax/decode-text.ts';
+import { baseHaCf, baseTexts, parse, spots } from '../parsing.ts';
+
+const utf16 = (text: string, mark = true): Uint8Array => Buffer.from(`${mark ? '\ufeff' : ''}${text}`, 'utf16le');
+const swapped = (bytes: Uint8Array): Uint8Array => Buffer.from(bytes).swap16();
+const plain = parse();
+const groups = 'node1 IPaddr::192.168.1.100/24/eth0 # café\n';
+
+describe('a file saved in another form means the same', () => {
+  test.each([
+    ['with a byte-order mark', (text: string) => Buffer.from(`\ufeff${text}`)],
+    ['as UTF-16', (text: string) => utf16(text)],
+    ['as UTF-16, big-endian', (text: string) => swapped(utf16(text))],
+    ['as UTF-16 without a mark', (text: string) => utf16(text, false)],
+    ['in Latin-1', (text: string) => Buffer.from(text, 'latin1')],
+    ['with line ends of Windows', (text: string) => Buffer.from(text.replaceAll('\n', '\r\n'))],
+    ['with line ends of old Macs', (text: string) => Buffer.from(text.replaceAll('\n', '\r'))],
+  ])('%s', (_form, save) => {
+    const parsed = parse({
+      haCf: decodeText(save(`# müde\n${baseHaCf}`)),
+      haresources: decodeText(save(groups)),
+      authkeys: decodeText(save(`# clé\n${baseTexts.authkeys}`)),
+    });
+    expect(spots(parsed)).toEqual(spots(plain));
+    expect(parsed.configuration?.digest).toBe(plain.configuration?.digest);
+    expect(parsed.configuration?.authentication).toEqual(plain.configuration?.authentication);
+  });
+});
+
+test('bytes in comments never matter', () => {
+  const noise = '# \u0000\u0007\u001b[31m \u00a0 \ufffd \udce9\n';
+  const parsed = parse({
+    haCf: noise + baseHaCf,
+    authkeys: noise + baseTexts.authkeys,
+    haresources: `${noise}${groups}`,
+  });
+  expect(spots(parsed)).toEqual(spots(plain));
+});
+
+test('a blank that is none separates words, as its author saw it, and is named with its place', () => {
+  const parsed = parse({ haresources: 'node1\u00a0IPaddr::192.168.1.100/24/eth0\u202fhttpd\n' });
+  expect(spots(parsed)).toEqual(['haresources:1:6 text-strange-blank']);
+  expect(parsed.configuration?.groups[0]?.resources.map(({ type }) => type)).toEqual(['IPaddr', 'httpd']);
+});
+
+test('a letter of an old encoding outside of comments is read and pointed at', () => {
+  const parsed = parse({ haresources: decodeText(Buffer.from('node1 Filesystem::/dev/x::/srv/b\xfcro\n', 'latin1')) });
+  expect(spots(parsed)).toEqual(['haresources:1:33 text-not-utf8']);
+  expect(parsed.configuration?.groups[0]?.resources[0]?.args).toEqual(['/dev/x', '/srv/büro']);
+});
+
+test('whether an invisible character belongs to a key is never guessed, and the key is not shown', () => {
+  for (const line of [
+    '1 sha256 0123456789abcdef\u00a0',
+    '1 sha256\u200b 0123456789abcdef',
+    '1 sha256 0123456789abcde\udce9',
+  ]) {
+    const parsed = parse({ authkeys: `auth 1\n${line}\n` });
+    expect(parsed.configuration).toBeUndefined();
+    const named = parsed.findings.find(({ code }) => code === 'authkeys-character');
+    expect(named).toMatchObject({ line: 2 });
+    expect(JSON.stringify(parsed.findings)).not.toContain('0123456789abcde');
+  }
+});
+
+test('files that others read whole come without a mark and without halves of characters', () => {
+  for (const bytes of [Buffer.from('\ufeffmüde=1'), Buffer.from('müde=1', 'latin1'), utf16('müde=1')])
+    expect(readText(bytes)).toBe('müde=1');
+});

@@ -1,0 +1,47 @@
+/** What a user of the machine who does not operate the cluster may read. */
+import { expect, test } from 'vitest';
+import { configurationFor, statusFor } from '../../../src/daemon/control/public-view.ts';
+import type { StatusReport } from '../../../src/protocol/status.ts';
+import { healthy } from '../../cli/fixtures.ts';
+
+const secret = 'Sekret4711';
+const status: StatusReport = {
+  ...healthy,
+  groups: [
+    {
+      key: '192.168.1.100',
+      owner: 'node1',
+      resources: ['IPaddr::192.168.1.100/24/eth0', `mysql::${secret}`, 'OCF::pgsql::main', 'nginx'],
+      holdings: { node1: 'running' },
+      lastFailure: `mysql: Access denied with ${secret}`,
+    },
+  ],
+  alarms: [{ code: 'start-failed', text: `mysql did not start: password ${secret} is wrong. Look at it.`, ageMs: 1 }],
+  configurationDifference: { onlyHere: [`env PASSWORD=${secret}`], onlyThere: [], omitted: 0 },
+};
+
+test('strangers see who runs what and that something failed, and no argument, no word of an agent', () => {
+  const seen = statusFor({ isOperator: false }, status);
+  expect(JSON.stringify(seen)).not.toContain(secret);
+  expect(seen.groups[0]).toMatchObject({
+    resources: ['IPaddr::192.168.1.100/24/eth0', 'mysql::...', 'OCF::pgsql::...', 'nginx'],
+    holdings: { node1: 'running' },
+  });
+  expect(seen.alarms).toMatchObject([{ code: 'start-failed', text: 'mysql did not start' }]);
+});
+
+test('operators see everything', () => {
+  expect(statusFor({ isOperator: true }, status)).toBe(status);
+});
+
+test('the files are for operators; whether they are equal is for everybody', () => {
+  const report = {
+    node: 'node1',
+    digest: 'ab',
+    meaning: [secret],
+    peer: { node: 'node2', digest: 'cd', meaning: [secret] },
+  };
+  const seen = configurationFor({ isOperator: false }, report);
+  expect(JSON.stringify(seen)).not.toContain(secret);
+  expect(seen).toMatchObject({ digest: 'ab', peer: { digest: 'cd' } });
+});

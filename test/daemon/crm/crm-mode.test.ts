@@ -1,0 +1,116 @@
+/** Between the planner and the core: what becomes of an answer that comes late, or after an objection. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import type { EngineEvent } from '../../../src/core/engine.ts';
+import {
+  createLiveConfiguration,
+  type LiveConfiguration,
+} from '../../../src/daemon/configuration/live-configuration.ts';
+import { CrmMode, type CrmModeParts, withResources } from '../../../src/daemon/crm/crm-mode.ts';
+import { OwedAttributes } from '../../../src/io/files/owed-attributes.ts';
+import type { AgentHost } from '../../../src/ports/agents.ts';
+import type { Configured, OwedAttribute, PlannerHandlers } from '../../../src/ports/planner.ts';
+import { baseHaCf, parse } from '../../core/config/parsing.ts';
+import { engineOf } from '../fake-daemon.ts';
+
+let handlers: PlannerHandlers;
+let fed: string[];
+let folder: string;
+/** The values that the planner was told to be owed. */
+let told: string[][];
+let crm: CrmMode;
+const resource = { id: 'web', agent: 'ocf:heartbeat:Dummy', call: 'c1', startTimeoutMs: 1000, stopTimeoutMs: 1000 };
+const configured: Configured = {
+  configuration: { digest: 'd1', resources: [resource], requiresFencing: false, isStartFailureFatal: true },
+  fencing: { devices: [], peerCanFence: false },
+  alerts: [],
+  calls: { c1: { resource: 'web', class: 'ocf', provider: 'heartbeat', type: 'Dummy', parameters: {} } },
+};
+
+const crmMode = (more: Partial<CrmModeParts> = {}): CrmMode => {
+  const open = (given: PlannerHandlers): void => {
+    handlers = given;
+  };
+  const owe = (owed: readonly OwedAttribute[]): void => void told.push(owed.map(({ value }) => value));
+  const planner = { open, owe, ask() {}, reload() {}, pair() {}, fromPeer() {}, close() {} };
+  const owed = new OwedAttributes(folder, (error) => {
+    throw error;
+  });
+  return new CrmMode({ planner, log: { write() {} }, nowUs: () => 0, pendingAttributes: owed, ...more });
+};
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  fed = [];
+  told = [];
+  folder = mkdtempSync(join(tmpdir(), 'pairbeat-owed-'));
+  crm = crmMode();
+});
+afterEach(() => {
+  vi.useRealTimers();
+  rmSync(folder, { recursive: true });
+});
+
+function connect(live: LiveConfiguration): void {
+  const feed = ({ event }: EngineEvent): void => void fed.push(event.type);
+  const reconfigure = ({ calls = {} }: Parameters<AgentHost['reconfigure']>[0]): void =>
+    void fed.push(`calls ${Object.keys(calls)}`);
+  crm.connect({ driver: { feed }, live, host: { reconfigure }, engine: engineOf(live.configuration) });
+}
+
+it('takes up a configuration that came after the start had ceased to wait for it', async () => {
+  const { configuration } = parse({ haCf: `${baseHaCf}crm on\n` });
+  const opened = crm.open();
+  await vi.advanceTimersByTimeAsync(60_000);
+  await opened;
+  const live = createLiveConfiguration(crm.apply(configuration!));
+  handlers.configured(configured);
+  expect(live.configuration.crm).toBeUndefined();
+  connect(live);
+  expect(fed).toEqual(['calls c1', 'reconfigure']);
+  expect(live.configuration.groups.map(({ key }) => key)).toEqual(['web']);
+});
+
+it.each([true, false])(
+  'goes by what an earlier daemon was told while nobody answers (its host is there: %s)',
+  async (isWatched) => {
+    const { configuration } = parse({ haCf: `${baseHaCf}crm on\n` });
+    crm = crmMode({ last: configured, hasRunningAgentHost: isWatched });
+    const opened = crm.open();
+    // A guardian that waits for a keepalive does not wait for a planner.
+    await vi.advanceTimersByTimeAsync(isWatched ? 0 : 60_000);
+    await opened;
+    const live = createLiveConfiguration(crm.apply(configuration!));
+    expect(live.configuration.groups.map(({ key }) => key)).toEqual(['web']);
+    expect(crm.calls).toEqual(configured.calls);
+    connect(live);
+    handlers.configured(structuredClone(configured));
+    expect(fed).toEqual([]);
+    handlers.configured({ ...configured, calls: {} });
+    expect(fed).toEqual(['calls c1', 'reconfigure']);
+  },
+);
+
+it('has permanent attributes committed, and leaves those that are not to the next daemon', () => {
+  void crm.open();
+  expect(told).toEqual([]);
+  crm.keepPermanent({ node: 'node1', name: 'db-status', value: 'OLD' });
+  crm.keepPermanent({ name: 'db_REPL_INFO', set: 'replication', value: 'node1' });
+  crm.keepPermanent({ node: 'node1', name: 'db-status', value: 'NEW' });
+  expect(told.at(-1)).toEqual(['node1', 'NEW']);
+  handlers.settled([1, 2]);
+  expect(told.at(-1)).toEqual(['NEW']);
+  void crmMode().open();
+  expect(told.at(-1)).toEqual(['NEW']);
+  handlers.settled([1]);
+  void crmMode().open();
+  expect(told.at(-1)).toEqual([]);
+});
+
+it('tries a stop once: what follows is for the configuration to say', () => {
+  const { configuration } = parse({ haCf: `${baseHaCf}crm on\n` });
+  const { tuning } = withResources(configuration!, configured.configuration);
+  expect([configuration!.tuning.stopRetryMax, tuning.stopRetryMax]).toEqual([10, 1]);
+});

@@ -1,0 +1,131 @@
+/** Tools at the configuration of a running cluster, and of one that does not run: the built programs, one node on loopback. */
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { openCib } from '../../../src/admin/open-cib.ts';
+import type { CibSource } from '../../../src/client/cib-source.ts';
+import { storedCib } from '../../../src/client/cluster-cib.ts';
+import { ask } from '../../../src/client/connection.ts';
+import type { Result } from '../../../src/core/base/result.ts';
+import { findDaemon } from '../../../src/daemon/pid-files.ts';
+import { temporaryDirectory } from '../../cli/fake-daemon.ts';
+
+const bin = join(import.meta.dirname, '../../../dist/bin');
+let directory: string;
+let runDir: string;
+let stateDir: string;
+let daemon: ChildProcess | undefined;
+
+beforeEach(async () => {
+  directory = temporaryDirectory();
+  runDir = join(directory, 'run');
+  stateDir = join(directory, 'state');
+  const port = await freePort();
+  mkdirSync(join(directory, 'ha.d'));
+  const haCf = `crm respawn\nkeepalive 100ms\ndeadtime 2\ninitdead 2\nrealtime off\nudpport ${port}\nmcast lo 225.0.0.78 ${port} 0 1\nnode node1 node2\n`;
+  writeFileSync(join(directory, 'ha.d/ha.cf'), haCf);
+  writeFileSync(join(directory, 'ha.d/nodeinfo'), 'node1\n');
+  writeFileSync(join(directory, 'ha.d/authkeys'), 'auth 1\n1 sha256 a-secret-of-some-length-4711\n', { mode: 0o600 });
+});
+
+afterEach(async () => {
+  await end();
+  rmSync(directory, { recursive: true, force: true });
+});
+
+async function freePort(): Promise<number> {
+  const socket = createSocket('udp4');
+  socket.bind(0, '127.0.0.1');
+  await once(socket, 'listening');
+  const { port } = socket.address();
+  socket.close();
+  return port;
+}
+
+async function begin(): Promise<void> {
+  const places = ['--ha-dir', join(directory, 'ha.d'), '--state-dir', stateDir, '--run-dir', runDir];
+  const env = { ...process.env, PAIRBEAT_RUN_DIR: runDir, NODE_OPTIONS: '' };
+  daemon = spawn(process.execPath, [join(bin, 'heartbeat.js'), '-f', ...places], { stdio: 'ignore', env });
+  await vi.waitUntil(async () => (await ask(runDir, 'status', {})).ok, { timeout: 100_000 });
+}
+
+async function end(): Promise<void> {
+  const found = findDaemon(runDir);
+  const child = daemon;
+  daemon = undefined;
+  if (child === undefined || child.exitCode !== null) return;
+  const gone = once(child, 'exit');
+  if (found.state === 'running') process.kill(found.pid, 'SIGTERM');
+  else child.kill('SIGKILL');
+  await gone;
+}
+
+const open = async (): Promise<CibSource> =>
+  valueIn(await openCib({ environment: {}, directories: { runDir, stateDir } }));
+
+function valueIn<Value>(result: Result<Value>): Value {
+  if (!result.ok) throw new Error(JSON.stringify(result.problem));
+  return result.value;
+}
+
+it('changes the configuration while the cluster runs, and it is in force at once', async () => {
+  await begin();
+  const cib = await open();
+  expect(cib).toMatchObject({ name: 'the cluster', isLive: true });
+  expect(statSync(join(runDir, 'cib.sock')).mode & 0o777).toBe(0o660);
+  const { text, base } = valueIn(await cib.read());
+  expect(text).toMatch(/<node_state .*uname="node1"/);
+  const web = '<resources><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></resources>';
+  expect(await cib.commit(text.replace('<resources/>', web), base, 'test')).toMatchObject({
+    ok: true,
+    value: { version: '0.2.0', notice: expect.stringContaining('on this node only') },
+  });
+  await vi.waitUntil(
+    async () => {
+      const status = await ask(runDir, 'status', {});
+      return status.ok && status.value.groups.some(({ key }) => key === 'web');
+    },
+    { timeout: 100_000 },
+  );
+});
+
+it('reads and changes what is stored where no cluster runs, and the cluster begins with that', async () => {
+  const stored = storedCib(stateDir, join(bin, 'planner.js'));
+  expect(stored.isLive).toBe(false);
+  const { text, base } = valueIn(await stored.read());
+  const web = '<resources><primitive id="web" class="ocf" provider="heartbeat" type="Dummy"/></resources>';
+  valueIn(await stored.commit(text.replace('<resources/>', web), base, 'test'));
+  expect(await stored.commit(text, base, 'test')).toMatchObject({ problem: { code: 'configuration-stale' } });
+  await begin();
+  const status = valueIn(await ask(runDir, 'status', {}));
+  expect(status.groups.map(({ key }) => key)).toEqual(['web']);
+});
+
+it('reads at once what a script has just handed over, wherever it looks', async () => {
+  const stored = storedCib(stateDir, join(bin, 'planner.js'));
+  const { text: first, base } = valueIn(await stored.read());
+  valueIn(await stored.commit(first, base, 'test'));
+  await begin();
+  await vi.waitUntil(() => existsSync(join(runDir, 'known/forever/node1')), { timeout: 30_000 });
+  const call = (program: string, ...argv: string[]): string => {
+    const env = { ...process.env, PAIRBEAT_RUN_DIR: runDir, PAIRBEAT_STATE_DIR: stateDir, NODE_OPTIONS: '' };
+    const { stdout, stderr, status } = spawnSync(program, argv, { env, encoding: 'utf8' });
+    return `${stdout}${stderr}${status}`;
+  };
+  const attribute = join(bin, '../commands/crm_attribute');
+  const wanted = ['-N', 'node1', '-l', 'forever', '-n', 'db-status'];
+  for (const value of ['DISCONNECT', 'STREAMING|ASYNC', 'LATEST']) {
+    expect(call(attribute, ...wanted, '-v', value)).toBe('0');
+    expect(call(attribute, ...wanted, '-G', '-q')).toBe(`${value}\n0`);
+  }
+  // This one asks the planner.
+  expect(call(process.execPath, join(bin, 'crm_attribute.js'), ...wanted, '-G', '-q')).toBe('LATEST\n0');
+  const { text } = valueIn(await (await open()).read());
+  expect(text).toContain('name="db-status" value="LATEST"');
+  const versionIn = (document: string): string | undefined => / epoch="(\d+)"/.exec(document)?.[1];
+  expect(call(process.execPath, join(bin, 'crm_attribute.js'), ...wanted, '-v', 'LATEST')).toBe('0');
+  expect(versionIn(valueIn(await (await open()).read()).text)).toBe(versionIn(text));
+});

@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { createAgentHostEvents } from '../../../src/daemon/driver/agent-host-events.ts';
+import { emptyHello } from '../../core/node/lone-node.ts';
+
+it('keeps what the host says before the boot, and tells it afterwards in order and at the present time', () => {
+  const told: unknown[] = [];
+  let nowUs = 1;
+  const news = createAgentHostEvents((event) => told.push(event), { nowUs: () => nowUs });
+  news.handlers.guardianActed([]);
+  news.handlers.lost('the agent host ended');
+  expect(told).toEqual([]);
+  nowUs = 2;
+  news.begin();
+  nowUs = 3;
+  news.handlers.ready(emptyHello);
+  expect(told).toMatchObject([
+    { type: 'guardianActed', nowUs: 2 },
+    { type: 'hostLost', nowUs: 2 },
+    { type: 'hostReady', nowUs: 3 },
+  ]);
+});

@@ -1,0 +1,34 @@
+/** What is waited for: said after a minute, with the process that an administrator can end. */
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, expect, it } from 'vitest';
+import { processGroupsIn, slowOperationReport } from '../../../src/daemon/status/slow-operation-report.ts';
+import { hostFiles } from '../../../src/io/agent-host/host-files.ts';
+import { createInventory } from '../../../src/io/agent-host/inventory.ts';
+import { openRecordFile } from '../../../src/io/agent-host/record-file.ts';
+import { LoneNode, ms } from '../../core/node/lone-node.ts';
+
+const runDir = mkdtempSync(join(tmpdir(), 'under-way-'));
+afterEach(() => rmSync(runDir, { recursive: true, force: true }));
+
+it('names the resource, how long it has taken, its limit, and the process group of its script', () => {
+  const node = new LoneNode({ startTimeoutMs: 3_600_000 });
+  node.answer = ({ action, index }) => (action === 'start' && index === 1 ? 'hold' : 'done');
+  node.boot().heard().says().says();
+  const group = node.state.groups[0]!;
+  const [start] = node.held;
+  mkdirSync(runDir, { recursive: true });
+  const inventory = createInventory(
+    openRecordFile(hostFiles(runDir).inventory, [], () => undefined),
+    [],
+  );
+  inventory.begin(start!, 'token');
+  inventory.processStarted(start!, 'token', { pid: 4242, startTime: 1 });
+
+  const after = (waitedMs: number) => slowOperationReport(group, node.nowUs + ms(waitedMs), processGroupsIn(runDir));
+  expect(after(59_000)).toEqual({});
+  expect(after(75_000)).toEqual({
+    underWay: { resource: 'apache', action: 'start', sinceMs: 75_000, limitMs: 3_600_000, processGroup: 4242 },
+  });
+});
