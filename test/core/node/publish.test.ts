@@ -125,13 +125,13 @@ describe('that a group is being stopped for the other node', () => {
 
   it('is said at once of a service', () => {
     const node = giving('10.0.0.1', 'apache');
-    expect([saidOf(node), holdsOf(node)]).toEqual([['p true'], ['local 0']]);
+    expect([saidOf(node), holdsOf(node)]).toEqual([['stopping true'], ['local 0']]);
   });
 
   it('waits for the next keepalive if it is an address, whose end is said at once', () => {
     const node = giving('10.0.0.1');
-    expect([saidOf(node), holdsOf(node)]).toEqual([['p false'], []]);
+    expect([saidOf(node), holdsOf(node)]).toEqual([['stopping false'], []]);
     node.result(node.held[0]!, 'done');
-    expect([saidOf(node), holdsOf(node)]).toEqual([['p false', 'o true'], ['none 1']]);
+    expect([saidOf(node), holdsOf(node)]).toEqual([['stopping false', 'o true'], ['none 1']]);
   });
 });

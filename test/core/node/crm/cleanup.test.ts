@@ -101,7 +101,7 @@ describe('after a failed stop', () => {
     ['it does not run', { outcome: 'not-running', exitCode: 7 }],
     ['it is not installed', { outcome: 'failed', exitCode: 5 }],
   ] as const)('ends the matter when the agent says that %s', (_, status) => {
-    expect(stuck(status)).toBe('- no stop');
+    expect(stuck(status)).toBe('stopped no stop');
   });
 
   it.each([
@@ -109,7 +109,7 @@ describe('after a failed stop', () => {
     ['it is broken', { outcome: 'failed', exitCode: 1 }],
     ['nothing in time', { outcome: 'timeout' }],
   ] as const)('stops it again when the agent says %s', (_, status) => {
-    expect(stuck(status)).toMatch(/^[pf] stopped again$/);
+    expect(stuck(status)).toMatch(/^(stopping|stopFailed) stopped again$/);
   });
 });
 

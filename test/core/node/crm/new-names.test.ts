@@ -99,7 +99,7 @@ describe('a node that ended in the middle of a change of names', () => {
 
   it('goes on with what its host has under the former name', () => {
     const node = bootWith(inventory).heard().says().says();
-    expect(statesOf(node)).toEqual(['present r']);
+    expect(statesOf(node)).toEqual(['present running']);
     // To keep what was found is a start like any other, to which the agent of what runs says yes.
     expect(node.changes).toEqual(['start present#0']);
     expect(node.ofType('rename')).toMatchObject([{ from: 'former', group: 'present' }]);
@@ -109,7 +109,7 @@ describe('a node that ended in the middle of a change of names', () => {
     const node = bootWith(inventory).heard().says({ present: 'running' }).says();
     expect(node.changes).toEqual(['stop present#0']);
     expect(node.ofType('operation').at(-1)?.operation.resource.written).toBe('former');
-    expect(statesOf(node)).toEqual(['present -']);
+    expect(statesOf(node)).toEqual(['present stopped']);
     expect(node.logged).not.toContain('split-found');
   });
 
@@ -138,7 +138,7 @@ describe('a node that ended in the middle of a change of names', () => {
     }));
     const node = bootWith(running, promotable('present'));
     node.heard().says().says();
-    expect(statesOf(node)).toEqual(['present r', 'present#promoted r']);
+    expect(statesOf(node)).toEqual(['present running', 'present#promoted running']);
     expect(node.changes.filter((each) => each.startsWith('stop'))).toEqual([]);
   });
 
@@ -146,7 +146,7 @@ describe('a node that ended in the middle of a change of names', () => {
     const node = new LoneNode(present.node1.state.options);
     const unmanaged = [{ group: group!.key, who: 'root', at: 'now' }];
     node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs }, { unmanaged }).heard().says().says();
-    expect(statesOf(node)).toEqual(['present r']);
+    expect(statesOf(node)).toEqual(['present running']);
     expect(node.state.groups[0]?.unmanaged).toMatchObject({ who: 'root' });
     expect(node.operations).toEqual([]);
     expect(node.persisted('unmanaged.json').at(-1)).toContain('present');
@@ -157,7 +157,7 @@ describe('a node that ended in the middle of a change of names', () => {
     const { key, resources } = nodes.node1.state.options.groups[0]!;
     const resource = { ...resources[0]!, written: 'former' };
     const node = bootWith([{ group: key, index: 0, resource, state: 'running' }], nodes);
-    expect(statesOf(node)).toEqual(['present r', 'former -']);
+    expect(statesOf(node)).toEqual(['present running', 'former stopped']);
     expect(node.operations).toEqual([]);
   });
 
