@@ -1,4 +1,10 @@
-/** What may come next in a line, by name: from what the readers of statements and the usage of commands expect there. */
+/**
+ * Tab completion at the interactive prompt of the crm shell, used by interactive.ts.
+ *
+ * It first finds out which kinds of words may follow, such as `<node>` or `<parameter>=`: from the parser for a
+ * `configure` statement, and from the usage text for other commands. It then replaces each kind with the names in the
+ * draft, the installed agents or the known options. Completion in bash, zsh and fish is in completion-script.ts.
+ */
 import type { RawElement } from '../../core/cib/model.ts';
 import { namesOf, type OptionScope, optionNamed, optionsByScope } from '../../core/cib/options.ts';
 import { parseAgentName } from './configure/resources.ts';
@@ -11,14 +17,14 @@ import { commandIn, configure, levelNamed, levels, root } from './levels.ts';
 
 const navigationCommands = ['help', 'ls', 'cd', 'up', 'quit'];
 
-/** @returns words that may stand in place of the last one, which has begun or is empty. */
+/** Returns the completions of the last word of the line, which may be empty. */
 export async function completionsFor(context: ShellContext, level: Level, line: string): Promise<readonly string[]> {
   const partial = /(\S*)$/.exec(line)?.[1] ?? '';
   const preceding = line.slice(0, line.length - partial.length);
   const found = await candidatesAfter(context, level, preceding, partial);
   const words = [...new Set(found)];
   const exact = words.filter((word) => word.startsWith(partial));
-  // "Du" is Dummy alone, though there is a dummypy.
+  // Case is ignored only if nothing matches exactly, so "Du" completes to Dummy even if there is a dummypy.
   return exact.length > 0 ? exact : words.filter((word) => word.toLowerCase().startsWith(partial.toLowerCase()));
 }
 
@@ -51,7 +57,10 @@ function firstWords(level: Level): readonly string[] {
   return [...own, ...(level === root ? levels.map(({ name }) => name) : []), ...navigationCommands];
 }
 
-/** `RESOURCE [NODE] on|off`: capitals are kinds of names, the rest stands as it is. Behind the last one comes more of the same. */
+/**
+ * Returns the words that a usage text such as `RESOURCE [NODE] on|off` allows as argument number `at`, from 0. A
+ * placeholder becomes a kind such as `<resource>`. With `...`, the last argument repeats.
+ */
 export function expectedByUsage(usage: string, at: number): readonly string[] {
   if (usage.includes(' | ')) return usage.split(' | ').flatMap((translated) => expectedByUsage(translated, at));
   const places = usage
@@ -123,7 +132,7 @@ function namesFor(
   }
 }
 
-/** `no-quorum-policy=`: the values that it can have. */
+/** Completes the value after `NAME=` for an option with a fixed list of values. */
 function valuesFor(scope: OptionScope, partial: string): readonly string[] {
   const name = partial.slice(0, partial.indexOf('='));
   const option = optionNamed(scope, name);
@@ -131,7 +140,10 @@ function valuesFor(scope: OptionScope, partial: string): readonly string[] {
   return values.map((value) => `${name}=${value}`);
 }
 
-/** `ocf:heartbeat` needs not be said; `systemd:` is completed with the units there are. */
+/**
+ * Completes an agent name. Without a colon, it offers the classes and the agents of `ocf:heartbeat`, which is the
+ * default.
+ */
 function agentNames(agents: ShellContext['system']['agents'], partial: string): readonly string[] {
   const [agentClass = '', provider] = partial.split(':');
   if (!partial.includes(':'))

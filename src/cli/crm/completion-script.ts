@@ -1,6 +1,9 @@
 /**
- * `crm completion`: a script that completes levels, commands and names by itself. Names come from a small file that each crm leaves
- * behind, so that a press of the tab key starts no program.
+ * Generates the completion scripts that `crm completion bash|zsh|fish` prints.
+ *
+ * A script contains all levels and commands. It reads the names of resources and nodes from a small file that crm
+ * updates whenever it reads the CIB, so pressing Tab starts no process. Completion at crm's own prompt is in
+ * complete.ts.
  */
 import { expectedByUsage } from './complete.ts';
 import { sessionCommands } from './configure/session.ts';
@@ -18,7 +21,7 @@ const commandsIn = (level: Level): readonly string[] => [
   ...level.commands.map(({ keyword }) => keyword),
 ];
 
-/** The kinds of names that a command takes, and words of its own. */
+/** Returns the literal words and the kinds of names that a command accepts in its first three arguments. */
 function choicesOf({ usage }: Pick<Command, 'usage'>): { readonly words: string; readonly kinds: string } {
   const expected = [0, 1, 2].flatMap((at) => expectedByUsage(usage, at));
   const kinds = kindsOfNames.filter((kind) => expected.includes(`<${kind}>`));
@@ -26,7 +29,10 @@ function choicesOf({ usage }: Pick<Command, 'usage'>): { readonly words: string;
   return { words: [...new Set(words)].join(' '), kinds: kinds.join(' ') };
 }
 
-/** For bash and zsh alike: from the words behind `crm` to those that are offered, in `offered`. */
+/**
+ * Returns the shell code that bash and zsh share. It is the body of a loop over the words after `crm`, followed by the
+ * code that stores the candidates in `offered`.
+ */
 function candidateSelectionCode(): string {
   const branches = [root, ...levels].map((level) => {
     const described = level === configure ? [...sessionCommands, ...level.commands] : level.commands;
@@ -68,7 +74,7 @@ ${candidateSelectionCode()}  COMPREPLY=($(compgen -W "$offered" -- "$current"))
 complete -o default -F _crm crm
 `;
 
-/** As a file in a folder of completions, and read by "source". */
+/** The zsh script works both as a file in a completion directory and with "source". */
 const zsh = (): string => `#compdef crm
 # Completion of crm: source <(crm completion zsh)
 _crm() {
@@ -80,7 +86,7 @@ if [ "$funcstack[1]" = _crm ]; then _crm "$@"; else compdef _crm crm; fi
 `;
 
 function fish(): string {
-  // fish has no ${NAME:-DEFAULT}: see namesFile.
+  // fish has no ${NAME:-DEFAULT}, so the path of `namesFile` is built here in steps.
   const names = `function __crm_names
     set -l state $XDG_STATE_HOME
     test -n "$state"; or set state $HOME/.local/state

@@ -1,6 +1,9 @@
 /**
- * `crm`: the shell for people who know crmsh. One command from the arguments, or lines from a file, a pipe, or a person at the
- * prompt. A line that fails changes nothing, and the exit code tells that there was one.
+ * The main function of `crm`, the shell that is compatible with crmsh.
+ *
+ * It parses the options and then runs one command from the arguments, a script from a file or pipe, or the interactive
+ * prompt. After a single command or a script, a changed `configure` draft is committed automatically. The exit code is
+ * nonzero if any line failed.
  */
 import { readFileSync } from 'node:fs';
 import { readText } from '../../core/config/syntax/decode-text.ts';
@@ -29,7 +32,7 @@ export async function runCrm(argv: readonly string[], system: SystemAccess): Pro
   const context = new ShellContext(system, {
     ...read,
     preferences,
-    // "options set wait yes" holds from then on.
+    // This is a getter, so that "options set wait yes" takes effect in the running shell.
     get wait() {
       return read.wait || preferences.wait === 'yes';
     },
@@ -43,20 +46,24 @@ export async function runCrm(argv: readonly string[], system: SystemAccess): Pro
     if (read.json) context.deferredRemarks = [];
     const code = await shell.run(lineOf(read.words));
     const isLevel = code === exitCodes.ok && shell.level.name !== '';
-    // One command is a whole session: it is committed if it changed something.
+    // A single command is a whole session, so its changes are committed. A command that only names a level goes on to
+    // read lines.
     if (!isLevel)
       return code === exitCodes.ok && context.editing?.bench.session.isChanged ? shell.run('configure commit') : code;
   }
   if (input.isTTY === true && read.script !== '-') return runInteractive(shell);
-  // What comes is about the configuration as it is now, however long it takes.
+  // Read the CIB before waiting for input, so that the commit detects changes that others make in the meantime.
   if (shell.level === configure) await context.workbench();
   const text = await textFrom(input);
-  // "crm history" without anything behind it, and nobody who would type: what could have been meant.
+  // A level without a command and without input, such as "crm history" in a script, prints the level's help.
   if (text.trim() === '' && read.words.length > 0) return shell.run('help');
   return runText(shell, text);
 }
 
-/** A whole line may stand in quotation marks. */
+/**
+ * Joins the arguments into one line. A single argument with spaces is taken as a whole line, as in `crm "configure
+ * show"`.
+ */
 const lineOf = (words: readonly string[]): string =>
   words.length === 1 && /\s/.test(words[0]!) ? words[0]! : words.map(asWord).join(' ');
 
@@ -80,7 +87,10 @@ async function runScript(shell: Shell, script: string): Promise<number> {
   return runText(shell, text);
 }
 
-/** Lines that fail do not stop the others. The end is a commit, as in crmsh: nobody is there who could still say it. */
+/**
+ * Runs the lines of a script. A line that fails does not stop the others. As in crmsh, a changed draft is committed at
+ * the end.
+ */
 async function runText(shell: Shell, text: string): Promise<number> {
   const { desk: context } = shell;
   let code: number = exitCodes.ok;
@@ -96,7 +106,7 @@ async function runText(shell: Shell, text: string): Promise<number> {
     await run(line);
   }
   const session = context.editing?.bench.session;
-  // What a commit has just refused would be refused once more.
+  // Do not retry a draft that an explicit commit has just rejected.
   if (session?.isChanged === true && session.draft.root !== refused) await run('configure commit');
   return code;
 }

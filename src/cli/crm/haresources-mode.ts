@@ -1,5 +1,9 @@
 /**
- * The shell beside a pair that runs haresources: what makes sense there leads to the commands of that mode, and the rest says why not.
+ * Handles crm commands on a cluster that runs in haresources mode, which has no CIB.
+ *
+ * The shell calls `runInHaresourcesMode` before every command. A command with an equivalent in that mode is translated:
+ * for example, `crm node standby` runs `hb_standby all`. Other commands that need the cluster are refused with an
+ * explanation.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +12,10 @@ import { cibSocket } from '../../protocol/cib-messages.ts';
 import type { Call, Level } from './context/command.ts';
 import type { ShellContext } from './context/shell-context.ts';
 
-/** A planner is there in crm mode only; a daemon without one is asked. */
+/**
+ * Returns whether the shell works on a live cluster in haresources mode. The CIB socket exists only in crm mode; if it
+ * is missing, the daemon is asked.
+ */
 async function runsHaresources({ options, shadow, system }: ShellContext): Promise<boolean> {
   const { runDir } = system.directories;
   if (options.file !== undefined || shadow !== undefined || existsSync(join(runDir, cibSocket.name))) return false;
@@ -17,7 +24,7 @@ async function runsHaresources({ options, shadow, system }: ShellContext): Promi
   return status.ok && status.value.resourceManager === 'haresources';
 }
 
-/** Commands that ask or change the cluster; all others work as always. */
+/** Returns whether a command queries or changes the cluster. All other commands work the same in both modes. */
 const isAboutCluster = (level: Level, command: string): boolean =>
   /^(node|resource|maintenance|cibstatus)$/.test(level.name) ||
   (level.name === 'cluster' && /^(rename|crash_test)$/.test(command)) ||
@@ -31,7 +38,10 @@ const withGroup =
   ({ words }) =>
     words[0] === undefined ? undefined : ['pairbeat', verb, words[0]];
 
-/** By level and command. Of another node than this one nobody can give anything away here. */
+/**
+ * The equivalent of each command, by level and keyword. Only the local node can give up its resources, so standby of
+ * the peer becomes a takeover.
+ */
 const translations: Readonly<Record<string, Translation>> = {
   ' status': status,
   'node show': status,
@@ -46,7 +56,7 @@ const translations: Readonly<Record<string, Translation>> = {
   'resource unmanage': withGroup('unmanage'),
 };
 
-/** @returns undefined where the command works in that mode as in the other one. */
+/** Runs or refuses the command, and returns its exit code. Returns undefined if the command should run normally. */
 export async function runInHaresourcesMode(level: Level, command: string, call: Call): Promise<number | undefined> {
   if (!isAboutCluster(level, command) || !(await runsHaresources(call.context))) return undefined;
   const translated = translations[`${level.name} ${command}`]?.(call);

@@ -1,4 +1,9 @@
-/** Help, made of what commands and statements say of themselves. */
+/**
+ * Builds the output of `help` and `ls` in the crm shell.
+ *
+ * All texts come from the `summary`, `usage` and `examples` in the tables of levels, commands and `configure`
+ * statements. Lines are wrapped to the width of the terminal.
+ */
 
 import { wrap } from '../common/text.ts';
 import { sessionCommands } from './configure/session.ts';
@@ -6,12 +11,13 @@ import type { CommandHelp } from './configure/statements.ts';
 import type { Level } from './context/command.ts';
 import { configure, levelNamed, levels, root } from './levels.ts';
 
-const everywhere = 'Everywhere: help [WORD], ls, cd LEVEL, up, quit. Completion: source <(crm completion bash).';
+const everywhere =
+  'At every level: help [WORD], ls, cd LEVEL, up, quit. For completion in bash: source <(crm completion bash).';
 
 const commandsIn = (level: Level): readonly CommandHelp[] =>
   level === configure ? [...sessionCommands, ...level.commands] : level.commands;
 
-/** `ls`: names only. */
+/** Returns the output of `ls`: the names of a level's commands, in columns. */
 export function levelText(level: Level): string {
   const names = [
     ...commandsIn(level).map(({ keyword }) => keyword),
@@ -29,7 +35,10 @@ export function levelText(level: Level): string {
   return `${rows.join('\n')}\n`;
 }
 
-/** @returns undefined where there is no such word. */
+/**
+ * Returns the help for the current level, another level or a command. Returns undefined if the words name none of
+ * these.
+ */
 export function helpText(level: Level, words: readonly string[], columns = 80): string | undefined {
   const [first = '', second] = words;
   if (first === '') return level === root ? rootHelp() : levelHelp(level);

@@ -1,4 +1,10 @@
-/** Somebody sits at a terminal: a prompt for each level, history, completion, and a Ctrl-C that loses nothing. */
+/**
+ * The interactive mode of the crm shell, which crm.ts starts when the input is a terminal.
+ *
+ * It reads lines with readline and passes them to `Shell`. It provides the prompt, history, tab completion and the
+ * questions that commands ask. Ctrl-C cancels the current line, question or command, but never discards the draft of
+ * `configure`.
+ */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createInterface, type Interface } from 'node:readline';
@@ -21,7 +27,7 @@ export async function runInteractive(shell: Shell): Promise<number> {
     removeHistoryDuplicates: true,
     completer: (line: string, done: (error: Error | null, result: [string[], string]) => void) => {
       const partial = /(\S*)$/.exec(line)?.[1] ?? '';
-      // A single word is finished with a blank, unless its value is to come.
+      // A unique completion gets a trailing space, unless it ends with `=` or `:` and more must follow.
       completionsFor(context, shell.level, line).then(
         (words) =>
           done(null, [words.length === 1 && !/[=:]$/.test(words[0]!) ? [`${words[0]} `] : [...words], partial]),
@@ -29,7 +35,7 @@ export async function runInteractive(shell: Shell): Promise<number> {
       );
     },
   });
-  /** While a question is open: gives no answer, which changes nothing. */
+  /** Set while a question is open. It answers with an empty string, which every question treats as "change nothing". */
   let cancelQuestion: (() => void) | undefined;
   context.prompt = (text) =>
     new Promise((resolve) => {
@@ -46,7 +52,7 @@ export async function runInteractive(shell: Shell): Promise<number> {
       lines.question(text, { signal: unanswered.signal }, finish);
     });
   let isBusy = false;
-  /** Lines that end with a backslash, until one does not. */
+  /** The previous input lines that ended with a backslash. */
   let continued = '';
   const open = (): void => {
     lines.setPrompt(shell.prompt);
@@ -56,7 +62,7 @@ export async function runInteractive(shell: Shell): Promise<number> {
     if (cancelQuestion !== undefined) cancelQuestion();
     else if (isBusy) system.interrupt();
     else {
-      // What was typed goes, the draft stays.
+      // Discard the typed line, but keep the draft.
       system.output.write('^C\n');
       continued = '';
       clearLine(lines);
@@ -82,11 +88,14 @@ export async function runInteractive(shell: Shell): Promise<number> {
   if (!shell.hasQuit) system.output.write('\n');
   lines.close();
   if (context.editing?.bench.session.isChanged)
-    system.terminal.error('Nothing was committed since the last "commit": these changes are gone.\n');
+    system.terminal.error('The changes since the last "commit" were discarded.\n');
   return exitCodes.ok;
 }
 
-/** Leaves with the draft committed or given up, as the person says; anything else stays here. */
+/**
+ * Asks whether to commit or discard a changed draft, and returns whether the shell may exit. Any other answer, or a
+ * failed commit, keeps it open.
+ */
 async function mayLeave(shell: Shell): Promise<boolean> {
   const { desk: context } = shell;
   if (context.editing?.bench.session.isChanged !== true) return true;
@@ -111,7 +120,7 @@ function historyIn({ terminal: { environment } }: SystemAccess): string {
   return join(state, 'pairbeat', 'crm-history');
 }
 
-/** Newest first, as readline has it. */
+/** Reads the history, newest line first, which is the order that readline uses. */
 function historyFrom(file: string): string[] {
   try {
     return readFileSync(file, 'utf8')
@@ -124,12 +133,12 @@ function historyFrom(file: string): string[] {
 
 const secret = /passw|secret/i;
 
-/** Without lines that name a password. A home that cannot be written has no history. */
+/** Saves the history, without the lines that mention a password or secret. */
 function saveHistory(file: string, history: readonly string[]): void {
   try {
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
     writeFileSync(file, history.filter((line) => !secret.test(line)).join('\n'), { mode: 0o600 });
   } catch {
-    // It is a convenience.
+    // History is optional, so an unwritable home directory is no error.
   }
 }

@@ -1,4 +1,10 @@
-/** The levels of the shell, and how they may be called. */
+/**
+ * The list of the crm shell's levels, and the lookup of levels and commands by name.
+ *
+ * A level is a group of commands, such as `resource` in `crm resource stop web`. As in crmsh, a name is
+ * case-insensitive, and can be an alias or an unambiguous prefix. The levels themselves are defined in the folder
+ * `levels`.
+ */
 import type { Command, Level } from './context/command.ts';
 import { cib } from './levels/cib.ts';
 import { cibstatus } from './levels/cibstatus.ts';
@@ -16,7 +22,7 @@ import { script } from './levels/script.ts';
 
 export { configure, root };
 
-/** Below the first one. */
+/** All levels below the root level. */
 export const levels: readonly Level[] = [
   cluster,
   node,
@@ -40,7 +46,10 @@ const hasName = ({ name, keyword = name, aliases }: Named, word: string): boolea
 export const levelNamed = (word: string): Level | undefined =>
   levels.find((level) => hasName(level, word.toLowerCase())) ?? findByPrefix(levels, word);
 
-/** The word itself, another name for it, or a beginning that no other command and no level shares. */
+/**
+ * Finds a command by keyword, by alias, or by a prefix that no other command or level shares. In `configure`, the
+ * session resolves prefixes instead.
+ */
 export function commandIn(level: Level, word: string): Command | undefined {
   const exact = level.commands.find((command) => hasName(command, word.toLowerCase()));
   if (exact !== undefined || level === configure || levels.some((item) => hasName(item, word.toLowerCase())))

@@ -1,6 +1,9 @@
 /**
- * The crm shell: levels with commands in them, a line at a time. It finds the command that a line means, from whichever level, and says
- * what is near when there is none.
+ * The dispatcher of the crm shell: it takes one line, finds the command and runs it.
+ *
+ * Commands are grouped in levels, such as `resource` and `configure`. A line can name a command of the current level,
+ * or begin with another level's name. `Shell` keeps the current level, handles navigation and `help`, and prints
+ * problems as text or JSON. crm.ts and interactive.ts supply the lines.
  */
 import type { Problem } from '../../core/base/result.ts';
 import { nearestWord } from '../../core/config/syntax/nearest.ts';
@@ -22,7 +25,7 @@ import { unsupportedCommandProblem } from './unsupported-commands.ts';
 export class Shell {
   readonly desk: ShellContext;
   level: Level = root;
-  /** Somebody said "quit". */
+  /** Whether the user has entered "quit". */
   hasQuit = false;
 
   constructor(context: ShellContext) {
@@ -35,9 +38,9 @@ export class Shell {
     return `crm(${where})${this.level.name}# `;
   }
 
-  /** @returns the exit code of the line. */
+  /** Runs one line and returns its exit code. */
   async run(typed: string): Promise<number> {
-    // Pasted from a handbook, with its prompt.
+    // Remove a leading prompt such as `crm(live)configure#`, which is often pasted along with a line from a manual.
     const line = typed.replace(/^\s*crm\([^()]*\)[\w/]*#\s*/, '');
     const words = splitWords(line);
     if (words === undefined && this.level !== configure)
@@ -47,7 +50,7 @@ export class Shell {
     try {
       return await this.#runIn(this.level, texts, line);
     } catch (error) {
-      // Whoever has worked on a draft for an hour keeps it, and the lines behind this one are read.
+      // An internal error must not end the shell, which would lose the draft and skip the remaining lines.
       this.#refuse('crm', { code: 'crm-line-broke', fields: { line: line.trim(), error: (error as Error).message } });
       this.desk.system.terminal.error(`${(error as Error).stack}\n`);
       return exitCodes.software;
@@ -56,7 +59,7 @@ export class Shell {
 
   async #runIn(level: Level, words: readonly string[], line: string): Promise<number> {
     const [first = '', ...rest] = words;
-    // As it is typed outside.
+    // Accept a line that begins with "crm", as it would be typed in a system shell.
     if (first === 'crm' && rest.length > 0) return this.#runIn(root, rest, restOf(line));
     const navigated = await this.#navigate(level, first, rest);
     if (navigated !== undefined) return navigated;
@@ -65,7 +68,7 @@ export class Shell {
     const missing = unsupportedCommandProblem(level.name, first);
     if (missing !== undefined) return this.#refuse(level.name, missing);
     const other = levelNamed(first.replace(/^\.\.\//, ''));
-    // "node" is a statement of "configure" before it is a level.
+    // In "configure", "node" is the statement and not the level.
     if (level === configure && (other === undefined || isSessionCommand(first)))
       return runConfigureLine(this.desk, line);
     if (other === undefined) return this.#refuse(level.name, unknown(level, first));
@@ -76,7 +79,7 @@ export class Shell {
     return this.#runIn(other, rest, restOf(line));
   }
 
-  /** Moving about and asking for help work everywhere. */
+  /** Runs the commands that exist at every level. Returns undefined if `word` is not one of them. */
   async #navigate(level: Level, word: string, rest: readonly string[]): Promise<number | undefined> {
     const { terminal } = this.desk.system;
     switch (word.toLowerCase()) {
@@ -167,5 +170,5 @@ function unknown(level: Level, word: string): Problem {
   };
 }
 
-/** Without its first word. */
+/** Returns the line without its first word. */
 const restOf = (line: string): string => line.replace(/^\s*\S+\s+/, '');

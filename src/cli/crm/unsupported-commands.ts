@@ -1,4 +1,9 @@
-/** Commands of crmsh that a pair of two nodes has no use for: why, and what does the same work here. */
+/**
+ * The commands of crmsh that Pairbeat does not have, each with the reason and an alternative.
+ *
+ * The shell consults this table before it reports an unknown command, so that a user who follows a crmsh guide learns
+ * what to do instead.
+ */
 import type { Problem } from '../../core/base/result.ts';
 
 interface Reason {
@@ -7,24 +12,25 @@ interface Reason {
 }
 
 const booth: Reason = {
-  why: 'tickets are given out by booth, between clusters at several sites, and a pair is one cluster',
-  instead: '"crm cibstatus ticket" plays through what a ticket would change.',
+  why: 'booth grants tickets to clusters at several sites, and Pairbeat manages a single cluster',
+  instead: '"crm cibstatus ticket" simulates the effect of a ticket.',
 };
 const templates: Reason = {
-  why: 'it fills in forms of its own',
-  instead: '"crm script list" has ready configurations, and rsc_template is what several primitives share.',
+  why: "it uses crmsh's own template files",
+  instead:
+    '"crm script list" shows ready-made configurations, and rsc_template defines settings that primitives share.',
 };
 const logs: Reason = {
-  why: 'it is about logs that were collected, and the pair keeps a journal',
-  instead: '"crm history events --since 14:30" tells all incidents, "crm history latest" the last one.',
+  why: 'it works on collected logs, and Pairbeat keeps a journal instead',
+  instead: '"crm history events --since 14:30" lists incidents, and "crm history latest" shows the last one.',
 };
 
 const files: Reason = {
-  why: 'ha.cf is a short file for people',
-  instead: '"crm link edit" opens and checks it, "crm link push" copies it to the other node.',
+  why: 'the links are configured by editing ha.cf',
+  instead: '"crm link edit" opens and checks ha.cf, and "crm link push" copies it to the peer.',
 };
 
-/** By level and command; a level alone stands for all that is in it. */
+/** The key is a level and a command. A level alone stands for all its commands. */
 const unsupportedCommands: Readonly<Record<string, Reason>> = {
   site: booth,
   'cluster geo_init': booth,
@@ -33,28 +39,28 @@ const unsupportedCommands: Readonly<Record<string, Reason>> = {
   template: templates,
   'configure template': templates,
   assist: {
-    why: 'it rewrites constraints that are clearer when somebody writes them',
-    instead: 'For things that go together see "crm help colocation" and "crm help order".',
+    why: 'it generates constraints that are clearer when written directly',
+    instead: 'To run resources together, see "crm help colocation" and "crm help order".',
   },
   'configure assist': {
-    why: 'it rewrites constraints that are clearer when somebody writes them',
-    instead: 'For things that go together see "crm help colocation" and "crm help order".',
+    why: 'it generates constraints that are clearer when written directly',
+    instead: 'To run resources together, see "crm help colocation" and "crm help order".',
   },
   sbd: {
-    why: 'a node that has to end itself does so by its watchdog and its guardian',
-    instead: 'Name its device in ha.cf: "watchdog /dev/watchdog"; "pairbeat status" shows whether it is armed.',
+    why: 'Pairbeat feeds the watchdog itself and does not use SBD',
+    instead: 'Name the device in ha.cf: "watchdog /dev/watchdog". "pairbeat status" shows whether it is armed.',
   },
   'configure upgrade': {
-    why: 'every schema is read as it is, and none has to be converted',
-    instead: '"crm configure schema" tells which one the configuration names.',
+    why: 'Pairbeat reads every schema version without conversion',
+    instead: '"crm configure schema" prints the version that the configuration names.',
   },
   'configure rsctest': {
-    why: 'it starts resources past the cluster, which could then run twice',
+    why: "it starts resources outside the cluster's control, so they could run on both nodes",
     instead:
-      '"crm configure validate-all RESOURCE" asks the agent, and "crm what-if apply FILE" shows what would follow.',
+      '"crm configure validate-all RESOURCE" checks the parameters, and "crm what-if apply FILE" shows the effects of a change.',
   },
   'configure ms2clone': {
-    why: 'ms and clone mean the same here',
+    why: 'Pairbeat treats ms and a promotable clone alike',
     instead: '"crm configure edit ID" changes the statement.',
   },
   'link get': files,
@@ -76,7 +82,7 @@ const unsupportedCommands: Readonly<Record<string, Reason>> = {
   'history timeframe': logs,
 };
 
-/** @returns undefined where crmsh has no such command either. */
+/** Returns the problem that explains an unsupported command, or undefined if the command is not in the table. */
 export function unsupportedCommandProblem(level: string, word: string): Problem | undefined {
   const command = `${level} ${word.toLowerCase()}`.trim();
   const reason = unsupportedCommands[command] ?? (level === '' ? undefined : unsupportedCommands[word.toLowerCase()]);

@@ -1,4 +1,10 @@
-/** Who may read and write what: `role`, `acl_target`, `acl_group`. */
+/**
+ * Parses and prints the access control statements of `crm configure`: `role`, `acl_target` and `acl_group`.
+ *
+ * A role is a list of permissions, for example `role operator write meta:web:target-role read cib`. A target or group
+ * assigns roles to a user or a group of users. Pairbeat stores and prints ACLs, but does not enforce them.
+ * statements.ts registers these functions.
+ */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { descriptionText, lineBreak } from './attribute-sets.ts';
 import type { Cursor } from './cursor.ts';
@@ -6,7 +12,10 @@ import { element, idOf } from './elements.ts';
 import { readId } from './resources.ts';
 import { quoted } from './tokenize.ts';
 
-/** Short words for paths that nobody wants to write. */
+/**
+ * The XPath that each of crmsh's shortcuts stands for. `meta:web:target-role` calls `meta` with `web` and
+ * `target-role`.
+ */
 const shortcuts: Readonly<Record<string, (a: string, b: string) => string>> = {
   meta: (a, b) => `//primitive[@id='${a}']/meta_attributes${b === '' ? '' : `/nvpair[@name='${b}']`}`,
   params: (a, b) => `//primitive[@id='${a}']/instance_attributes${b === '' ? '' : `/nvpair[@name='${b}']`}`,
@@ -32,12 +41,15 @@ export function readRole(cursor: Cursor): RawElement {
   return element('acl_role', { id, description }, permissions);
 }
 
-/** One place, or two: what is named by its id and what by its type are permissions of their own. */
+/**
+ * Parses one permission. `type:TYPE ref:ID` yields two elements, because an `<acl_permission>` can select by type or by
+ * ID, but not both.
+ */
 function readPermissions(cursor: Cursor, kind: string): RawElement[] {
   const description = cursor.match(/^description=([\s\S]*)$/)?.[1];
   const before = readAttribute(cursor);
   const prefixes = ['xpath:', 'ref:', 'type:', ...Object.keys(shortcuts)];
-  const word = cursor.take('xpath, ref, type or a short word', ...prefixes);
+  const word = cursor.take('xpath, ref, type or a shortcut', ...prefixes);
   const [head = '', first = '', second = ''] = word.split(':');
   const rest = word.slice(head.length + 1);
   const permission = (attributes: Readonly<Record<string, string | undefined>>) =>
@@ -76,7 +88,10 @@ function permissionText({ attributes }: RawElement): string {
   return [kind, ...parts].join(' ');
 }
 
-/** The short word that makes this path: each is tried with the names that are quoted in it. */
+/**
+ * Returns the shortcut that expands to `xpath`, if there is one. Each shortcut is tried with the names that are quoted
+ * in the path.
+ */
 function shortcutOf(xpath: string): string | undefined {
   const names = [...new Set([...xpath.matchAll(/'([^']+)'/g)].map((match) => match[1]!.replace(/^cli-prefer-/, '')))];
   const [first = '', second = ''] = names;

@@ -1,4 +1,10 @@
-/** What the agents say about the resources that are configured for them: missing and unknown parameters, operations, times. */
+/**
+ * Checks the primitives of a draft configuration against the meta-data of their resource agents.
+ *
+ * It reports agents that are not installed, missing and unknown parameters, values that must be unique, unknown
+ * operations and short timeouts. `crm configure verify` and `commit` use it through working-copy.ts. Errors block a
+ * commit unless it is forced; warnings do not. Most texts are those of crmsh, because scripts match them.
+ */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { optionNamed } from '../../../core/cib/options.ts';
 import { parseBoolean, parseDurationMs, parseRole } from '../../../core/cib/values.ts';
@@ -12,10 +18,13 @@ export interface AgentFacts {
   readonly faultIn?: (values: Readonly<Record<string, string>>) => string | undefined;
 }
 
-/** `undefined`: there is no such agent on this machine. Without facts: it is there, and has no parameters that it could tell. */
+/**
+ * Looks up an agent on this machine. Returns undefined if it is not installed, and an empty object if it is installed
+ * but has no meta-data (a systemd unit, an init script).
+ */
 export type AskAgent = (agentClass: string, provider: string, type: string) => Partial<AgentFacts> | undefined;
 
-/** The names of a class and provider. */
+/** Lists the names of the installed agents of a class and provider. */
 export type ListAgents = (agentClass: string, provider?: string) => readonly string[];
 
 export interface AgentCheckResult {
@@ -23,7 +32,10 @@ export interface AgentCheckResult {
   readonly warnings: readonly string[];
 }
 
-/** @param isAsked - about which primitives: asking an agent starts a program. */
+/**
+ * Returns the errors and warnings about the draft's primitives and tickets.
+ * @param shouldCheck - selects the primitives to check, because reading an agent's meta-data starts a process.
+ */
 export function checkAgainstAgents(
   draft: Draft,
   ask: AskAgent,
@@ -36,7 +48,7 @@ export function checkAgainstAgents(
   for (const resource of primitives.filter(shouldCheck)) {
     const id = idOf(resource);
     const { class: agentClass = '', provider = '', type = '' } = agentAttributesOf(draft, resource);
-    // Without its template nobody knows whom to ask, and that it is missing is said already.
+    // The template is missing, so the agent is unknown. CIB validation reports the missing template.
     if (type === '') continue;
     for (const { attributes } of childrenOf(resource, 'meta_attributes'))
       if (attributes['name'] !== undefined && !isMeta(attributes['name']))
@@ -67,11 +79,11 @@ export function checkAgainstAgents(
       if (required && !refers && !given.includes(name)) errors.push(`${id}: required parameter "${name}" not defined`);
     const known = new Set(facts.parameters.map(({ name }) => name));
     for (const name of given) if (!known.has(name)) errors.push(`${id}: parameter "${name}" is not known`);
-    // Where something is missing, or comes from elsewhere, the values are not all there is.
+    // Skip the check of the values if some are missing or come from a referenced set.
     const lacksValues = refers || facts.parameters.some(({ name, required }) => required && !given.includes(name));
     const values = Object.fromEntries(pairs.map(({ attributes: { name = '', value = '' } }) => [name, value]));
     const fault = lacksValues ? undefined : facts.faultIn?.(values);
-    if (fault !== undefined) warnings.push(`${id}: it could not start: ${fault}`);
+    if (fault !== undefined) warnings.push(`${id}: cannot start with these parameters: ${fault}`);
     warnings.push(...operationWarnings(resource, facts));
     for (const { name, unique } of facts.parameters)
       if (unique === true) errors.push(...uniquenessErrors(draft, primitives, resource, name));
@@ -82,7 +94,11 @@ export function checkAgainstAgents(
 
 const nameOf = (parts: readonly string[]): string => parts.filter((part) => part !== '').join(':');
 
-/** Distributions have replaced their init scripts by units, and Pacemaker its `pingd` by `ping`. */
+/**
+ * Returns an installed agent that the user may have meant: the same name in another class or provider, or a similar
+ * name. This helps with old guides, because distributions have replaced init scripts with units, and Pacemaker has
+ * replaced `pingd` with `ping`.
+ */
 function similarAgent(agentClass: string, type: string, list: ListAgents): string | undefined {
   if (agentClass === 'stonith') return undefined;
   const searchPath = [['ocf', 'pacemaker'], ['ocf', 'heartbeat'], ['lsb'], ['systemd']] as const;
@@ -98,7 +114,10 @@ function similarAgent(agentClass: string, type: string, list: ListAgents): strin
 const isSimilarName = (left: string, right: string): boolean =>
   editDistance(left.toLowerCase(), right.toLowerCase()) <= Math.min(1, Math.floor(left.length / 4));
 
-/** What must be there once only, such as an address; the first of those that share it is not to blame. */
+/**
+ * Returns an error if a parameter that the agent declares unique, such as an address, is repeated in this primitive or
+ * has the same value in an earlier primitive of that agent. Only the later of two primitives is reported.
+ */
 function uniquenessErrors(draft: Draft, all: readonly RawElement[], resource: RawElement, name: string): string[] {
   const valuesIn = (item: RawElement): string[] =>
     childrenOf(item, 'instance_attributes').flatMap(({ attributes }) =>
@@ -116,7 +135,7 @@ function uniquenessErrors(draft: Draft, all: readonly RawElement[], resource: Ra
   );
   const [first, value] = twice === undefined ? [other, own[0]] : [resource, twice];
   if (first === undefined) return [];
-  const advice = twice === undefined ? '' : '; say it once, in a set of its own';
+  const advice = twice === undefined ? '' : '; define the value only once';
   return [`Resources ${idOf(first)},${idOf(resource)} violate uniqueness for parameter "${name}": "${value}"${advice}`];
 }
 
@@ -127,7 +146,7 @@ function ticketErrors(draft: Draft): string[] {
   return draft
     .childrenOf('constraints')
     .filter(({ attributes }) => attributes['loss-policy'] === 'fence')
-    .map((ticket) => `${idOf(ticket)}: loss-policy=fence needs fencing, and that is switched off`);
+    .map((ticket) => `${idOf(ticket)}: loss-policy=fence requires fencing, which is disabled`);
 }
 
 function operationWarnings(resource: RawElement, { actions }: AgentFacts): string[] {
@@ -143,7 +162,10 @@ function operationWarnings(resource: RawElement, { actions }: AgentFacts): strin
   });
 }
 
-/** `default-timeouts`: what the agent advises, in the place of what was said. */
+/**
+ * Implements `default-timeouts`: returns the resource with the agent's advised timeout on each operation, and with
+ * start and stop operations added if they are missing.
+ */
 export function withAdvisedTimeouts(resource: RawElement, { actions = [] }: Partial<AgentFacts>): RawElement {
   const at = resource.children.findIndex(({ name }) => name === 'operations');
   const known = resource.children[at]?.children ?? [];

@@ -1,4 +1,10 @@
-/** `alert`: whom to tell what, and by which program. */
+/**
+ * Parses and prints the `alert` statement of `crm configure`.
+ *
+ * An alert names a program that the cluster runs on events, the kinds of events (`select`) and the recipients (`to`),
+ * for example `alert mail /usr/local/bin/notify.sh select fencing to ops@example.org`. statements.ts registers these
+ * functions.
+ */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { descriptionText, lineBreak, type PrintOptions, readSet, setsText, setText } from './attribute-sets.ts';
 import type { Cursor } from './cursor.ts';
@@ -18,7 +24,8 @@ export function readAlert(cursor: Cursor): RawElement {
   while (cursor.takeKeyword('to') !== undefined) {
     const isBlock = cursor.takeKeyword('{') !== undefined;
     const value = cursor.take('recipient', '<recipient>');
-    // Without a block it would be another recipient; "show" says it as XML.
+    // A recipient can have a description only inside braces. `show` prints no braces, so it prints such an alert as
+    // XML.
     const description = isBlock ? cursor.match(/^description=([\s\S]*)$/)?.[1] : undefined;
     children.push(element('recipient', { value, description }, readAlertSets(cursor)));
     if (isBlock && cursor.takeKeyword('}') === undefined) cursor.fail('Expected }');

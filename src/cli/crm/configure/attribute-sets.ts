@@ -1,4 +1,10 @@
-/** `params`, `meta`, `utilization`, `attributes` and the sets of properties: pairs that may hold only under a rule. */
+/**
+ * Parses and prints attribute sets: the name-value pairs after `params`, `meta`, `utilization` and `attributes`, and
+ * those of `property` and the defaults.
+ *
+ * The syntax of a set is `[$id=ID] [SCORE:] [rule ...] NAME=VALUE ...`, or `$id-ref=ID` for a reference to another set.
+ * The other statement parsers of `crm configure` call these functions. Printing masks passwords unless `reveal` is set.
+ */
 
 import type { RawElement } from '../../../core/cib/model.ts';
 import { isPassword, maskedValue } from '../../../core/cib/secret.ts';
@@ -7,7 +13,7 @@ import { element, scoreOf, shortScore } from './elements.ts';
 import { readRule, ruleText } from './rules.ts';
 import { quoted } from './tokenize.ts';
 
-/** Words that begin another part of a statement. */
+/** The keywords that end a list of pairs, because they begin another part of the statement. */
 const keywords = new Set([
   'params',
   'meta',
@@ -30,7 +36,11 @@ const keywords = new Set([
 
 const isPartKeyword = (word: string): boolean => keywords.has(word.toLowerCase());
 
-/** One set, behind its keyword. `$id-ref=` alone refers to another one. @param names - what can be said in it. */
+/**
+ * Parses one set. The caller has consumed its keyword.
+ * @param name - the name of the element to create.
+ * @param names - the kind of names in the set, for hints and completion.
+ */
 export function readSet(cursor: Cursor, name: string, names: Expected, id?: string): RawElement {
   const reference = cursor.match(/^\$id-ref=(.+)$/, '$id-ref=')?.[1];
   if (reference !== undefined) return element(name, { 'id-ref': reference });
@@ -65,19 +75,19 @@ function readPair(cursor: Cursor): RawElement | undefined {
   return bare === undefined ? undefined : element('nvpair', { name: bare[0] });
 }
 
-/** How statements are written out. */
+/** The options for printing statements. */
 export interface PrintOptions {
-  /** Passwords too. */
+  /** If true, passwords are printed unmasked. */
   readonly reveal: boolean;
-  /** Names of parameters that get stars all the same. */
+  /** Patterns for further parameter names whose values are masked. */
   readonly hides?: readonly RegExp[];
-  /** Ids that are said where they are in the middle of an object, because something refers to them. */
+  /** The IDs of inner elements that must be printed, because something refers to them. */
   readonly references?: ReadonlySet<string> | undefined;
-  /** Nodes by name: fencing levels that are the same for all are said once. */
+  /** The names of all nodes. Fencing levels that are the same for every node are printed once. */
   readonly nodes: readonly string[];
 }
 
-/** Between the parts of a statement. */
+/** The separator between the parts of a printed statement: a continuation line. */
 export const lineBreak = ' \\\n\t';
 
 const partNames: Readonly<Record<string, string>> = {
@@ -86,7 +96,7 @@ const partNames: Readonly<Record<string, string>> = {
   utilization: 'utilization',
 };
 
-/** Sets as parts of a statement; what is no set is left out. */
+/** Prints the attribute sets among `children` as parts of a statement, and skips other elements. */
 export function setsText(children: readonly RawElement[], printOptions: PrintOptions, names = partNames): string {
   return children
     .map((child) =>
@@ -121,6 +131,6 @@ function pairText({ attributes }: RawElement, { reveal, hides = [], references }
 export const descriptionText = ({ description }: RawElement['attributes']): string =>
   description === undefined ? '' : `${lineBreak}description=${quoted(description)}`;
 
-/** ` name=value` where it is given. */
+/** Returns ` name=value`, or an empty string if the attribute is absent. */
 export const optionText = (attributes: RawElement['attributes'], name: string): string =>
   attributes[name] === undefined ? '' : ` ${name}=${quoted(attributes[name])}`;

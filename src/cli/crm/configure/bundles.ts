@@ -1,4 +1,10 @@
-/** `bundle`: a container and what is in it. They are kept in the configuration and not run. */
+/**
+ * Parses and prints the `bundle` statement of `crm configure`.
+ *
+ * A bundle is Pacemaker's resource for a container, with its network, storage and an optional primitive inside.
+ * Pairbeat keeps bundles in the configuration, so that an imported CIB loses nothing, but does not run them.
+ * statements.ts registers these functions.
+ */
 import type { Attributes, RawElement } from '../../../core/cib/model.ts';
 import { descriptionText, lineBreak, type PrintOptions, readPairs, readSet, setsText } from './attribute-sets.ts';
 import type { Cursor } from './cursor.ts';

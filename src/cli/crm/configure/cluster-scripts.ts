@@ -1,10 +1,16 @@
-/** Ready configurations for what pairs are mostly set up for: a few values go in, statements come out. */
+/**
+ * The built-in cluster scripts of `crm script`: templates for common setups, such as a virtual IP address, DRBD or
+ * fencing.
+ *
+ * A script takes a few named values and returns `crm configure` statements. ../levels/script.ts lists the scripts,
+ * collects the values and applies the statements.
+ */
 import { quoted } from './tokenize.ts';
 
 export interface ScriptParameter {
   readonly name: string;
   readonly meaning: string;
-  /** Needed where there is none. */
+  /** The default value. A parameter without a default is required. */
   readonly standard?: string;
 }
 
@@ -21,7 +27,7 @@ const fixed =
   () =>
     ingredients;
 
-/** ` params ip=192.0.2.10 nic=eth0`, without what is empty. */
+/** Returns the `params` part of a statement, such as ` params ip=192.0.2.10 nic=eth0`. Empty values are left out. */
 function params(values: Readonly<Record<string, string>>): string {
   const given = Object.entries(values).filter(([, value]) => value !== '');
   return given.length === 0 ? '' : ` params ${given.map(([name, value]) => `${name}=${quoted(value)}`).join(' ')}`;
@@ -31,12 +37,16 @@ const monitorOperation = ' op monitor interval=10s timeout=20s';
 const ip: ScriptParameter = { name: 'ip', meaning: 'the address that clients use' };
 const netmask: ScriptParameter = {
   name: 'cidr_netmask',
-  meaning: 'its network, such as 24; else that of the interface',
+  meaning: 'prefix length, such as 24; by default that of the interface',
   standard: '',
 };
-const nic: ScriptParameter = { name: 'nic', meaning: 'its interface; else the one of that network', standard: '' };
-const directory: ScriptParameter = { name: 'directory', meaning: 'where it is mounted' };
-const fstype: ScriptParameter = { name: 'fstype', meaning: 'its file system', standard: 'ext4' };
+const nic: ScriptParameter = {
+  name: 'nic',
+  meaning: 'network interface; by default the one on that network',
+  standard: '',
+};
+const directory: ScriptParameter = { name: 'directory', meaning: 'mount point' };
+const fstype: ScriptParameter = { name: 'fstype', meaning: 'file system type', standard: 'ext4' };
 
 const addressLine = (
   id: string,
@@ -52,17 +62,17 @@ const mountLine = (
 export const clusterScripts: readonly ClusterScript[] = [
   {
     name: 'virtual-ip',
-    summary: 'an address that is always on one of the two nodes',
-    ingredients: fixed({ name: 'id', meaning: 'how it is called', standard: 'vip' }, ip, netmask, nic),
+    summary: 'a virtual IP address that moves between the nodes',
+    ingredients: fixed({ name: 'id', meaning: 'resource ID', standard: 'vip' }, ip, netmask, nic),
     lines: (values) => [addressLine(values['id']!, values)],
     example: 'virtual-ip ip=192.0.2.10 cidr_netmask=24',
   },
   {
     name: 'service',
-    summary: 'a service with its address: both on one node, and moved together',
+    summary: 'a service and its IP address, as a group',
     ingredients: fixed(
-      { name: 'id', meaning: 'how the service is called' },
-      { name: 'agent', meaning: 'what runs it, such as systemd:nginx or ocf:heartbeat:apache' },
+      { name: 'id', meaning: 'resource ID of the service' },
+      { name: 'agent', meaning: 'resource agent, such as systemd:nginx or ocf:heartbeat:apache' },
       ip,
       netmask,
       nic,
@@ -79,10 +89,10 @@ export const clusterScripts: readonly ClusterScript[] = [
   },
   {
     name: 'filesystem',
-    summary: 'a file system on storage that both nodes reach, mounted on one of them',
+    summary: 'a file system on shared storage, mounted on one node',
     ingredients: fixed(
-      { name: 'id', meaning: 'how it is called', standard: 'fs' },
-      { name: 'device', meaning: 'the block device, by a name that is the same on both nodes' },
+      { name: 'id', meaning: 'resource ID', standard: 'fs' },
+      { name: 'device', meaning: 'block device, by a name that is the same on both nodes' },
       directory,
       fstype,
     ),
@@ -91,11 +101,11 @@ export const clusterScripts: readonly ClusterScript[] = [
   },
   {
     name: 'drbd',
-    summary: 'a mirrored disk with a file system, mounted where it is promoted',
+    summary: 'a DRBD device with a file system, mounted on the promoted node',
     ingredients: fixed(
-      { name: 'id', meaning: 'how the mirror is called', standard: 'drbd' },
-      { name: 'drbd_resource', meaning: 'its name in /etc/drbd.d' },
-      { name: 'device', meaning: 'its device, such as /dev/drbd0' },
+      { name: 'id', meaning: 'resource ID of the DRBD primitive', standard: 'drbd' },
+      { name: 'drbd_resource', meaning: 'name of the DRBD resource in /etc/drbd.d' },
+      { name: 'device', meaning: 'DRBD device, such as /dev/drbd0' },
       directory,
       fstype,
     ),
@@ -113,17 +123,17 @@ export const clusterScripts: readonly ClusterScript[] = [
   },
   {
     name: 'fencing',
-    summary: 'a management board for each node, with which the other one can switch it off',
+    summary: "a fence device for each node's BMC (IPMI, iLO, iDRAC)",
     ingredients: (nodes) => [
-      { name: 'agent', meaning: 'the fence agent', standard: 'fence_ipmilan' },
-      ...nodes.map((node) => ({ name: node, meaning: `the address of the board of ${node}` })),
-      { name: 'username', meaning: 'who may switch there' },
-      { name: 'password', meaning: 'with which password' },
+      { name: 'agent', meaning: 'fence agent', standard: 'fence_ipmilan' },
+      ...nodes.map((node) => ({ name: node, meaning: `address of the BMC of ${node}` })),
+      { name: 'username', meaning: 'user name on the BMCs' },
+      { name: 'password', meaning: 'password of that user' },
     ],
     lines: ({ agent = '', username = '', password = '', ...values }, nodes) => [
       ...nodes.flatMap((node, at) => {
         const bmc = { ip: values[node]!, username, password, pcmk_host_list: node };
-        // Where both lose sight of each other at once, one of them has to be the slower one.
+        // One device is delayed, so that the nodes do not fence each other at the same moment in a partition.
         const delayed = at === 0 ? { ...bmc, pcmk_delay_base: '5s' } : bmc;
         return [
           `primitive fence-${node} stonith:${agent}${params(delayed)} op monitor interval=60s timeout=20s`,

@@ -1,4 +1,10 @@
-/** Location, colocation, order, tickets: read, and written out. */
+/**
+ * Parses and prints the constraint statements of `crm configure`: `location`, `colocation`, `order` and `rsc_ticket`.
+ *
+ * Each `read...` function turns the words of a statement into a CIB element, and each `...Text` function does the
+ * reverse for `show`. A constraint between two plain resources uses attributes (`rsc` and `with-rsc`, or `first` and
+ * `then`). Any other list of resources becomes `<resource_set>` children, which resource-sets.ts handles.
+ */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
 import { lineBreak, optionText, type PrintOptions } from './attribute-sets.ts';

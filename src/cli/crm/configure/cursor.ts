@@ -1,22 +1,24 @@
 /**
- * Reads the words of one statement from left to right, and says where one is wrong in the form that users of crmsh know. It also
- * remembers what could have stood at the place it has come to: that is what a message names and what completion offers, so
- * both follow from the readers themselves.
+ * The cursor with which the parsers of `crm configure` read the words of one statement, from left to right.
+ *
+ * A parser that meets a wrong word calls `fail`, which throws a `StatementError` worded like crmsh's ("syntax in
+ * primitive: ... near <word>"). The cursor also records which words the parser would have accepted at the current
+ * position. Error hints and tab completion both use that record, so neither needs a grammar of its own.
  */
 import type { Word } from './tokenize.ts';
 
-/** What may stand at a place: a word as it is written, or a kind of name in angle brackets (`<node>`). */
+/** A word that is acceptable at some position: a literal (`params`), or a kind of name in angle brackets (`<node>`). */
 export type Expected = string;
 
-/** What is to be said besides, though the line was taken. */
+/** An informational message or a warning about a line that was accepted. */
 export interface Remark {
   readonly level: 'INFO' | 'WARNING';
   readonly text: string;
 }
 
-/** Thrown by the readers of statements, and caught where a line is read. */
+/** An error in a statement. The parsers throw it, and `ConfigureSession` catches it for each line. */
 export class StatementError extends Error {
-  /** The word in question; undefined: the end of the line, or the line as a whole. */
+  /** The offending word. It is undefined if the error is at the end of the line or concerns the whole line. */
   readonly word: Word | undefined;
   readonly expected: readonly Expected[];
 
@@ -35,14 +37,17 @@ export class Cursor {
 
   readonly #isCompleting: boolean;
 
-  /** @param words - the keyword first. @param isOpen - more words are to come: none is missing yet. */
+  /**
+   * @param words - the words of the statement, beginning with its keyword.
+   * @param isCompleting - true during tab completion, when the line is unfinished and missing words are no error.
+   */
   constructor(keyword: string, words: readonly Word[], isCompleting = false) {
     this.keyword = keyword;
     this.#words = words;
     this.#isCompleting = isCompleting;
   }
 
-  /** More words are to come. */
+  /** Whether the line is unfinished, because it is parsed for tab completion. */
   get isCompleting(): boolean {
     return this.#isCompleting;
   }
@@ -51,17 +56,17 @@ export class Cursor {
     return this.#next >= this.#words.length;
   }
 
-  /** The next word, without taking it; empty at the end. */
+  /** The next word, without consuming it. It is empty at the end of the line. */
   get nextWord(): string {
     return this.#words[this.#next]?.text ?? '';
   }
 
-  /** What could stand at the present place, as far as anybody has looked. */
+  /** The words that the parser has tried at the current position so far. */
   get expected(): readonly Expected[] {
     return [...new Set(this.#expected)];
   }
 
-  /** Says what could stand here besides what is asked for with the methods below. */
+  /** Records further words that are acceptable at the current position. The methods below record their own. */
   expect(...expected: readonly Expected[]): void {
     this.#expected.push(...expected);
   }
@@ -72,7 +77,7 @@ export class Cursor {
     return this.#advance();
   }
 
-  /** Takes the next word if it is one of these keywords, in capitals too. */
+  /** Consumes and returns the next word if it is one of these keywords, ignoring case. */
   takeKeyword(...keywords: readonly string[]): string | undefined {
     this.expect(...keywords);
     if (this.isAtEnd) return undefined;
@@ -81,7 +86,7 @@ export class Cursor {
     return found;
   }
 
-  /** Takes the next word if it matches. */
+  /** Consumes the next word if it matches the pattern, and returns the match. */
   match(pattern: RegExp, ...expected: readonly Expected[]): RegExpExecArray | undefined {
     this.expect(...expected);
     const match = this.isAtEnd ? null : pattern.exec(this.nextWord);
@@ -105,12 +110,15 @@ export class Cursor {
     this.fail(`Unknown arguments: ${rest.join(' ')}`);
   }
 
-  /** The next word is wrong, or missing. */
+  /** Throws a syntax error that points at the next word, or at the end of the line. */
   fail(message: string): never {
     throw this.#syntaxError(message, this.#words[this.#next], this.expected);
   }
 
-  /** The word that was taken last is wrong. crmsh names the one behind it. */
+  /**
+   * Throws a syntax error that points at the word that was consumed last. The text names the following word ("near
+   * <...>"), as crmsh does.
+   */
   failAtPrevious(message: string, ...expected: readonly Expected[]): never {
     throw this.#syntaxError(message, this.#words[this.#next - 1], expected);
   }

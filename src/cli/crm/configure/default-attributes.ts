@@ -1,4 +1,9 @@
-/** Attributes that mean the same when they are left out, as statements do. */
+/**
+ * The default values of CIB attributes that the statements of `crm configure` leave out.
+ *
+ * An element means the same with or without them. round-trip.ts uses the table to compare elements, and keep-ids.ts to
+ * keep such an attribute when an object is defined again.
+ */
 import type { Attributes } from '../../../core/cib/model.ts';
 
 const standard: Readonly<Record<string, Attributes>> = {
@@ -9,5 +14,5 @@ const standard: Readonly<Record<string, Attributes>> = {
   resource_set: { sequential: 'true', 'require-all': 'true' },
 };
 
-/** By the name of an element. */
+/** Returns the default attributes of the elements with this name. */
 export const defaultAttributes = (name: string): Attributes => standard[name] ?? {};

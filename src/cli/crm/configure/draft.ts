@@ -1,13 +1,17 @@
 /**
- * The configuration that is being edited: the `<configuration>` element, changed object by object. Elements stay as they were
- * written, attributes in their order, so that `show` says them as the user did.
+ * The draft of `crm configure`: the `<configuration>` element with the changes that are not yet committed.
+ *
+ * The statements and editing commands change it through the methods of `Draft`. The element tree is immutable, so each
+ * change replaces the root, and an earlier root serves as a snapshot. Elements keep their attributes in the order in
+ * which they were written, so that `show` prints them as the user typed them. An "object" is anything that one
+ * statement defines: a node, resource, constraint, tag, ACL entry or alert.
  */
 import { completeElementIds } from '../../../core/cib/ids.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { element, idOf } from './elements.ts';
 import { keepIds } from './keep-ids.ts';
 
-/** In the order of the schema. */
+/** The sections of `<configuration>`, in the order in which new ones are inserted. The first four are mandatory. */
 const sections = [
   'crm_config',
   'nodes',
@@ -39,7 +43,7 @@ const sectionsByName: Readonly<Record<string, Section>> = {
 
 export const isSection = (name: string): name is Section => sections.some((section) => section === name);
 
-/** Where an object of that name stands. */
+/** Returns the section that holds elements of this name. */
 export const sectionOf = (name: string): Section => sectionsByName[name] ?? 'constraints';
 
 const resourceNames = new Set(['template', 'primitive', 'group', 'clone', 'master', 'bundle']);
@@ -49,7 +53,10 @@ export class Draft {
   #root: RawElement;
   readonly #previous: Draft | undefined;
 
-  /** @param former - what the configuration was: what comes again gets its ids and hidden passwords from there. */
+  /**
+   * @param previous - the configuration that this draft replaces. An object that is defined again takes its inner IDs
+   * and masked passwords from there.
+   */
   constructor(configuration: RawElement, previous?: RawElement) {
     this.#root = configuration;
     this.#previous = previous === undefined ? undefined : new Draft(previous);
@@ -65,7 +72,7 @@ export class Draft {
     return this.#root;
   }
 
-  /** As if nothing had been changed since. */
+  /** Replaces the whole draft, usually with an earlier value of `root`. */
   restore(configuration: RawElement): void {
     this.#root = configuration;
   }
@@ -90,7 +97,7 @@ export class Draft {
     this.#root = completeElementIds(this.#root);
   }
 
-  /** Objects that a statement makes, wherever they stand. */
+  /** Returns all objects, including the resources inside groups, clones and bundles. */
   objects(): readonly RawElement[] {
     const found: RawElement[] = [];
     const add = (list: readonly RawElement[]): void => {
@@ -105,7 +112,7 @@ export class Draft {
     return found;
   }
 
-  /** Sets of options of the whole cluster. */
+  /** Returns the sets of cluster properties, resource defaults and operation defaults. */
   settings(): readonly RawElement[] {
     return [...this.childrenOf('crm_config'), ...this.childrenOf('rsc_defaults'), ...this.childrenOf('op_defaults')];
   }
@@ -116,7 +123,7 @@ export class Draft {
     return named ?? objects.find((item) => item.name === 'node' && item.attributes['uname'] === id);
   }
 
-  /** The group, clone or bundle that a resource is in. */
+  /** Returns the group, clone or bundle that directly contains a resource. */
   parentOf(id: string): RawElement | undefined {
     return this.objects().find((item) => item.children.some((child) => isResource(child) && idOf(child) === id));
   }
@@ -126,13 +133,13 @@ export class Draft {
     this.setChildren(section, [...this.childrenOf(section), object]);
   }
 
-  /** Objects that stand in no other one. */
+  /** Returns the objects that are not inside another object. */
   topLevelObjects(): readonly RawElement[] {
     const named = ['nodes', 'resources', 'constraints', 'tags', 'acls', 'alerts'] as const;
     return named.flatMap((section) => this.childrenOf(section));
   }
 
-  /** In the place of what has its id, or as something new. */
+  /** Replaces the top-level object that has the same ID, or adds the object if there is none. */
   put(object: RawElement): void {
     const section = sectionOf(object.name);
     const at = this.childrenOf(section).findIndex((item) => idOf(item) === idOf(object));
@@ -142,7 +149,10 @@ export class Draft {
     );
   }
 
-  /** Each object may become another one, or go. */
+  /**
+   * Replaces each object of a section, including nested resources, with the result of `change`. An undefined result
+   * removes it.
+   */
   map(section: Section, change: (object: RawElement) => RawElement | undefined): void {
     const visit = (list: readonly RawElement[]): RawElement[] =>
       list.flatMap((item) => {
@@ -161,7 +171,9 @@ export class Draft {
         this.map(section, (item) => (idOf(item) === id && item.name !== 'resource_ref' ? replacement : item));
   }
 
-  /** Out of wherever it stands. A group without members, and a clone without its child, go with it. */
+  /**
+   * Removes a resource from wherever it is, and returns it. A group, clone or bundle that becomes empty is removed too.
+   */
   detach(id: string): RawElement | undefined {
     const found = this.find(id);
     if (found === undefined) return undefined;

@@ -1,4 +1,10 @@
-/** Commands that change what is there, and those that look at it. */
+/**
+ * The commands of `crm configure` that inspect or change existing objects of the draft: `show`, `delete`, `rename`,
+ * `modgroup`, `monitor`, `set`, `get_property` and `erase`.
+ *
+ * `ConfigureSession` runs them, and restores the draft if one throws a `StatementError`. The statements that create
+ * objects are in statements.ts. The commands that need files, programs or the cluster are in ../levels/configure.ts.
+ */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { parseRole } from '../../../core/cib/values.ts';
 import { type Cursor, type Remark, StatementError } from './cursor.ts';
@@ -12,13 +18,13 @@ import type { CommandHelp } from './statements.ts';
 
 interface SessionState {
   readonly draft: Draft;
-  /** As it was committed last. */
+  /** The configuration before the draft's changes. */
   readonly committed: RawElement;
   readonly isSorted: boolean;
 }
 
 export interface Edit extends CommandHelp {
-  /** @returns what is to be printed. */
+  /** @returns the text to print, if any. */
   readonly run: (subject: SessionState, cursor: Cursor, remarks: Remark[]) => string | undefined;
 }
 
@@ -26,7 +32,7 @@ export const edits: readonly Edit[] = [
   {
     keyword: 'show',
     usage: '[xml] [--reveal] [changed | ID | type:TYPE | tag:TAG | related:ID | obscure:NAME ...]',
-    summary: 'the configuration, or some of it, as statements that can be read back',
+    summary: 'print the configuration, or part of it, as statements',
     examples: ['show', 'show changed', 'show type:primitive', 'show related:web'],
     run: (subject, cursor) => showText(subject, cursor),
   },
@@ -34,7 +40,7 @@ export const edits: readonly Edit[] = [
     keyword: 'delete',
     aliases: ['rm', 'remove', 'del'],
     usage: '[--force] ID ...',
-    summary: 'takes objects out, with the constraints that mean nothing without them',
+    summary: 'delete objects and their constraints; running resources need --force',
     examples: ['delete web'],
     run: ({ draft }, cursor, remarks) => {
       cursor.takeKeyword('--force', 'force');
@@ -47,7 +53,7 @@ export const edits: readonly Edit[] = [
   {
     keyword: 'rename',
     usage: 'ID NEW_ID',
-    summary: 'another name for an object, also in everything that refers to it',
+    summary: 'rename an object and update all references to it',
     examples: ['rename web website'],
     run: ({ draft }, cursor, remarks) => {
       cursor.requireArguments(2);
@@ -65,21 +71,21 @@ export const edits: readonly Edit[] = [
   {
     keyword: 'modgroup',
     usage: 'GROUP add RESOURCE [before|after MEMBER] | GROUP remove RESOURCE',
-    summary: 'takes a resource into a group or out of it',
+    summary: 'add a primitive to a group, or remove one',
     examples: ['modgroup g-web add log after web', 'modgroup g-web remove log'],
     run: ({ draft }, cursor) => changeGroup(draft, cursor),
   },
   {
     keyword: 'monitor',
     usage: 'RESOURCE[:ROLE] INTERVAL[:TIMEOUT]',
-    summary: 'has a resource looked after',
+    summary: 'add a monitor operation to a primitive',
     examples: ['monitor web 30s:20s'],
     run: ({ draft }, cursor) => addMonitor(draft, cursor),
   },
   {
     keyword: 'set',
     usage: 'ID.NAME VALUE | ID.OPERATION[.INTERVAL].NAME VALUE',
-    summary: 'one value of an object',
+    summary: 'change one existing value of an object',
     examples: ['set vip.ip 192.0.2.11', 'set vip.monitor.timeout 30s'],
     run: ({ draft }, cursor) => setValue(draft, cursor),
   },
@@ -87,7 +93,7 @@ export const edits: readonly Edit[] = [
     keyword: 'get_property',
     aliases: ['get-property'],
     usage: 'NAME',
-    summary: 'one option of the cluster',
+    summary: 'print the value of a cluster property',
     examples: ['get_property stonith-enabled'],
     run: ({ draft }, cursor) => {
       cursor.takeKeyword('-t', '--true');
@@ -97,7 +103,7 @@ export const edits: readonly Edit[] = [
   {
     keyword: 'erase',
     usage: '[nodes]',
-    summary: 'takes everything out; the nodes too if that is said',
+    summary: 'delete everything except nodes; with "nodes", delete those too',
     examples: ['erase'],
     run: ({ draft }, cursor) => {
       const nodes = cursor.takeKeyword('nodes') === undefined ? draft.childrenOf('nodes') : [];
@@ -139,7 +145,7 @@ function deleteObject(draft: Draft, id: string, remarks: Remark[]): void {
       deleteObject(draft, idOf(created), remarks);
     }
   const formerMembers = found.name === 'bundle' ? [] : found.children.filter(isResource);
-  // A clone of a deleted group, and what else holds nothing any more, goes too.
+  // Detaching also removes containers that become empty, such as the clone of a deleted group. Their references go too.
   const before = draft.objects().map(idOf);
   draft.detach(id);
   for (const item of formerMembers) draft.add(item);
@@ -149,7 +155,7 @@ function deleteObject(draft: Draft, id: string, remarks: Remark[]): void {
     for (const text of dropReferences(draft, gone, successor)) remarks.push({ level: 'INFO', text });
 }
 
-/** `modgroup GROUP add RESOURCE [before|after MEMBER]`, `modgroup GROUP remove RESOURCE` */
+/** Runs `modgroup GROUP add RESOURCE [before|after MEMBER]` or `modgroup GROUP remove RESOURCE`. */
 function changeGroup(draft: Draft, cursor: Cursor): undefined {
   cursor.requireArguments(3);
   const id = cursor.take('group', '<group>');
@@ -163,7 +169,7 @@ function changeGroup(draft: Draft, cursor: Cursor): undefined {
     if (!isMember) throw new StatementError(`configure.modgroup: ${resource} is not member of ${id}`);
     if (group.children.filter(isResource).length === 1)
       throw new StatementError(
-        `configure.modgroup: ${resource} is the last member of ${id}; "delete ${id}" takes the group away`,
+        `configure.modgroup: ${resource} is the last member of ${id}; use "delete ${id}" to remove the group`,
       );
     const member = draft.detach(resource)!;
     draft.add(member);
@@ -187,7 +193,7 @@ function changeGroup(draft: Draft, cursor: Cursor): undefined {
   return undefined;
 }
 
-/** `monitor RESOURCE[:ROLE] INTERVAL[:TIMEOUT]` */
+/** Runs `monitor RESOURCE[:ROLE] INTERVAL[:TIMEOUT]`. */
 function addMonitor(draft: Draft, cursor: Cursor): undefined {
   cursor.requireArguments(2);
   const [id = '', role] = cursor.take('resource', '<resource>').split(':');
@@ -213,7 +219,7 @@ function addMonitor(draft: Draft, cursor: Cursor): undefined {
   return undefined;
 }
 
-/** `set ID.NAME VALUE`, `set ID.OPERATION[.INTERVAL].NAME VALUE` */
+/** Runs `set ID.NAME VALUE` or `set ID.OPERATION[.INTERVAL].NAME VALUE`. */
 function setValue(draft: Draft, cursor: Cursor): undefined {
   cursor.requireArguments(2);
   const path = cursor.take('path', '<object>.');
@@ -236,7 +242,7 @@ function setValue(draft: Draft, cursor: Cursor): undefined {
   return undefined;
 }
 
-/** Undefined where the set has no such name. */
+/** Returns the set with a new value for `name`, or undefined if the set has no such name. */
 function withValue(set: RawElement, name: string, value: string): RawElement | undefined {
   const at = set.children.findIndex(({ attributes }) => attributes['name'] === name);
   const pair = set.children[at];
@@ -244,7 +250,10 @@ function withValue(set: RawElement, name: string, value: string): RawElement | u
   return { ...set, children: set.children.with(at, { ...pair, attributes: { ...pair.attributes, value } }) };
 }
 
-/** A value that is there: a new name may be a slip. */
+/**
+ * Returns the object with a new value for an existing attribute. It never adds one, because a new name may be a typing
+ * error.
+ */
 function withPair(object: RawElement, name: string, value: string): RawElement | undefined {
   for (const [at, set] of object.children.entries()) {
     const changed = /attributes$|^utilization$/.test(set.name) ? withValue(set, name, value) : undefined;

@@ -1,4 +1,9 @@
-/** Small things that every statement makes: elements of a CIB without ids, which are added when the statement takes effect. */
+/**
+ * Small helpers for the CIB elements that the statements of `crm configure` create: building an element, reading its
+ * ID, converting scores between crmsh's and the CIB's spelling, and comparing elements.
+ *
+ * Parsers create inner elements without IDs. The draft generates those when the statement is applied.
+ */
 import type { Attributes, RawElement } from '../../../core/cib/model.ts';
 
 export function element(
@@ -12,7 +17,10 @@ export function element(
 
 export const idOf = ({ attributes }: { readonly attributes: Attributes }): string => attributes['id'] ?? '';
 
-/** `inf` in any spelling is INFINITY, and so is "mandatory"; "advisory" is 0. */
+/**
+ * Converts a score as typed to the CIB's spelling: `inf` and `mandatory` become INFINITY, and `advisory` becomes 0.
+ * Returns undefined if the text is no score.
+ */
 export function scoreOf(text: string): string | undefined {
   const word = { mandatory: 'INFINITY', advisory: '0' }[text.toLowerCase()];
   if (word !== undefined) return word;
@@ -22,12 +30,15 @@ export function scoreOf(text: string): string | undefined {
   return /^\d/.test(match[2]!) ? `${sign}${match[2]}` : `${sign}INFINITY`;
 }
 
-/** As people write it. */
+/** Converts a score to the spelling of `show`, in which INFINITY is `inf`. */
 export const shortScore = (score: string): string => score.replace(/^([+-]?)INFINITY$/, '$1inf');
 
 export const isId = (text: string): boolean => /^[\p{L}_][\p{L}\p{N}\p{M}_.-]*$/u.test(text);
 
-/** The same for elements that say the same, in whichever order their attributes stand; that of a child is a part of its parent's. */
+/**
+ * Returns a text that is equal for equal elements, whatever the order of their attributes. A child's text is a
+ * substring of its parent's, so `includes` tests whether a tree contains an element.
+ */
 export function comparableText({ name, attributes, children }: RawElement): string {
   const sorted = Object.entries(attributes).sort(([left], [other]) => (left < other ? -1 : 1));
   return `<${name} ${JSON.stringify(sorted)}${children.map(comparableText).join('')}>`;

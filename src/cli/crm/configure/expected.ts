@@ -1,14 +1,23 @@
-/** What could have stood at a place, as the second half of a message. */
+/**
+ * Builds the hint below a syntax error of `crm configure`, for example `expected params, meta or op; did you mean
+ * "params"?`.
+ *
+ * The input is the list of acceptable words that the parser recorded in its `Cursor`.
+ */
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
 import type { Expected } from './cursor.ts';
 
-/** More than that and nobody reads them. */
+/** The maximum number of alternatives in a hint. A longer list would not be read. */
 const listedMax = 8;
 
-/** Empty where there is nothing to say. @param written - the word that stands there. */
+/**
+ * Returns the hint, or an empty string if there is nothing to suggest.
+ * @param typed - the offending word.
+ * @param keyword - the statement whose help the hint refers to.
+ */
 export function expectedText(expected: readonly Expected[], typed = '', keyword?: string): string {
   const named = expected.map(describeExpected).slice(0, listedMax);
-  // Brackets are near to every short word.
+  // Brackets are left out, because they are one edit away from every short word.
   const words = expected.filter((item) => /^\w/.test(item));
   const nearest = nearestWord(typed.replace(/:$/, ''), words);
   const help = keyword === undefined ? '' : `  (help: crm help ${keyword})`;
@@ -18,7 +27,7 @@ export function expectedText(expected: readonly Expected[], typed = '', keyword?
   return text === '' ? '' : `${text}${help}`;
 }
 
-/** `<node>` is a node; a word is itself. */
+/** Turns `<node>` into "a node" and `<parameter>=` into "parameter=VALUE". A literal word stays as it is. */
 const describeExpected = (expected: Expected): string => {
   const kind = /^<(.+)>([:=]?)$/.exec(expected);
   if (kind === null) return expected;

@@ -1,4 +1,10 @@
-/** `fencing_topology`: which devices switch a node off, one level after the other. */
+/**
+ * Parses and prints the `fencing_topology` statement of `crm configure`.
+ *
+ * The topology lists, for each target node, the fencing levels that are tried in order. One word is one level, and
+ * devices joined by commas must all succeed. For example, `fencing_topology alpha: ipmi-a pdu1,pdu2` tries ipmi-a first
+ * and then both PDUs. The statement replaces the whole `<fencing-topology>` section.
+ */
 import type { Attributes, RawElement } from '../../../core/cib/model.ts';
 import { lineBreak, type PrintOptions } from './attribute-sets.ts';
 import type { Cursor, Remark } from './cursor.ts';
@@ -17,12 +23,15 @@ export function changeFencingTopology(draft: Draft, cursor: Cursor, remarks: Rem
   }
 }
 
-/** Devices without a target are for every node. */
+/** Parses the levels. Devices that come before the first target apply to every node. */
 function readFencingTopology(cursor: Cursor, nodes: readonly string[]): RawElement[] {
   cursor.requireArguments(1);
   const levels: RawElement[] = [];
   let target: Record<string, string> | undefined;
-  /** Devices so far by target; those of one attribute count on, whatever its value. */
+  /**
+   * The number of levels so far for each target. Targets that name the same attribute share one count, whatever the
+   * value.
+   */
   const counts = new Map<string, number>();
   const shared: string[] = [];
   for (;;) {

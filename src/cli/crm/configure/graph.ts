@@ -1,8 +1,13 @@
-/** `graph`: what belongs together, in the language of Graphviz. `crm configure graph | dot -Tsvg > pair.svg` draws it. */
+/**
+ * Implements `crm configure graph`: prints nodes, resources and constraints in the DOT language of Graphviz.
+ *
+ * Resources are boxes, groups and clones are frames, and constraints are arrows (dotted for location, solid for order,
+ * dashed for colocation). `crm configure graph | dot -Tsvg > pair.svg` draws the picture.
+ */
 import type { Cib, Constraint, ResourceDefinition } from '../../../core/cib/model.ts';
 import { shortScore } from './elements.ts';
 
-/** A name with anything in it. */
+/** Quotes a name for DOT. */
 const quoted = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`;
 
 export function graphText({ configuration }: Cib): string {
@@ -15,7 +20,7 @@ export function graphText({ configuration }: Cib): string {
   return `digraph pair {\n  compound=true;\n${lines.map((line) => `  ${line}\n`).join('')}}\n`;
 }
 
-/** What is in a group or clone stands in a frame. */
+/** Returns the DOT lines for a resource. A group or clone becomes a frame around its members. */
 function boxOf(resource: ResourceDefinition): readonly string[] {
   if (resource.kind === 'primitive' || resource.kind === 'bundle') return [`${quoted(resource.id)} [shape=box];`];
   const inside = resource.kind === 'group' ? resource.members : [resource.child];
@@ -26,7 +31,7 @@ function boxOf(resource: ResourceDefinition): readonly string[] {
   return [
     `subgraph ${quoted(`cluster_${resource.id}`)} {`,
     `  label=${quoted(`${resource.kind} ${resource.id}`)};`,
-    // Constraints name the frame: an arrow needs something to begin at.
+    // Constraints can name the group or clone, but an arrow cannot start at a frame, so the frame gets a point.
     `  ${quoted(resource.id)} [shape=point];`,
     ...[...inside.flatMap(boxOf), ...chain].map((line) => `  ${line}`),
     '}',

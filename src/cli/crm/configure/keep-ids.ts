@@ -1,6 +1,10 @@
 /**
- * A statement says no ids of what is inside an object, and `show` leaves them out. What takes the place of a known object keeps its
- * ids where it has the same parts, so that references to them hold, and passwords that `show` has hidden.
+ * Carries inner IDs and passwords over when an object of the configuration is defined again, as by `crm configure edit`
+ * or `load`.
+ *
+ * Statements do not name the IDs of inner elements (attribute sets, operations, rules), and `show` masks passwords. So
+ * when a new definition replaces an object, each part that matches an existing part takes its ID, which keeps
+ * references to it valid. A masked password takes the existing value.
  */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { maskedValue } from '../../../core/cib/secret.ts';
@@ -27,13 +31,16 @@ export function keepIds(known: RawElement, created: RawElement): RawElement {
     ...created.attributes,
     ...(value === undefined ? {} : { value }),
   };
-  // An empty list of operations cannot be said, and was there.
+  // No statement can express an empty `<operations>` element, so an existing one is kept.
   const isEmptyList = ({ name, children: inside }: RawElement): boolean => name === 'operations' && inside.length === 0;
   const empty = created.children.some(({ name }) => name === 'operations') ? [] : known.children.filter(isEmptyList);
   return { ...created, attributes, children: [...children, ...empty] };
 }
 
-/** Parts are known by what they are about, not by what they say of it. */
+/**
+ * Returns whether two inner elements define the same thing. It compares identifying attributes, such as the name, and
+ * ignores values.
+ */
 function isSamePart(left: RawElement, other: RawElement): boolean {
   if (left.name !== other.name) return false;
   const about = ['id-ref', 'name', 'interval', 'role', 'attribute', 'operation'] as const;

@@ -1,6 +1,10 @@
 /**
- * `load update|replace|push FILE`: a file is taken as a whole. The order of its statements does not matter, all that is wrong with it
- * is said at once, and then nothing of it is taken.
+ * Applies a text of statements, or of CIB XML, to the draft of `crm configure`. The commands `load`, `edit` and
+ * `filter` use it.
+ *
+ * `update` adds and replaces objects; `replace` and `push` replace the whole configuration. The text is applied
+ * completely or not at all, and all its errors are reported together. The order of statements does not matter: those
+ * that fail are retried until a pass makes no progress.
  */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
@@ -20,7 +24,7 @@ export interface FileError {
   readonly fault: LineError;
 }
 
-/** Changes the draft of the session, unless there are faults. */
+/** Applies the text to the session's draft. If any errors are returned, the draft is unchanged. */
 export function load(
   session: ConfigureSession,
   method: LoadMethod,
@@ -55,8 +59,9 @@ export function load(
 }
 
 /**
- * `show` sorts by name, and of two equal choices the first in the document wins: what comes again stands where it stood. So does a
- * section with nothing in it.
+ * Returns the configuration with its objects in their previous order, and with its previous empty sections. `show`
+ * sorts by name, but the scheduler breaks ties by document order, so loading the output of `show` must not reorder
+ * objects.
  */
 function inPreviousOrder(configuration: RawElement, before: RawElement): RawElement {
   const empty = before.children.filter(
@@ -74,7 +79,7 @@ function inPreviousOrder(configuration: RawElement, before: RawElement): RawElem
   return { ...configuration, children: [...sections, ...empty] };
 }
 
-/** Who only misses something that another wrong line would have made is not to blame. */
+/** Leaves out the errors that only report a missing object whose own statement failed. */
 function withoutFollowUpErrors(faults: readonly FileError[]): readonly FileError[] {
   const failed = new Set(faults.map(({ line }) => splitWords(line.text)?.[1]?.text));
   const own = faults.filter(({ fault }) => {
@@ -89,13 +94,13 @@ function loadXml(session: ConfigureSession, method: LoadMethod, text: string): r
   const parsed = parseCib(text);
   if (!parsed.ok) return [{ line, fault: { message: describe(parsed.problem).what } }];
   const configuration = configurationIn(parsed.value.positions.root);
-  if (configuration === undefined) return [{ line, fault: { message: 'It has no configuration element' } }];
+  if (configuration === undefined) return [{ line, fault: { message: 'The XML has no <configuration> element' } }];
   if (method === 'update') for (const object of new Draft(configuration).topLevelObjects()) session.draft.put(object);
   else session.draft.restore(withSections(configuration));
   return [];
 }
 
-/** Some must be there even when they are empty. */
+/** Adds the mandatory sections that the configuration lacks. */
 function withSections(configuration: RawElement): RawElement {
   const missing = emptyConfiguration().children.filter(
     ({ name }) => !configuration.children.some((section) => section.name === name),
@@ -105,7 +110,7 @@ function withSections(configuration: RawElement): RawElement {
 
 interface Commented {
   readonly line: Line;
-  /** Those above it. */
+  /** The comment lines directly above the statement. */
   readonly comments: readonly string[];
 }
 

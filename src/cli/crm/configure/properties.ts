@@ -1,4 +1,9 @@
-/** `property`, `rsc_defaults`, `op_defaults`: pairs join those that are there, and take the place of those of their name. */
+/**
+ * Parses and prints the `property`, `rsc_defaults` and `op_defaults` statements of `crm configure`.
+ *
+ * Each statement merges name-value pairs into a set of its section: new names are added, and existing names get the new
+ * value. `property night: ...` names a set; without a name, the section's default set is used.
+ */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { optionNamed } from '../../../core/cib/options.ts';
 import { lineBreak, type PrintOptions, pairOrRule, readSet } from './attribute-sets.ts';
@@ -10,7 +15,7 @@ import { xmlText } from './xml-statement.ts';
 interface SettingsSection {
   readonly section: Section;
   readonly set: string;
-  /** The id of the set that is meant where none is named. */
+  /** The ID of the set to use if the statement names none. */
   readonly defaultSetId: string;
   readonly names: Expected;
 }
@@ -96,7 +101,10 @@ export function propertiesText(
   });
 }
 
-/** Rules about agents and operations have no words, and a rule stands first. */
+/**
+ * Returns whether a child of a set can be printed in a statement. A rule must come first, and there is no syntax for
+ * rules about agents or operations.
+ */
 const hasStatementSyntax = ({ name, attributes, children }: RawElement, at: number): boolean =>
   name === 'rule'
     ? at === 0 && children.every((child) => /^(expression|date_expression)$/.test(child.name))

@@ -1,11 +1,19 @@
-/** What refers to an object: constraints, tags, fencing levels, templates. They follow a new name and go with what is deleted. */
+/**
+ * Updates the references to an object of the draft when `crm configure` renames or deletes it.
+ *
+ * Constraints, tags, fencing levels, ACL permissions and primitives that use a template all refer to objects by ID. The
+ * functions here change the draft and return what they changed, which edits.ts prints in the words of crmsh.
+ */
 import type { RawElement } from '../../../core/cib/model.ts';
 import type { Draft } from './draft.ts';
 import { element, idOf } from './elements.ts';
 
 const referenceAttributes = ['rsc', 'with-rsc', 'first', 'then', 'template', 'reference', 'target'] as const;
 
-/** @returns the constraints that name it, as `order:o1`. */
+/**
+ * Renames an object and every reference to it.
+ * @returns the constraints that changed, each as `order:o1`.
+ */
 export function rename(draft: Draft, from: string, to: string): string[] {
   const before = draft.childrenOf('constraints');
   const renamed = (item: RawElement): RawElement => {
@@ -34,10 +42,14 @@ export function rename(draft: Draft, from: string, to: string): string[] {
   return before.filter((item) => JSON.stringify(renamed(item)) !== JSON.stringify(item)).map(titleOf);
 }
 
-/** `order:o1` */
+/** Returns a constraint's kind and ID, such as `order:o1`. */
 const titleOf = (constraint: RawElement): string => `${constraint.name.replace(/^rsc_/, '')}:${idOf(constraint)}`;
 
-/** @param heir - takes its place where one can. @returns what became of the constraints that named it. */
+/**
+ * Removes the references to a deleted object.
+ * @param successor - the resource that takes its place, such as the first member of a deleted group.
+ * @returns a message for each constraint that was changed or deleted.
+ */
 export function dropReferences(draft: Draft, id: string, successor: string | undefined): string[] {
   const changes: string[] = [];
   const constraints = draft.childrenOf('constraints').flatMap((constraint) => {
@@ -90,7 +102,7 @@ function withoutResource(constraint: RawElement, id: string): RawElement | undef
   if (name === 'rsc_order') {
     return element(name, { ...attributes, first: one, then: other });
   }
-  // Within a set the later one depends on the earlier one, between sets it is the other way round.
+  // Within one set, the later resource depends on the earlier one. Between two sets, the earlier depends on the later.
   const [dependent, primary] = left.length === 1 ? [other, one] : [one, other];
   return element(name, { ...attributes, rsc: dependent, 'with-rsc': primary });
 }

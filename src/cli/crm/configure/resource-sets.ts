@@ -1,9 +1,15 @@
-/** The resources in a constraint: two of them, or sets in all their brackets. */
+/**
+ * Parses and prints the list of resources in a constraint statement of `crm configure`, for constraints.ts.
+ *
+ * The list becomes `<resource_set>` elements. Plain names form a sequential set, `( a b )` is a set with
+ * `sequential=false`, and `[ a b ]` also has `require-all=false`. A name can have a role or an action after a colon, as
+ * in `drbd:Promoted` or `drbd:promote`.
+ */
 import type { Attributes, RawElement } from '../../../core/cib/model.ts';
 import type { Cursor } from './cursor.ts';
 import { element, idOf, isId } from './elements.ts';
 
-/** How a resource can be meant in a constraint: the word behind its colon. */
+/** What the word after the colon is: a role in colocations, locations and tickets, and an action in orders. */
 type Qualifier = 'role' | 'action';
 
 const qualifierValues: Readonly<Record<Qualifier, readonly string[]>> = {
@@ -22,7 +28,7 @@ interface OpenSet {
   readonly bracket: string;
 }
 
-/** Plain resources, `( )` in any order, `[ ]` one of them is enough. Another role or action begins another set. */
+/** Parses resources and brackets into sets. A set has one role or action, so a different one starts a new set. */
 export function readSets(cursor: Cursor, qualifier: Qualifier): RawElement[] {
   const sets: RawElement[] = [];
   let open: OpenSet | undefined;
@@ -54,7 +60,7 @@ export function readSets(cursor: Cursor, qualifier: Qualifier): RawElement[] {
       const option = /^(sequential|require-all)=(true|false|yes|no)$/.exec(word);
       if (option !== null) {
         if (open === undefined) cursor.fail('Expected resource');
-        // What is so anyway is not written.
+        // True is the default, so it is not written to the CIB.
         if (option[2] === 'true' || option[2] === 'yes') delete open!.attributes[option[1]!];
         else open!.attributes[option[1]!] = 'false';
         cursor.take('option');
@@ -76,7 +82,7 @@ const isItem = (word: string): boolean => isId(/^[^:]*/.exec(word)?.[0] ?? '');
 const hasSome = (sets: readonly RawElement[], open: OpenSet | undefined): boolean =>
   sets.length > 0 || (open !== undefined && open.items.length > 0);
 
-/** What may stand behind the resources has been taken. */
+/** Fails if any word is left. The caller has consumed the options that may follow the resources. */
 export function endSets(cursor: Cursor): void {
   if (cursor.nextWord.includes('=')) cursor.fail('Unknown attribute');
   cursor.end();
@@ -111,7 +117,10 @@ function readItem(cursor: Cursor, qualifier: Qualifier): Item {
   return { id: id!, detail: known };
 }
 
-/** Two plain resources are a pair, anything else sets. */
+/**
+ * Returns the two resources if the sets contain exactly two and have no options. Such a constraint is written without
+ * sets.
+ */
 export function pairIn(sets: readonly RawElement[]): readonly [Item, Item] | undefined {
   const detailOf = ({ attributes }: RawElement) => attributes['role'] ?? attributes['action'];
   const isPlain = sets.every(({ attributes }) => Object.keys(attributes).every((name) => /^(role|action)$/.test(name)));
@@ -139,11 +148,14 @@ export function resourceSetsText(children: readonly RawElement[], qualifier: Qua
     .join(' ');
 }
 
-/** Says that two resources are sets all the same. */
+/** The word that makes a constraint between two resources use sets anyway. */
 const setMark = '_rsc_set_';
 export const takesSetMark = (cursor: Cursor): boolean => cursor.match(/^_rsc_set_$/i) !== undefined;
 
-/** Undefined for what would be read back as something else: one resource alone, and plain sets that would become one. */
+/**
+ * Prints the sets of a colocation or order. Returns undefined if the text would be parsed as something else: a single
+ * resource, or adjacent plain sets that would merge into one.
+ */
 export function setConstraintText(children: readonly RawElement[], qualifier: Qualifier): string | undefined {
   const sets = children.filter(({ name }) => name === 'resource_set');
   const isPlain = ({ attributes }: RawElement): boolean => !('sequential' in attributes || 'require-all' in attributes);

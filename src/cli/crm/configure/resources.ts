@@ -1,4 +1,11 @@
-/** Nodes, primitives, templates, groups, clones: read, and written out. */
+/**
+ * Parses and prints the statements of `crm configure` that define nodes and resources: `node`, `primitive`,
+ * `rsc_template`, `group`, `clone` and `ms`.
+ *
+ * Each `read...` function turns the words of a statement into a CIB element, and each `...Text` function does the
+ * reverse for `show`. An example is `primitive vip IPaddr2 params ip=192.0.2.10 op monitor interval=10s`. statements.ts
+ * registers these functions.
+ */
 import type { Attributes, RawElement } from '../../../core/cib/model.ts';
 import {
   descriptionText,
@@ -41,7 +48,7 @@ export function readNode(cursor: Cursor): RawElement {
   const [, uname, type] = named as RegExpExecArray;
   const description = cursor.match(/^description=([\s\S]*)$/, 'description=')?.[1];
   const sets: RawElement[] = [];
-  // Attributes may stand without their keyword.
+  // The keyword `attributes` is optional.
   const bare = readPairs(cursor, '<node attribute>=');
   if (bare.length > 0) sets.push(element('instance_attributes', {}, bare));
   for (let part = cursor.takeKeyword('attributes', 'utilization'); part !== undefined; ) {
@@ -84,7 +91,7 @@ function readAgent(cursor: Cursor): ReturnType<typeof parseAgentName> {
   return parseAgentName(text);
 }
 
-/** `ocf:heartbeat` may be left out. */
+/** Splits `[CLASS:[PROVIDER:]]TYPE` into the attributes of a primitive. The default is `ocf:heartbeat`. */
 export function parseAgentName(text: string): Readonly<Record<string, string | undefined>> {
   const [first = '', second, ...rest] = text.split(':');
   if (second === undefined) return { class: 'ocf', provider: 'heartbeat', type: first };
@@ -98,7 +105,10 @@ export function agentText({ class: agentClass = '', provider, type = '' }: Attri
   return [agentClass, provider, type].filter((part) => part !== undefined).join(':');
 }
 
-/** Members and children are named, and moved into the element when it takes effect. */
+/**
+ * A parsed group, clone or bundle. The members are IDs; the session moves those resources into the element when it
+ * applies the statement.
+ */
 export interface Container {
   readonly element: RawElement;
   readonly members: readonly string[];
@@ -139,7 +149,10 @@ interface Parts {
   readonly children: readonly RawElement[];
 }
 
-/** In the order in which they are written; all operations stand where the first one does. */
+/**
+ * Parses the description, attribute sets and operations of a resource, in the order in which they are written. All
+ * operations are collected at the position of the first.
+ */
 function readParts(cursor: Cursor, hasOperations: boolean): Parts {
   const children: RawElement[] = [];
   const operations: RawElement[] = [];
@@ -165,7 +178,7 @@ function readParts(cursor: Cursor, hasOperations: boolean): Parts {
       idRef = { [match![1]!]: match![2]! };
     } else if (cursor.isAtEnd) return false;
     else {
-      // Parameters may stand without their keyword.
+      // The keyword `params` is optional.
       const pairs = readPairs(cursor, '<parameter>=');
       if (pairs.length === 0) cursor.end();
       children.push(element('instance_attributes', {}, pairs));
@@ -187,7 +200,7 @@ function partsText(children: readonly RawElement[], printOptions: PrintOptions):
 
 function readOperation(cursor: Cursor): RawElement {
   cursor.expect('<operation>');
-  // "op interval=10s" lacks the name, and would become an operation that no agent has.
+  // In "op interval=10s" the name is missing. Without this check, the pair would become the operation's name.
   if (cursor.nextWord.includes('=')) cursor.fail('Expected identifier');
   const name = cursor.take('identifier');
   const id = cursor.match(/^\$id=(.+)$/)?.[1];
@@ -219,7 +232,7 @@ function readOperation(cursor: Cursor): RawElement {
 
 function operationsText({ attributes, children }: RawElement, printOptions: PrintOptions): string {
   const { id, 'id-ref': idRef } = attributes;
-  // The second blank is crmsh's.
+  // crmsh prints two spaces before `$id-ref`.
   const reference = `${id === undefined ? '' : `${lineBreak}operations $id=${id}`}${idRef === undefined ? '' : `${lineBreak}operations  $id-ref=${idRef}`}`;
   const operations = children.map((operation) => {
     const { name = '', id: _, ...settings } = operation.attributes;

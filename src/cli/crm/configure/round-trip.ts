@@ -1,6 +1,8 @@
 /**
- * Whether a statement says all that an object is: it is read back and compared. Configurations from elsewhere hold what no statement
- * knows; that is shown as XML, so that nothing is lost on the way through `show` and `load replace`.
+ * Tests whether the statement that `crm configure show` would print for an object describes it completely.
+ *
+ * The statement is parsed again and compared with the object. A CIB from another tool can contain things that no
+ * statement can express. show.ts prints such objects as XML, so that `show` followed by `load replace` loses nothing.
  */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { Cursor, StatementError } from './cursor.ts';
@@ -9,7 +11,7 @@ import { isResource } from './draft.ts';
 import type { Statement } from './statements.ts';
 import { logicalLines, splitWords } from './tokenize.ts';
 
-/** @param text - of the statement, with passwords. */
+/** @param text - the statement after its keyword, with passwords unmasked. */
 export function survivesRoundTrip(statement: Statement, object: RawElement, text: string): boolean {
   const [line, ...more] = logicalLines(`${statement.keyword} ${text}`);
   const words = line === undefined || more.length > 0 ? undefined : splitWords(line.text);
@@ -29,7 +31,10 @@ export function survivesRoundTrip(statement: Statement, object: RawElement, text
   }
 }
 
-/** Ids that are names, and not only handles. */
+/**
+ * The inner elements whose `id` is compared, because it is a reference or appears in the statement. Other inner IDs are
+ * generated.
+ */
 const named = /^(resource_ref|obj_ref|role|port-mapping|storage-mapping)$/;
 
 function comparableObject(object: RawElement): string {
@@ -45,7 +50,7 @@ function comparableObject(object: RawElement): string {
 function comparableChild(child: RawElement): unknown[] {
   const { id, ...attributes } = child.attributes;
   const children = child.children.flatMap(comparableChild);
-  // An empty one says nothing.
+  // An empty `<operations>` element has no effect.
   if (child.name === 'operations' && children.length === 0 && Object.keys(attributes).length === 0) return [];
   return [[child.name, named.test(child.name) ? id : '', attributesOf(child.name, attributes), children]];
 }

@@ -1,4 +1,10 @@
-/** `rule [$id=ID] [$role=ROLE] [SCORE:] EXPRESSION { and|or EXPRESSION }` */
+/**
+ * Parses and prints rules, which make a location constraint or an attribute set of `crm configure` conditional.
+ *
+ * The syntax is `rule [$id=ID] [$role=ROLE] [SCORE:] EXPRESSION { and|or EXPRESSION }`. An expression tests a node
+ * attribute (`pingd lte 0`, `not_defined pingd`) or the date (`date spec hours=1-4`). A score that is not a number
+ * names the node attribute that holds the score.
+ */
 import type { RawElement } from '../../../core/cib/model.ts';
 import type { Cursor } from './cursor.ts';
 import { element, scoreOf, shortScore } from './elements.ts';
@@ -25,7 +31,7 @@ const durations = [
 ] as const;
 const duration = new RegExp(`^(${durations.join('|')})=(.+)$`);
 
-/** The word `rule` has been taken. */
+/** Parses a rule. The caller has consumed the word `rule`. */
 export function readRule(cursor: Cursor): RawElement {
   const reference = cursor.match(/^\$id-ref=(.+)$/)?.[1];
   if (reference !== undefined) return element('rule', { 'id-ref': reference });

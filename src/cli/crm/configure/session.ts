@@ -1,6 +1,9 @@
 /**
- * `crm configure` upon one configuration: takes a line, changes the draft or says what is wrong with the line. A line that fails
- * changes nothing. What a commit does with the result is for the caller.
+ * Executes the lines of `crm configure` on a draft configuration.
+ *
+ * `ConfigureSession.run` takes one line: a statement that defines an object (statements.ts), an editing command
+ * (edits.ts) or `xml <...>`. It changes the draft, or returns an error with its position in the line. A line that fails
+ * changes nothing. The session does no I/O; the caller prints the results and commits the draft.
  */
 
 import type { RawElement } from '../../../core/cib/model.ts';
@@ -16,32 +19,35 @@ import { type CommandHelp, statementNamed, statements } from './statements.ts';
 import { splitWords, type Word } from './tokenize.ts';
 import { readXmlStatement } from './xml-statement.ts';
 
-/** What is wrong with a line. */
+/** An error in one line. */
 export interface LineError {
-  /** In the words of crmsh where it has some. */
+  /** The description, in the words of crmsh where crmsh has the same error. */
   readonly message: string;
-  /** Where in the line, from 0; absent where the line as a whole is meant. */
+  /** The offset in the line, from 0. It is absent if the error concerns the whole line. */
   readonly at?: number;
   readonly length?: number;
-  /** What could stand there, and what was perhaps meant. */
+  /** The words that are acceptable at that offset, and the most similar one. */
   readonly hint?: string;
 }
 
 export interface LineResult {
-  /** For standard output. */
+  /** The text for standard output. */
   readonly output: string;
   readonly error?: LineError;
   readonly remarks: readonly Remark[];
 }
 
 export interface SessionOptions {
-  /** Statements replace what has their id already: files are read like that. */
+  /** If true, a statement replaces an existing object with the same ID instead of failing. `load` uses this. */
   readonly replacesExisting?: boolean;
-  /** What the configuration was: ids and hidden passwords of objects that come again are taken from there. */
+  /**
+   * The configuration that is being replaced. An object that is defined again takes its inner IDs and masked passwords
+   * from there.
+   */
   readonly previous?: RawElement;
 }
 
-/** Everything that can be said to a session, for help and completion. */
+/** All statements and editing commands, for help and completion. */
 export const sessionCommands: readonly CommandHelp[] = [...statements, ...edits];
 
 export const isSessionCommand = (word: string): boolean =>
@@ -51,9 +57,9 @@ export const isSessionCommand = (word: string): boolean =>
 
 export class ConfigureSession {
   readonly draft: Draft;
-  /** As it was committed last. */
+  /** The configuration before the draft's changes. */
   committed: RawElement;
-  /** Objects are shown by their names, and not in the order of the document. */
+  /** If true, `show` sorts objects by name instead of printing them in document order. */
   isSorted = true;
   readonly #options: SessionOptions;
   readonly #failedContainers = new Map<string, string>();
@@ -64,7 +70,10 @@ export class ConfigureSession {
     this.#options = options;
   }
 
-  /** Groups and clones that could not be made. Without them their members would run apart, so nothing is committed until they are. */
+  /**
+   * A message for each group, clone or bundle whose statement failed. They block a commit, because the members would
+   * otherwise run separately.
+   */
   get failedContainers(): readonly string[] {
     return [...this.#failedContainers.values()];
   }
@@ -104,7 +113,7 @@ export class ConfigureSession {
     }, line);
   }
 
-  /** What could come next behind these words, of which the first is the command. */
+  /** Returns the words that are acceptable after an unfinished line, for completion. The draft is left unchanged. */
   expectedAfter(line: string): readonly Expected[] {
     const words = splitStatement(line) ?? [];
     const typed = words[0]?.text.toLowerCase() ?? '';
@@ -123,7 +132,7 @@ export class ConfigureSession {
     return cursor.isAtEnd ? cursor.expected : [];
   }
 
-  /** Comments belong to the object that the line below them has made. */
+  /** Attaches comment lines to the object that the statement `line` has just defined. */
   comment(line: string, comments: readonly string[]): void {
     const id = splitWords(line)?.[1]?.text.replace(/:$/, '') ?? '';
     if (comments.length === 0) return;
@@ -159,7 +168,7 @@ export class ConfigureSession {
       return undefined;
     }
     const known = this.draft.find(idOf(object));
-    // What is inside may have been there by itself.
+    // A resource inside the new element may already exist at the top level.
     for (const id of idsInside(object)) if (this.draft.parentOf(id) === undefined) this.draft.detach(id);
     if (known === undefined) this.draft.add(object);
     else if (this.#options.replacesExisting === true && known.name === object.name)
@@ -176,7 +185,7 @@ export class ConfigureSession {
       this.#failedContainers.delete(id);
     } catch (error) {
       if (this.draft.find(id) === undefined)
-        this.#failedContainers.set(id, `${keyword} ${id} is missing: it could not be made`);
+        this.#failedContainers.set(id, `${keyword} ${id} is missing, because its statement failed`);
       throw error;
     }
   }
@@ -186,7 +195,7 @@ export class ConfigureSession {
     const created = resolveSetReferences(draft, read);
     const id = idOf(created);
     const found = draft.find(created.name === 'node' ? (created.attributes['uname'] ?? '') : id);
-    // A resource may be called like a node.
+    // A resource may have the same name as a node.
     const known = found?.name === 'node' && created.name !== 'node' ? undefined : found;
     const nodeWithSameId =
       created.name === 'node' ? draft.childrenOf('nodes').find((item) => idOf(item) === id) : undefined;
@@ -219,9 +228,9 @@ export class ConfigureSession {
     for (const member of members) {
       const found = draft.find(member)!;
       if (!kinds.includes(found.name))
-        throw new StatementError(`${id}: a ${keyword} cannot have ${member} in it, which is a ${found.name}`);
+        throw new StatementError(`${id}: a ${keyword} cannot contain ${member}, which is a ${found.name}`);
     }
-    // What was in it and is not any more stands by itself again.
+    // Members that the new definition leaves out become top-level resources.
     const formerMembers = known?.children.filter(
       (child) => /^(primitive|group)$/.test(child.name) && !members.includes(idOf(child)),
     );
@@ -233,12 +242,15 @@ export class ConfigureSession {
   }
 }
 
-/** The brackets of sets may touch what is in them. */
+/**
+ * Splits a line into words. In constraints, the bracket of a resource set is a word of its own even without a space, as
+ * in `(a b)`.
+ */
 function splitStatement(line: string): readonly Word[] | undefined {
   const words = splitWords(line);
   if (!/^(order|coll?ocation|rsc_ticket)$/i.test(words?.[0]?.text ?? '')) return words;
   return words?.flatMap(({ text, at, length }) => {
-    // In quotation marks it is as long as it looks.
+    // A word whose length differs from its length in the line was quoted, and is not split.
     if (text.length !== length) return [{ text, at, length }];
     return [...text.matchAll(/[()[\]]|[^()[\]]+/g)].map((part) => ({
       text: part[0],
@@ -250,13 +262,13 @@ function splitStatement(line: string): readonly Word[] | undefined {
 
 const shortestPrefix = 3;
 
-/** A beginning that no other statement or command shares. */
+/** Returns the statement that begins with `typed`, if no other statement or command does. */
 function statementByPrefix(typed: string): ReturnType<typeof statementNamed> {
   const matches = sessionCommands.filter(({ keyword }) => keyword.startsWith(typed));
   return typed.length >= shortestPrefix && matches.length === 1 ? statementNamed(matches[0]!.keyword) : undefined;
 }
 
-/** `$id-ref=web` means the set of that kind which `web` has, if nothing else is called so. */
+/** Resolves `$id-ref=web`, where `web` is a resource, to the ID of that resource's set of the same kind. */
 function resolveSetReferences(draft: Draft, created: RawElement): RawElement {
   const children = created.children.map((child) => {
     const owner = draft.find(child.attributes['id-ref'] ?? '');
@@ -293,7 +305,10 @@ function unknownCommand(typed: string, word: { text: string; at: number; length:
   return new StatementError(`configure.${typed}: No such command${hint}`, word);
 }
 
-/** A node that is told by its name alone keeps its id: its state and its attributes hang on that. */
+/**
+ * Keeps the ID of an existing node if the statement gives only its name, because the node's status and attributes are
+ * stored under that ID.
+ */
 const withExistingNodeId = (known: RawElement, created: RawElement): RawElement =>
   created.attributes['id'] === created.attributes['uname']
     ? { ...created, attributes: { ...created.attributes, id: idOf(known) } }
@@ -302,7 +317,7 @@ const withExistingNodeId = (known: RawElement, created: RawElement): RawElement 
 const idsInside = ({ children }: RawElement): string[] =>
   children.filter(isResource).flatMap((child) => [idOf(child), ...idsInside(child)]);
 
-/** `group:g` */
+/** Returns a resource's kind and ID, such as `group:g`. */
 const titleOf = ({ name, attributes }: RawElement): string => `${name === 'master' ? 'ms' : name}:${attributes['id']}`;
 
 function duplicateIdMessage(keyword: string, id: string, known: RawElement): string {

@@ -1,4 +1,11 @@
-/** `show`: the configuration as the statements that make it, in the order in which people read it. */
+/**
+ * Implements `crm configure show`: prints the draft as the statements that would create it. `save`, `edit` and `filter`
+ * use the same text.
+ *
+ * Objects are printed by kind, in the order of the table in statements.ts. The arguments select objects by ID, by glob
+ * pattern or with a filter such as `type:primitive`. An object that no statement can express is printed as an `xml`
+ * statement.
+ */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import type { PrintOptions } from './attribute-sets.ts';
@@ -26,7 +33,7 @@ export function showText({ draft, committed, isSorted }: SessionState, cursor: C
   return configurationText(draft, { selected, reveal, hides, isSorted });
 }
 
-/** `*` and `?` as in file names. */
+/** Converts a glob pattern with `*` and `?` to a regular expression. */
 const globOf = (text: string): RegExp =>
   new RegExp(
     `^${text
@@ -35,7 +42,7 @@ const globOf = (text: string): RegExp =>
       .replaceAll('?', '.')}$`,
   );
 
-/** Its levels have no name that anybody uses. */
+/** The name that selects the fencing topology, whose levels have only generated IDs. */
 const topology = 'fencing_topology';
 
 const filters: Readonly<Record<string, (draft: Draft, wanted: string) => readonly RawElement[]>> = {
@@ -52,13 +59,16 @@ const filters: Readonly<Record<string, (draft: Draft, wanted: string) => readonl
   related: (draft, wanted) => draft.objects().filter((object) => idOf(object) === wanted || refersTo(object, wanted)),
 };
 
-/** Filters one behind the other add up; with `and` between them they narrow down. */
+/**
+ * Parses the arguments of `show`. Consecutive filters select the union of their objects, and `and` selects the
+ * intersection.
+ */
 function selection(draft: Draft, committed: RawElement, cursor: Cursor): Pick<ShowOptions, 'selected' | 'hides'> {
   let found: readonly RawElement[] | undefined;
   const hides: RegExp[] = [];
   const words = ['changed', '<object>', ...Object.keys(filters).map((filter) => `${filter}:`), 'obscure:'];
   for (cursor.expect(...words); !cursor.isAtEnd; cursor.expect(...words)) {
-    // It chooses nothing: parameters of these names get stars.
+    // `obscure:PATTERN` selects nothing. It masks the values of the parameters that match.
     const obscured = cursor.match(/^obscure:(.+)$/)?.[1];
     if (obscured !== undefined) {
       hides.push(globOf(obscured));
@@ -101,15 +111,17 @@ const refersTo = ({ attributes, children }: RawElement, id: string): boolean =>
   Object.values(attributes).includes(id) || children.some((child) => refersTo(child, id));
 
 export interface ShowOptions {
-  /** All of them without it. */
+  /** The objects to print. The default is all. */
   readonly selected?: readonly RawElement[] | undefined;
-  /** Passwords too. */
+  /** If true, passwords are printed unmasked. */
   readonly reveal?: boolean;
-  /** Values of parameters that nobody is to see besides. */
+  /** Patterns for further parameter names whose values are masked. */
   readonly hides?: readonly RegExp[] | undefined;
-  /** It is to be read back where nothing of it is known: ids are said where something refers to them. */
+  /**
+   * If true, the text must be loadable into an empty configuration, so every inner ID that is referred to is printed.
+   */
   readonly isWhole?: boolean;
-  /** By name, or as they stand in the document. */
+  /** If true, objects of one kind are sorted by name; otherwise they are in document order. */
   readonly isSorted?: boolean;
 }
 
@@ -134,7 +146,7 @@ export function configurationText(
   return texts.map((text) => `${text}\n`).join('');
 }
 
-/** Comments are above what they belong to. */
+/** Prints one object, with its comments on the lines above it. */
 function objectText(statement: Statement, object: RawElement, printOptions: PrintOptions): string {
   const comments = object.children.filter(({ name }) => name === '#comment').map(({ text = '' }) => `${text}\n`);
   const children = object.children.filter(({ name }) => name !== '#comment');
@@ -149,7 +161,7 @@ const sortKey = ({ name, attributes }: RawElement): string =>
   (name === 'node' ? attributes['uname'] : attributes['id']) ?? '';
 const compare = (left: string, other: string): number => (left < other ? -1 : Number(left > other));
 
-/** Ids of parts that others stand for; those of rules alone unless all are wanted. */
+/** Returns the IDs that `id-ref` attributes refer to: all of them, or only those of rules. */
 function referencesIn({ name, attributes, children }: RawElement, all: boolean): ReadonlySet<string> {
   const own = attributes['id-ref'] === undefined || !(all || name === 'rule') ? [] : [attributes['id-ref']];
   return new Set([...own, ...children.flatMap((child) => [...referencesIn(child, all)])]);

@@ -1,6 +1,9 @@
 /**
- * The statements of `crm configure`, in the order in which `show` prints them. Reading, messages, help, completion and printing all
- * follow from this table: what could stand somewhere is what the readers ask for there.
+ * The table of the statements of `crm configure`, such as `primitive`, `group` and `location`.
+ *
+ * Each entry has the statement's help text, its parser and its printer. The session, `help`, completion and `show` all
+ * work from this table, and `show` prints objects in its order. The commands that edit existing objects are in
+ * edits.ts.
  */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { aclTargetText, readAclTarget, readRole, roleText } from './acls.ts';
@@ -35,33 +38,33 @@ import { readTag, tagText } from './tags.ts';
 
 export interface CommandHelp {
   readonly keyword: string;
-  /** Other words for it, in use or of the past. */
+  /** Other keywords for the same command, including obsolete ones. */
   readonly aliases?: readonly string[];
-  /** What stands behind the keyword; capitals are for what the user puts there. */
+  /** The arguments after the keyword. Words in capitals are placeholders. */
   readonly usage: string;
   readonly summary: string;
-  /** Whole lines that work as they are. */
+  /** Complete lines that work as written. */
   readonly examples: readonly string[];
 }
 
 export interface Statement extends CommandHelp {
-  /** Names of the elements that it makes. */
+  /** The names of the CIB elements that the statement creates. */
   readonly elements: readonly string[];
   readonly read: (cursor: Cursor) => RawElement | Container;
-  /** What stands behind the keyword; undefined where no statement can say it. */
+  /** Prints the part after the keyword. Returns undefined if the statement cannot express the object. */
   readonly text: (object: RawElement, printOptions: PrintOptions) => string | undefined;
 }
 
 export interface ShowRequest {
   readonly keyword: string;
-  /** All of them without it. */
+  /** The elements to print. The default is all. */
   readonly selected?: readonly RawElement[] | undefined;
 }
 
-/** Settings of the whole cluster: there is one section of them, which a statement changes. */
+/** A statement that changes a cluster-wide section of the configuration instead of creating an object. */
 export interface SettingsStatement extends CommandHelp {
   readonly change: (draft: Draft, cursor: Cursor, remarks: Remark[]) => void;
-  /** All of them, a statement each. */
+  /** Prints the section as a list of statements. */
   readonly texts: (draft: Draft, printOptions: PrintOptions, asked: ShowRequest) => readonly string[];
 }
 
@@ -74,7 +77,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
     keyword: 'node',
     elements: ['node'],
     usage: '[ID:] NAME [description=TEXT] [attributes NAME=VALUE ...] [utilization NAME=VALUE ...]',
-    summary: 'a node, with its permanent attributes and what it can carry',
+    summary: "define a node's permanent attributes and capacity",
     examples: ['node 1: alpha utilization cpu=4 memory=8192'],
     read: readNode,
     text: nodeText,
@@ -83,7 +86,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
     keyword: 'rsc_template',
     elements: ['template'],
     usage: `ID [CLASS:[PROVIDER:]]TYPE ${partsOfPrimitive} [op NAME NAME=VALUE ...]`,
-    summary: 'what several primitives have in common; they name it with @',
+    summary: 'define a template that primitives can use with @ID',
     examples: ['rsc_template vm ocf:heartbeat:VirtualDomain meta allow-migrate=true', 'primitive vm1 @vm'],
     read: readPrimitive,
     text: primitiveText,
@@ -92,7 +95,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
     keyword: 'primitive',
     elements: ['primitive'],
     usage: `ID [CLASS:[PROVIDER:]]TYPE|@TEMPLATE ${partsOfPrimitive} [op NAME NAME=VALUE ...]`,
-    summary: 'one thing to run: an address, a file system, a service',
+    summary: 'define a resource, such as an address, a file system or a service',
     examples: [
       'primitive vip IPaddr2 params ip=192.0.2.10 cidr_netmask=24 op monitor interval=10s timeout=20s',
       'primitive web systemd:nginx op monitor interval=30s meta migration-threshold=3',
@@ -105,7 +108,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
     elements: ['bundle'],
     usage:
       'ID docker|podman|rkt NAME=VALUE ... [network NAME=VALUE ... [port-mapping ...]] [storage [storage-mapping ...]] [primitive ID]',
-    summary: 'a container; it is kept in the configuration and not run here',
+    summary: 'define a container; Pairbeat stores bundles but does not run them',
     examples: ['bundle httpd podman image=httpd:2.4 network control-port=3121'],
     read: readBundle,
     text: bundleText,
@@ -114,7 +117,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
     keyword: 'group',
     elements: ['group'],
     usage: `ID PRIMITIVE ... ${parts}`,
-    summary: 'primitives that run together, started in this order',
+    summary: 'run primitives on the same node, started in the given order',
     examples: ['group g-web fs vip web'],
     read: readGroup,
     text: containerText,
@@ -124,7 +127,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
     aliases: ['master'],
     elements: ['master'],
     usage: `ID PRIMITIVE|GROUP ${parts}`,
-    summary: 'the old word for a clone with promotable=true',
+    summary: 'define a promotable clone (obsolete: use clone with promotable=true)',
     examples: ['ms ms-drbd drbd meta notify=true'],
     read: readClone,
     text: containerText,
@@ -133,7 +136,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
     keyword: 'clone',
     elements: ['clone'],
     usage: `ID PRIMITIVE|GROUP ${parts}`,
-    summary: 'a resource that runs on both nodes; with promotable=true one of them is in charge',
+    summary: 'run a resource on both nodes; promotable=true promotes one instance',
     examples: ['clone cl-ping ping', 'clone cl-drbd drbd meta promotable=true notify=true'],
     read: readClone,
     text: containerText,
@@ -142,7 +145,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
     keyword: 'tag',
     elements: ['tag'],
     usage: 'ID[:] OBJECT ...',
-    summary: 'one name for several objects',
+    summary: 'give one name to several objects',
     examples: ['tag day-shift: web db'],
     read: readTag,
     text: tagText,
@@ -152,7 +155,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
     aliases: ['collocation'],
     elements: ['rsc_colocation'],
     usage: `ID SCORE: ${sets} [node-attribute=NAME]`,
-    summary: 'the first runs where the second does; -inf: never on the same node',
+    summary: 'run the first resource on the node of the second; -inf keeps them apart',
     examples: ['colocation web-with-vip inf: web vip', 'colocation apart -inf: db backup'],
     read: readColocation,
     text: colocationText,
@@ -162,7 +165,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
     elements: ['rsc_location'],
     usage:
       'ID RESOURCE|/PATTERN/ [role=ROLE] [resource-discovery=always|never|exclusive] SCORE: NODE | rule [SCORE:] EXPRESSION',
-    summary: 'where a resource would rather run, or may not run',
+    summary: 'make a resource prefer or avoid a node',
     examples: [
       'location prefer-alpha web 100: alpha',
       'location need-net web rule -inf: not_defined pingd or pingd lte 0',
@@ -174,7 +177,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
     keyword: 'order',
     elements: ['rsc_order'],
     usage: `ID [Mandatory|Optional|Serialize|SCORE:] ${sets} [symmetrical=true|false]`,
-    summary: 'the first is started before the second, and stopped after it',
+    summary: 'start the first resource before the second, and stop it afterwards',
     examples: ['order fs-first Mandatory: fs web', 'order after-promotion ms-drbd:promote fs:start'],
     read: readOrder,
     text: orderText,
@@ -182,7 +185,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
   {
     keyword: 'fencing_topology',
     usage: '[NODE:|attr:NAME=VALUE|pattern:PATTERN] DEVICE[,DEVICE ...] ...',
-    summary: 'which devices switch a node off: all of a list together, the next one if that fails',
+    summary: 'set the order of fence devices; devices joined by commas are used together',
     examples: ['fencing_topology alpha: ipmi-a,pdu beta: ipmi-b,pdu'],
     change: changeFencingTopology,
     texts: fencingTopologyText,
@@ -191,7 +194,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
     keyword: 'rsc_ticket',
     elements: ['rsc_ticket'],
     usage: 'ID TICKET: RESOURCE[:ROLE] ... [loss-policy=stop|demote|fence|freeze]',
-    summary: 'a resource that runs only where a ticket is granted',
+    summary: 'run a resource only while a ticket is granted',
     examples: ['rsc_ticket web-needs-a ticketA: web loss-policy=stop'],
     read: readTicket,
     text: ticketText,
@@ -199,7 +202,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
   {
     keyword: 'property',
     usage: '[SET:] NAME=VALUE ...',
-    summary: 'options of the whole cluster',
+    summary: 'set cluster properties',
     examples: ['property no-quorum-policy=ignore', 'property night: rule date spec hours=1-4 maintenance-mode=true'],
     change: changeProperties,
     texts: propertiesText,
@@ -207,7 +210,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
   {
     keyword: 'rsc_defaults',
     usage: '[SET:] NAME=VALUE ...',
-    summary: 'meta attributes of resources that do not say otherwise',
+    summary: 'set default meta attributes for all resources',
     examples: ['rsc_defaults resource-stickiness=100 migration-threshold=3'],
     change: changeProperties,
     texts: propertiesText,
@@ -215,7 +218,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
   {
     keyword: 'op_defaults',
     usage: '[SET:] NAME=VALUE ...',
-    summary: 'what holds for operations that do not say otherwise',
+    summary: 'set default options for all operations',
     examples: ['op_defaults timeout=60s'],
     change: changeProperties,
     texts: propertiesText,
@@ -225,7 +228,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
     elements: ['acl_role'],
     usage:
       'ID [description=TEXT] read|write|deny xpath:PATH|ref:ID|type:TYPE|meta:R[:NAME]|params:R|node|property|cib ...',
-    summary: 'rights for those who are given the role',
+    summary: 'define an ACL role (stored, but not enforced)',
     examples: ['role operator write meta:web:target-role read cib'],
     read: readRole,
     text: roleText,
@@ -234,7 +237,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
     keyword: 'acl_target',
     elements: ['acl_target'],
     usage: 'USER ROLE ...',
-    summary: 'the roles of a user',
+    summary: 'assign ACL roles to a user',
     examples: ['acl_target olga operator'],
     read: readAclTarget,
     text: aclTargetText,
@@ -243,7 +246,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
     keyword: 'acl_group',
     elements: ['acl_group'],
     usage: 'GROUP ROLE ...',
-    summary: 'the roles of a group of users',
+    summary: 'assign ACL roles to a group of users',
     examples: ['acl_group admins operator'],
     read: readAclTarget,
     text: aclTargetText,
@@ -253,7 +256,7 @@ export const statements: readonly (Statement | SettingsStatement)[] = [
     elements: ['alert'],
     usage:
       'ID PATH [attributes NAME=VALUE ...] [meta ...] [select nodes|fencing|resources|attributes { NAME ... }] [to RECIPIENT ...]',
-    summary: 'a program that is told what happens',
+    summary: 'run a program on cluster events',
     examples: ['alert mail /usr/local/bin/tell.sh select fencing to ops@example.org'],
     read: readAlert,
     text: alertText,

@@ -1,4 +1,9 @@
-/** `tag ID: OBJECT ...` */
+/**
+ * Parses and prints the `tag` statement of `crm configure`: `tag ID[:] OBJECT ...`.
+ *
+ * A tag is one name for several objects, which constraints and `crm resource` commands can use in place of a resource.
+ * statements.ts registers these functions.
+ */
 import type { RawElement } from '../../../core/cib/model.ts';
 import type { Cursor } from './cursor.ts';
 import { element, idOf } from './elements.ts';

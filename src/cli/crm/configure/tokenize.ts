@@ -1,13 +1,18 @@
-/** A line of the crm shell cut into words, as a POSIX shell quotes them. Nothing is expanded. */
+/**
+ * Splits the input of the crm shell into logical lines and words, and quotes values for printing.
+ *
+ * Quotes and backslashes work as in a POSIX shell, but nothing is expanded. Each word and line keeps its position, so
+ * that an error message can point at it.
+ */
 
 export interface Word {
   readonly text: string;
-  /** Where it begins in the line, from 0, and how long it is there. */
+  /** The offset of the word in the line, from 0. `length` is its length there, including quotes. */
   readonly at: number;
   readonly length: number;
 }
 
-/** `undefined`: a quotation has no end. */
+/** Splits a line into words. Returns undefined if a quotation mark is not closed. */
 export function splitWords(line: string): readonly Word[] | undefined {
   const words: Word[] = [];
   let text = '';
@@ -29,7 +34,7 @@ export function splitWords(line: string): readonly Word[] | undefined {
     else if (character === quote) quote = '';
     else if (character === '\\' && quote !== "'" && at + 1 < line.length) {
       const next = line[at + 1]!;
-      // Inside double quotes a backslash stands for itself unless it protects something.
+      // Inside double quotes, a backslash is literal unless it precedes a double quote or another backslash.
       if (quote === '"' && next !== '"' && next !== '\\') text += character;
       text += next;
       at += 1;
@@ -40,19 +45,22 @@ export function splitWords(line: string): readonly Word[] | undefined {
   return words;
 }
 
-/** Bare where that cannot be misread, else in double quotes. A backslash is doubled only where it would protect something. */
+/**
+ * Returns the text as one word: unchanged if it is simple, and in double quotes otherwise. A backslash is doubled only
+ * where it would be read as an escape.
+ */
 export function quoted(text: string): string {
   return /^[A-Za-z0-9_.-]+$/.test(text) ? text : `"${text.replace(/\\(?=[\\"]|$)|"/g, '\\$&')}"`;
 }
 
 export interface Line {
-  /** Without line ends. */
+  /** The logical line, without line ends and continuation backslashes. */
   readonly text: string;
-  /** The lines of the file that it is made of, and where each begins in `text`. */
+  /** The physical lines that it consists of, each with its offset in `text` and its line number. */
   readonly parts: readonly { readonly at: number; readonly line: number; readonly text: string }[];
 }
 
-/** Lines that end with a backslash go on in the next one. */
+/** Splits a text into lines. A line that ends with a backslash continues on the next. */
 export function logicalLines(text: string): readonly Line[] {
   const lines: Line[] = [];
   let open: { text: string; parts: Line['parts'][number][] } | undefined;

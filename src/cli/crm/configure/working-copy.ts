@@ -1,6 +1,9 @@
 /**
- * The draft of `crm configure` between two commits: lines go in, a configuration comes out that has been looked at by the schema
- * and by the agents. It belongs to one reading of the configuration; whoever was quicker is found out by the commit.
+ * The working copy of `crm configure`: one reading of the CIB, with the session that edits its configuration.
+ *
+ * It lives from the first `configure` line until `commit` or `refresh`. It validates the draft against the CIB schema
+ * and the resource agents, and builds the whole document to commit. It does not notice changes by other users; the
+ * commit detects those.
  */
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
 import { type CibFinding, hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
@@ -34,13 +37,16 @@ export class WorkingCopy {
   readonly session: ConfigureSession;
   readonly #root: RawElement;
 
-  /** @param root - of the whole document. */
+  /** @param root - the `<cib>` element as it was read. */
   constructor(root: RawElement) {
     this.#root = root;
     this.session = new ConfigureSession(configurationIn(root) ?? emptyConfiguration());
   }
 
-  /** The whole document as it would be committed. Undefined where the draft is no CIB; `verdict` says why. */
+  /**
+   * Returns the whole document as it would be committed, or undefined if the draft is not a readable CIB. `validate`
+   * gives the reason.
+   */
   document(): { readonly cib: Cib; readonly root: RawElement } | undefined {
     const others = this.#root.children.filter(({ name }) => name !== 'configuration');
     const root = { ...this.#root, children: [this.session.draft.root, ...others] };
@@ -48,7 +54,11 @@ export class WorkingCopy {
     return parsed.ok ? { cib: parsed.value.cib, root } : undefined;
   }
 
-  /** What schema, references and agents have against the draft. @param isWhole - also about what has not been changed. */
+  /**
+   * Returns the errors and warnings from CIB validation and from the agents' meta-data.
+   * @param isWhole - if false, unchanged primitives are not checked against their agents, and existing warnings are not
+   * repeated.
+   */
   validate({ askAgent, agents }: InstalledAgents, isWhole = false): ValidationResult {
     const { draft, committed } = this.session;
     const before = isWhole ? '' : comparableText(committed);
@@ -71,7 +81,10 @@ export class WorkingCopy {
     };
   }
 
-  /** `default-timeouts`. @returns what stands in the way. */
+  /**
+   * Implements `default-timeouts`.
+   * @returns an error message, or undefined on success.
+   */
   applyAdvisedTimeouts(ids: readonly string[], askAgent: AskAgent): string | undefined {
     const { draft } = this.session;
     for (const id of ids) {
@@ -79,7 +92,7 @@ export class WorkingCopy {
       if (resource === undefined) return `object ${id} does not exist`;
       const { class: standard = '', provider = '', type = '' } = agentAttributesOf(draft, resource);
       const facts = askAgent(standard, provider, type);
-      if (facts === undefined) return `${id}: its agent does not say which times it advises`;
+      if (facts === undefined) return `${id}: its agent does not advise any timeouts`;
       draft.replace(id, withAdvisedTimeouts(resource, facts));
     }
     return undefined;
@@ -91,7 +104,11 @@ const warningsIn = (configuration: RawElement): readonly string[] => {
   return parsed.ok ? warningsOf(validateCib(parsed.value.cib), []) : [];
 };
 
-/** What is taken and does nothing, such as a misspelt property. @param said - by the agents already, in the words of crmsh. */
+/**
+ * Returns the validation warnings as texts. They concern settings that are accepted but have no effect, such as a
+ * misspelt property.
+ * @param agentWarnings - the warnings of the agent check. One that is among them is not repeated.
+ */
 const warningsOf = (findings: readonly CibFinding[], agentWarnings: readonly string[]): readonly string[] =>
   findings
     .filter(({ severity, fields }) => {

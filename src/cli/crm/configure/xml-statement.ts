@@ -1,4 +1,9 @@
-/** `xml <...>`: an object that no statement can say. */
+/**
+ * Parses and prints the `xml <...>` statement of `crm configure`, which gives an object as raw CIB XML.
+ *
+ * `show` uses it for objects that no other statement can express. To validate the element, the parser wraps it in an
+ * otherwise empty CIB.
+ */
 import type { RawElement } from '../../../core/cib/model.ts';
 import { validateCib } from '../../../core/cib/validate.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
@@ -7,7 +12,11 @@ import { StatementError } from './cursor.ts';
 import { isSection, sectionOf } from './draft.ts';
 import { comparableText } from './elements.ts';
 
-/** @param former - what was in force already is taken as it is. */
+/**
+ * Parses the line into an element, which is an object or a whole section.
+ * @param former - the configuration that is being replaced. An element that it already contains is accepted without
+ * validation.
+ */
 export function readXmlStatement(line: string, former?: RawElement): RawElement {
   const text = line.replace(/^\s*xml\s+/i, '').trim();
   const name = /^<([\w-]+)/.exec(text)?.[1] ?? '';
@@ -33,10 +42,13 @@ export function readXmlStatement(line: string, former?: RawElement): RawElement 
   return object;
 }
 
-/** What an object refers to is somewhere else. */
+/**
+ * Matches the findings about references. They are ignored here, because the referenced objects are not in the wrapper
+ * CIB.
+ */
 const referenceFindingCode = /reference|no-such/;
 
-/** Written over several lines, as `show` prints it. */
+/** Prints an element as an `xml` statement with continuation lines. */
 export function xmlText(element: RawElement): string {
   const lines: string[] = [];
   const add = ({ name, attributes, children, text = '' }: RawElement, depth: number): void => {

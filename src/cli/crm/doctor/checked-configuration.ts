@@ -1,4 +1,9 @@
-/** A configuration as the rules of the doctor look at it: primitives with their values, and what they are in. */
+/**
+ * The input and output types of the rules of `crm doctor`, and the function that prepares the input from a CIB.
+ *
+ * `prepareCheck` flattens the resource tree into a list of primitives, and resolves templates, inherited meta
+ * attributes and defaults. A rule can then read a primitive's effective values directly.
+ */
 
 import { pairNodesOf } from '../../../admin/nodes.ts';
 import type {
@@ -21,9 +26,9 @@ export interface CheckedConfiguration {
   readonly cib: Cib;
   readonly nodes: readonly string[];
   readonly primitives: readonly CheckedPrimitive[];
-  /** An option of the cluster, with its default. */
+  /** Returns the value of a cluster property, or its default. */
   option(name: string): string;
-  /** Constraints of location that hold for a resource or what it is in. */
+  /** Returns the location constraints that name the primitive, its group or its clone. */
   locationsOf(primitive: CheckedPrimitive): readonly LocationConstraint[];
 }
 
@@ -33,23 +38,26 @@ export interface CheckedPrimitive {
   readonly class: string;
   readonly type: string;
   readonly params: Values;
-  /** Its own, then those of what it is in, then the defaults. */
+  /**
+   * The effective meta attributes. The primitive's own override those of its template, group and clone, and the
+   * defaults, in that order.
+   */
   readonly meta: Values;
   readonly operations: readonly Operation[];
   readonly group?: Group;
   readonly clone?: Clone;
-  /** What the agent says of itself; absent where it is not installed. */
+  /** The agent's meta-data. It is absent if the agent is not installed or has none. */
   readonly facts?: AgentFacts;
 }
 
 export interface Finding {
-  /** Stable, for scripts that leave one out. */
+  /** The stable name of this kind of finding, which scripts can filter by. */
   readonly id: string;
   readonly severity: 'error' | 'warning';
   readonly about: string;
-  /** What is wrong and what comes of it. */
+  /** The problem and its consequence. */
   readonly reason: string;
-  /** A command, or what else to do. */
+  /** A command or an instruction that fixes the problem. */
   readonly fix: string;
 }
 
@@ -102,7 +110,10 @@ export function prepareCheck(cib: Cib, ask: Ask): CheckedConfiguration {
   };
 }
 
-/** Values that hold under a rule are left out: nobody can say when. */
+/**
+ * Merges attribute sets into one record. Sets with a rule are left out, because they apply only at certain times or on
+ * certain nodes.
+ */
 export const valuesOf = (sets: readonly NvSet[]): Values =>
   Object.fromEntries(
     sets
@@ -110,7 +121,7 @@ export const valuesOf = (sets: readonly NvSet[]): Values =>
       .flatMap(({ pairs }) => pairs.map(({ name = '', value = '' }) => [name, value])),
   );
 
-/** Of the template those that the primitive does not name itself. */
+/** Returns the primitive's operations, and those of its template that it does not override. */
 function operationsOf({ operations }: Primitive, template: Template | undefined): readonly Operation[] {
   const own = new Set(operations.map(({ name, interval = '0' }) => `${name} ${interval}`));
   const more = template?.operations.filter(({ name, interval = '0' }) => !own.has(`${name} ${interval}`)) ?? [];
@@ -119,7 +130,10 @@ function operationsOf({ operations }: Primitive, template: Template | undefined)
 
 export const isFenceDevice = ({ class: agentClass }: CheckedPrimitive): boolean => agentClass === 'stonith';
 
-/** What would be damaged if it were written on both nodes. */
+/**
+ * Returns whether the primitive writes data that running on both nodes would corrupt. The answer is a guess from the
+ * agent's name and parameters.
+ */
 export const holdsData = ({ type, params, clone }: CheckedPrimitive): boolean =>
   /^(drbd|mysql|mariadb|pgsql|pgsqlms|galera|oracle|db2|lvm|lvm-activate|zfs|sybasease|raid1|mdraid|vdo-vol|virtualdomain|slapd)$/i.test(
     type,

@@ -1,4 +1,9 @@
-/** All rules of the doctor, asked one after the other. */
+/**
+ * Runs all rules of `crm doctor`, which checks a configuration for common causes of outages.
+ *
+ * A rule is a function from the configuration to findings, each with a reason and a fix. The rules are grouped by topic
+ * in the other files of this folder. The findings about a running cluster are added afterwards, by running-cluster.ts.
+ */
 
 import type { CheckedConfiguration, Finding } from './checked-configuration.ts';
 import { fencingRules } from './fencing.ts';
@@ -6,7 +11,7 @@ import { leftoverRules } from './leftovers.ts';
 import { networkRules } from './network.ts';
 import { resourceRules } from './resources.ts';
 
-/** Errors first. */
+/** Returns the findings of all rules, with errors before warnings. */
 export function runDoctorRules(checked: CheckedConfiguration): readonly Finding[] {
   const found = [...fencingRules, ...networkRules, ...resourceRules, ...leftoverRules].flatMap((rule) => rule(checked));
   const isError = ({ severity }: Finding): number => Number(severity === 'error');

@@ -1,4 +1,9 @@
-/** Mistakes that end with a service on both nodes, or on none. */
+/**
+ * The rules of `crm doctor` about fencing and quorum.
+ *
+ * They find settings with which a resource can run on both nodes, or on neither, after a node or link fails. Each rule
+ * returns findings with a reason and a command that fixes the problem; doctor.ts runs them.
+ */
 import { parseBoolean, parseDurationMs } from '../../../core/cib/values.ts';
 import {
   type CheckedConfiguration,
@@ -15,26 +20,32 @@ const devicesIn = ({ primitives }: CheckedConfiguration): readonly CheckedPrimit
 const configureDevice =
   'crm configure primitive fence-NODE stonith:fence_ipmilan params ip=ADDRESS username=USER password=PASSWORD pcmk_host_list=NODE';
 
-/** Switched on without a device nothing starts any more. */
+/**
+ * Returns the commands that enable fencing. They add a device first if there is none, because fencing without a device
+ * blocks every start.
+ */
 const enableFencingFix = (checked: CheckedConfiguration): string => {
   const enableFencing = 'crm configure property stonith-enabled=true';
   return devicesIn(checked).length > 0 ? enableFencing : `${configureDevice}; then ${enableFencing}`;
 };
 
-/** Taken back where the running pair has devices of ha.cf. */
+/**
+ * The ID of the finding that there is no fence device. running-cluster.ts withdraws it if the cluster has devices from
+ * ha.cf.
+ */
 export const noFenceDeviceId = 'fencing-without-device';
 
 const noDevice: DoctorRule = (checked) => {
   const { primitives } = checked;
   if (!hasFencing(checked) || devicesIn(checked).length > 0 || primitives.length === 0) return [];
   const disableFencing =
-    '; or, if no data suffers when both nodes run it, crm configure property stonith-enabled=false';
+    '; or, if running on both nodes cannot damage any data, crm configure property stonith-enabled=false';
   return [
     {
       id: noFenceDeviceId,
       severity: 'error',
       about: 'stonith-enabled',
-      reason: 'Fencing is on and there is no fence device: nothing starts, unless ha.cf names one.',
+      reason: 'Fencing is enabled but there is no fence device. No resource starts unless ha.cf defines one.',
       fix: `${configureDevice}${primitives.some(holdsData) ? '' : disableFencing}`,
     },
   ];
@@ -48,7 +59,7 @@ const fencingOff: DoctorRule = (checked) => {
       id: 'fencing-off-with-data',
       severity: 'error',
       about: atRisk.join(', '),
-      reason: 'Fencing is off. When the links fail both nodes write to the same data.',
+      reason: 'Fencing is disabled. If the links fail, both nodes write to the same data.',
       fix: enableFencingFix(checked),
     },
   ];
@@ -62,7 +73,7 @@ const quorumIgnored: DoctorRule = (checked) =>
           id: 'quorum-ignored-without-fencing',
           severity: checked.primitives.some(holdsData) ? 'error' : 'warning',
           about: checked.primitives.map(({ id }) => id).join(', '),
-          reason: 'Neither quorum nor fencing decides who goes on alone: after a cut it runs on both nodes.',
+          reason: 'Fencing is disabled and quorum is ignored. If the links fail, these resources run on both nodes.',
           fix: enableFencingFix(checked),
         },
       ];
@@ -74,13 +85,16 @@ const noTakeoverWithoutQuorum: DoctorRule = ({ option }) =>
           id: 'no-takeover-without-quorum',
           severity: 'error',
           about: 'no-quorum-policy',
-          reason: `With no-quorum-policy=${option('no-quorum-policy')} the node that survives takes nothing over: one of two is no majority.`,
+          reason: `With no-quorum-policy=${option('no-quorum-policy')} the surviving node does not take over, because one node of two has no quorum.`,
           fix: 'crm configure property no-quorum-policy=ignore',
         },
       ]
     : [];
 
-/** `pcmk_host_map` is `alpha:1;beta:2`. Without either a device is asked whom it can fence. */
+/**
+ * Returns the nodes that a device is configured to fence. `pcmk_host_map` has the form `alpha:1;beta:2`. Returns
+ * undefined if no parameter lists them; the device itself is asked then.
+ */
 function targetsOf({ params }: CheckedPrimitive): readonly string[] | undefined {
   const list = params['pcmk_host_list'] ?? params['hostlist'] ?? params['hostname'];
   const map = params['pcmk_host_map'];
@@ -99,7 +113,7 @@ const nodeWithoutDevice: DoctorRule = (checked) => {
       id: 'node-without-fence-device',
       severity: 'error',
       about: node,
-      reason: `No device can fence ${node}: when it is lost, nothing is taken over from it.`,
+      reason: `No device can fence ${node}. If that node fails, its resources are not taken over.`,
       fix: configureDevice.replaceAll('NODE', node),
     }));
 };
@@ -112,12 +126,12 @@ const unknownFenceTarget: DoctorRule = (checked) =>
         id: 'fence-target-unknown',
         severity: 'error',
         about: device.id,
-        reason: `It is to fence ${name}, and no node is called that.`,
+        reason: `The device is configured to fence ${name}, but there is no such node.`,
         fix: `crm resource param ${device.id} set pcmk_host_list "${checked.nodes.join(' ')}"`,
       })),
   );
 
-/** Two devices that shoot at the same time leave no node. */
+/** Finds devices with equal delays. In a partition, both nodes would fence each other at once. */
 const fenceRace: DoctorRule = (checked) => {
   const devices = devicesIn(checked);
   const single = devices.filter((device) => targetsOf(device)?.length === 1);
@@ -133,7 +147,7 @@ const fenceRace: DoctorRule = (checked) => {
       id: 'fence-race',
       severity: 'error',
       about: single.map(({ id }) => id).join(', '),
-      reason: 'Both nodes fence each other at the same moment when the links fail, and both go down.',
+      reason: 'If the links fail, both nodes fence each other at the same moment, and both go down.',
       fix: `crm resource param ${single[0]!.id} set pcmk_delay_base 10s`,
     },
   ];
@@ -151,7 +165,7 @@ const onOwnTarget: DoctorRule = (checked) =>
         id: 'fence-device-on-its-target',
         severity: 'error',
         about: device.id,
-        reason: `It fences ${target} and may run on ${target} only: a dead node cannot fence itself.`,
+        reason: `The device fences ${target} but may run only on ${target}. A failed node cannot fence itself.`,
         fix: `crm configure delete ${forbidden.map(({ id }) => id).join(' ')}`,
       },
     ];
@@ -167,7 +181,7 @@ const failureNeedsFencing: DoctorRule = (checked) =>
             id: 'on-fail-without-fencing',
             severity: 'error',
             about: id,
-            reason: `A failed ${name} is to fence the node, and fencing is off.`,
+            reason: `The ${name} operation has on-fail=fence, but fencing is disabled.`,
             fix: enableFencingFix(checked),
           })),
       );
@@ -179,7 +193,7 @@ const startup: DoctorRule = ({ option, primitives }) => [
           id: 'startup-fencing-off',
           severity: 'error',
           about: 'startup-fencing',
-          reason: 'A node that starts alone takes everything although the other one may be running it.',
+          reason: 'A node that starts alone starts all resources, although the peer may be running them.',
           fix: 'crm configure property startup-fencing=true',
         } as const,
       ]
@@ -190,7 +204,7 @@ const startup: DoctorRule = ({ option, primitives }) => [
           id: 'startup-probes-off',
           severity: 'error',
           about: 'enable-startup-probes',
-          reason: 'Nobody looks whether something runs already before it is started: it may run twice.',
+          reason: 'Resources are not probed before they are started, so one may run on both nodes.',
           fix: 'crm configure property enable-startup-probes=true',
         } as const,
       ]

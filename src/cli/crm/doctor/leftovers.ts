@@ -1,4 +1,10 @@
-/** What somebody did once and forgot, and words that mean nothing. */
+/**
+ * The rules of `crm doctor` about temporary settings that were never reverted, and about settings that have no effect.
+ *
+ * They find leftover move and ban constraints, maintenance and standby, misspelt or invalid options, secrets that
+ * Pacemaker kept in files, and a wrong list of nodes. Each rule returns findings with a reason and a fix; doctor.ts
+ * runs them.
+ */
 
 import { formerNodesOf } from '../../../admin/nodes.ts';
 import { isValidValue, namesOf, optionNamed, optionsByScope } from '../../../core/cib/options.ts';
@@ -13,7 +19,7 @@ const leftoverMoveConstraints: DoctorRule = ({ cib }) =>
       id: 'move-left-behind',
       severity: 'warning',
       about: constraint.id,
-      reason: 'A move or a ban by hand still holds, so the resource cannot go where it should after a failure.',
+      reason: 'A constraint from "move" or "ban" is still active. It can keep the resource from failing over.',
       fix: `crm resource clear ${constraint.kind === 'location' ? (constraint.resource ?? '') : ''}`.trimEnd(),
     }));
 
@@ -24,7 +30,7 @@ const unmanagedOrStandby: DoctorRule = ({ cib, option, primitives }) => [
           id: 'maintenance-left-on',
           severity: 'error' as const,
           about: 'maintenance-mode',
-          reason: 'Nothing is started, stopped or watched: a failure stays as it is.',
+          reason: 'The cluster is in maintenance mode. No resource is started, stopped, monitored or recovered.',
           fix: 'crm configure property maintenance-mode=false',
         },
       ]
@@ -35,7 +41,7 @@ const unmanagedOrStandby: DoctorRule = ({ cib, option, primitives }) => [
           id: 'everything-stopped',
           severity: 'error' as const,
           about: 'stop-all-resources',
-          reason: 'Everything is to be stopped.',
+          reason: 'All resources are configured to stay stopped.',
           fix: 'crm configure property stop-all-resources=false',
         },
       ]
@@ -49,7 +55,7 @@ const unmanagedOrStandby: DoctorRule = ({ cib, option, primitives }) => [
       id: 'resource-left-alone',
       severity: 'warning' as const,
       about: id,
-      reason: 'It is not managed: it is neither restarted nor taken over.',
+      reason: 'The resource is unmanaged or in maintenance. It is neither restarted nor taken over.',
       fix:
         parseBoolean(meta['maintenance'] ?? 'false') === true
           ? `crm resource maintenance ${id} off`
@@ -64,7 +70,9 @@ const unmanagedOrStandby: DoctorRule = ({ cib, option, primitives }) => [
         severity: 'warning' as const,
         about: uname,
         reason:
-          name === 'standby' ? 'It takes nothing over: the pair has one node.' : 'What runs there is not watched.',
+          name === 'standby'
+            ? 'The node is in standby and cannot take over resources.'
+            : 'The node is in maintenance. Its resources are not monitored.',
         fix: `crm node ${name === 'standby' ? 'online' : 'ready'} ${uname}`,
       })),
   ),
@@ -85,7 +93,7 @@ const unknownOptions: DoctorRule = ({ cib, primitives }) => {
             id: 'option-value-invalid',
             severity: 'error' as const,
             about: name,
-            reason: `"${value}" is no value of it: its default ${option.default ?? 'of nothing'} holds.`,
+            reason: `"${value}" is not a valid value, so the default (${option.default ?? 'none'}) applies.`,
             fix: `crm configure property ${name}=${option.values?.[0] ?? option.default ?? 'VALUE'}`,
           },
         ];
@@ -95,7 +103,7 @@ const unknownOptions: DoctorRule = ({ cib, primitives }) => {
           id: 'option-misspelt',
           severity: 'error' as const,
           about: name,
-          reason: `Nobody reads it; ${nearest} was perhaps meant.`,
+          reason: `This property is unknown and has no effect. Did you mean ${nearest}?`,
           fix: `crm configure property ${nearest}=${value}`,
         },
       ];
@@ -114,7 +122,7 @@ const unknownOptions: DoctorRule = ({ cib, primitives }) => {
               id: 'meta-misspelt',
               severity: 'error' as const,
               about: id,
-              reason: `Nobody reads its meta attribute ${name}; ${nearest} was perhaps meant.`,
+              reason: `The meta attribute ${name} is unknown and has no effect. Did you mean ${nearest}?`,
               fix: `crm resource meta ${id} set ${nearest} ${meta[name]}`,
             },
           ];
@@ -123,7 +131,9 @@ const unknownOptions: DoctorRule = ({ cib, primitives }) => {
   ];
 };
 
-/** Of Pacemaker's cibsecret: the value is in a file beside the configuration. */
+/**
+ * Finds parameters that were set with Pacemaker's cibsecret, which stores the value in a file and `lrm://` in the CIB.
+ */
 const externalSecrets: DoctorRule = ({ primitives }) =>
   primitives.flatMap(({ id, params }) =>
     Object.entries(params)
@@ -132,7 +142,7 @@ const externalSecrets: DoctorRule = ({ primitives }) =>
         id: 'secret-elsewhere',
         severity: 'error' as const,
         about: id,
-        reason: `Its ${name} is kept in a file of Pacemaker, and its agent gets "lrm://" instead.`,
+        reason: `The value of ${name} is in a secret file of Pacemaker, so the agent receives "lrm://" instead.`,
         fix: `crm resource secret ${id} unstash ${name}`,
       })),
   );
@@ -146,7 +156,10 @@ const formerNodes: DoctorRule = ({ cib }) =>
     fix: `crm node delete ${node}`,
   }));
 
-/** Without a status section or a running cluster no node may be known yet. */
+/**
+ * Finds a number of nodes other than two. Zero is accepted, because a CIB that no cluster has used yet may list no
+ * nodes.
+ */
 const wrongNodeCount: DoctorRule = ({ nodes }) =>
   nodes.length === 2 || nodes.length === 0
     ? []
@@ -157,11 +170,11 @@ const wrongNodeCount: DoctorRule = ({ nodes }) =>
           about: nodes.join(', ') || 'nodes',
           reason:
             nodes.length < 2
-              ? 'Nobody can take over: a pair has two nodes.'
-              : 'A pair has two nodes; the others take no part.',
+              ? 'There is only one node, so no node can take over.'
+              : 'Pairbeat supports exactly two nodes. The others are ignored.',
           fix:
             nodes.length < 2
-              ? 'crm cluster join, on the other node'
+              ? 'crm cluster join, on the second node'
               : 'crm node delete NODE, for each node that ha.cf does not name',
         },
       ];

@@ -1,4 +1,10 @@
-/** Mistakes with addresses and with the ping nodes that tell a node whether it is cut off. */
+/**
+ * The rules of `crm doctor` about IP address resources and ping resources.
+ *
+ * A ping resource pings hosts outside the cluster and stores the result in a node attribute (`pingd` by default).
+ * Location rules use that attribute to move resources away from a node that has lost its network. Each rule here
+ * returns findings with a reason and a fix; doctor.ts runs them.
+ */
 import type { AttributeExpression, Rule as CibRule } from '../../../core/cib/model.ts';
 import { parseScore } from '../../../core/cib/values.ts';
 import type { CheckedConfiguration, CheckedPrimitive, DoctorRule } from './checked-configuration.ts';
@@ -17,7 +23,7 @@ const ambiguousSubnet: DoctorRule = (checked) =>
       id: 'address-without-network',
       severity: 'warning',
       about: id,
-      reason: 'Neither cidr_netmask nor nic is given: on a node where no route leads to that network it cannot start.',
+      reason: 'Neither cidr_netmask nor nic is set. The address cannot start on a node without a route to its network.',
       fix: `crm resource param ${id} set cidr_netmask 24`,
     }));
 
@@ -33,7 +39,7 @@ const sameAddress: DoctorRule = (checked) => {
         id: 'address-twice',
         severity: 'error' as const,
         about: `${first}, ${id}`,
-        reason: `Both have the address ${ip}: it may end up on both nodes.`,
+        reason: `Both resources use the address ${ip}, so it may be active on both nodes.`,
         fix: `crm configure delete ${id}`,
       },
     ];
@@ -50,14 +56,14 @@ const pingsItself: DoctorRule = (checked) => {
           ? checked.nodes.includes(target)
             ? 'a node of the cluster'
             : undefined
-          : `the address ${address}`;
+          : `the address of resource ${address}`;
       if (what === undefined) return [];
       return [
         {
           id: 'ping-target-in-cluster',
           severity: 'error' as const,
           about: ping.id,
-          reason: `It pings ${target}, which is ${what}: that says nothing about the network, and is lost with the other node.`,
+          reason: `It pings ${target}, which is ${what}. That does not test the network, and fails when the peer fails.`,
           fix: `crm resource param ${ping.id} set host_list "ROUTER SWITCH"`,
         },
       ];
@@ -72,7 +78,7 @@ const onePingTarget: DoctorRule = (checked) =>
       id: 'ping-target-single',
       severity: 'warning',
       about: ping.id,
-      reason: `It pings ${targetsOf(ping)[0]} only: when that is restarted, both nodes count as cut off.`,
+      reason: `It pings only ${targetsOf(ping)[0]}. When that host restarts, both nodes count as disconnected.`,
       fix: `crm resource param ${ping.id} set host_list "${targetsOf(ping)[0]} SECOND"`,
     }));
 
@@ -83,14 +89,17 @@ const pingNotCloned: DoctorRule = (checked) =>
       id: 'ping-not-cloned',
       severity: 'error',
       about: id,
-      reason: 'It runs on one node only, so the other one never knows whether it reaches the network.',
+      reason: 'The ping resource is not cloned, so only one node measures its connectivity.',
       fix: `crm configure clone cl-${id} ${id}`,
     }));
 
 const attributesOf = (checked: CheckedConfiguration): ReadonlyMap<string, CheckedPrimitive> =>
   new Map(pingsIn(checked).map((ping) => [ping.params['name'] ?? 'pingd', ping]));
 
-/** A node that has just joined has no value yet: a rule about the value alone lets everything start there. */
+/**
+ * Finds ban rules that test only the ping attribute's value. A node that has just joined has no value yet, so the rule
+ * does not ban it.
+ */
 const pingRuleWithoutNotDefined: DoctorRule = (checked) => {
   const attributes = attributesOf(checked);
   return checked.cib.configuration.constraints.flatMap((constraint) =>
@@ -102,7 +111,7 @@ const pingRuleWithoutNotDefined: DoctorRule = (checked) => {
             id: 'ping-rule-without-not-defined',
             severity: 'error' as const,
             about: constraint.id,
-            reason: 'It forbids a node that reaches nothing, and not one that has not measured yet.',
+            reason: 'The rule bans a node that reaches no ping target, but not a node that has no ping result yet.',
             fix: `crm configure delete ${constraint.id}; then crm configure location ${constraint.id} ${constraint.resource ?? 'RESOURCE'} rule -inf: not_defined pingd or pingd lte 0`,
           })),
   );
@@ -117,7 +126,10 @@ function ignoresUndefinedAttribute({ expressions }: CibRule, attributes: Readonl
   );
 }
 
-/** `rule pingd: defined pingd`: what a node reaches counts as its score, and has to outweigh staying. */
+/**
+ * Finds rules such as `rule pingd: defined pingd`, which use the ping attribute as a score, where that score cannot
+ * exceed the stickiness.
+ */
 const pingOutweighedByStickiness: DoctorRule = (checked) => {
   const attributes = attributesOf(checked);
   return checked.cib.configuration.constraints.flatMap((constraint) => {
@@ -135,7 +147,7 @@ const pingOutweighedByStickiness: DoctorRule = (checked) => {
         id: 'ping-outweighed-by-stickiness',
         severity: 'warning' as const,
         about: constraint.id,
-        reason: `A lost ping target counts ${weight}, staying where it is counts ${stickiness}: ${constraint.resource} never moves for it.`,
+        reason: `Each ping target adds a score of ${weight}, but the stickiness is ${stickiness}. Losing a target does not move ${constraint.resource}.`,
         fix: `crm resource param ${ping.id} set multiplier ${Math.max(1000, stickiness * 2)}`,
       },
     ];

@@ -1,4 +1,10 @@
-/** Mistakes with what runs: not watched, given up too early, in the wrong order, or kept from moving. */
+/**
+ * The rules of `crm doctor` about resources other than fence devices.
+ *
+ * They find missing monitors, short timeouts, constraints that prevent a failover or cause a needless one, a wrong
+ * start order, and a device that is mounted twice. Each rule returns findings with a reason and a fix; doctor.ts runs
+ * them.
+ */
 import type { OrderConstraint } from '../../../core/cib/model.ts';
 import { parseBoolean, parseDurationMs, parseScore } from '../../../core/cib/values.ts';
 import {
@@ -22,7 +28,7 @@ const notMonitored: DoctorRule = (checked) =>
       id: 'not-monitored',
       severity: 'warning',
       about: id,
-      reason: 'Nobody asks whether it still runs: when it dies alone, it stays dead.',
+      reason: 'The resource has no recurring monitor, so a failure is not detected and it is not restarted.',
       fix: `crm configure monitor ${id} 10s:30s`,
     }));
 
@@ -37,14 +43,14 @@ const shortTimeouts: DoctorRule = (checked) =>
         return [];
       const harm =
         name === 'stop'
-          ? 'a stop that is cut off has the node fenced, or blocks the service'
-          : 'a slow day counts as a failure';
+          ? 'a stop that times out fences the node or blocks the resource'
+          : 'a slow operation counts as a failure';
       return [
         {
           id: `${name}-timeout-short`,
           severity: name === 'stop' ? ('error' as const) : ('warning' as const),
           about: id,
-          reason: `It may take ${attributes['timeout']} to ${name}, and its agent advises ${advised}: ${harm}.`,
+          reason: `The ${name} timeout is ${attributes['timeout']}, but the agent advises ${advised}: ${harm}.`,
           fix: `crm configure set ${id}.${name}.timeout ${advised}`,
         },
       ];
@@ -60,12 +66,15 @@ const thresholdWithoutTimeout: DoctorRule = (checked) => {
     severity: 'warning',
     about: id,
     reason:
-      'One failure bans it from the node for good (migration-threshold=1, no failure-timeout): after two, it runs nowhere.',
+      'With migration-threshold=1 and no failure-timeout, one failure bans the resource from a node until a cleanup. After two failures it cannot run anywhere.',
     fix: `crm resource meta ${id} set failure-timeout 10min`,
   }));
 };
 
-/** A stateful service that goes home as soon as its node is back is interrupted twice for one failure. */
+/**
+ * Finds resources with data that fail back as soon as their preferred node returns. One node failure then causes two
+ * outages.
+ */
 const failbackOfData: DoctorRule = (checked) =>
   managedPrimitivesIn(checked)
     .filter(
@@ -84,7 +93,7 @@ const failbackOfData: DoctorRule = (checked) =>
           id: 'failback-of-data',
           severity: 'warning' as const,
           about: primitive.id,
-          reason: `When ${preference.node} comes back it moves there at once, and is away a second time.`,
+          reason: `When ${preference.node} returns, the resource fails back at once, which causes a second outage.`,
           fix: 'crm configure rsc_defaults resource-stickiness=1000',
         },
       ];
@@ -102,7 +111,7 @@ const cannotFailOver: DoctorRule = (checked) =>
         id: 'cannot-fail-over',
         severity: 'warning' as const,
         about: primitive.id,
-        reason: `${ban.id} keeps it off ${ban.node} for ever: when the other node dies, it is gone.`,
+        reason: `${ban.id} bans the resource from ${ban.node}, so it cannot fail over to that node.`,
         fix: `crm configure delete ${ban.id}`,
       },
     ];
@@ -117,7 +126,8 @@ const optInWithoutLocation: DoctorRule = (checked) =>
           id: 'opt-in-without-location',
           severity: 'error',
           about: id,
-          reason: 'The cluster is opt-in (symmetric-cluster=false), and no location constraint lets it run anywhere.',
+          reason:
+            'The cluster is opt-in (symmetric-cluster=false), and no location constraint allows this resource on any node.',
           fix: `crm configure location ${id}-on-both ${id} rule 0: defined #uname`,
         }));
 
@@ -131,12 +141,11 @@ const drbdWithoutNotify: DoctorRule = (checked) =>
       id: 'drbd-without-notify',
       severity: 'error',
       about: clone!.id,
-      reason:
-        'Its agent has to be told what the other node does (notify=true): without it DRBD does not promote in time.',
+      reason: 'The DRBD agent requires clone notifications (notify=true). Without them, DRBD is not promoted in time.',
       fix: `crm resource meta ${clone!.id} set notify true`,
     }));
 
-/** Together with what is promoted, and not after it: then it is tried before the data are there. */
+/** Finds resources that are colocated with a promoted instance but not ordered after its promotion. */
 const beforePromotion: DoctorRule = ({ cib }) => {
   const { constraints } = cib.configuration;
   const orders = constraints.filter((item): item is OrderConstraint => item.kind === 'order');
@@ -155,7 +164,7 @@ const beforePromotion: DoctorRule = ({ cib }) => {
         id: 'started-before-promotion',
         severity: 'error' as const,
         about: constraint.id,
-        reason: `${dependent} runs where ${primary} is promoted, and nothing says that it has to wait for that: its start fails.`,
+        reason: `${dependent} is colocated with the promoted ${primary} but not ordered after the promotion, so its start can fail.`,
         fix: `crm configure order ${dependent}-after-${primary} Mandatory: ${primary}:promote ${dependent}:start`,
       },
     ];
@@ -198,7 +207,7 @@ const sameDevice: DoctorRule = (checked) => {
         id: 'device-twice',
         severity: 'error' as const,
         about: `${first}, ${id}`,
-        reason: `Both mount ${device}: on two nodes at once that destroys the file system.`,
+        reason: `Both resources mount ${device}. Mounting it on both nodes at once corrupts the file system.`,
         fix: `crm configure colocation ${id}-with-${first} inf: ${id} ${first}`,
       },
     ];

@@ -1,9 +1,18 @@
-/** What the running pair says of itself that no configuration shows: links, devices, files that differ. */
+/**
+ * The findings of `crm doctor` that come from the status of the running cluster instead of its CIB.
+ *
+ * They cover heartbeat links, timing, authentication keys, an unacknowledged split brain, differing configuration
+ * files, failing fence devices and current problems. The command adds them to the findings of doctor.ts when a daemon
+ * answers.
+ */
 import type { StatusReport } from '../../../protocol/status.ts';
 import type { Finding } from './checked-configuration.ts';
 import { noFenceDeviceId } from './fencing.ts';
 
-/** What was found in the configuration, judged by what the pair knows beyond it: its devices may be those of ha.cf. */
+/**
+ * Adds the cluster's findings to those about the CIB. The finding that there is no fence device is dropped if ha.cf
+ * defines one.
+ */
 export function withClusterFindings(found: readonly Finding[], status: StatusReport): readonly Finding[] {
   const hasDevice = (status.fencing?.devices.length ?? 0) > 0;
   return [...found.filter(({ id }) => !hasDevice || id !== noFenceDeviceId), ...clusterFindings(status)];
@@ -21,7 +30,7 @@ export function clusterFindings(status: StatusReport): readonly Finding[] {
       'error',
       'single-link',
       links[0]!.device,
-      'One cable or switch that fails makes both nodes take each other for dead.',
+      'There is only one heartbeat link. If a cable or switch fails, each node declares the other dead.',
       'Add a second bcast or ucast line to ha.cf, on another network; then heartbeat -r',
     );
   else if (links.length > 1 && devices.size === 1)
@@ -29,7 +38,7 @@ export function clusterFindings(status: StatusReport): readonly Finding[] {
       'error',
       'links-share-a-device',
       [...devices][0]!,
-      'All heartbeat links go over one interface: they fail together.',
+      'All heartbeat links use the same interface, so they fail together.',
       'Put one of them on another interface in ha.cf; then heartbeat -r',
     );
   for (const link of links.filter(({ up }) => !up))
@@ -37,15 +46,15 @@ export function clusterFindings(status: StatusReport): readonly Finding[] {
       'warning',
       'link-down',
       link.device,
-      'This link is down: the next failure may cut the pair.',
-      'See the cable and "crm link"',
+      'This link is down. Another link failure may partition the cluster.',
+      'Check the cable, and see "crm link"',
     );
   if (configuration.deadtimeMs < 3 * configuration.keepaliveMs)
     add(
       'error',
       'deadtime-too-short',
       'deadtime',
-      'Two lost packets are enough to take a living node for dead.',
+      'Two lost packets are enough to declare a running node dead.',
       `deadtime ${configuration.keepaliveMs * 5}ms in ha.cf; then heartbeat -r`,
     );
   if (weakAuthentication.length > 0)
@@ -53,7 +62,7 @@ export function clusterFindings(status: StatusReport): readonly Finding[] {
       'warning',
       'weak-key',
       weakAuthentication.join(', '),
-      'Whoever is on the network can forge heartbeats.',
+      'The authentication method is weak. Anyone on the network can forge heartbeats.',
       'pairbeat rotate-key',
     );
   if (split !== undefined)
@@ -61,17 +70,17 @@ export function clusterFindings(status: StatusReport): readonly Finding[] {
       'error',
       'split-unseen',
       split.groups.join(', '),
-      'It ran on both nodes, and nobody has compared the data since.',
-      'Compare them, then pairbeat acknowledge-split',
+      'These resources ran on both nodes (split brain), and that has not been acknowledged.',
+      'Check the data on both nodes, then pairbeat acknowledge-split',
     );
   if (configurationDifference !== undefined)
-    add('error', 'files-differ', 'ha.cf', 'The files of the two nodes differ.', 'pairbeat push-config');
+    add('error', 'files-differ', 'ha.cf', 'The configuration files of the two nodes differ.', 'pairbeat push-config');
   for (const device of fencing?.devices.filter(({ state }) => state === 'failing') ?? [])
     add(
       'error',
       'fence-device-failing',
       device.name,
-      `It does not answer${device.detail === undefined ? '' : ` (${device.detail})`}: a lost node cannot be fenced.`,
+      `The device does not respond${device.detail === undefined ? '' : ` (${device.detail})`}, so a failed node cannot be fenced.`,
       'pairbeat fence-status',
     );
   const known = new Set(found.map(({ id }) => id));

@@ -1,6 +1,10 @@
 /**
- * `commit`: a person sees first what it brings about and for how long services are away, and may think again. A script is not asked.
- * With `--confirm` the cluster takes it back unless somebody says "crm confirm" in time, on either node: for who may cut himself off.
+ * Implements `crm configure commit`, and the preview that `commit` and `simulate` print.
+ *
+ * The draft is validated first, and errors block the commit unless it is forced. At a terminal, the user sees the
+ * resulting actions and outages, and is asked before a commit that stops resources. A script is never asked. With
+ * `--confirm TIME`, the commit is reverted unless `crm confirm` is run on either node in time, which protects against a
+ * change that cuts off the user's own access.
  */
 
 import { actionsCausedBy, actionText, type Preview, previewCluster } from '../../../admin/preview/preview.ts';
@@ -25,7 +29,7 @@ export async function commit(call: Call): Promise<number> {
   const at = words.indexOf('--confirm');
   const confirmMs = at < 0 ? undefined : (parseDurationMs(words[at + 1] ?? '60s') ?? 0);
   if (confirmMs !== undefined && !(confirmMs >= 1000 && confirmMs <= dayMs))
-    return call.misuse('--confirm takes a time such as 60s, up to a day');
+    return call.misuse('--confirm takes a time from 1s to 24h, such as 60s');
   if (work === undefined || !work.bench.session.isChanged) return exitCodes.ok;
   const { reading: snapshot, bench: workingCopy } = work;
   const isForced = options.force || words.includes('force') || words.includes('--force');
@@ -34,7 +38,10 @@ export async function commit(call: Call): Promise<number> {
   const warnings = [...(context.deferredRemarks ?? []), ...remarks].map(({ text }) => text);
   if (!options.json) printRemarks(context, remarks, errors);
   if (after !== undefined && errors.length > 0 && !isForced && !options.json)
-    printError(context, 'INFO: Nothing was committed. If it is right all the same: "crm -F", or "commit force".\n');
+    printError(
+      context,
+      'INFO: Nothing was committed. To commit despite these errors, use "crm -F" or "commit force".\n',
+    );
   if (after === undefined || (errors.length > 0 && !isForced))
     return options.json ? call.answer({ errors, warnings }, '', exitCodes.error) : exitCodes.error;
   const preview = previewOf(snapshot, after.cib);
@@ -45,13 +52,15 @@ export async function commit(call: Call): Promise<number> {
     if (isHarmful && !isForced && options.preferences.confirm === 'yes') {
       const answer = await context.prompt('Commit this? [y]es, [n]o, keep editing: ');
       if (!/^y/i.test(answer)) {
-        system.terminal.out('Nothing was committed. The draft is as it was: "show changed", "refresh" forgets it.\n');
+        system.terminal.out(
+          'Nothing was committed. The draft is kept: "show changed" lists it, and "refresh" discards it.\n',
+        );
         return exitCodes.error;
       }
     }
   }
   const source = await context.source();
-  // Both nodes know the deadline; beside a file somebody has to wait for it.
+  // A cluster enforces the deadline itself. For a CIB file, a background process has to wait for it.
   const isForCluster = source.ok && source.value.confirm !== undefined;
   const guard = confirmMs === undefined || isForCluster ? undefined : startRollbackTimer(context, confirmMs);
   const done = await context.commit(snapshot, after.cib, 'crm configure', {
@@ -72,8 +81,11 @@ export async function commit(call: Call): Promise<number> {
   return answerAfterWaiting(call, done.value, { ...done.value, ...preview, warnings }, '');
 }
 
-/** What it says of itself is for a single command; here somebody may have worked for an hour. */
-const keepDraftText = `Your draft is as it was. To bring it together with what is there now:
+/**
+ * The advice after a conflicting commit. The problem's own advice is to repeat the command, but an interactive draft
+ * may hold an hour of work.
+ */
+const keepDraftText = `Your draft is kept. To merge it with the current configuration, run:
   save mine.crm
   refresh
   load update mine.crm
@@ -84,7 +96,7 @@ interface CommitPreview {
   readonly actions: readonly string[];
   readonly stops: readonly string[];
   readonly outages: readonly string[];
-  /** What is new and does not run, with the reason. */
+  /** The new resources that would not start, each with the reason. */
   readonly idle: readonly string[];
 }
 
@@ -102,7 +114,9 @@ export function previewOf({ cib }: Pick<CibSnapshot, 'cib'>, after: Cib): Commit
   };
 }
 
-/** Somebody who configures his first service is told here that nothing starts without a fence device. */
+/**
+ * Explains why new resources would not start. This is how a new user learns that nothing starts without a fence device.
+ */
 function notStartedIn({ configuration }: Cib, after: Cib, next: Preview): readonly string[] {
   const known = new Set(configuration.resources.map(({ id }) => id));
   const fresh = after.configuration.resources.filter(({ id }) => !known.has(id));
@@ -116,6 +130,6 @@ function notStartedIn({ configuration }: Cib, after: Cib, next: Preview): readon
 export function previewText({ difference, actions, outages, idle }: CommitPreview): string {
   const listed = (title: string, lines: readonly string[]): string =>
     lines.length === 0 ? '' : `${title}\n${lines.map((line) => `  ${line}\n`).join('')}`;
-  const none = actions.length === 0 ? 'Nothing is started, stopped or moved by it.\n' : '';
-  return `${listed('Changes:', difference)}${none}${listed('What follows:', actions)}${listed('What does not run:', idle)}${listed('Expected outage:', outages)}`;
+  const none = actions.length === 0 ? 'No resource is started, stopped or moved.\n' : '';
+  return `${listed('Changes:', difference)}${none}${listed('Actions:', actions)}${listed('Resources that will not start:', idle)}${listed('Expected outage:', outages)}`;
 }

@@ -1,4 +1,10 @@
-/** `edit`: the draft in an editor. What cannot be read is not lost: the editor opens again upon it. */
+/**
+ * Implements `crm configure edit` and `filter`, which pass the draft, or some of its objects, through an editor or
+ * another program.
+ *
+ * The objects are printed as statements with their passwords, and the result is loaded back into the draft. If the
+ * edited text has errors, an interactive user can reopen it, so the changes are not lost.
+ */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,11 +18,14 @@ import type { Call } from '../context/command.ts';
 import { printRemarks, reportFault } from '../context/output.ts';
 import type { ShellContext } from '../context/shell-context.ts';
 
-/** The program and its words. */
+/** Returns the editor's program and arguments: from the `editor` option, from EDITOR, or vi. */
 export const editorOf = ({ options, system }: ShellContext): readonly string[] =>
   (options.preferences.editor || system.terminal.environment['EDITOR'] || 'vi').trim().split(/\s+/);
 
-/** All of it where nothing is named. A number: refused, with this exit code. */
+/**
+ * Returns the objects with these IDs; `selected` is undefined (all) if there are no IDs. If an ID is unknown, it
+ * reports that and returns the exit code.
+ */
 export function selection(call: Call, { draft }: WorkingCopy['session'], ids: readonly string[]) {
   const missing = ids.find((id) => draft.find(id) === undefined);
   if (missing !== undefined)
@@ -46,7 +55,7 @@ export async function editDraft(call: Call, { session }: WorkingCopy): Promise<n
       printRemarks(context, remarks, []);
       if (faults.length === 0) return exitCodes.ok;
       for (const { fault, line } of faults) reportFault(context, fault, { file: 'configuration.crm', line });
-      const again = await context.prompt?.('Edit it again? [y]es, [n]o, the draft stays as it was: ');
+      const again = await context.prompt?.('Edit it again? [y]es, [n]o, discard this edit: ');
       if (again === undefined || !/^y/i.test(again)) return exitCodes.error;
     }
   } finally {
@@ -54,12 +63,12 @@ export async function editDraft(call: Call, { session }: WorkingCopy): Promise<n
   }
 }
 
-/** `filter "sed s/10s/30s/"`: the program gets its words as they are; no shell reads them. */
+/** Runs `filter "sed s/10s/30s/"`. The command is split into words here and is never given to a shell. */
 export async function filterDraft(call: Call, { session }: WorkingCopy): Promise<number> {
   const { context } = call;
   const [command = '', ...ids] = call.words;
   const [program, ...argv] = splitWords(command)?.map(({ text }) => text) ?? [];
-  if (program === undefined) return call.misuse('A program is missing');
+  if (program === undefined) return call.misuse('The program is missing');
   const chosen = selection(call, session, ids);
   if (typeof chosen === 'number') return chosen;
   const { selected } = chosen;

@@ -1,4 +1,11 @@
-/** `configure`: statements change a draft, `commit` makes it the configuration. */
+/**
+ * The `configure` level of the crm shell, in which statements change a draft and `commit` makes the draft the active
+ * configuration.
+ *
+ * This file defines the commands that need files, programs or the cluster, such as `commit`, `verify`, `load` and
+ * `save`. The shell passes every other line of this level to `runConfigureLine`, which executes it in the session of
+ * ../configure/session.ts.
+ */
 import { readFileSync } from 'node:fs';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
@@ -18,26 +25,26 @@ import { confirm } from './confirm.ts';
 export const configure: Level = {
   name: 'configure',
   aliases: ['cfg', 'conf'],
-  summary: 'write the configuration: statements change a draft, "commit" makes it hold',
+  summary: 'edit the configuration in a draft, and apply it with "commit"',
   commands: [
     {
       keyword: 'commit',
       usage: '[force] [--confirm TIME]',
-      summary: 'makes the draft the configuration, after showing what that brings about',
+      summary: 'show the effects of the draft and apply it',
       examples: ['commit', 'commit --confirm 60s'],
       run: commit,
     },
     {
       keyword: 'confirm',
       usage: '',
-      summary: 'a change that was committed with --confirm is to stay',
+      summary: 'keep a change that was committed with --confirm',
       examples: ['confirm'],
       run: confirm,
     },
     {
       keyword: 'verify',
       usage: '',
-      summary: 'what schema and agents have against the draft',
+      summary: 'check the draft against the schema and the resource agents',
       examples: ['verify'],
       run: withWorkingCopy((call, workingCopy) => {
         const { errors, remarks } = workingCopy.validate(call.context.system, true);
@@ -51,13 +58,13 @@ export const configure: Level = {
       keyword: 'simulate',
       aliases: ['ptest'],
       usage: '',
-      summary: 'what the draft would bring about if it were committed',
+      summary: 'show the actions that committing the draft would cause',
       examples: ['simulate'],
       run: withWorkingCopy((call, workingCopy) => {
         const document = workingCopy.document();
         const snapshot = call.context.editing?.reading;
         if (document === undefined || snapshot === undefined)
-          return call.misuse('The draft is not valid: see "verify"');
+          return call.misuse('The draft is not valid; run "verify" for details');
         const preview = previewOf(snapshot, document.cib);
         return call.answer(preview, previewText(preview));
       }),
@@ -65,7 +72,7 @@ export const configure: Level = {
     {
       keyword: 'validate-all',
       usage: 'RESOURCE',
-      summary: 'what its agent has against a resource',
+      summary: 'check one resource against its agent',
       examples: ['validate-all vip'],
       run: withWorkingCopy((call, workingCopy) => {
         const [id = ''] = call.words;
@@ -80,7 +87,7 @@ export const configure: Level = {
     {
       keyword: 'schema',
       usage: '',
-      summary: 'the version of the schema that the configuration names',
+      summary: 'print the schema version of the configuration',
       examples: ['schema'],
       run: withWorkingCopy((call) => {
         const schema = call.context.editing?.reading.cib.attributes['validate-with'] ?? 'none';
@@ -90,39 +97,39 @@ export const configure: Level = {
     {
       keyword: 'load',
       usage: '[xml] update|replace|push FILE',
-      summary: 'takes statements from a file, in any order: all of them or, if one is wrong, none',
+      summary: 'load statements from a file; one error rejects the whole file',
       examples: ['load update web.crm', 'load replace whole.crm'],
       run: withWorkingCopy(loadFile),
     },
     {
       keyword: 'save',
       usage: '[xml] [ID ...] FILE|-',
-      summary: 'writes the draft, or some of it, into a file, passwords included',
+      summary: 'write the draft, or part of it, to a file, including passwords',
       examples: ['save whole.crm', 'save web vip web.crm'],
       run: withWorkingCopy(saveFile),
     },
     {
       keyword: 'edit',
       usage: '[ID ...]',
-      summary: 'opens the draft, or some of it, in your editor',
+      summary: 'open the draft, or part of it, in an editor',
       examples: ['edit', 'edit web'],
       run: withWorkingCopy(editDraft),
     },
     {
       keyword: 'filter',
       usage: '"PROGRAM" [ID ...]',
-      summary: 'sends the draft, or some of it, through a program, and takes what comes out',
+      summary: 'pipe the draft, or part of it, through a program and load the output',
       examples: [`filter "sed s/10s/30s/" web`],
       run: withWorkingCopy(filterDraft),
     },
     {
       keyword: 'graph',
       usage: '[FILE]',
-      summary: 'what belongs together, as a drawing for Graphviz',
+      summary: 'print resources and constraints as a Graphviz graph',
       examples: ['graph', 'graph pair.dot'],
       run: withWorkingCopy((call, workingCopy) => {
         const document = workingCopy.document();
-        if (document === undefined) return call.misuse('The draft is not valid: see "verify"');
+        if (document === undefined) return call.misuse('The draft is not valid; run "verify" for details');
         const text = graphText(document.cib);
         const file = call.words.find((word) => word !== 'dot');
         if (file === undefined) return call.answer({ graph: text }, text);
@@ -133,7 +140,7 @@ export const configure: Level = {
     {
       keyword: 'refresh',
       usage: '',
-      summary: 'forgets the draft and begins with what is in force',
+      summary: 'discard the draft and read the active configuration again',
       examples: ['refresh'],
       run: (call) => {
         call.context.editing = undefined;
@@ -144,7 +151,7 @@ export const configure: Level = {
       keyword: 'default-timeouts',
       aliases: ['default_timeouts'],
       usage: 'RESOURCE ...',
-      summary: 'writes down the timeouts that the agents advise',
+      summary: 'set the operation timeouts that the agents advise',
       examples: ['default-timeouts fs'],
       run: withWorkingCopy((call, workingCopy) => {
         const error = workingCopy.applyAdvisedTimeouts(call.words, call.context.system.askAgent);
@@ -156,7 +163,10 @@ export const configure: Level = {
   ],
 };
 
-/** A line that is none of the commands above. */
+/**
+ * Runs a statement or an editing command, which is any line of this level that is not one of the commands above.
+ * Returns the exit code.
+ */
 export async function runConfigureLine(context: ShellContext, line: string): Promise<number> {
   const workingCopy = await context.workbench();
   if (!workingCopy.ok) return reportFault(context, { message: describe(workingCopy.problem).what }, sourceOfLine(line));
@@ -194,8 +204,8 @@ function withWorkingCopy(run: (call: Call, workingCopy: WorkingCopy) => number |
 function loadFile(call: Call, workingCopy: WorkingCopy): number {
   const { context, words } = call;
   const [method = '', file = ''] = words[0] === 'xml' ? words.slice(1) : words;
-  if (!isLoadMethod(method)) return call.misuse('It takes update, replace or push');
-  if (file === '') return call.misuse('A file is missing');
+  if (!isLoadMethod(method)) return call.misuse('The method must be update, replace or push');
+  if (file === '') return call.misuse('The file name is missing');
   let text: string;
   try {
     text = readText(readFileSync(file === '-' ? 0 : file));
@@ -214,7 +224,7 @@ function saveFile(call: Call, workingCopy: WorkingCopy): number {
   const isXml = words[0] === 'xml';
   const ids = isXml ? words.slice(1) : [...words];
   const file = ids.pop();
-  if (file === undefined) return call.misuse('A file is missing');
+  if (file === undefined) return call.misuse('The file name is missing');
   const { draft } = workingCopy.session;
   const chosen = selection(call, workingCopy.session, ids);
   if (typeof chosen === 'number') return chosen;
