@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import { ownAgent, ownAgentTypes, spareAgent, spareAgentTypes } from '../../resource-agents/registry.ts';
-/** `agent-face.js IPaddr start`: an own agent as a stand-alone OCF executable (src/io/agent-host/executable-face.ts). */
-import { runExecutableFace } from '../io/agent-host/executable-face.ts';
+/** `agent-face.js IPaddr start`: an own agent as a stand-alone OCF executable (src/io/agents/built-in/executable.ts). */
+import { runAsExecutable } from '../io/agents/built-in/executable.ts';
 import { createNetworkTools } from '../io/netlink/network-tools.ts';
 import { createClock } from '../io/system/clock.ts';
 import { handleOutputErrors } from './output-errors.ts';
@@ -15,7 +15,7 @@ if (agent === undefined) {
   );
   process.exit(2);
 }
-process.exitCode = await runExecutableFace(agent, action, {
+process.exitCode = await runAsExecutable(agent, action, {
   net: createNetworkTools,
   clock: createClock(),
   environment: process.env,

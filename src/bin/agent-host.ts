@@ -1,5 +1,5 @@
 /** The agent host. Started by the daemon with the run directory as its only argument; not a command for people. */
-import { runAgentHost } from '../io/agent-host/host-main.ts';
+import { runAgentHost } from '../agent-host/main.ts';
 
 const [runDir] = process.argv.slice(2);
 if (runDir === undefined) {

@@ -5,7 +5,7 @@
  */
 import { readHeartbeatOptions } from '../cli/heartbeat/daemon/heartbeat-options.ts';
 import { replaceProcess } from '../io/system/replace-process.ts';
-import { hurry, keepPaceToOurselves } from '../io/system/start-priority.ts';
+import { raiseStartPriority, resetPriorityOfChildren } from '../io/system/start-priority.ts';
 import { handleOutputErrors } from './output-errors.ts';
 
 const argv = process.argv.slice(2);
@@ -13,7 +13,7 @@ const script = process.argv[1] ?? '';
 const options = readHeartbeatOptions(argv, process.env);
 const isDaemon = options.ok && options.value.action === 'start' && options.value.foreground;
 if (isDaemon) {
-  hurry();
+  raiseStartPriority();
   replaceProcess(script, argv);
 }
 // A daemon whose output nobody reads any more goes on.
@@ -25,7 +25,7 @@ const [{ runHeartbeatCommand }, { heartbeatServices }, { ask }] = await Promise.
   import('../client/connection.ts'),
   isDaemon ? import('../cli/heartbeat/daemon/heartbeat-services.ts').then(({ loadDaemon }) => loadDaemon()) : undefined,
 ]).catch(exitUnreadable);
-if (isDaemon) keepPaceToOurselves();
+if (isDaemon) resetPriorityOfChildren();
 const services = heartbeatServices(script, {
   status: (runDir) => ask(runDir, 'status', {}),
   reload: (runDir) => ask(runDir, 'reload', {}, { timeoutMs: 30_000 }),

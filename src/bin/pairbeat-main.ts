@@ -20,27 +20,27 @@ await runAsProcess((argv, terminal) =>
       return runCheck(options, write);
     },
     async whyCannotStart(haDir, word) {
-      const { resourceNamed } = await import('../admin/local/resource-probe.ts');
+      const { resourceNamed } = await import('../agent-host/standalone/resource-probe.ts');
       const { createStartCheck } = await import('../daemon/reload/start-check.ts');
       const resource = resourceNamed(word, []);
       return resource === undefined ? undefined : createStartCheck(haDir)(resource, false);
     },
     agents: {
       async list() {
-        const { listAgents, usualSearch } = await import('../io/agent-kit/agents.ts');
-        return listAgents(usualSearch).map(({ name }) => name);
+        const { listAgents, defaultAgentSearch } = await import('../io/agent-kit/callable-agents.ts');
+        return listAgents(defaultAgentSearch).map(({ name }) => name);
       },
       async describe(name) {
-        const { findAgent, usualSearch } = await import('../io/agent-kit/agents.ts');
-        const { sheetOf } = await import('../io/agent-kit/walk.ts');
-        const agent = findAgent(name, usualSearch);
-        return agent.ok ? sheetOf(agent.value) : agent;
+        const { findAgent, defaultAgentSearch } = await import('../io/agent-kit/callable-agents.ts');
+        const { fetchMetadata } = await import('../io/agent-kit/conformance-test.ts');
+        const agent = findAgent(name, defaultAgentSearch);
+        return agent.ok ? fetchMetadata(agent.value) : agent;
       },
       async walk(name, parameters) {
-        const { findAgent, usualSearch } = await import('../io/agent-kit/agents.ts');
-        const { walk } = await import('../io/agent-kit/walk.ts');
-        const agent = findAgent(name, usualSearch);
-        return agent.ok ? walk(agent.value, parameters) : agent;
+        const { findAgent, defaultAgentSearch } = await import('../io/agent-kit/callable-agents.ts');
+        const { runConformanceTest } = await import('../io/agent-kit/conformance-test.ts');
+        const agent = findAgent(name, defaultAgentSearch);
+        return agent.ok ? runConformanceTest(agent.value, parameters) : agent;
       },
     },
     async readHaresources(haDir) {

@@ -6,7 +6,7 @@ import { failure } from '../core/base/result.ts';
 export async function resourceServices(): Promise<ResourceServices> {
   const [{ loadConfiguration }, { createResourceProbe, resourceNamed }] = await Promise.all([
     import('../daemon/configuration/load-configuration.ts'),
-    import('../admin/local/resource-probe.ts'),
+    import('../agent-host/standalone/resource-probe.ts'),
   ]);
   return {
     resourceNamed,

@@ -8,7 +8,7 @@ import type { Configuration } from '../core/config/configuration.ts';
 import type { Engine, EngineEvent } from '../core/engine.ts';
 import { hasClient } from '../core/node/client-questions.ts';
 import { peerStatus } from '../core/node/cluster-events.ts';
-import { isHostThere } from '../io/agent-host/host-launch.ts';
+import { isHostRunning } from '../io/agent-host/host-launch.ts';
 import type { Journal } from '../io/journal/journal.ts';
 import type { Logger } from '../io/log/logger.ts';
 import { endProcess } from '../io/system/end-process.ts';
@@ -125,8 +125,8 @@ export class RunningNode {
       journal: afterSteps(alerts.wrapJournal(withDebugTrace(parts.recorder, parts.log)), () => parts.crm?.afterStep()),
       loadAverage: () => readLoadAverage(),
       ownDeadtime: (deadtimeMs) =>
-        parts.host.reconfigure({ terms: guardianSettingsOf(parts.configuration, deadtimeMs) }),
-      guardianVoice: (voice) => parts.host.speakFor(guardianCredentialsOf(voice, parts)),
+        parts.host.reconfigure({ guardianSettings: guardianSettingsOf(parts.configuration, deadtimeMs) }),
+      guardianVoice: (voice) => parts.host.setGuardianCredentials(guardianCredentialsOf(voice, parts)),
       ask: (question) => parts.crm?.ask(question),
       storeMessage: (message) => parts.crm?.fromPeer(message),
       attributeChanged: alerts.wrapAttributeListener(parts.attributeChanged),
@@ -165,7 +165,7 @@ export class RunningNode {
     process.on('unhandledRejection', (error) => this.#fault(error));
     // A new host takes its time to start, so everything else is done meanwhile. A running one is greeted only when the sockets
     // are open: the guardian of an earlier release stops reporting to the peer at the hello, even if this start then fails.
-    let connecting = isHostThere(this.#parts.directories.runDir) ? undefined : this.#connectHost();
+    let connecting = isHostRunning(this.#parts.directories.runDir) ? undefined : this.#connectHost();
     const opened = await this.#openLinks();
     if (!opened.ok) return this.#abortStart(opened, connecting);
     this.#openPing();
@@ -260,7 +260,7 @@ export class RunningNode {
       },
       ...this.#supervision.handlers,
       ...this.#fenceProber.handlers((event) => this.#driver.feed({ to: 'node', event }), clock),
-      saveLog: () => log.save(),
+      syncLog: () => log.save(),
     };
     try {
       const hello = await withoutStartTimeout(host.connect(guardianSettingsOf(configuration), handlers));

@@ -13,10 +13,10 @@ export function createNetwork(links: readonly LinkConfiguration[], options: Netw
   if (serial.length === 0) return createUdpNetwork(datagram, options);
   if (datagram.length === 0 && options.detourPort === undefined) return createSerialNetwork(serial, options);
   const both = { ...options, keepTrying: true };
-  return together(createUdpNetwork(datagram, both), createSerialNetwork(serial, both), serial, links.length);
+  return combineNetworks(createUdpNetwork(datagram, both), createSerialNetwork(serial, both), serial, links.length);
 }
 
-function together(sockets: Network, lines: Network, serial: readonly SerialLink[], linkCount: number): Network {
+function combineNetworks(sockets: Network, lines: Network, serial: readonly SerialLink[], linkCount: number): Network {
   const serialIds = new Set<LinkId>(serial.map(({ id }) => id));
   const close = (): void => {
     sockets.close();

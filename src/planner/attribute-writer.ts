@@ -9,7 +9,7 @@ import { nodeIdOf, type PairLocation, pairsIn, setPair } from '../core/cib/nvpai
 import { activeVersion, type Candidate, type Committed, type StoreState } from '../core/cib/store/state.ts';
 import { writeXml } from '../core/cib/xml/write.ts';
 import { cibToTree, parseCib } from '../core/cib/xml.ts';
-import type { OwedAttribute } from '../ports/planner.ts';
+import type { PendingAttribute } from '../ports/planner.ts';
 import { withNodes } from './cib-nodes.ts';
 import { committedText, readDocument } from './configuration-file.ts';
 
@@ -32,7 +32,7 @@ const roundsMax = 20;
 
 export class AttributeWriter {
   readonly #options: AttributeWriterOptions;
-  #pending: readonly OwedAttribute[] = [];
+  #pending: readonly PendingAttribute[] = [];
   /** The daemon may not have heard of it when it sent its last list. */
   readonly #settled = new Set<number>();
   #currentRun: Promise<void> | undefined;
@@ -44,7 +44,7 @@ export class AttributeWriter {
   }
 
   /** All that is owed now. */
-  setPending(pending: readonly OwedAttribute[]): void {
+  setPending(pending: readonly PendingAttribute[]): void {
     this.#pending = pending;
     for (const id of this.#settled) if (!pending.some((attribute) => attribute.id === id)) this.#settled.delete(id);
     this.#startRun();
@@ -81,7 +81,7 @@ export class AttributeWriter {
   }
 
   /** False: this has to wait. */
-  async #commit(pending: readonly OwedAttribute[]): Promise<boolean> {
+  async #commit(pending: readonly PendingAttribute[]): Promise<boolean> {
     const { state, commit, nodes, now } = this.#options;
     const stored = state();
     const current = stored && activeVersion(stored);
@@ -110,7 +110,7 @@ export class AttributeWriter {
     return false;
   }
 
-  #settle(pending: readonly OwedAttribute[]): true {
+  #settle(pending: readonly PendingAttribute[]): true {
     const ids = pending.map(({ id }) => id);
     for (const id of ids) this.#settled.add(id);
     this.#options.settled(ids);
@@ -118,7 +118,7 @@ export class AttributeWriter {
   }
 
   /** One that makes no valid configuration does not keep the others from it. */
-  async #commitSeparately(pending: readonly OwedAttribute[], problem: Problem): Promise<boolean> {
+  async #commitSeparately(pending: readonly PendingAttribute[], problem: Problem): Promise<boolean> {
     if (pending.length === 1) {
       this.#options.problem(problem);
       return this.#settle(pending);
@@ -129,7 +129,7 @@ export class AttributeWriter {
 }
 
 /** Whether there was anything to change. A node that is not configured any more has no attributes. */
-function applyAttribute(root: MutableElement, cib: Cib, { node, set, name, value }: OwedAttribute): boolean {
+function applyAttribute(root: MutableElement, cib: Cib, { node, set, name, value }: PendingAttribute): boolean {
   const nodeId = node === undefined ? undefined : nodeIdOf(cib, node);
   if (node !== undefined && nodeId === undefined) return false;
   const place: PairLocation = nodeId === undefined ? { scope: 'crm_config', set } : { scope: 'nodes', nodeId, set };

@@ -13,7 +13,7 @@ import { versionText } from '../core/cib/store/version.ts';
 import { decodeVersionFile, hasEntry } from '../core/cib/store/version-file.ts';
 import { type ConfigurationStore, nodeSha256, openConfigurationStore } from '../io/files/configuration-store.ts';
 import type { PlainFiles } from '../ports/plain-files.ts';
-import type { PairWord } from '../ports/planner.ts';
+import type { PairState } from '../ports/planner.ts';
 import { committedText, readDocument } from './configuration-file.ts';
 import { PeerStore } from './peer-store.ts';
 import { RollbackTimer } from './rollback-timer.ts';
@@ -142,7 +142,7 @@ export class ConfigurationManager {
   }
 
   /** How it stands between the nodes. */
-  setPeerStatus(status: PairWord): void {
+  setPeerStatus(status: PairState): void {
     this.#peer?.setPeerStatus(status);
   }
 

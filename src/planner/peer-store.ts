@@ -8,7 +8,7 @@ import type { StoreMessage } from '../core/cib/store/messages.ts';
 import { fromMessage, toMessage } from '../core/cib/store/wire.ts';
 import { decodeNetstring, encodeNetstringBody } from '../core/transport/netstring.ts';
 import type { ConfigurationStore } from '../io/files/configuration-store.ts';
-import type { PairWord } from '../ports/planner.ts';
+import type { PairState } from '../ports/planner.ts';
 
 /** Why the other node has no part in a commit. */
 export type Absence = 'alone' | 'weak-key' | 'silent';
@@ -25,7 +25,7 @@ export class PeerStore {
   readonly #send: (body: Uint8Array) => void;
   /** This node makes the versions while both are there. */
   readonly #leads: boolean;
-  #status: PairWord = { peerLife: '', isStrong: true, hasFenced: false, held: 0 };
+  #status: PairState = { peerLife: '', isStrong: true, hasFenced: false, held: 0 };
   #isConnected = false;
   #waiting: (() => void)[] = [];
   readonly #schedule: Schedule;
@@ -45,7 +45,7 @@ export class PeerStore {
     this.#schedule = schedule;
   }
 
-  setPeerStatus(status: PairWord): void {
+  setPeerStatus(status: PairState): void {
     const before = this.#status;
     this.#status = status;
     this.#store.handle({ type: 'standing', standing: { fenced: status.hasFenced, quorum: true, held: status.held } });

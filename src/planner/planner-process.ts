@@ -15,7 +15,7 @@ import { createPlainFiles } from '../io/files/plain-files.ts';
 import { preparePrivateDirectory } from '../io/files/private-directory.ts';
 import { saveLastConfigured } from '../io/planner/last-configured.ts';
 import type { FromPlanner, ToPlanner } from '../io/planner/messages.ts';
-import { shrinkAtRest } from '../io/system/heap.ts';
+import { shrinkWhenIdle } from '../io/system/heap.ts';
 import type { PlainFiles } from '../ports/plain-files.ts';
 import type { Configured } from '../ports/planner.ts';
 import type { CibRead } from '../protocol/cib-messages.ts';
@@ -210,7 +210,7 @@ export class PlannerProcess {
 const lockTimeoutMs = 8000;
 
 export async function runPlanner(directory: string, names: NodeNames, answerCommand?: AnswerCommand): Promise<void> {
-  const noteActivity = shrinkAtRest();
+  const noteActivity = shrinkWhenIdle();
   // Whatever it does ends in a word to the daemon, or begins with a look at the situation.
   const send = (message: FromPlanner): void => {
     process.stdout.write(`${JSON.stringify(message)}\n`);

@@ -37,7 +37,7 @@ export type {
   OperationResult,
 } from '../core/node/agents.ts';
 
-export interface GuardianTerms {
+export interface GuardianSettings {
   readonly deadtimeMs: number;
   /** Acts when `lastBeat + deadtime - margin` passes. */
   readonly marginMs: number;
@@ -46,7 +46,7 @@ export interface GuardianTerms {
 }
 
 /** With which the guardian speaks for the daemon when that is gone. The keys are in it: it goes to the host and nowhere else. */
-export interface HostVoice extends GuardianVoice {
+export interface GuardianCredentials extends GuardianVoice {
   readonly authentication: Authentication;
   readonly links: readonly LinkConfiguration[];
   /** Addresses of the ping nodes; a daemon of an older version does not say them. */
@@ -55,7 +55,7 @@ export interface HostVoice extends GuardianVoice {
 
 /** What a reload may change of an agent host that runs. */
 export interface HostChanges {
-  readonly terms?: GuardianTerms;
+  readonly guardianSettings?: GuardianSettings;
   /** Variables for agents, all of them. */
   readonly environment?: Readonly<Record<string, string>>;
   readonly conflictCheck?: boolean;
@@ -124,7 +124,7 @@ export interface FenceProbeResult {
 
 export interface AgentHost {
   /** Connects to a living host or starts one; returns what it holds. */
-  connect(terms: GuardianTerms, handlers: AgentHostHandlers): Promise<HostHello>;
+  connect(guardianSettings: GuardianSettings, handlers: AgentHostHandlers): Promise<HostHello>;
   run(operation: Operation): void;
   /** These run already, and are left alone for now: only the guardian has to know of them. Not answered. */
   keep(operations: readonly Operation[]): void;
@@ -142,9 +142,9 @@ export interface AgentHost {
    * The programs of respawn and failfast lines that are to run from now on: what runs already goes on, what is not
    * listed is stopped. Not said: whatever an earlier daemon wanted goes on.
    */
-  runServices(services: readonly RespawnConfiguration[]): void;
+  setRespawnPrograms(services: readonly RespawnConfiguration[]): void;
   /** Programs that were given up are tried again. */
-  retryServices(): void;
+  retryRespawnPrograms(): void;
   /** Answered by `outdated`; not at all when the host is lost. */
   outdate(call: OutdateCall): void;
   /** Answered by `fenced`, always: also when the host is lost (`unknown`), and without a living host (by this process). */
@@ -160,9 +160,9 @@ export interface AgentHost {
   /** What runs of one group is another one's from now on. Nothing is called for it. */
   rename(renamed: GroupRenamed): void;
   /** From now on the guardian speaks like this. A host of an older version stays silent. */
-  speakFor(voice: HostVoice): void;
+  setGuardianCredentials(credentials: GuardianCredentials): void;
   /** A keepalive was sent, whatever became of it: moves the guardian's deadline. */
-  beat(sentUs: Microseconds): void;
+  keepaliveSent(sentUs: Microseconds): void;
   /** The daemon ends on purpose with nothing held: the host exits too. With `keep` it stays for the next daemon. */
   dismiss(keep: boolean): void;
 }
@@ -176,7 +176,7 @@ export interface AgentHostHandlers {
   /** The guardian has released and stopped what this daemon held (the daemon was stalled). */
   guardianActed(inventory: readonly InventoryEntry[]): void;
   /** The machine is about to be reset: resolves when what has been logged is on the disk. */
-  saveLog?(): Promise<void>;
+  syncLog?(): Promise<void>;
   /** How the programs are, after each change. Empty: none runs. */
   services?(services: readonly ServiceView[]): void;
   /** How the watchdog device is; undefined without one. */

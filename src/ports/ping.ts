@@ -9,7 +9,7 @@ export interface Ping {
    */
   open(targets: readonly PingTarget[], handlers: PingHandlers): readonly Problem[];
   /** One echo request to each, fire and forget. */
-  ask(targets: readonly PingTarget[]): void;
+  send(targets: readonly PingTarget[]): void;
   close(): void;
 }
 

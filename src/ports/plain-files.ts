@@ -12,5 +12,5 @@ export interface PlainFiles {
   /** Gone for good once it resolves. */
   remove(name: string): Promise<Result<void>>;
   /** What can be read now survives a crash: a program that died may have left names that are not yet on the disk. */
-  makeSure(): Promise<Result<void>>;
+  sync(): Promise<Result<void>>;
 }

@@ -48,12 +48,12 @@ export interface Configured {
 }
 
 /** A permanent attribute that a script has handed over, until it is committed. */
-export interface OwedAttribute extends PermanentWish {
+export interface PendingAttribute extends PermanentWish {
   readonly id: number;
 }
 
 /** What the configuration store has to know of the pair. */
-export interface PairWord {
+export interface PairState {
   /** Another word for each incarnation of the peer; empty: nobody is there to talk to. */
   readonly peerLife: string;
   /** The key of the cluster is good enough to believe a configuration that came under it. */
@@ -73,7 +73,7 @@ export interface PlannerHandlers {
   /** The configuration store has something to say to the peer's. */
   toPeer(body: Uint8Array): void;
   /** Of what was owed: in force, or never will be. */
-  settled(ids: readonly number[]): void;
+  attributesSettled(ids: readonly number[]): void;
   /** For the log. There may be an answer all the same: from the last good version. */
   problem(problem: Problem): void;
   /** It is gone, or has not answered in time, and another one is being started. Open questions are not answered any more. */
@@ -83,13 +83,13 @@ export interface PlannerHandlers {
 export interface Planner {
   open(handlers: PlannerHandlers): void;
   /** One at a time; a new question takes the place of an open one. */
-  ask(question: CrmQuestion): void;
+  requestPlan(question: CrmQuestion): void;
   /** Look again at the configuration on the disk. */
   reload(): void;
   /** Whenever it has changed; a new planner is told by itself. */
-  pair(word: PairWord): void;
+  setPairState(state: PairState): void;
   /** Permanent attributes to commit: all that are owed. Whenever that has changed; a new planner is told by itself. */
-  owe(owed: readonly OwedAttribute[]): void;
+  setPendingAttributes(pending: readonly PendingAttribute[]): void;
   /** What the peer's configuration store has said. */
   fromPeer(body: Uint8Array): void;
   close(): void;

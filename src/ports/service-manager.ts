@@ -1,19 +1,19 @@
 /**
  * The machine's service manager, for resources that are its units (`systemd::nginx` in haresources). Start and stop answer
- * when the job is done, not when it is queued. The adapter is src/io/agent-host/systemctl.ts.
+ * when the job is done, not when it is queued. The adapter is src/io/agents/systemctl.ts.
  */
 export interface ServiceManager {
-  start(unit: string): Promise<JobEnd>;
-  stop(unit: string): Promise<JobEnd>;
+  start(unit: string): Promise<JobResult>;
+  stop(unit: string): Promise<JobResult>;
   state(unit: string): Promise<UnitState | UnitUnknown>;
 }
 
-export interface JobEnd {
+export interface JobResult {
   readonly ok: boolean;
   /** The time was up: the job may still be going on. */
   readonly timedOut?: true;
   /** What the service manager said, where it said anything. */
-  readonly said?: string;
+  readonly message?: string;
   readonly exitCode?: number;
 }
 

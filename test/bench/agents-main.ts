@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { groupKey } from '../../src/core/base/types.ts';
-import { createAgentHost } from '../../src/io/agent-host/agent-host.ts';
+import { createAgentHost } from '../../src/io/agent-host/host-client.ts';
 import { createClock } from '../../src/io/system/clock.ts';
 import type { AgentAction, OperationResult } from '../../src/ports/agents.ts';
 
@@ -78,7 +78,7 @@ const { hostPid } = await host.connect(
     fenceDeviceProbed: () => undefined,
   },
 );
-host.beat(clock.nowUs());
+host.keepaliveSent(clock.nowUs());
 await run('held', 'start');
 const taken: Taken[] = [];
 for (let round = 0; round < Number(rounds); round += 1)

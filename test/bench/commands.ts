@@ -61,7 +61,7 @@ writeFileSync(join(running, 'heartbeat.pid'), `${process.pid}\n`);
 const files = createAttributeFiles(join(running, 'known'), { self: 'node1', peer: 'node2' }, (error) => {
   throw error;
 });
-files.said({ node: 'node1', name: 'master-db', value: '5' });
+files.write({ node: 'node1', name: 'master-db', value: '5' });
 const quick = fileURLToPath(new URL('../../commands', import.meta.url));
 const monitors = [
   ['/bin/true'],

@@ -14,7 +14,7 @@ import type { NodeEvent } from '../../src/core/node/events.ts';
 import { createEngine } from '../../src/daemon/engine-factory.ts';
 import { createFlightRecorder } from '../../src/daemon/journal/flight-recorder.ts';
 import { answerTo } from '../../src/daemon/startup/warm-up.ts';
-import { resultsTogetherMax } from '../../src/io/agent-host/host-line.ts';
+import { resultBatchMax } from '../../src/io/agent-host/host-connection.ts';
 import { encodeLine } from '../../src/io/journal/line.ts';
 import { realtimeNodeFlags } from '../../src/io/system/replace-process.ts';
 import type { Operation } from '../../src/ports/agents.ts';
@@ -148,7 +148,7 @@ function run(world: World, during: string, forMs: number): void {
     if (one !== undefined) {
       const first = one.inbox.shift()!;
       const next = one.inbox[0];
-      one.inARow = isResult(first) && next !== undefined && isResult(next) ? (one.inARow + 1) % resultsTogetherMax : 0;
+      one.inARow = isResult(first) && next !== undefined && isResult(next) ? (one.inARow + 1) % resultBatchMax : 0;
       const together = one.inARow > 0 ? { isFollowed: true } : {};
       const event = { ...first, event: { ...first.event, nowUs: world.nowUs, ...together } } as EngineEvent;
       timed(world, one, during, event.event.type, (effects) => {

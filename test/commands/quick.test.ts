@@ -11,14 +11,14 @@ import { createClassicStream, readClassicStream } from '../../src/core/transport
 import { textOf } from '../../src/core/transport/message.ts';
 import { type AttributeFiles, createAttributeFiles } from '../../src/io/files/attribute-files.ts';
 import { type Fifo, openFifo } from '../../src/io/files/fifo.ts';
-import { OwedAttributes } from '../../src/io/files/owed-attributes.ts';
+import { PendingAttributes } from '../../src/io/files/pending-attributes.ts';
 
 const script = join(import.meta.dirname, '../../src/commands/quick.sh');
 let folder = '';
 let files: AttributeFiles;
 let fifo: Fifo | undefined;
 let wishes: unknown[] = [];
-let owed: OwedAttributes;
+let owed: PendingAttributes;
 let commits = true;
 /** What happens to a change in place of being taken; `take` does that. */
 let instead: ((take: () => void) => void) | undefined;
@@ -51,7 +51,7 @@ beforeEach(() => {
   commits = true;
   instead = undefined;
   committed.length = 0;
-  owed = new OwedAttributes(join(folder, 'owed'), (error) => {
+  owed = new PendingAttributes(join(folder, 'owed'), (error) => {
     throw error;
   });
   const stream = createClassicStream();
@@ -60,7 +60,7 @@ beforeEach(() => {
       for (const item of readClassicStream(stream, bytes)) {
         const wish = item.kind === 'refused' ? undefined : readScriptMessage(item.message);
         if (wish?.ok && wish.value.kind === 'permanent') {
-          owed.take(wish.value.wish);
+          owed.add(wish.value.wish);
           if (commits) commitSoon();
         }
         const command = wish?.ok && wish.value.kind === 'command' ? wish.value.command : undefined;
@@ -68,8 +68,8 @@ beforeEach(() => {
         if (command?.verb !== 'attribute') continue;
         const { name, value, node = 'node1' } = command;
         const take = (): void => {
-          files.said(value === undefined ? { node, name } : { node, name, value });
-          files.received(item.kind === 'refused' ? '' : (textOf(item.message, 'receipt') ?? ''));
+          files.write(value === undefined ? { node, name } : { node, name, value });
+          files.writeReceipt(item.kind === 'refused' ? '' : (textOf(item.message, 'receipt') ?? ''));
         };
         if (instead === undefined) take();
         else instead(take);
@@ -119,13 +119,13 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
   });
 
   it('says what is so already without a word to the daemon', async () => {
-    files.said({ node: 'node1', name: 'master-db', value: '5' });
+    files.write({ node: 'node1', name: 'master-db', value: '5' });
     expect(await call('crm_attribute --promotion -v 5')).toBe('0');
     expect(await call('attrd_updater -n gone -D')).toBe('0');
     expect(wishes).toEqual([]);
   });
 
-  const score = (value: string): void => files.said({ node: 'node1', name: 'master-db', value });
+  const score = (value: string): void => files.write({ node: 'node1', name: 'master-db', value });
 
   it.each([
     ['-v 10', '100'],
@@ -148,7 +148,7 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
   }, 60_000);
 
   it('takes an attribute away', async () => {
-    files.said({ node: 'node1', name: 'master-db', value: '5' });
+    files.write({ node: 'node1', name: 'master-db', value: '5' });
     expect(await call('crm_attribute --promotion -D')).toBe('0');
     expect(await call('attrd_updater -n master-db -Q')).toMatch(/does not exist\n105$/);
   });
@@ -229,14 +229,14 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
 
   it('knows whether this node has quorum', async () => {
     expect(await call('crm_node -q')).toBe('0\n0');
-    files.said({ node: 'node1', name: '#quorum', value: '1' });
+    files.write({ node: 'node1', name: '#quorum', value: '1' });
     expect(await call('crm_node -q')).toBe('1\n0');
   });
 
   it('knows the nodes', async () => {
     expect(await call('crm_node -n')).toBe('node1\n0');
     expect(await call('crm_node -p')).toBe('node1 \n0');
-    files.said({ node: 'node2', name: '#member', value: '1' });
+    files.write({ node: 'node2', name: '#member', value: '1' });
     expect(await call('crm_node -p')).toBe('node1 node2 \n0');
   });
 

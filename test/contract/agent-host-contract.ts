@@ -8,7 +8,7 @@ import type {
   AgentHostHandlers,
   FenceProbeResult,
   FenceResult,
-  GuardianTerms,
+  GuardianSettings,
   HostHello,
   InventoryEntry,
   OperationResult,
@@ -36,8 +36,8 @@ export interface AgentHostHarness {
 }
 
 /** Long enough that a busy test machine does not make the guardian act when it is not asked to. */
-const patientTerms: GuardianTerms = { deadtimeMs: 60_000, marginMs: 1000, realtime: false, realtimePriority: 1 };
-const quickTerms: GuardianTerms = { ...patientTerms, deadtimeMs: 400, marginMs: 40 };
+const patientTerms: GuardianSettings = { deadtimeMs: 60_000, marginMs: 1000, realtime: false, realtimePriority: 1 };
+const quickTerms: GuardianSettings = { ...patientTerms, deadtimeMs: 400, marginMs: 40 };
 
 class DaemonHand {
   readonly results = new Map<number, OperationResult>();
@@ -56,7 +56,7 @@ class DaemonHand {
     this.host = harness.createHost();
   }
 
-  async connect(terms: GuardianTerms = patientTerms): Promise<HostHello> {
+  async connect(terms: GuardianSettings = patientTerms): Promise<HostHello> {
     const handlers: AgentHostHandlers = {
       result: (result) => void this.results.set(result.id, result),
       fenced: (result) => void this.fenced.set(result.attempt, result),
@@ -66,7 +66,7 @@ class DaemonHand {
       guardianActed: (inventory) => void this.acted.push(inventory),
     };
     this.hello = await this.host.connect(terms, handlers);
-    this.host.beat(this.harness.nowUs());
+    this.host.keepaliveSent(this.harness.nowUs());
     return this.hello;
   }
 
@@ -104,7 +104,7 @@ export function script(type: string): ResourceConfiguration {
 export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
   let harness: AgentHostHarness | undefined;
   const hands: DaemonHand[] = [];
-  const daemon = async (terms?: GuardianTerms): Promise<DaemonHand> => {
+  const daemon = async (terms?: GuardianSettings): Promise<DaemonHand> => {
     harness ??= await open();
     const hand = new DaemonHand(harness);
     hands.push(hand);
@@ -202,13 +202,13 @@ export function agentHostContract(open: () => Promise<AgentHostHarness>): void {
     const hand = await daemon();
     expect(await hand.run('start', script('database'), 0)).toMatchObject({ outcome: 'done' });
     expect(await hand.run('start', script('web'), 1)).toMatchObject({ outcome: 'done' });
-    hand.host.reconfigure({ terms: quickTerms });
+    hand.host.reconfigure({ guardianSettings: quickTerms });
     await harness!.until(() => !harness!.runs(script('database')) && !harness!.runs(script('web')));
     await harness!.until(() => hand.acted.length > 0);
-    hand.host.reconfigure({ terms: patientTerms });
+    hand.host.reconfigure({ guardianSettings: patientTerms });
     // Once the host goes by these terms: a keepalive that it sees before them counts by the short deadtime.
     expect(await hand.run('status', script('web'), 1)).toMatchObject({ outcome: 'not-running' });
-    hand.host.beat(harness!.nowUs());
+    hand.host.keepaliveSent(harness!.nowUs());
     // The daemon knows, so that its starts are welcome again.
     expect(await hand.run('start', script('web'), 1)).toMatchObject({ outcome: 'done' });
   });

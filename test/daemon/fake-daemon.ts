@@ -18,9 +18,9 @@ import { describeLine } from '../../src/messages/catalogue.ts';
 import type { HostHello } from '../../src/ports/agents.ts';
 import type { Clock } from '../../src/ports/clock.ts';
 import type { Log } from '../../src/ports/log.ts';
-import { type AgentHostTwin, createAgentHostTwin, type VirtualTime } from '../twins/agent-host-twin.ts';
-import { type Cable, createCable, type Station } from '../twins/network-twin.ts';
-import { createPingTwin } from '../twins/ping-twin.ts';
+import { createFakeAgentHost, type FakeAgentHost, type VirtualTime } from '../fakes/fake-agent-host.ts';
+import { type Cable, createCable, type Station } from '../fakes/fake-network.ts';
+import { createFakePing } from '../fakes/fake-ping.ts';
 
 export const secret = 'known-only-to-this-pair-8d1c';
 export const address = 'IPaddr::10.0.0.100/24/eth0';
@@ -109,7 +109,7 @@ export interface TwinDaemon {
   readonly driver: Driver;
   readonly clock: Clock;
   readonly station: Station;
-  readonly agents: AgentHostTwin;
+  readonly agents: FakeAgentHost;
   readonly recorder: FlightRecorder;
   readonly journal: JournalRecord[];
   readonly logged: Problem[];
@@ -140,7 +140,7 @@ export function createTwinDaemon(node: 'node1' | 'node2', options: TwinOptions =
     node === 'node1' ? '10.0.1.1' : '10.0.1.2',
     configuration.links.filter((link): link is DatagramLink => link.kind !== 'serial'),
   );
-  const agents = createAgentHostTwin(timersOf(clock));
+  const agents = createFakeAgentHost(timersOf(clock));
   const host = agents.createHost();
   const [journal, logged, faults]: [JournalRecord[], Problem[], unknown[]] = [[], [], []];
   const exits: { readonly code: number; readonly keepHost: boolean }[] = [];
@@ -161,7 +161,7 @@ export function createTwinDaemon(node: 'node1' | 'node2', options: TwinOptions =
     log,
     network: station,
     host,
-    ping: createPingTwin(),
+    ping: createFakePing(),
     journal: recorder,
     records: {
       savePeerGeneration: saved,
@@ -169,7 +169,7 @@ export function createTwinDaemon(node: 'node1' | 'node2', options: TwinOptions =
       nextGeneration: async () => success(++generation),
       ...options.records,
     },
-    ownDeadtime: (deadtimeMs) => host.reconfigure({ terms: { ...terms, deadtimeMs } }),
+    ownDeadtime: (deadtimeMs) => host.reconfigure({ guardianSettings: { ...terms, deadtimeMs } }),
     guardianVoice: () => undefined,
     loadAverage: () => '0.2',
     clusterEvent: () => undefined,
@@ -241,9 +241,9 @@ function noted(ports: DriverPorts, carriedOut: EngineEffect['type'][]): DriverPo
     },
     host: {
       ...host,
-      beat: (sentUs) => {
+      keepaliveSent: (sentUs) => {
         note('keepaliveSent');
-        host.beat(sentUs);
+        host.keepaliveSent(sentUs);
       },
       run: (operation) => {
         note('operation');

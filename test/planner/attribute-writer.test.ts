@@ -8,7 +8,7 @@ import type { Candidate } from '../../src/core/cib/store/state.ts';
 import { createPlainFiles } from '../../src/io/files/plain-files.ts';
 import { AttributeWriter } from '../../src/planner/attribute-writer.ts';
 import { ConfigurationManager } from '../../src/planner/configuration-manager.ts';
-import type { OwedAttribute } from '../../src/ports/planner.ts';
+import type { PendingAttribute } from '../../src/ports/planner.ts';
 
 const empty = `<cib admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/><nodes/>
   <resources/><constraints/></configuration></cib>`;
@@ -44,7 +44,7 @@ beforeEach(async () => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-const status = (id: number, node: string, value: string): OwedAttribute => ({ id, node, name: 'db-status', value });
+const status = (id: number, node: string, value: string): PendingAttribute => ({ id, node, name: 'db-status', value });
 const document = (): string => new TextDecoder().decode(keeper.store!.state.current!.document);
 const valuesIn = (text: string): string[] => [...text.matchAll(/name="db-status" value="(\w+)"/g)].map(([, v]) => v!);
 

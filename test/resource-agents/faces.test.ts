@@ -6,8 +6,8 @@ import { agentReference } from '../../resource-agents/reference.ts';
 import { ownAgent, ownAgentTypes } from '../../resource-agents/registry.ts';
 import { groupKey } from '../../src/core/base/types.ts';
 import { builtInAgentTypes as typesOfHaresources } from '../../src/core/config/parse/resource.ts';
-import { runExecutableFace } from '../../src/io/agent-host/executable-face.ts';
-import { createOwnRunner } from '../../src/io/agent-host/own-runner.ts';
+import { runAsExecutable } from '../../src/io/agents/built-in/executable.ts';
+import { createBuiltInRunner } from '../../src/io/agents/built-in/runner.ts';
 import { expectGolden } from '../golden.ts';
 import { type FakeNetwork, fakeNetwork } from './fake-network.ts';
 
@@ -31,7 +31,7 @@ const clock = { nowUs: () => 1, wallSeconds: () => 1 };
 
 function hosted(): Face {
   const network = fakeNetwork(links, routes);
-  const runner = createOwnRunner({
+  const runner = createBuiltInRunner({
     net: network.net,
     nowUs: clock.nowUs,
     haDir: () => '/nonexistent',
@@ -57,7 +57,7 @@ function executable(): Face {
     network,
     async run(action, ip) {
       let errors = '';
-      const exitCode = await runExecutableFace(ownAgent('IPaddr')!, action, {
+      const exitCode = await runAsExecutable(ownAgent('IPaddr')!, action, {
         net: () => network.net,
         clock,
         environment: { OCF_RESKEY_ip: ip, PATH: '/usr/bin', OCF_RESKEY_unset: undefined },
@@ -113,7 +113,7 @@ describe('as an executable', () => {
   const run = async (action: string, environment: Record<string, string> = {}) => {
     let output = '';
     let errors = '';
-    const exitCode = await runExecutableFace(ownAgent('IPaddr')!, action, {
+    const exitCode = await runAsExecutable(ownAgent('IPaddr')!, action, {
       net: () => fakeNetwork(links, routes).net,
       clock,
       environment,

@@ -10,9 +10,9 @@ import { metaData } from '../../resource-agents/meta-data.ts';
 import { ownAgent, ownAgentTypes, spareAgent, spareAgentTypes } from '../../resource-agents/registry.ts';
 import { groupKey } from '../../src/core/base/types.ts';
 import { promotedRole } from '../../src/core/config/crm-configuration.ts';
-import { readFacts } from '../../src/io/agent-host/agent-metadata.ts';
-import { runExecutableFace } from '../../src/io/agent-host/executable-face.ts';
-import { createOwnRunner } from '../../src/io/agent-host/own-runner.ts';
+import { parseAgentMetadata } from '../../src/io/agents/agent-metadata.ts';
+import { runAsExecutable } from '../../src/io/agents/built-in/executable.ts';
+import { createBuiltInRunner } from '../../src/io/agents/built-in/runner.ts';
 import { fakeNetwork } from './fake-network.ts';
 
 let server: Server;
@@ -92,14 +92,14 @@ function executable(type: string, parameters: Record<string, string>): Run {
   };
   for (const [name, value] of Object.entries(parameters)) environment[`OCF_RESKEY_${name}`] = value;
   const system = { net: () => net, filter, clock, environment, output: () => undefined, errorOutput: () => undefined };
-  return (action) => runExecutableFace((ownAgent(type) ?? spareAgent(type))!, action, system);
+  return (action) => runAsExecutable((ownAgent(type) ?? spareAgent(type))!, action, system);
 }
 
 function hosted(type: string, parameters: Record<string, string>): Run {
   const environment = { PATH: `${root}:/usr/bin:/bin` };
   const settings = { initDir: '/x', ocfRoot: '/x', agentStateDir: join(root, 'host'), environment };
   const calls = { one: { resource: type, class: 'ocf', provider: 'pairbeat', type, parameters } };
-  const runner = createOwnRunner({
+  const runner = createBuiltInRunner({
     ...network(),
     nowUs: clock.nowUs,
     haDir: () => '/x',
@@ -151,7 +151,7 @@ it('reads an address with IPv6 in it from a word of haresources', () => {
 it('takes up the Promoted role and gives it up, warm too', async () => {
   const settings = { initDir: '/x', ocfRoot: '/x', agentStateDir: join(root, 'host'), environment: {} };
   const call = { resource: 'db', class: 'ocf', provider: 'pairbeat', type: 'Stateful', parameters: {} };
-  const runner = createOwnRunner({
+  const runner = createBuiltInRunner({
     net: network().net,
     nowUs: clock.nowUs,
     haDir: () => '/x',
@@ -185,7 +185,7 @@ it('leaves no note behind', () => {
 
 it.each([...ownAgentTypes, ...spareAgentTypes])('%s tells its parameters and actions', (type) => {
   const { description } = (ownAgent(type) ?? spareAgent(type))!;
-  const facts = readFacts(metaData(description));
+  const facts = parseAgentMetadata(metaData(description));
   expect(facts?.parameters.map(({ name }) => name)).toEqual(description.parameters.map(({ name }) => name));
   expect(facts?.actions.map(({ name }) => name)).toEqual(
     expect.arrayContaining(['start', 'stop', 'monitor', 'validate-all', 'meta-data']),
@@ -217,7 +217,7 @@ it.each([
     OCF_RESKEY_action: 'block',
     OCF_RESKEY_direction: direction,
   };
-  const run = (action: string) => runExecutableFace(spareAgent('portblock')!, action, { ...system, environment });
+  const run = (action: string) => runAsExecutable(spareAgent('portblock')!, action, { ...system, environment });
   expect(await run('start')).toBe(0);
   const shown = await filter.show([`inet pairbeat_port_tcp_80_0_0_0_0_0${direction === 'in' ? '' : `_${direction}`}`]);
   expect(shown.ok && shown.value.match(/tcp .* drop/g)).toEqual(rules);

@@ -208,7 +208,7 @@ export const ledger: readonly LedgerEntry[] = [
   },
   {
     what: 'a damaged inventory counted as one that says that nothing runs, and so did one that a full disk had cut short',
-    test: 'test/io/agent-host/record-file.test.ts',
+    test: 'test/io/agent-host/inventory-file.test.ts',
     found: 'hostile input',
   },
   {
@@ -228,7 +228,7 @@ export const ledger: readonly LedgerEntry[] = [
   },
   {
     what: 'a stop for which no process could be made at that moment failed at once, and pinned its group',
-    test: 'test/io/agent-host/script-runner.test.ts',
+    test: 'test/agent-host/runners/script-runner.test.ts',
     found: 'hostile input',
   },
   {
@@ -239,7 +239,7 @@ export const ledger: readonly LedgerEntry[] = [
   {
     what: 'what was being stopped was called running by the host, and adopted',
     found: 'simulator',
-    test: 'test/io/agent-host/inventory.test.ts',
+    test: 'test/agent-host/inventory/inventory.test.ts',
     named: 'does not call running what is being stopped',
   },
   {
@@ -285,13 +285,13 @@ export const ledger: readonly LedgerEntry[] = [
   {
     what: 'a start that waited for a process when the guardian acted ran afterwards',
     found: 'use',
-    test: 'test/io/agent-host/executor.test.ts',
+    test: 'test/agent-host/runners/executor.test.ts',
     named: 'does not run a start that waited for a process when the guardian acted',
   },
   {
     what: 'the guardian counted by the longer deadtime of a restarted daemon before the peer had heard of it',
     found: 'use',
-    test: 'test/io/agent-host/guardian.test.ts',
+    test: 'test/agent-host/guardian/guardian.test.ts',
     named: 'acts by the old deadtime when a new daemon with a longer one has sent no keepalive yet',
     mutant: 'a longer deadtime counts before the peer has heard of it',
   },
@@ -310,7 +310,7 @@ export const ledger: readonly LedgerEntry[] = [
   {
     what: 'a word that is no address could not be stopped, and pinned its group',
     found: 'use',
-    test: 'test/io/agent-host/own-runner.test.ts',
+    test: 'test/io/agents/built-in/runner.test.ts',
     named: 'which never can have started, so that one wrong word does not hold the group',
   },
   {
@@ -365,7 +365,7 @@ export const ledger: readonly LedgerEntry[] = [
   {
     what: 'an attempt to fence outlived the daemon that wanted it, and could have cut the power of a peer that had come back meanwhile',
     found: 'use',
-    test: 'test/io/agent-host/host-behaviour.test.ts',
+    test: 'test/agent-host/main.test.ts',
     named: 'ends an attempt to fence with the daemon that wanted it, and switches nothing off after that',
     mutant: 'an attempt to fence outlives the daemon that wanted it',
   },

@@ -60,7 +60,7 @@ export const mutantsOfClones: readonly Mutant[] = [
   },
   {
     name: 'the guardian stops unmanaged resources',
-    file: 'src/io/agent-host/left-running.ts',
+    file: 'src/agent-host/guardian/left-running.ts',
     find: 'table?.[group]?.isUnmanaged === true &&',
     replace: 'table?.[group] === undefined &&',
     test: 'test/sim/maintenance.test.ts',

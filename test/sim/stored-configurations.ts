@@ -14,7 +14,7 @@ import type { EngineEffect, EngineEvent } from '../../src/core/engine.ts';
 import { StoreLink } from '../../src/daemon/crm/store-link.ts';
 import { nodeSha256 } from '../../src/io/files/configuration-store.ts';
 import { PeerStore } from '../../src/planner/peer-store.ts';
-import type { PairWord } from '../../src/ports/planner.ts';
+import type { PairState } from '../../src/ports/planner.ts';
 import type { Configurations } from '../../src/simulator/world/configurations.ts';
 import type { Daemon } from '../../src/simulator/world/daemon.ts';
 import { planAnswered } from '../../src/simulator/world/daemon-events.ts';
@@ -36,7 +36,7 @@ interface Place {
   daemon?: Daemon;
   link?: StoreLink;
   peer?: PeerStore;
-  word?: PairWord;
+  word?: PairState;
 }
 
 export type Edit = (scene: CrmScene, draw: Draw, version: number) => CrmScene;
@@ -197,7 +197,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
       nowUs: () => machine.clock(),
       salt: new Uint8Array(16).fill(machine.lives),
       planner: {
-        pair: (word) => {
+        setPairState: (word) => {
           place.word = word;
           throughPipe(() => place.peer?.setPeerStatus(word));
         },

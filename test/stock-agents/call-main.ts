@@ -5,9 +5,9 @@
 
 import { groupKey } from '../../src/core/base/types.ts';
 import { agentEnvironment } from '../../src/daemon/configuration/agent-environment.ts';
-import { actionVariable, ocfEnvironment } from '../../src/io/agent-host/agent-environment.ts';
-import { runAgentProcess } from '../../src/io/agent-host/agent-process.ts';
-import { lastWords } from '../../src/io/agent-host/last-words.ts';
+import { actionVariable, ocfEnvironment } from '../../src/io/agents/agent-environment.ts';
+import { runAgentProcess } from '../../src/io/process/agent-process.ts';
+import { summarizeOutput } from '../../src/io/process/output-summary.ts';
 import { defaultDirectories } from '../../src/protocol/directories.ts';
 
 export interface AgentOrder {
@@ -63,7 +63,7 @@ async function take(action: string): Promise<AgentWord> {
   }).ended;
   const tookMs = Math.round(performance.now() - beganAt);
   if (end.kind === 'not-started') return { action, exitCode: -1, said: end.reason, tookMs };
-  const said = lastWords(end.output, end.errorOutput) ?? '';
+  const said = summarizeOutput(end.output, end.errorOutput) ?? '';
   return { action, exitCode: end.kind === 'exited' ? end.exitCode : -1, said, tookMs };
 }
 

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { agentFacts } from '../../src/io/agent-host/agent-metadata.ts';
+import { readAgentMetadata } from '../../src/io/agents/agent-metadata.ts';
 import { findCommand } from '../lab/enter.ts';
 import { expectEqual, expectTrue } from '../lab/expect.ts';
 import type { Host } from '../lab/host.ts';
@@ -75,7 +75,7 @@ export const stockAgentTests: readonly LabTest[] = [
     const odd: string[] = [];
     let parameters = 0;
     for (const [provider, name] of names) {
-      const facts = agentFacts(provider, name);
+      const facts = readAgentMetadata(provider, name);
       const actions = new Set(facts?.actions.map((action) => action.name));
       parameters += facts?.parameters.length ?? 0;
       if (!['start', 'stop', 'monitor'].every((action) => actions.has(action))) odd.push(`${provider}:${name}`);

@@ -38,7 +38,7 @@ export const storeMutants: readonly StoreMutant[] = [
   {
     name: 'a file is written in its place',
     file: 'src/io/files/plain-files.ts',
-    find: "yield { do: 'rename', from: fresh, to: path };",
+    find: "yield { do: 'rename', from: temporary, to: path };",
     replace: "yield { do: 'writeSynced', path, bytes };",
   },
   {

@@ -10,7 +10,7 @@ import type { PrecedenceFacts, VersionFile } from '../../src/core/cib/store/vers
 import { decodeVersionFile, noPrecedence } from '../../src/core/cib/store/version-file.ts';
 import { nodeSha256 } from '../../src/io/files/configuration-store.ts';
 import type { FileProcedure } from '../../src/io/files/file-procedure.ts';
-import { makeSurePlain, removePlain, replacePlain } from '../../src/io/files/plain-files.ts';
+import { removePlain, replacePlain, syncPlain } from '../../src/io/files/plain-files.ts';
 import type { DiskFaults } from '../../src/simulator/world/disk.ts';
 import type { Draw } from '../../src/simulator/world/draw.ts';
 import type { StoreChecker } from './checker.ts';
@@ -78,7 +78,7 @@ export class StoreNode {
     if (this.state !== undefined || !this.isPowered) return;
     this.life += 1;
     const loaded = this.load();
-    this.#run(makeSurePlain(directory), (result) => {
+    this.#run(syncPlain(directory), (result) => {
       if (!result.ok) this.#world.plan(300_000, () => this.start(), this);
       else this.#begin(loaded);
     });

@@ -18,8 +18,8 @@ import { normalizeText } from '../../core/config/syntax/normalize-text.ts';
 import type { HaresourcesCluster } from '../../core/migration/import-cib.ts';
 import type { InstalledScripts } from '../../core/migration/resource.ts';
 import { readFenceFile } from '../../daemon/configuration/fence-file.ts';
-import { installedHere } from '../../io/agent-host/installed.ts';
-import { readOcfParameters } from '../../io/agent-host/ocf-parameters.ts';
+import { installedSoftware } from '../../io/agents/installed-software.ts';
+import { readOcfParameters } from '../../io/agents/ocf-parameters.ts';
 
 export interface HaresourcesSource {
   readonly cluster: HaresourcesCluster;
@@ -77,7 +77,7 @@ const errorsIn = ({ findings }: Reporter): string =>
 
 function placesOf(haDir: string): InstalledScripts {
   return {
-    ...installedHere('/usr/lib/ocf'),
+    ...installedSoftware('/usr/lib/ocf'),
     resourceScript(name) {
       const file = join(haDir, 'resource.d', name);
       if (!isExecutable(file)) return undefined;

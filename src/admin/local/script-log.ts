@@ -30,7 +30,7 @@ export async function writeScriptLog(haDir: string, { tag, debug, message }: Scr
   }
   const log = createLogger({
     configuration: { ...logging, ...files, debug: debug ? 1 : 0 },
-    words: (problem) => String(problem.fields['message']),
+    messageText: (problem) => String(problem.fields['message']),
     identifier: tag.replace(/[^\x21-\x7e]/g, '?').slice(0, 64),
     // The script's own terminal is no place for it.
     standardError: openSync('/dev/null', 'w'),

@@ -2,13 +2,13 @@ import type { Configuration } from '../../core/config/configuration.ts';
 import { guardianMarginMs } from '../../core/config/runtime/guardian-margin.ts';
 import type { Engine } from '../../core/engine.ts';
 import type { GuardianVoice } from '../../core/transport/guardian-state.ts';
-import type { GuardianTerms, HostVoice } from '../../ports/agents.ts';
+import type { GuardianCredentials, GuardianSettings } from '../../ports/agents.ts';
 
 /** `deadtimeMs`: what the peer counts by. */
 export function guardianSettingsOf(
   configuration: Configuration,
   deadtimeMs = configuration.timing.deadtimeMs,
-): GuardianTerms {
+): GuardianSettings {
   const { guardianMarginMs: configured } = configuration.tuning;
   return {
     deadtimeMs,
@@ -22,7 +22,7 @@ export function guardianSettingsOf(
 export function guardianCredentialsOf(
   identity: GuardianVoice,
   { engine, configuration }: { readonly engine: Engine; readonly configuration: Configuration },
-): HostVoice {
+): GuardianCredentials {
   const pings = configuration.pingNodes.flatMap(({ targets }) => targets.map(({ address }) => address));
   return { ...identity, authentication: engine.transport.authentication, links: configuration.links, pings };
 }

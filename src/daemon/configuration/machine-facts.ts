@@ -5,14 +5,13 @@
 import { accessSync, constants, readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
-
 import type { FileKind, HostFacts, ScriptFault } from '../../core/config/host-facts.ts';
 import { builtInAgentTypes } from '../../core/config/parse/resource.ts';
 import { printIPv6, readIPv6 } from '../../core/config/syntax/ipv6.ts';
-import { addressRefusal } from '../../io/agent-host/address-questions.ts';
-import { missingFenceProgram } from '../../io/agent-host/fencing/find-device.ts';
-import { firstLineFault } from '../../io/agent-host/first-line.ts';
-import { parameterFaults, standInHere } from '../../io/agent-host/parameter-questions.ts';
+import { addressRefusal } from '../../io/agents/address-check.ts';
+import { installedFallbackFor, parameterFaults } from '../../io/agents/parameter-check.ts';
+import { shebangFault } from '../../io/agents/shebang.ts';
+import { missingFenceProgram } from '../../io/fencing/find-device.ts';
 import { machineAddresses } from '../../io/netlink/machine-addresses.ts';
 import { readFenceFile } from './fence-file.ts';
 import { missingDependency } from './script-dependencies.ts';
@@ -57,7 +56,7 @@ export function machineFacts(haDirectory: string): MachineFacts {
     fenceProgramMissing: (type) => missingFenceProgram(type, haDirectory),
     fenceFile: readFenceFile,
     scriptExists: (type) => builtInAgentTypes.includes(type) || scriptOf(haDirectory, type) !== undefined,
-    fallbackAgent: (resource) => standInHere(resource),
+    fallbackAgent: (resource) => installedFallbackFor(resource),
     scriptNames: () => [...builtInAgentTypes, ...scriptDirectories(haDirectory).flatMap(namesIn)],
     missingScriptDependency(type) {
       const script = scriptOf(haDirectory, type);
@@ -82,7 +81,7 @@ function scriptOf(haDirectory: string, type: string): string | undefined {
 function faultOfScript(places: readonly string[]): ScriptFault | undefined {
   const script = places.find((path) => readFileKind(path) === 'executable');
   if (script !== undefined) {
-    return firstLineFault(script)?.kind === 'line-ends' ? { kind: 'line-ends', file: script } : undefined;
+    return shebangFault(script)?.kind === 'line-ends' ? { kind: 'line-ends', file: script } : undefined;
   }
   const plain = places.find((path) => readFileKind(path) === 'plain');
   return plain === undefined ? undefined : { kind: 'not-executable', file: plain };

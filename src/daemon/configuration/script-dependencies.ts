@@ -4,7 +4,7 @@
  * when that package has been removed. The script is read, never run.
  */
 import { existsSync } from 'node:fs';
-import { firstLineFault } from '../../io/agent-host/first-line.ts';
+import { shebangFault } from '../../io/agents/shebang.ts';
 import { readStart } from '../../io/files/file-start.ts';
 
 const readBytes = 64 * 1024;
@@ -16,7 +16,7 @@ const usualDirectory = '/etc/ha.d/';
 /** The missing file; undefined when nothing is known to be missing. */
 export function missingDependency(script: string, haDirectory = usualDirectory): string | undefined {
   const text = readStart(script, readBytes);
-  const fault = firstLineFault(script);
+  const fault = shebangFault(script);
   if (fault?.kind === 'interpreter') return fault.interpreter;
   const interpreter = /^#!\s*(\/\S+)/.exec(text)?.[1];
   if (interpreter !== undefined && !/sh$/.test(interpreter)) return undefined;

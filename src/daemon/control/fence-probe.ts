@@ -7,7 +7,7 @@ import { failure, type Result, success } from '../../core/base/result.ts';
 import { nodeName, usPerMs } from '../../core/base/types.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
-import { createFencer, type Fencer } from '../../io/agent-host/fencing/fencer.ts';
+import { createFencer, type Fencer } from '../../io/fencing/fencer.ts';
 import { createClock } from '../../io/system/clock.ts';
 import type { AgentHost, AgentHostHandlers, FenceProbeResult } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';

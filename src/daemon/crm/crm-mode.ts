@@ -19,7 +19,7 @@ import type { CrmQuestion } from '../../core/node/crm-plan.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
 import type { PermanentWish } from '../../core/node/script-messages.ts';
 import type { Message } from '../../core/transport/message.ts';
-import type { OwedAttributes } from '../../io/files/owed-attributes.ts';
+import type { PendingAttributes } from '../../io/files/pending-attributes.ts';
 import { nodeHashes } from '../../io/system/hashes.ts';
 import type { AgentHost } from '../../ports/agents.ts';
 import type { Log } from '../../ports/log.ts';
@@ -43,7 +43,7 @@ export interface CrmModeParts {
   /** What the planner of the daemon before this one told last: holds until there is an answer. */
   readonly last?: Configured | undefined;
   /** What scripts have handed over to be committed. */
-  readonly pendingAttributes: OwedAttributes;
+  readonly pendingAttributes: PendingAttributes;
   /** Its agent host is still there, and waits for a keepalive. */
   readonly hasRunningAgentHost?: boolean;
 }
@@ -70,7 +70,7 @@ export class CrmMode {
     this.#parts = parts;
     this.#failoverPlans = new FailoverPlanCache({
       situation: () => this.#situation(),
-      ask: (question) => parts.planner.ask(question),
+      ask: (question) => parts.planner.requestPlan(question),
       isTwoNode: () => this.#running?.live.configuration.tuning.twoNode === true,
       nowMs: () => parts.nowUs() / usPerMs,
     });
@@ -104,9 +104,9 @@ export class CrmMode {
           if (!this.#failoverPlans.acceptPlan(plan)) this.#feedNode({ type: 'planned', nowUs: nowUs(), plan });
         },
         situation: () => this.#situation(),
-        settled: (ids) => {
+        attributesSettled: (ids) => {
           pendingAttributes.settle(ids);
-          planner.owe(pendingAttributes.list);
+          planner.setPendingAttributes(pendingAttributes.list);
         },
         toPeer: (body) => this.#link?.toPeer(body),
         problem: (problem) => {
@@ -120,7 +120,7 @@ export class CrmMode {
         },
       });
       // Of the daemon before this one.
-      if (pendingAttributes.list.length > 0) planner.owe(pendingAttributes.list);
+      if (pendingAttributes.list.length > 0) planner.setPendingAttributes(pendingAttributes.list);
     });
   }
 
@@ -189,15 +189,15 @@ export class CrmMode {
   ask(question: CrmQuestion): void {
     const { planner, nowUs } = this.#parts;
     const plan = this.#failoverPlans.cachedPlanFor(question);
-    if (plan === undefined) planner.ask(question);
+    if (plan === undefined) planner.requestPlan(question);
     else this.#feedNode({ type: 'planned', nowUs: nowUs(), plan });
   }
 
   /** False: it was not taken. */
   keepPermanent(request: PermanentWish): boolean {
     const { pendingAttributes, planner } = this.#parts;
-    const isTaken = pendingAttributes.take(request);
-    if (isTaken) planner.owe(pendingAttributes.list);
+    const isTaken = pendingAttributes.add(request);
+    if (isTaken) planner.setPendingAttributes(pendingAttributes.list);
     return isTaken;
   }
 

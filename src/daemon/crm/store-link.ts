@@ -10,11 +10,11 @@ import { isStrong, unwrapStoreMessage, wrapStoreMessage } from '../../core/trans
 import type { Hashes } from '../../core/transport/mac.ts';
 import type { Message } from '../../core/transport/message.ts';
 import { nextNonce, type Sealing } from '../../core/transport/sealed.ts';
-import type { PairWord, Planner } from '../../ports/planner.ts';
+import type { PairState, Planner } from '../../ports/planner.ts';
 import type { Driver, DriverJournal } from '../driver/driver.ts';
 
 export interface StoreLinkParts {
-  readonly planner: Pick<Planner, 'pair' | 'fromPeer'>;
+  readonly planner: Pick<Planner, 'setPairState' | 'fromPeer'>;
   readonly engine: Engine;
   readonly hashes: Hashes;
   readonly driver: Pick<Driver, 'feed'>;
@@ -40,7 +40,7 @@ export class StoreLink {
     const { engine, planner } = this.#parts;
     const { peer, fencing, groups } = engine.node;
     const isPeerUp = peer.presence === 'up' && peer.product === 'pairbeat';
-    const pairState: PairWord = {
+    const pairState: PairState = {
       peerLife: isPeerUp ? String(peer.generation) : '',
       isStrong: isStrong(engine.transport.authentication),
       hasFenced: fencing.proof !== undefined,
@@ -49,7 +49,7 @@ export class StoreLink {
     const text = `${pairState.peerLife} ${pairState.isStrong} ${pairState.hasFenced} ${pairState.held}`;
     if (text === this.#lastReported) return;
     this.#lastReported = text;
-    planner.pair(pairState);
+    planner.setPairState(pairState);
   }
 
   toPeer(body: Uint8Array): void {

@@ -45,7 +45,7 @@ export interface DriverPorts {
   readonly clock: Clock;
   readonly network: Network;
   readonly host: AgentHost;
-  readonly ping: Pick<Ping, 'ask'>;
+  readonly ping: Pick<Ping, 'send'>;
   readonly log: Log;
   readonly records: DurableRecords;
   readonly journal: DriverJournal;
@@ -239,9 +239,9 @@ export function createDriver(engine: Engine, ports: DriverPorts): Driver {
       case 'storeMessage':
         return ports.storeMessage?.(effect.message);
       case 'ping':
-        return ports.ping.ask(effect.targets);
+        return ports.ping.send(effect.targets);
       case 'keepaliveSent':
-        ports.host.beat(effect.sentUs);
+        ports.host.keepaliveSent(effect.sentUs);
         return ports.keepaliveSent?.();
       case 'ownDeadtime':
         record(effect);

@@ -9,7 +9,7 @@ import type { Configuration } from '../../core/config/configuration.ts';
 import { hasErrors } from '../../core/config/findings.ts';
 import type { Journal } from '../../io/journal/journal.ts';
 import { setNormalPriority } from '../../io/system/realtime.ts';
-import { startAgain } from '../../io/system/replace-process.ts';
+import { execAgain } from '../../io/system/replace-process.ts';
 import type { AgentHost } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Directories } from '../../protocol/directories.ts';
@@ -103,7 +103,7 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
       configuration: () => configuration,
       advertise,
       setGuardianDeadtime: (deadtimeMs) =>
-        parts.host.reconfigure({ terms: guardianSettingsOf(configuration, deadtimeMs) }),
+        parts.host.reconfigure({ guardianSettings: guardianSettingsOf(configuration, deadtimeMs) }),
       pause: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
     });
     if (!ready.ok) return ready;
@@ -130,7 +130,7 @@ function reexecute(parts: ConfigurationChangeParts): void {
   journal.flushSync();
   log.flushSync();
   setNormalPriority('for its children too');
-  startAgain(process.argv[1] ?? '', process.argv.slice(2));
+  execAgain(process.argv[1] ?? '', process.argv.slice(2));
   log.write('critical', { code: 'restart-failed', fields: {} });
   fault(new Error('execve failed'));
 }

@@ -4,13 +4,13 @@ import { networkInterfaces } from 'node:os';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import { addressFault, addressTypes, builtInAgentTypes } from '../../core/config/parse/resource.ts';
 import { nearestWord } from '../../core/config/syntax/nearest.ts';
-import { addressRefusal } from '../../io/agent-host/address-questions.ts';
-import { whyNotCallable } from '../../io/agent-host/agent-reasons.ts';
-import { whyFirstLine } from '../../io/agent-host/first-line.ts';
-import { ownAgentFor } from '../../io/agent-host/own-agents.ts';
-import { standInHere } from '../../io/agent-host/parameter-questions.ts';
-import { type AgentFile, findAgentFile } from '../../io/agent-host/script-lookup.ts';
-import { loadStateQuestion, refusedLoadState } from '../../io/agent-host/systemctl.ts';
+import { addressRefusal } from '../../io/agents/address-check.ts';
+import { builtInAgentFor } from '../../io/agents/built-in/lookup.ts';
+import { explainLookupFailure } from '../../io/agents/lookup-failures.ts';
+import { installedFallbackFor } from '../../io/agents/parameter-check.ts';
+import { type AgentFile, findAgentFile } from '../../io/agents/script-lookup.ts';
+import { explainShebangFault } from '../../io/agents/shebang.ts';
+import { loadStateArguments, refusedLoadState } from '../../io/agents/systemctl.ts';
 import { machineFacts } from '../configuration/machine-facts.ts';
 import { missingDependency } from '../configuration/script-dependencies.ts';
 import type { StartCheck } from './obstacles.ts';
@@ -22,11 +22,12 @@ export function createStartCheck(haDir: string): StartCheck {
     if (addressTypes.includes(resource.type)) return whyNoAddress(resource, isHeldHere);
     if (builtInAgentTypes.includes(resource.type)) return undefined;
     const places = { haDir, initDir: '/etc/init.d', ocfRoot: '/usr/lib/ocf' };
-    if (ownAgentFor(resource, places) !== undefined) return standInHere(resource)?.refusal?.replace(/\.$/, '');
+    if (builtInAgentFor(resource, places) !== undefined)
+      return installedFallbackFor(resource)?.refusal?.replace(/\.$/, '');
     const found = findAgentFile(resource, places);
     if (!found.ok) {
       const hint = found.problem.code === 'agent-missing' ? spellingHint(resource, haDir) : '';
-      return `${whyNotCallable(found.problem).replace(/\.$/, '')}${hint}`;
+      return `${explainLookupFailure(found.problem).replace(/\.$/, '')}${hint}`;
     }
     return found.value.convention === 'unit' ? whyNoUnit(found.value) : whyNoScript(found.value);
   };
@@ -45,7 +46,7 @@ function whyNoAddress({ args }: ResourceConfiguration, isHeldHere: boolean): str
 }
 
 function whyNoScript({ file }: AgentFile): string | undefined {
-  const first = whyFirstLine(file);
+  const first = explainShebangFault(file);
   if (first !== undefined) return first;
   const missing = missingDependency(file);
   return missing === undefined ? undefined : `${file} needs ${missing}, which this machine does not have`;
@@ -53,7 +54,7 @@ function whyNoScript({ file }: AgentFile): string | undefined {
 
 function whyNoUnit({ file }: AgentFile): Promise<string | undefined> {
   return new Promise((resolve) => {
-    execFile('systemctl', loadStateQuestion(file), { timeout: systemctlTimeoutMs }, (_error, stdout) => {
+    execFile('systemctl', loadStateArguments(file), { timeout: systemctlTimeoutMs }, (_error, stdout) => {
       const state = refusedLoadState(String(stdout));
       resolve(state === undefined ? undefined : `systemd says of ${file}: ${state}`);
     });

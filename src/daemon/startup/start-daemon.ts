@@ -12,12 +12,12 @@ import type { Configuration } from '../../core/config/configuration.ts';
 import { type WatchdogSettings, watchdogTimeoutSeconds } from '../../core/config/runtime/watchdog.ts';
 import { packetStarts } from '../../core/transport/packet.ts';
 import { testAuthentication } from '../../core/transport/self-test.ts';
-import { createAgentHost } from '../../io/agent-host/agent-host.ts';
-import { isHostThere } from '../../io/agent-host/host-launch.ts';
+import { createAgentHost } from '../../io/agent-host/host-client.ts';
+import { isHostRunning } from '../../io/agent-host/host-launch.ts';
 import { createAttributeFiles, forgetPermanentFiles } from '../../io/files/attribute-files.ts';
 import { createDurableFiles } from '../../io/files/durable-file.ts';
 import { nextGeneration, readIdentity } from '../../io/files/node-identity.ts';
-import { OwedAttributes } from '../../io/files/owed-attributes.ts';
+import { PendingAttributes } from '../../io/files/pending-attributes.ts';
 import { createJournal } from '../../io/journal/journal.ts';
 import { createLogger, type Logger } from '../../io/log/logger.ts';
 import { createNetworkWatch } from '../../io/netlink/network-watch.ts';
@@ -64,7 +64,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   const clock = createClock();
   const log = createLogger({
     configuration: options.configuration.logging,
-    words: describeLine,
+    messageText: describeLine,
     identifier: 'heartbeat',
   });
   for (const warning of options.warnings) log.write('warning', warning);
@@ -144,13 +144,13 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     networkWatch: createNetworkWatch(),
     host,
     ping: createPing(),
-    records: { ...records.value, firstStart, attributes: attributes.left },
+    records: { ...records.value, firstStart, attributes: attributes.inherited },
     runRecord: createRunRecord({ runDir: directories.runDir, bootId: readBootId(), processStartedUs, clock, log }),
     engine: engine.value,
     journal,
     recorder,
-    attributeChanged: attributes.said,
-    attributeReceived: attributes.received,
+    attributeChanged: attributes.write,
+    attributeReceived: attributes.writeReceipt,
     ...(crm === undefined ? {} : { crm }),
   });
   keepReserve(directories.stateDir);
@@ -175,9 +175,11 @@ async function openCrmMode(
     runDir: directories.runDir,
     access: clientAccess(configuration.clients),
   });
-  const hasRunningAgentHost = isHostThere(directories.runDir);
+  const hasRunningAgentHost = isHostRunning(directories.runDir);
   const { runDir } = directories;
-  const pendingAttributes = new OwedAttributes(join(runDir, 'owed'), (error) => reportUnwritable(runDir, log, error));
+  const pendingAttributes = new PendingAttributes(join(runDir, 'owed'), (error) =>
+    reportUnwritable(runDir, log, error),
+  );
   const crm = new CrmMode({
     planner,
     log,

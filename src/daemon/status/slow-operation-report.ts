@@ -3,8 +3,8 @@
 import { usPerMs } from '../../core/base/types.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
 import { hostFiles } from '../../io/agent-host/host-files.ts';
-import { inventoryKey } from '../../io/agent-host/inventory-key.ts';
-import { readRecords, recordsLeftBehind } from '../../io/agent-host/record-file.ts';
+import { currentRecords, readInventoryFile } from '../../io/agent-host/inventory-file.ts';
+import { inventoryKey } from '../../io/agents/inventory-key.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { GroupReport } from '../../protocol/status.ts';
 
@@ -41,7 +41,7 @@ export function slowOperationReport(
 export function processGroupsIn(runDir: string | undefined): ProcessGroupOf {
   return (operation) => {
     if (runDir === undefined) return undefined;
-    const records = recordsLeftBehind(readRecords(hostFiles(runDir).inventory)?.records ?? []);
+    const records = currentRecords(readInventoryFile(hostFiles(runDir).inventory)?.records ?? []);
     return records.find(({ key }) => key === inventoryKey(operation))?.process?.pid;
   };
 }

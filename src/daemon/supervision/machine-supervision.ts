@@ -40,7 +40,7 @@ export interface MachineSupervision {
 export interface MachineSupervisionParts extends PriorityParts {
   readonly configuration: Configuration;
   readonly engine: Engine;
-  readonly host: Pick<AgentHost, 'runServices' | 'retryServices'>;
+  readonly host: Pick<AgentHost, 'setRespawnPrograms' | 'retryRespawnPrograms'>;
   readonly clock: Clock;
   readonly journal: Pick<Journal, 'trouble'>;
   readonly runRecord: Pick<RunRecord, 'alarms' | 'acknowledgeCrashes'>;

@@ -2,7 +2,7 @@
 import type { Configuration } from '../../core/config/configuration.ts';
 import { setRealtime } from '../../io/system/realtime.ts';
 import { checkIntervalMs, createRealtimeGuard } from '../../io/system/realtime-guard.ts';
-import { slowDown } from '../../io/system/start-priority.ts';
+import { restoreNice } from '../../io/system/start-priority.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
 import type { DaemonAlarms } from '../daemon-alarms.ts';
@@ -16,11 +16,11 @@ export interface PriorityParts {
 /** Called once, when the start is over. */
 export function applyPriority(parts: PriorityParts, alarms: DaemonAlarms, hostPid: () => number): void {
   const { configuration, clock, log } = parts;
-  if (!configuration.realtime.enabled) return slowDown();
+  if (!configuration.realtime.enabled) return restoreNice();
   const done = setRealtime(configuration.realtime.priority);
   if (!done.ok) {
     log.write('warning', done.problem);
-    return slowDown();
+    return restoreNice();
   }
   const guard = createRealtimeGuard({
     nowUs: () => clock.nowUs(),

@@ -20,7 +20,7 @@ export interface RespawnPrograms {
 }
 
 export function createRespawnPrograms(
-  host: Pick<AgentHost, 'runServices' | 'retryServices'>,
+  host: Pick<AgentHost, 'setRespawnPrograms' | 'retryRespawnPrograms'>,
   alarms: DaemonAlarms,
 ): RespawnPrograms {
   let views: readonly ServiceView[] = [];
@@ -32,7 +32,7 @@ export function createRespawnPrograms(
       // An empty list is said too: there may still be programs of an earlier configuration.
       if (programs === wanted || ending) return;
       wanted = programs;
-      host.runServices(programs);
+      host.setRespawnPrograms(programs);
     },
     onViews(present) {
       views = present;
@@ -46,7 +46,7 @@ export function createRespawnPrograms(
       );
       if (present.length === 0) allStopped?.();
     },
-    retry: () => host.retryServices(),
+    retry: () => host.retryRespawnPrograms(),
     async stopAll(timeoutMs) {
       ending = true;
       if (views.length === 0) return;
@@ -56,7 +56,7 @@ export function createRespawnPrograms(
           clearTimeout(timer);
           resolve();
         };
-        host.runServices([]);
+        host.setRespawnPrograms([]);
       });
     },
     views: () => views,

@@ -4,20 +4,20 @@
  */
 import type { Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
+import { isStillRunning, processRecord } from '../process/process-identity.ts';
 import { type HangWatch, samplerOf, watchForHang } from '../system/hang-watch.ts';
 import { readActivity, readScheduling } from '../system/scheduling.ts';
 import type { HostFiles } from './host-files.ts';
 import { killHost, launchHost, reachHost, recordedHost } from './host-launch.ts';
-import { isStill, processRecord } from './process-identity.ts';
 
-export interface HostConnection<Line> {
+export interface ConnectOptions<Line> {
   readonly entry: string;
   readonly runDir: string;
   readonly files: HostFiles;
   /** `closed`: the host has closed the connection. `unusable`: it hangs, or it speaks another protocol. */
   greet(socket: Socket): Promise<Line | 'closed' | 'unusable'>;
   /** The factor by which the limits for a hang are extended at present. */
-  patience(): number;
+  hangFactor(): number;
   /** A host that was starting has been killed because it hung. */
   hung(): void;
   slow(): void;
@@ -31,29 +31,29 @@ const shortestPollMs = 5;
 const longestPollMs = 100;
 
 /** Rejects if no host can be started. */
-export async function connectHost<Line extends object>(connection: HostConnection<Line>): Promise<Line> {
-  const { files } = connection;
+export async function connectHost<Connection extends object>(options: ConnectOptions<Connection>): Promise<Connection> {
+  const { files } = options;
   const beganMs = performance.now();
   let launch: Launch | undefined;
   let launches = 0;
   let closures = 0;
-  const checkRecordedHost = recordedHostCheck(connection);
+  const checkRecordedHost = recordedHostCheck(options);
   try {
     for (let greetings = 0; greetings < greetingsMax; ) {
       const socket = await reachHost(files);
       if (socket !== undefined) {
         greetings += 1;
         const host = recordedHost(files);
-        const line = await connection.greet(socket);
-        if (typeof line === 'object') return line;
+        const connection = await options.greet(socket);
+        if (typeof connection === 'object') return connection;
         // A healthy host closes the connection of a daemon that stalled before its hello.
-        if (line === 'unusable' || ++closures > 1) killHost(host);
+        if (connection === 'unusable' || ++closures > 1) killHost(host);
       } else if (launch === undefined || launch.failure !== undefined) {
         // A launch that only lost the lock to a host that is still starting or exiting is not counted.
         if (launch !== undefined && checkRecordedHost() === 'wait') launches -= 1;
         if (launches >= launchesMax) break;
         launches += 1;
-        launch = launchWatched(connection);
+        launch = launchWatched(options);
       }
       await delay(Math.min(longestPollMs, Math.max(shortestPollMs, (performance.now() - beganMs) / 200)));
     }
@@ -64,15 +64,15 @@ export async function connectHost<Line extends object>(connection: HostConnectio
 }
 
 /** Checks a recorded host that holds the lock and does not listen. It is killed if it is stopped, or if it stays busy. */
-function recordedHostCheck({ files, patience }: HostConnection<unknown>): () => 'wait' | 'launch' {
+function recordedHostCheck({ files, hangFactor }: ConnectOptions<unknown>): () => 'wait' | 'launch' {
   let first: { readonly pid: number; readonly cpuUs: number } | undefined;
   return () => {
     const host = recordedHost(files);
-    if (host === undefined || !isStill(host)) return 'launch';
+    if (host === undefined || !isStillRunning(host)) return 'launch';
     const activity = readActivity(host.pid);
     const cpuUs = readScheduling(host.pid)?.cpuUs ?? 0;
     if (first?.pid !== host.pid) first = { pid: host.pid, cpuUs };
-    const hangs = activity === 'stopped' || cpuUs - first.cpuUs >= startLimits.cpuMs * patience() * 1000;
+    const hangs = activity === 'stopped' || cpuUs - first.cpuUs >= startLimits.cpuMs * hangFactor() * 1000;
     if (hangs) killHost(host);
     return activity === 'runnable' && !hangs ? 'wait' : 'launch';
   };
@@ -84,14 +84,14 @@ interface Launch {
   readonly watch: HangWatch;
 }
 
-function launchWatched({ entry, runDir, files, patience, hung, slow }: HostConnection<unknown>): Launch {
+function launchWatched({ entry, runDir, files, hangFactor, hung, slow }: ConnectOptions<unknown>): Launch {
   const ended = (reason: string): void => {
     launch.failure ??= reason;
     launch.watch.stop();
   };
   const pid = launchHost(entry, runDir, files, ended);
   const identity = pid === undefined ? undefined : processRecord(pid);
-  const factor = patience();
+  const factor = hangFactor();
   const { stoppedMs, asleepMs, cpuMs } = startLimits;
   const launch: Launch = {
     failure: undefined,

@@ -37,12 +37,12 @@ export function hostFiles(runDir: string): HostFiles {
 const LOCK_EX = 2;
 const LOCK_NB = 4;
 
-let held: number | undefined;
+let lockDescriptor: number | undefined;
 
 /** Whether the lock still keeps every other host out: somebody may have deleted its file, and a new one locks nothing here. */
-export function isLockSound(path: string): boolean {
+export function isLockIntact(path: string): boolean {
   try {
-    return held !== undefined && libc() !== undefined && fstatSync(held).ino === statSync(path).ino;
+    return lockDescriptor !== undefined && libc() !== undefined && fstatSync(lockDescriptor).ino === statSync(path).ino;
   } catch {
     return false;
   }
@@ -51,7 +51,7 @@ export function isLockSound(path: string): boolean {
 /** Held until this process ends, however it ends. False: another host has it. */
 export function takeLock(path: string): boolean {
   const descriptor = openSync(path, appendingFlags, 0o600);
-  held = descriptor;
+  lockDescriptor = descriptor;
   const system = libc();
   // Without native calls the listening socket is the only, weaker, lock.
   return system === undefined || system.flock(descriptor, LOCK_EX | LOCK_NB) === 0;
@@ -60,8 +60,8 @@ export function takeLock(path: string): boolean {
 const lockPollMs = 10;
 
 /** The host before this one may still be dying. */
-export async function lockWithin(path: string, patienceMs: number): Promise<boolean> {
-  for (let waitedMs = 0; waitedMs <= patienceMs; waitedMs += lockPollMs) {
+export async function lockWithin(path: string, timeoutMs: number): Promise<boolean> {
+  for (let waitedMs = 0; waitedMs <= timeoutMs; waitedMs += lockPollMs) {
     if (takeLock(path)) return true;
     await delay(lockPollMs);
   }

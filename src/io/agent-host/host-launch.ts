@@ -7,11 +7,11 @@ import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { appendingFlags, readPlainFile } from '../files/plain-file.ts';
+import { isStillRunning, type ProcessIdentity, signal } from '../process/process-identity.ts';
 import { credentialsOf } from '../system/peer-credentials.ts';
 import { productFile } from '../system/product-files.ts';
-import { hurry } from '../system/start-priority.ts';
+import { raiseStartPriority } from '../system/start-priority.ts';
 import { type HostFiles, hostFiles } from './host-files.ts';
-import { isStill, type ProcessIdentity, signal } from './process-identity.ts';
 
 /** As the daemon's (replace-process.ts), with a heap that is kept as small as can be: its size is the price of every fork. */
 const nodeFlags = [
@@ -49,7 +49,7 @@ export function launchHost(
     });
     child.once('error', (error) => ended(error.message));
     child.once('exit', (code, signalName) => ended(`it ended with ${signalName ?? `exit code ${code}`}`));
-    if (child.pid !== undefined) hurry(child.pid);
+    if (child.pid !== undefined) raiseStartPriority(child.pid);
     child.unref();
     return child.pid;
   } finally {
@@ -71,7 +71,7 @@ export function reachHost(files: HostFiles): Promise<Socket | undefined> {
   return new Promise((resolve) => {
     const socket = connect(files.socket);
     socket.once('connect', () => {
-      if (isOurs(socket)) return resolve(socket);
+      if (isTrustedPeer(socket)) return resolve(socket);
       socket.destroy();
       resolve(undefined);
     });
@@ -80,7 +80,7 @@ export function reachHost(files: HostFiles): Promise<Socket | undefined> {
 }
 
 /** Agents run as whoever answers here: only root, or the user of this daemon, may. Unknown where the kernel does not say. */
-function isOurs(socket: Socket): boolean {
+function isTrustedPeer(socket: Socket): boolean {
   const peer = credentialsOf(socket);
   return peer === undefined || peer.uid === 0 || peer.uid === process.geteuid?.();
 }
@@ -96,12 +96,12 @@ export function recordedHost(files: HostFiles): ProcessIdentity | undefined {
 }
 
 /** One of an earlier daemon, which may hold something; nothing is said to it. */
-export function isHostThere(runDir: string): boolean {
+export function isHostRunning(runDir: string): boolean {
   const host = recordedHost(hostFiles(runDir));
-  return host !== undefined && isStill(host);
+  return host !== undefined && isStillRunning(host);
 }
 
 /** Only the very process that was recorded: a reused process id is left alone. */
 export function killHost(identity: ProcessIdentity | undefined): boolean {
-  return identity !== undefined && isStill(identity) && signal(identity.pid, 'SIGKILL');
+  return identity !== undefined && isStillRunning(identity) && signal(identity.pid, 'SIGKILL');
 }

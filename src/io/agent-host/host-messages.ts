@@ -15,33 +15,33 @@ import type {
   FenceProbeResult,
   FenceResult,
   GroupRenamed,
-  GuardianTerms,
+  GuardianCredentials,
+  GuardianSettings,
   HookCall,
   HostHello,
-  HostVoice,
   InventoryEntry,
   Operation,
   OperationResult,
   OutdateCall,
 } from '../../ports/agents.ts';
 import type { LogLevel } from '../../ports/log.ts';
-import type { BeatPlace } from './beat-word.ts';
-import type { HostSettings } from './host-settings.ts';
+import type { HostSettings } from '../agents/host-settings.ts';
+import type { TimestampLocation } from './keepalive-timestamp.ts';
 
 export const hostProtocolVersion = 1;
 /** Longer lines end the connection. The largest real message is an inventory of some hundred entries. */
 export const maximumLineBytes = 4 << 20;
 
-export type ToHost =
+export type MessageToHost =
   | {
       readonly type: 'hello';
       readonly version: number;
-      readonly terms: GuardianTerms;
+      readonly terms: GuardianSettings;
       readonly settings: HostSettings;
       /** Of a daemon that has lost the host before this one. */
-      readonly voice?: HostVoice;
+      readonly voice?: GuardianCredentials;
     }
-  | { readonly type: 'voice'; readonly voice: HostVoice }
+  | { readonly type: 'voice'; readonly voice: GuardianCredentials }
   | { readonly type: 'run'; readonly operation: Operation }
   | { readonly type: 'keep'; readonly operations: readonly Operation[] }
   | { readonly type: 'release'; readonly operations: readonly Operation[] }
@@ -54,7 +54,7 @@ export type ToHost =
   | { readonly type: 'services'; readonly services: readonly RespawnConfiguration[] }
   | { readonly type: 'retryServices' }
   /** A reload: these from now on. */
-  | { readonly type: 'terms'; readonly terms: GuardianTerms; readonly settings: HostSettings }
+  | { readonly type: 'terms'; readonly terms: GuardianSettings; readonly settings: HostSettings }
   /** The order of a group, as resources are written. */
   | { readonly type: 'order'; readonly group: GroupKey; readonly resources: readonly string[] }
   | { readonly type: 'rename'; readonly renamed: GroupRenamed }
@@ -65,7 +65,7 @@ export type ToHost =
   | { readonly type: 'logSaved' }
   | { readonly type: 'dismiss'; readonly keep: boolean };
 
-export type FromHost =
+export type MessageFromHost =
   /** `fences`, `power`, `crm` and `beats` are missing in a host of an older version. */
   | {
       readonly type: 'hello';
@@ -77,8 +77,8 @@ export type FromHost =
       readonly crm?: true;
       /** Its guardian leaves unmanaged resources running. */
       readonly maintenance?: true;
-      /** Where keepalives are to be noted (beat-word.ts). */
-      readonly beats?: BeatPlace;
+      /** Where keepalives are to be noted (keepalive-timestamp.ts). */
+      readonly beats?: TimestampLocation;
     }
   | { readonly type: 'result'; readonly result: OperationResult }
   | { readonly type: 'guardianActed'; readonly inventory: readonly InventoryEntry[] }
@@ -97,7 +97,7 @@ export type FromHost =
   | { readonly type: 'hookEnded'; readonly number: number }
   | { readonly type: 'pong'; readonly number: number };
 
-export function encodeLine(message: ToHost | FromHost): string {
+export function encodeLine(message: MessageToHost | MessageFromHost): string {
   return `${JSON.stringify(message)}\n`;
 }
 
@@ -108,17 +108,17 @@ export function encodeLine(message: ToHost | FromHost): string {
 export function lineReader<Message>(
   handle: (message: Message, isFollowed: boolean) => void,
 ): (chunk: string) => boolean {
-  let rest = '';
+  let buffered = '';
   return (chunk) => {
-    rest += chunk;
-    for (let end = rest.indexOf('\n'); end >= 0; end = rest.indexOf('\n')) {
-      const line = rest.slice(0, end);
-      rest = rest.slice(end + 1);
+    buffered += chunk;
+    for (let end = buffered.indexOf('\n'); end >= 0; end = buffered.indexOf('\n')) {
+      const line = buffered.slice(0, end);
+      buffered = buffered.slice(end + 1);
       const message = parse(line);
       if (message === undefined) return false;
-      handle(message as Message, rest !== '');
+      handle(message as Message, buffered !== '');
     }
-    return rest.length <= maximumLineBytes;
+    return buffered.length <= maximumLineBytes;
   };
 }
 

@@ -30,7 +30,11 @@ const receiveBufferBytes = 4 * 1024 * 1024;
 const largestDatagram = 65_536;
 
 /** Problem codes: capture-unavailable, device-missing. */
-export function openCapture(device: string, port: number, see: (datagram: CapturedDatagram) => void): Result<Capture> {
+export function openCapture(
+  device: string,
+  port: number,
+  onDatagram: (datagram: CapturedDatagram) => void,
+): Result<Capture> {
   const native = libc();
   if (native === undefined) return failure('capture-unavailable', { reason: 'the C library cannot be called (koffi)' });
   const found = lookUpDevice(native, device);
@@ -52,12 +56,12 @@ export function openCapture(device: string, port: number, see: (datagram: Captur
   const stamp = new Uint8Array(2 * native.longBytes);
   // The first question switches time stamps on; it has no answer yet.
   native.ioctl(fd, SIOCGSTAMPNS, stamp);
-  const timer = setInterval(() => readAll(native, fd, stamp, device, see), readIntervalMs);
+  const timer = setInterval(() => readAll(native, fd, stamp, device, onDatagram), readIntervalMs);
   return success({
     dropped: () => droppedPackets(native, fd),
     close() {
       clearInterval(timer);
-      readAll(native, fd, stamp, device, see);
+      readAll(native, fd, stamp, device, onDatagram);
       native.close(fd);
     },
   });
@@ -68,7 +72,7 @@ function readAll(
   fd: number,
   stamp: Uint8Array,
   device: string,
-  see: (datagram: CapturedDatagram) => void,
+  onDatagram: (datagram: CapturedDatagram) => void,
 ): void {
   const buffer = new Uint8Array(largestDatagram);
   const from = new Uint8Array(20);
@@ -81,7 +85,7 @@ function readAll(
       device,
       timed ? microseconds(native, stamp) : Date.now() * 1000,
     );
-    if (datagram !== undefined) see(datagram);
+    if (datagram !== undefined) onDatagram(datagram);
   }
 }
 

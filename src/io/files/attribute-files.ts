@@ -6,7 +6,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-export interface LeftAttribute {
+export interface InheritedAttribute {
   readonly name: string;
   readonly value: string;
   readonly isHidden?: boolean;
@@ -14,16 +14,16 @@ export interface LeftAttribute {
 
 export interface AttributeFiles {
   /** What an earlier daemon of this boot kept of this node. */
-  readonly left: readonly LeftAttribute[];
+  readonly inherited: readonly InheritedAttribute[];
   /** An attribute as it was last said; without a value it is gone. */
-  said(attribute: {
+  write(attribute: {
     readonly node: string;
     readonly name: string;
     readonly value?: string;
     readonly isHidden?: boolean;
   }): void;
   /** A script's change is in force, or was: somebody else may have changed it again by the time that it looks. */
-  received(receipt: string): void;
+  writeReceipt(receipt: string): void;
 }
 
 /** What the planner of an earlier daemon has written: before the next one begins. */
@@ -45,29 +45,29 @@ export function createAttributeFiles(
       failed(error as NodeJS.ErrnoException);
     }
   };
-  let left: readonly LeftAttribute[] = [];
+  let inherited: readonly InheritedAttribute[] = [];
   attempt(() => {
-    left = attributesIn(join(directory, 'reboot', self));
+    inherited = attributesIn(join(directory, 'reboot', self));
     rmSync(join(directory, 'reboot'), { recursive: true, force: true });
     for (const node of [self, peer]) mkdirSync(join(directory, 'reboot', node), { recursive: true, mode: 0o755 });
     writeFileSync(join(directory, 'self'), `${self}\n`);
     writeFileSync(join(directory, 'peer'), `${peer}\n`);
   });
   const replace = (file: string, line: string, mode = 0o644): void => {
-    const fresh = join(directory, 'reboot', '.new');
-    rmSync(fresh, { force: true });
-    writeFileSync(fresh, `${line}\n`, { mode });
-    renameSync(fresh, file);
+    const temporary = join(directory, 'reboot', '.new');
+    rmSync(temporary, { force: true });
+    writeFileSync(temporary, `${line}\n`, { mode });
+    renameSync(temporary, file);
   };
   let receipts: readonly string[] = [];
   return {
-    left,
-    said({ node, name, value, isHidden = false }) {
+    inherited,
+    write({ node, name, value, isHidden = false }) {
       const file = join(directory, 'reboot', node, fileNameOf(name));
       if (value === undefined) attempt(() => rmSync(file, { force: true }));
       else attempt(() => replace(file, value, isHidden ? hiddenMode : undefined));
     },
-    received(receipt) {
+    writeReceipt(receipt) {
       if (!/^[\d.-]{1,40}$/.test(receipt)) return;
       receipts = [...receipts, receipt].slice(-receiptsMax);
       attempt(() => replace(join(directory, 'reboot', '.receipts'), receipts.join(' ')));
@@ -80,7 +80,7 @@ const receiptsMax = 64;
 /** By this a hidden one is known again. */
 const hiddenMode = 0o600;
 
-function attributesIn(folder: string): LeftAttribute[] {
+function attributesIn(folder: string): InheritedAttribute[] {
   if (!existsSync(folder)) return [];
   const files = readdirSync(folder).filter((file) => !/^[.#]/.test(file) || file.startsWith('#health'));
   return files.map((file) => {

@@ -44,7 +44,7 @@ export interface ConfigurationStore {
   /** Resolves when it is committed, or will not be. */
   commit(candidate: Candidate): Promise<Result<Committed>>;
   /** The content of an earlier or lost version as a new commit. */
-  commitAgain(digest: Digest, asker: Pick<Candidate, 'who' | 'when' | 'tool'>): Promise<Result<Committed>>;
+  commitAgain(digest: Digest, author: Pick<Candidate, 'who' | 'when' | 'tool'>): Promise<Result<Committed>>;
   versions(): readonly KnownVersion[];
   read(digest: Digest): Promise<Result<VersionFile>>;
   /** Anything but a commit: messages, membership, standing, time. */
@@ -69,8 +69,8 @@ export async function loadVersions(files: PlainFiles): Promise<Result<Loaded>> {
     if (!read.ok && read.problem.code !== 'disk-failed') return read;
     loader.add(name, read.ok ? contentOf(read.value) : 'unreadable');
   }
-  const sure = await files.makeSure();
-  return sure.ok ? success(loader.finish()) : sure;
+  const synced = await files.sync();
+  return synced.ok ? success(loader.finish()) : synced;
 }
 
 function contentOf(bytes: Uint8Array | undefined): FileContent {
@@ -84,11 +84,11 @@ function runStore(files: PlainFiles, options: StoreOptions, loaded: Loaded, hook
   let lastId = 0;
 
   const handle = (event: StoreEvent): void => {
-    carryOut(stepStore(state, event, hooks.nowUs()));
+    performEffects(stepStore(state, event, hooks.nowUs()));
     hooks.wakeUpAt?.(dueUs(state));
   };
 
-  function carryOut(list: readonly StoreEffect[]): void {
+  function performEffects(list: readonly StoreEffect[]): void {
     for (const effect of list) {
       switch (effect.type) {
         case 'replace':
@@ -144,15 +144,15 @@ function runStore(files: PlainFiles, options: StoreOptions, loaded: Loaded, hook
     return file === undefined ? failure('configuration-version-damaged', { file: name, used: '' }) : success(file);
   };
 
-  carryOut(effects);
+  performEffects(effects);
   return {
     state,
     handle,
     commit,
-    commitAgain: async (digest, asker) => {
+    commitAgain: async (digest, author) => {
       const file = await read(digest);
       if (!file.ok) return file;
-      const candidate = candidateFromVersion(file.value, state, asker);
+      const candidate = candidateFromVersion(file.value, state, author);
       return candidate === undefined ? failure('configuration-without-root') : commit(candidate);
     },
     versions: () => versionsOf(state),

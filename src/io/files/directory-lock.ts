@@ -13,10 +13,10 @@ export interface DirectoryLock {
 }
 
 /** `undefined`: somebody else has it, and kept it for as long as this may wait. */
-export async function lockDirectory(directory: string, patienceMs: number): Promise<DirectoryLock | undefined> {
+export async function lockDirectory(directory: string, timeoutMs: number): Promise<DirectoryLock | undefined> {
   for (let waitedMs = 0; ; waitedMs += pollMs) {
     const lock = tryLock(directory);
-    if (lock !== undefined || waitedMs >= patienceMs) return lock;
+    if (lock !== undefined || waitedMs >= timeoutMs) return lock;
     await delay(pollMs);
   }
 }

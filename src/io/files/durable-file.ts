@@ -34,7 +34,7 @@ export function createDurableFiles(directory: string, options: DurableFileOption
   let pending = 0;
 
   /** One at a time: two writes of one name never meet, and a hung disk holds one thread of Node's pool, not all. */
-  function inTurn<Value>(name: string, procedure: () => FileProcedure<Result<Value>>): Promise<Result<Value>> {
+  function enqueue<Value>(name: string, procedure: () => FileProcedure<Result<Value>>): Promise<Result<Value>> {
     checkName(name);
     if (pending >= pendingLimit) return Promise.resolve(failure('disk-busy', { file: name, pending }));
     pending += 1;
@@ -46,9 +46,9 @@ export function createDurableFiles(directory: string, options: DurableFileOption
   }
 
   return {
-    read: (name) => inTurn(name, () => readDurableFile(directory, name, onDamage)),
-    write: (name, bytes) => inTurn(name, () => writeDurableFile(directory, name, bytes)),
-    remove: (name) => inTurn(name, () => removeDurableFile(directory, name)),
+    read: (name) => enqueue(name, () => readDurableFile(directory, name, onDamage)),
+    write: (name, bytes) => enqueue(name, () => writeDurableFile(directory, name, bytes)),
+    remove: (name) => enqueue(name, () => removeDurableFile(directory, name)),
   };
 }
 
@@ -58,15 +58,15 @@ export function readDurableFile(
   name: string,
   onDamage: (problem: Problem) => void,
 ): FileProcedure<Result<Uint8Array | undefined>> {
-  return named(directory, name, (path) => readVerified(path, onDamage));
+  return withProblems(directory, name, (path) => readVerified(path, onDamage));
 }
 
 export function writeDurableFile(directory: string, name: string, bytes: Uint8Array): FileProcedure<Result<void>> {
-  return named(directory, name, (path) => writeDurably(directory, path, bytes));
+  return withProblems(directory, name, (path) => writeDurably(directory, path, bytes));
 }
 
 export function removeDurableFile(directory: string, name: string): FileProcedure<Result<void>> {
-  return named(directory, name, (path) => removeDurably(directory, path));
+  return withProblems(directory, name, (path) => removeDurably(directory, path));
 }
 
 function checkName(name: string): void {
@@ -74,7 +74,7 @@ function checkName(name: string): void {
 }
 
 /** Errors of the file operations become problems. */
-function* named<Value>(
+function* withProblems<Value>(
   directory: string,
   name: string,
   procedure: (path: string) => FileProcedure<Result<Value>>,

@@ -6,7 +6,7 @@ import { constants } from 'node:fs';
 import { mkdir, open, rename, unlink } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Problem } from '../../core/base/result.ts';
-import { demandPlain, readingFlags } from './plain-file.ts';
+import { readingFlags, requireRegularFile } from './plain-file.ts';
 
 /** Every operation rejects with an error that has a `code` (`ENOSPC`), as Node's do. */
 export interface FileOperations {
@@ -26,7 +26,7 @@ export const realFileOperations: FileOperations = {
     const file = await openUnlessMissing(path);
     if (file === undefined) return undefined;
     try {
-      demandPlain(await file.stat());
+      requireRegularFile(await file.stat());
       const buffer = new Uint8Array(limitBytes + 1);
       let length = 0;
       while (length < buffer.length) {

@@ -23,7 +23,7 @@ export async function perform<Value>(files: FileOperations, procedure: FileProce
   while (next.done !== true) {
     let answer: FileAnswer;
     try {
-      answer = await take(files, next.value);
+      answer = await performStep(files, next.value);
     } catch (error) {
       next = procedure.throw(error);
       continue;
@@ -33,7 +33,7 @@ export async function perform<Value>(files: FileOperations, procedure: FileProce
   return next.value;
 }
 
-async function take(files: FileOperations, step: FileStep): Promise<FileAnswer> {
+async function performStep(files: FileOperations, step: FileStep): Promise<FileAnswer> {
   switch (step.do) {
     case 'read':
       return files.read(step.path, step.limitBytes);

@@ -24,7 +24,7 @@ export function readPlainFile(path: string, limitBytes: number): Buffer | undefi
   if (file === undefined) return undefined;
   try {
     const status = fstatSync(file);
-    demandPlain(status);
+    requireRegularFile(status);
     // Files below /proc have content and no size.
     const buffer = Buffer.alloc(Math.min(limitBytes, Math.max(status.size, 4096)));
     let length = 0;
@@ -52,10 +52,10 @@ export const readingFlags = constants.O_RDONLY | constants.O_NOFOLLOW | constant
 export const appendingFlags =
   constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | constants.O_NOFOLLOW | constants.O_NONBLOCK;
 
-export function demandPlain(status: Pick<Stats, 'isFile' | 'isDirectory' | 'isFIFO'>): void {
+export function requireRegularFile(status: Pick<Stats, 'isFile' | 'isDirectory' | 'isFIFO'>): void {
   if (status.isFile()) return;
-  const what = status.isDirectory() ? 'a directory' : status.isFIFO() ? 'a FIFO' : 'a device or a socket';
-  throw Object.assign(new Error(`it is ${what}`), { code: wrongTypeCode });
+  const kind = status.isDirectory() ? 'a directory' : status.isFIFO() ? 'a FIFO' : 'a device or a socket';
+  throw Object.assign(new Error(`it is ${kind}`), { code: wrongTypeCode });
 }
 
 function openUnlessMissing(path: string): number | undefined {

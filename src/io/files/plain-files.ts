@@ -19,7 +19,7 @@ export function createPlainFiles(directory: string, files: FileOperations = real
     read: (name, limitBytes) => perform(files, readPlain(directory, name, limitBytes)),
     replace: (name, bytes) => perform(files, replacePlain(directory, name, bytes)),
     remove: (name) => perform(files, removePlain(directory, name)),
-    makeSure: () => perform(files, makeSurePlain(directory)),
+    sync: () => perform(files, syncPlain(directory)),
   };
 }
 
@@ -28,22 +28,22 @@ export function readPlain(
   name: string,
   limitBytes: number,
 ): FileProcedure<Result<Uint8Array | undefined>> {
-  return guarded(pathOf(directory, name), function* (path): FileProcedure<Uint8Array | undefined> {
+  return withProblems(pathOf(directory, name), function* (path): FileProcedure<Uint8Array | undefined> {
     return yield { do: 'read', path, limitBytes };
   });
 }
 
 export function replacePlain(directory: string, name: string, bytes: Uint8Array): FileProcedure<Result<void>> {
-  return guarded(pathOf(directory, name), function* (path) {
-    const fresh = `${path}.new`;
+  return withProblems(pathOf(directory, name), function* (path) {
+    const temporary = `${path}.new`;
     try {
-      yield { do: 'writeSynced', path: fresh, bytes };
+      yield { do: 'writeSynced', path: temporary, bytes };
     } catch (error) {
-      yield* removeIfPossible(fresh);
+      yield* removeIfPossible(temporary);
       throw new Unchanged(error);
     }
     try {
-      yield { do: 'rename', from: fresh, to: path };
+      yield { do: 'rename', from: temporary, to: path };
     } catch (error) {
       throw new Unchanged(error);
     }
@@ -52,14 +52,14 @@ export function replacePlain(directory: string, name: string, bytes: Uint8Array)
 }
 
 export function removePlain(directory: string, name: string): FileProcedure<Result<void>> {
-  return guarded(pathOf(directory, name), function* (path) {
+  return withProblems(pathOf(directory, name), function* (path) {
     yield { do: 'remove', path };
     yield { do: 'syncDirectory', path: directory };
   });
 }
 
 /** A directory that is not there yet holds nothing to lose. */
-export function* makeSurePlain(directory: string): FileProcedure<Result<void>> {
+export function* syncPlain(directory: string): FileProcedure<Result<void>> {
   try {
     yield { do: 'syncDirectory', path: directory };
   } catch (error) {
@@ -85,7 +85,7 @@ class Unchanged extends Error {
 }
 
 /** Errors of the file operations become problems. */
-function* guarded<Value>(
+function* withProblems<Value>(
   path: string,
   procedure: (path: string) => FileProcedure<Value>,
 ): FileProcedure<Result<Value>> {

@@ -20,14 +20,14 @@ export function preparePrivateDirectory(directory: string): Result<readonly Prob
     if (found.uid !== self) chownSync(directory, self, process.getegid?.() ?? 0);
     // On a read-only file system even a chmod that changes nothing fails.
     if ((found.mode & 0o7777) !== 0o700) chmodSync(directory, 0o700);
-    return success(putAsideForeign(directory, self));
+    return success(renameForeignFiles(directory, self));
   } catch (error) {
     const reason = (error as NodeJS.ErrnoException).code ?? String(error);
     return failure('cib-directory-unusable', { directory, error: reason });
   }
 }
 
-function putAsideForeign(directory: string, self: number): readonly Problem[] {
+function renameForeignFiles(directory: string, self: number): readonly Problem[] {
   const former = findUserId(formerOwner);
   return readdirSync(directory).flatMap((name) => {
     const path = join(directory, name);

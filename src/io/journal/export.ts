@@ -28,7 +28,7 @@ export async function exportJournal(path: string, file: string, sinceSeconds: nu
         const isHead = record.kind === 'segment' || record.kind === 'checkpoint';
         if (isHead) head.push(record);
         else if (segment !== undefined && wallSecondsOf(segment, record.us) >= sinceSeconds) {
-          for (const each of [...head.splice(0), record]) await out.appendFile(encodeLine(each) ?? '');
+          for (const exported of [...head.splice(0), record]) await out.appendFile(encodeLine(exported) ?? '');
           written += 1;
         }
       }

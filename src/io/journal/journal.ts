@@ -53,7 +53,7 @@ export type CheckpointContent = Omit<CheckpointRecord, 'kind' | 'us'>;
 export const defaultFlushIntervalMs = 200;
 
 /** Each takes up to a few tenths of a millisecond. */
-const recordsInTurn = 4;
+const recordsPerIteration = 4;
 /** More than a move of some groups brings; a small segment is not outgrown by them. */
 const unwrittenMaxOf = (maxBytes: number): number => Math.min(64, Math.ceil(maxBytes / 4096));
 
@@ -67,7 +67,7 @@ export function createJournal(options: JournalOptions): Journal {
   let checkpoint: (() => CheckpointContent) | undefined;
   let flushing = (): void => {};
   /** A replay cannot go on from here: records are missing, or this segment has no checkpoint. */
-  let gap = false;
+  let needsCheckpoint = false;
   let begunUs: Microseconds = 0;
   let number = firstFreeNumber(options);
   /** 0: the segment has not been begun. */
@@ -78,43 +78,43 @@ export function createJournal(options: JournalOptions): Journal {
 
   /** Taken, and not yet put into words: that takes longer than a step of the core, which may be bringing up an address. */
   const unwritten: JournalRecord[] = [];
-  const writeSome = (count: number): void => {
+  const encodePending = (count: number): void => {
     for (const record of unwritten.splice(0, Math.max(0, count))) write(record);
   };
 
-  const put = (record: JournalRecord): void => {
+  const bufferRecord = (record: JournalRecord): void => {
     const line = encodeLine(record);
     if (line !== undefined && writer.add(segmentPath(directory, number), segmentBytes, line))
       segmentBytes += line.length;
-    else lose();
+    else countLost();
   };
-  const lose = (): void => {
+  const countLost = (): void => {
     lost += 1;
-    gap = true;
+    needsCheckpoint = true;
   };
   const begin = (withCheckpoint: boolean): void => {
     const us = nowUs();
-    gap = !withCheckpoint;
+    needsCheckpoint = !withCheckpoint;
     begunUs = us;
-    put({ kind: 'segment', us, format: 1, number, bootId: boot, wallSeconds: options.wallSeconds(), version });
-    if (withCheckpoint && checkpoint !== undefined) put({ kind: 'checkpoint', us, ...checkpoint() });
+    bufferRecord({ kind: 'segment', us, format: 1, number, bootId: boot, wallSeconds: options.wallSeconds(), version });
+    if (withCheckpoint && checkpoint !== undefined) bufferRecord({ kind: 'checkpoint', us, ...checkpoint() });
   };
   const rotate = (withCheckpoint: boolean): void => {
     number += 1;
     segmentBytes = 0;
     begin(withCheckpoint);
   };
-  const tellLost = (us: Microseconds): void => {
+  const recordLoss = (us: Microseconds): void => {
     if (lost === 0) return;
     const records = lost;
     lost = 0;
-    put({ kind: 'lost', us, records });
+    bufferRecord({ kind: 'lost', us, records });
   };
   /** `left`: records that have waited; whatever comes meanwhile must not put the disk off for ever. */
   const flush = (left = unwritten.length): void => {
     if (closed) return;
-    writeSome(recordsInTurn);
-    if (left > recordsInTurn) return void setImmediate(flush, left - recordsInTurn);
+    encodePending(recordsPerIteration);
+    if (left > recordsPerIteration) return void setImmediate(flush, left - recordsPerIteration);
     timer = undefined;
     if (unwritten.length > 0) flushLater();
     writer.flush(() => {
@@ -135,10 +135,10 @@ export function createJournal(options: JournalOptions): Journal {
   };
 
   const write = (record: JournalRecord): void => {
-    if (writer.full) return lose();
+    if (writer.full) return countLost();
     if (segmentBytes >= 2 * options.maxBytes) rotate(false);
-    tellLost(record.us);
-    put(record);
+    recordLoss(record.us);
+    bufferRecord(record);
   };
 
   return {
@@ -154,15 +154,17 @@ export function createJournal(options: JournalOptions): Journal {
       checkpoint = provider;
     },
     isSegmentDue() {
-      writeSome(unwritten.length - unwrittenMaxOf(options.maxBytes));
+      encodePending(unwritten.length - unwrittenMaxOf(options.maxBytes));
       if (closed || writer.full) return false;
-      return segmentBytes === 0 || segmentBytes >= options.maxBytes || (gap && nowUs() - begunUs >= gapPauseUs);
+      return (
+        segmentBytes === 0 || segmentBytes >= options.maxBytes || (needsCheckpoint && nowUs() - begunUs >= gapPauseUs)
+      );
     },
     beginSegment() {
       if (closed) return;
-      writeSome(unwritten.length);
+      encodePending(unwritten.length);
       if (segmentBytes === 0) return begin(true);
-      tellLost(nowUs());
+      recordLoss(nowUs());
       rotate(true);
       flushLater();
     },
@@ -171,12 +173,12 @@ export function createJournal(options: JournalOptions): Journal {
     },
     flushSync() {
       if (!closed) flushing();
-      writeSome(unwritten.length);
+      encodePending(unwritten.length);
       writer.flushSync();
     },
     close() {
       if (!closed) flushing();
-      writeSome(unwritten.length);
+      encodePending(unwritten.length);
       closed = true;
       clearTimeout(timer);
       writer.flushSync();

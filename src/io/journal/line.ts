@@ -7,7 +7,7 @@ export const lineLimitBytes = 4 * 1024 * 1024;
 
 /** `undefined` when the record is too long. */
 export function encodeLine(record: JournalRecord): Buffer | undefined {
-  const line = Buffer.from(`${withChecksum(JSON.stringify(record, portable))}\n`);
+  const line = Buffer.from(`${withChecksum(JSON.stringify(record, replaceForJson))}\n`);
   return line.length > lineLimitBytes ? undefined : line;
 }
 
@@ -27,7 +27,7 @@ export function decodeLine(line: string): JournalRecord | undefined {
  * Bytes and maps, which JSON does not know. Secrets never belong into a record; a field of that name is dropped in case
  * somebody journals a whole configuration one day.
  */
-function portable(this: unknown, name: string, json: unknown): unknown {
+function replaceForJson(this: unknown, name: string, json: unknown): unknown {
   if (name === 'secret') return undefined;
   // `json` is what its own toJSON has made of it: of a Buffer no bytes any more.
   const value = (this as Record<string, unknown>)[name];

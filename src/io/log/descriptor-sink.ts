@@ -23,13 +23,13 @@ export function createDescriptorSink(target: string | number, nowMs: () => numbe
   const file = typeof target === 'string' ? createLogFile(target, nowMs) : undefined;
   let queue: string[] = [];
   /** Handed to the kernel, answer awaited. */
-  let underWay = '';
+  let inFlight = '';
   let dropped = 0;
   /** A write is scheduled or under way. Lines of one turn of the event loop go out together. */
   let busy = false;
   let written = Promise.resolve();
 
-  const take = (): string => {
+  const takeQueued = (): string => {
     if (dropped > 0) queue.push(`... ${dropped} lines lost here: the log could not be written\n`);
     dropped = 0;
     const text = queue.join('');
@@ -41,9 +41,9 @@ export function createDescriptorSink(target: string | number, nowMs: () => numbe
       const fd = typeof target === 'number' ? target : await file!.descriptor();
       // No directory or no disk: the lines go on waiting, and the next line tries again.
       if (fd === undefined) break;
-      underWay = take();
-      await writeAll(fd, Buffer.from(underWay));
-      underWay = '';
+      inFlight = takeQueued();
+      await writeAll(fd, Buffer.from(inFlight));
+      inFlight = '';
     }
     busy = false;
   };
@@ -61,11 +61,11 @@ export function createDescriptorSink(target: string | number, nowMs: () => numbe
       const fd = await file?.descriptor();
       if (fd !== undefined) await new Promise((resolve) => fdatasync(fd, resolve));
     },
-    reopen: () => file?.lookAgain(),
+    reopen: () => file?.recheckPath(),
     flushSync() {
       // What the kernel had not answered for may be written twice: at the end of the process better than not at all.
-      const bytes = Buffer.from(underWay + take());
-      underWay = '';
+      const bytes = Buffer.from(inFlight + takeQueued());
+      inFlight = '';
       try {
         if (bytes.length === 0) return;
         const fd = typeof target === 'number' ? target : openSync(target, openFlags, openMode);

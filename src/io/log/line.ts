@@ -26,7 +26,7 @@ export const severities: Readonly<Record<LogLevel, number>> = {
 };
 
 /** The words that people grep for in Heartbeat's ha-log. */
-const levelWords: Readonly<Record<LogLevel, string>> = {
+const levelLabels: Readonly<Record<LogLevel, string>> = {
   critical: 'CRIT',
   error: 'ERROR',
   warning: 'WARN',
@@ -40,23 +40,23 @@ const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', '
 
 /** `Nov 20 18:06:01 node1 heartbeat: [4711]: WARN: text`, as Heartbeat writes with `syslogmsgfmt`. */
 export function fileLine(line: LogLine, { host, identifier, pid }: LineOrigin): string {
-  return `${timestamp(line.at)} ${host} ${identifier}: [${pid}]: ${levelWords[line.level]}: ${line.text}\n`;
+  return `${timestamp(line.at)} ${host} ${identifier}: [${pid}]: ${levelLabels[line.level]}: ${line.text}\n`;
 }
 
 /** `heartbeat[4711]: 2026/11/20_18:06:01 WARN: text`, as Heartbeat writes without `syslogmsgfmt`. */
 export function oldFileLine(line: LogLine, { identifier, pid }: LineOrigin): string {
-  return `${identifier}[${pid}]: ${oldTimestamp(line.at)} ${levelWords[line.level]}: ${line.text}\n`;
+  return `${identifier}[${pid}]: ${oldTimestamp(line.at)} ${levelLabels[line.level]}: ${line.text}\n`;
 }
 
 /** What journald reads from stderr (sd-daemon(3)): it adds time, host and identity itself. */
 export function journalLine(line: LogLine): string {
-  return `<${severities[line.level]}>${levelWords[line.level]}: ${line.text}\n`;
+  return `<${severities[line.level]}>${levelLabels[line.level]}: ${line.text}\n`;
 }
 
 /** RFC 3164, as syslog(3) writes it to /dev/log. */
 export function syslogDatagram(line: LogLine, { identifier, pid }: LineOrigin, facility: number): string {
   const priority = facility * 8 + severities[line.level];
-  return `<${priority}>${timestamp(line.at)} ${identifier}[${pid}]: ${levelWords[line.level]}: ${line.text}`;
+  return `<${priority}>${timestamp(line.at)} ${identifier}[${pid}]: ${levelLabels[line.level]}: ${line.text}`;
 }
 
 /** One line whatever it came from: a packet or an agent must not be able to forge a line of its own. */
@@ -72,11 +72,11 @@ function timestamp(at: Date): string {
 }
 
 function oldTimestamp(at: Date): string {
-  return `${at.getFullYear()}/${two(at.getMonth() + 1)}/${two(at.getDate())}_${timeOfDay(at)}`;
+  return `${at.getFullYear()}/${twoDigits(at.getMonth() + 1)}/${twoDigits(at.getDate())}_${timeOfDay(at)}`;
 }
 
 function timeOfDay(at: Date): string {
-  return `${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}`;
+  return `${twoDigits(at.getHours())}:${twoDigits(at.getMinutes())}:${twoDigits(at.getSeconds())}`;
 }
 
-const two = (number: number): string => String(number).padStart(2, '0');
+const twoDigits = (number: number): string => String(number).padStart(2, '0');

@@ -15,7 +15,7 @@ import { createSyslogSink } from './syslog-sink.ts';
 
 export interface LoggerOptions {
   readonly configuration: LoggingConfiguration;
-  readonly words: (problem: Problem) => string;
+  readonly messageText: (problem: Problem) => string;
   /** `heartbeat`: the name before the process id. */
   readonly identifier: string;
   readonly environment?: { readonly JOURNAL_STREAM?: string | undefined };
@@ -61,7 +61,7 @@ export function createLogger(options: LoggerOptions): Logger {
       const admitted = limit.admit(message.code, performance.now());
       if (admitted === undefined) return;
       const more = admitted.heldBack > 0 ? ` (and ${admitted.heldBack} more like this, held back)` : '';
-      const line = { level, message, text: singleLine(textOf(options.words, message)) + more, at: now() };
+      const line = { level, message, text: singleLine(textOf(options.messageText, message)) + more, at: now() };
       for (const output of outputs) output.put(line);
     },
     reopen: () => outputs.forEach((output) => void output.reopen()),
@@ -126,9 +126,9 @@ function standardErrorOutput(fd: number, origin: LineOrigin, form: typeof fileLi
 }
 
 /** A gap in the catalogue must not cost the line. */
-function textOf(words: LoggerOptions['words'], message: Problem): string {
+function textOf(messageText: LoggerOptions['messageText'], message: Problem): string {
   try {
-    return words(message);
+    return messageText(message);
   } catch {
     return `${message.code} ${JSON.stringify(message.fields)}`;
   }

@@ -29,11 +29,19 @@ export function createPacketFilter(
       if (failed !== undefined) return refused(failed);
       return success(answers.map((answer) => (answer.ok ? answer.value : '')).join('\n'));
     },
-    async hearAlso(link, hardware, hears) {
+    async hearAlso(link, hardware, isReceiving) {
       const isGroup = (Number.parseInt(hardware.slice(0, 2), 16) & 1) === 1;
       const answer = isGroup
-        ? await run('ip', ['maddress', hears ? 'add' : 'delete', hardware, 'dev', link.name])
-        : await run('bridge', ['fdb', hears ? 'replace' : 'delete', hardware, 'dev', link.name, 'self', 'permanent']);
+        ? await run('ip', ['maddress', isReceiving ? 'add' : 'delete', hardware, 'dev', link.name])
+        : await run('bridge', [
+            'fdb',
+            isReceiving ? 'replace' : 'delete',
+            hardware,
+            'dev',
+            link.name,
+            'self',
+            'permanent',
+          ]);
       // Told twice, or a device that hears everything anyway and keeps no list.
       if (answer.ok || /File exists|No such file|Cannot assign|not supported/.test(reasonOf(answer)))
         return success(undefined);
@@ -51,15 +59,15 @@ function countConnections(address: Uint8Array): number {
   for (const file of ['/proc/self/net/tcp', '/proc/self/net/tcp6']) {
     for (const line of readLines(file)) {
       const [, local = '', , state = ''] = line.trim().split(/\s+/);
-      const own = local.split(':')[0];
-      if ((own === wanted || own === mapped) && !overStates.has(state)) count += 1;
+      const localAddress = local.split(':')[0];
+      if ((localAddress === wanted || localAddress === mapped) && !inactiveStates.has(state)) count += 1;
     }
   }
   return count;
 }
 
 /** TIME_WAIT, CLOSE, LISTEN (include/net/tcp_states.h). */
-const overStates: ReadonlySet<string> = new Set(['06', '07', '0A']);
+const inactiveStates: ReadonlySet<string> = new Set(['06', '07', '0A']);
 
 /** Words of four bytes in the machine's order, as the kernel prints them. */
 function kernelText(address: Uint8Array): string {

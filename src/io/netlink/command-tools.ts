@@ -22,26 +22,26 @@ const timeoutMs = 10_000;
 export type RunCommand = (command: string, args: readonly string[], input?: string) => Promise<Result<string>>;
 
 export function createCommandTools(run: RunCommand = runCommand): NetworkTools {
-  const names = async (): Promise<Map<string, number>> => {
+  const deviceIndexes = async (): Promise<Map<string, number>> => {
     const links = await listLinks(run);
     return new Map(links.ok ? links.value.map((link) => [link.name, link.index]) : []);
   };
   return {
     links: () => listLinks(run),
-    addresses: () => parsed(run, ['-json', 'address', 'show'], (items) => items.flatMap(addressesOf)),
+    addresses: () => runIpJson(run, ['-json', 'address', 'show'], (items) => items.flatMap(addressesOf)),
     async routes(family, table) {
-      const indexes = await names();
-      const words = ['-json', '-details', version(family), 'route', 'show', 'table', `${table ?? 'main'}`];
-      return parsed(run, words, (items) =>
+      const indexes = await deviceIndexes();
+      const args = ['-json', '-details', familyOption(family), 'route', 'show', 'table', `${table ?? 'main'}`];
+      return runIpJson(run, args, (items) =>
         items.flatMap((item) => routeOf(item, family, indexes)).filter((route) => !isSourceRoute(route)),
       );
     },
     async sourceRoutes(family) {
-      const indexes = await names();
-      const words = [
+      const indexes = await deviceIndexes();
+      const args = [
         '-json',
         '-details',
-        version(family),
+        familyOption(family),
         'route',
         'show',
         'table',
@@ -49,28 +49,28 @@ export function createCommandTools(run: RunCommand = runCommand): NetworkTools {
         'proto',
         `${sourceRouteMark.protocol}`,
       ];
-      return parsed(run, words, (items) =>
+      return runIpJson(run, args, (items) =>
         items.flatMap((item) => routeOf(item, family, indexes)).filter(isSourceRoute),
       );
     },
     async setSourceRoute(route) {
-      const answer = await run('ip', await routeWords('replace', markedRoute(route)));
+      const answer = await run('ip', await routeArguments('replace', markedRoute(route)));
       return answer.ok ? success(undefined) : answer;
     },
     deleteSourceRoute: (route) => deleteRoute(markedRoute(route)),
     async addRoute(route) {
-      const answer = await run('ip', await routeWords('add', route));
+      const answer = await run('ip', await routeArguments('add', route));
       if (answer.ok) return success('added');
       return /File exists/.test(reasonOf(answer)) ? success('present') : answer;
     },
     deleteRoute,
     async addAddress(address) {
-      const answer = await run('ip', await addressWords('add', address));
+      const answer = await run('ip', await addressArguments('add', address));
       if (answer.ok) return success('added');
       return /File exists|already assigned/.test(reasonOf(answer)) ? success('present') : answer;
     },
     async deleteAddress(address) {
-      const answer = await run('ip', await addressWords('delete', address));
+      const answer = await run('ip', await addressArguments('delete', address));
       if (answer.ok) return success('deleted');
       return /Cannot assign|Address not found|Cannot find device/.test(reasonOf(answer)) ? success('absent') : answer;
     },
@@ -88,16 +88,16 @@ export function createCommandTools(run: RunCommand = runCommand): NetworkTools {
   };
 
   async function deleteRoute(route: NetworkRoute): Promise<Result<'deleted' | 'absent'>> {
-    const answer = await run('ip', await routeWords('delete', route));
+    const answer = await run('ip', await routeArguments('delete', route));
     if (answer.ok) return success('deleted');
     return /No such process|Cannot find device/.test(reasonOf(answer)) ? success('absent') : answer;
   }
 
-  async function routeWords(action: 'add' | 'replace' | 'delete', route: NetworkRoute): Promise<string[]> {
-    const device = [...(await names())].find(([, index]) => index === route.index)?.[0] ?? '';
+  async function routeArguments(action: 'add' | 'replace' | 'delete', route: NetworkRoute): Promise<string[]> {
+    const device = [...(await deviceIndexes())].find(([, index]) => index === route.index)?.[0] ?? '';
     const { gateway, via, source, table, metric, protocol } = route;
     return [
-      version(route.family),
+      familyOption(route.family),
       'route',
       action,
       `${textOfAddress(route.destination)}/${route.prefixLength}`,
@@ -114,37 +114,37 @@ export function createCommandTools(run: RunCommand = runCommand): NetworkTools {
     ];
   }
 
-  async function addressWords(action: 'add' | 'delete', address: NetworkAddress): Promise<string[]> {
-    const device = [...(await names())].find(([, index]) => index === address.index)?.[0] ?? '';
-    const words = ['address', action, `${textOfAddress(address.address)}/${address.prefixLength}`, 'dev', device];
-    if (action === 'delete') return words;
-    if (address.broadcast !== undefined) words.push('broadcast', textOfAddress(address.broadcast));
-    if (address.label !== undefined) words.push('label', address.label);
-    if (address.noPrefixRoute === true) words.push('noprefixroute');
-    if (address.preferredSeconds !== undefined) words.push('preferred_lft', `${address.preferredSeconds}`);
-    return address.family === 'ipv6' ? [...words, 'nodad'] : words;
+  async function addressArguments(action: 'add' | 'delete', address: NetworkAddress): Promise<string[]> {
+    const device = [...(await deviceIndexes())].find(([, index]) => index === address.index)?.[0] ?? '';
+    const args = ['address', action, `${textOfAddress(address.address)}/${address.prefixLength}`, 'dev', device];
+    if (action === 'delete') return args;
+    if (address.broadcast !== undefined) args.push('broadcast', textOfAddress(address.broadcast));
+    if (address.label !== undefined) args.push('label', address.label);
+    if (address.noPrefixRoute === true) args.push('noprefixroute');
+    if (address.preferredSeconds !== undefined) args.push('preferred_lft', `${address.preferredSeconds}`);
+    return address.family === 'ipv6' ? [...args, 'nodad'] : args;
   }
 }
 
 type Json = Readonly<Record<string, unknown>>;
 
-async function parsed<Item>(
+async function runIpJson<Item>(
   run: RunCommand,
-  words: readonly string[],
+  args: readonly string[],
   convert: (items: readonly Json[]) => Item[],
 ): Promise<Result<readonly Item[]>> {
-  const answer = await run('ip', words);
+  const answer = await run('ip', args);
   if (!answer.ok) return answer;
   try {
     const items: unknown = JSON.parse(answer.value.trim() === '' ? '[]' : answer.value);
     return success(Array.isArray(items) ? convert(items as Json[]) : []);
   } catch {
-    return failure('command-output-unclear', { command: `ip ${words.join(' ')}` });
+    return failure('command-output-unclear', { command: `ip ${args.join(' ')}` });
   }
 }
 
 function listLinks(run: RunCommand): Promise<Result<readonly NetworkLink[]>> {
-  return parsed(run, ['-json', 'link', 'show'], (items) => items.map(linkOf));
+  return runIpJson(run, ['-json', 'link', 'show'], (items) => items.map(linkOf));
 }
 
 function linkOf(item: Json): NetworkLink {
@@ -229,7 +229,7 @@ const viaBytes = (host: string): Uint8Array =>
     ...(bytesOfAddress(host) ?? []),
   ]);
 
-const version = (family: AddressFamily): string => (family === 'ipv4' ? '-4' : '-6');
+const familyOption = (family: AddressFamily): string => (family === 'ipv4' ? '-4' : '-6');
 
 function reasonOf(answer: Result<string>): string {
   return answer.ok ? '' : String(answer.problem.fields['reason'] ?? '');

@@ -3,19 +3,20 @@
  * asked for it.
  */
 import { libc } from '../system/libc.ts';
-import { openFilterNotices, openNotices } from './notices.ts';
+import { subscribeToNetwork, subscribeToPacketFilter } from './notifications.ts';
 
-const lookEveryMs = 5000;
+const pollIntervalMs = 5000;
 
 export function listenToNetwork(changed: () => void): { close(): void } {
   const system = libc();
-  const opened = system === undefined ? [] : [openNotices(system, true, changed), openFilterNotices(system, changed)];
-  const timer = opened.length > 0 && opened.every(({ ok }) => ok) ? undefined : setInterval(changed, lookEveryMs);
+  const opened =
+    system === undefined ? [] : [subscribeToNetwork(system, true, changed), subscribeToPacketFilter(system, changed)];
+  const timer = opened.length > 0 && opened.every(({ ok }) => ok) ? undefined : setInterval(changed, pollIntervalMs);
   timer?.unref();
   return {
     close() {
       clearInterval(timer);
-      for (const notices of opened) if (notices.ok) notices.value.close();
+      for (const subscription of opened) if (subscription.ok) subscription.value.close();
     },
   };
 }

@@ -7,19 +7,21 @@ import { readNetwork } from './network-watch.ts';
 export function machineAddresses(): ReadonlyMap<string, string> {
   const system = libc();
   const view = system === undefined ? undefined : readNetwork(system);
-  return view?.ok ? ownOf(view.value) : new Map();
+  return view?.ok ? permanentAddresses(view.value) : new Map();
 }
 
 /**
  * The cluster adds its addresses to a device that works: what came first on one with a gateway was there before. A device
  * that has nothing but service addresses has no gateway.
  */
-export function ownOf({ devices, addresses, routes }: NetworkView): ReadonlyMap<string, string> {
+export function permanentAddresses({ devices, addresses, routes }: NetworkView): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (const { index, name, loopback } of devices) {
     if (loopback || !routes.some((route) => route.index === index && route.viaGateway)) continue;
-    const here = addresses.filter((one) => one.index === index && !one.address.startsWith('fe80'));
-    for (const first of [here.find(isVersion4), here.find((one) => !isVersion4(one))])
+    const onDevice = addresses.filter(
+      (candidate) => candidate.index === index && !candidate.address.startsWith('fe80'),
+    );
+    for (const first of [onDevice.find(isVersion4), onDevice.find((candidate) => !isVersion4(candidate))])
       if (first !== undefined) found.set(first.address, name);
   }
   return found;

@@ -4,8 +4,8 @@
 import type { NetworkTools } from '../../../resource-agents/context.ts';
 import { openPacketSockets, type PacketSockets } from '../raw-socket/packet-socket.ts';
 import { libc } from '../system/libc.ts';
+import { cacheTables, type Tables } from './cached-tables.ts';
 import { createCommandTools } from './command-tools.ts';
-import { rememberTables, type Tables } from './remembered-tables.ts';
 import { openRouteSocket, type RouteSocket } from './route-socket.ts';
 
 /** False: every call is a command and a fork, so nothing is worth rehearsing. */
@@ -21,7 +21,7 @@ export function createNetworkTools({ remembering = false } = {}): NetworkTools {
   if (!routes.ok) return createCommandTools();
   const packets = openPacketSockets(system);
   const commands = createCommandTools();
-  const tables = remembering ? rememberTables(system, routes.value) : routes.value;
+  const tables = remembering ? cacheTables(system, routes.value) : routes.value;
   return packets.ok
     ? nativeTools(tables, routes.value, packets.value, commands)
     : { ...nativeTools(tables, routes.value, undefined, commands), announce: commands.announce };
@@ -52,8 +52,8 @@ function nativeTools(
     },
     probe(link, family, address) {
       const links = tables.links();
-      const own = links.ok ? links.value.map((other) => other.hardware) : [link.hardware];
-      return packets?.probe(link, family, address, own);
+      const localHardware = links.ok ? links.value.map((other) => other.hardware) : [link.hardware];
+      return packets?.probe(link, family, address, localHardware);
     },
   };
 }

@@ -8,13 +8,13 @@ import { failure, type Result, success } from '../../core/base/result.ts';
 import type { DeviceRoute, NetworkView } from '../../core/network/view.ts';
 import type { NetworkWatch } from '../../ports/network-watch.ts';
 import { type Libc, libc } from '../system/libc.ts';
-import { type Notices, openNotices } from './notices.ts';
+import { type Subscription, subscribeToNetwork } from './notifications.ts';
 import { openRouteSocket, type RouteSocket } from './route-socket.ts';
 
 export interface NetworkWatchOptions {
   readonly native?: Libc | undefined;
   /** How to look where there is no netlink. */
-  readonly otherwise?: () => NetworkView;
+  readonly readWithoutNetlink?: () => NetworkView;
   readonly intervalMs?: number;
 }
 
@@ -22,81 +22,81 @@ export interface NetworkWatchOptions {
 const routesMax = 1000;
 /** Of the time at most this part is spent on looking. */
 const shareOfTime = 1 / 20;
-const leastPauseMs = 10;
+const minimumPauseMs = 10;
 
 export function createNetworkWatch(options: NetworkWatchOptions = {}): NetworkWatch {
   const native = 'native' in options ? options.native : libc();
-  let tables: Tables | undefined;
-  let notices: Notices | undefined;
+  let reader: NetworkReader | undefined;
+  let subscription: Subscription | undefined;
   let interval: NodeJS.Timeout | undefined;
   let pending: NodeJS.Timeout | undefined;
-  let looked = { text: '', atMs: 0, tookMs: 0 };
-  let tell: ((view: NetworkView) => void) | undefined;
+  let lastRead = { text: '', atMs: 0, tookMs: 0 };
+  let onChanged: ((view: NetworkView) => void) | undefined;
 
-  function look(): Result<NetworkView> {
+  function readView(): Result<NetworkView> {
     const beganMs = performance.now();
-    const view = tables === undefined ? readOtherwise(options) : tables.read();
+    const view = reader === undefined ? readFallback(options) : reader.read();
     const atMs = performance.now();
-    looked = { ...looked, atMs, tookMs: atMs - beganMs };
+    lastRead = { ...lastRead, atMs, tookMs: atMs - beganMs };
     return view;
   }
 
   /** A router's routes change all day: it is not told of them. */
   function listen(): void {
-    if (native === undefined || tables === undefined) return;
-    notices?.close();
-    const opened = openNotices(native, !tables.isRouter, noticed);
-    notices = opened.ok ? opened.value : undefined;
+    if (native === undefined || reader === undefined) return;
+    subscription?.close();
+    const opened = subscribeToNetwork(native, !reader.isRouter, scheduleRead);
+    subscription = opened.ok ? opened.value : undefined;
   }
 
-  function lookAndTell(): void {
+  function readAndNotify(): void {
     pending = undefined;
-    const wasRouter = tables?.isRouter;
-    const view = look();
-    if (wasRouter !== tables?.isRouter) listen();
-    if (!view.ok || tell === undefined) return;
+    const wasRouter = reader?.isRouter;
+    const view = readView();
+    if (wasRouter !== reader?.isRouter) listen();
+    if (!view.ok || onChanged === undefined) return;
     const text = JSON.stringify(view.value);
-    if (text === looked.text) return;
-    looked.text = text;
-    tell(view.value);
+    if (text === lastRead.text) return;
+    lastRead.text = text;
+    onChanged(view.value);
   }
 
-  function noticed(): void {
+  function scheduleRead(): void {
     // The kernel's notices come through: there is no need to look without one.
     clearInterval(interval);
-    if (pending !== undefined || tell === undefined) return;
-    const pauseMs = Math.max(leastPauseMs, looked.tookMs / shareOfTime);
-    pending = setTimeout(lookAndTell, Math.max(leastPauseMs, looked.atMs + pauseMs - performance.now()));
+    if (pending !== undefined || onChanged === undefined) return;
+    const pauseMs = Math.max(minimumPauseMs, lastRead.tookMs / shareOfTime);
+    pending = setTimeout(readAndNotify, Math.max(minimumPauseMs, lastRead.atMs + pauseMs - performance.now()));
     pending.unref();
   }
 
   return {
     open(changed) {
-      tell = changed;
+      onChanged = changed;
       if (native !== undefined) {
         const opened = openRouteSocket(native);
-        if (opened.ok) tables = new Tables(native, opened.value);
+        if (opened.ok) reader = new NetworkReader(native, opened.value);
         listen();
       }
-      interval = setInterval(lookAndTell, options.intervalMs ?? 1000);
+      interval = setInterval(readAndNotify, options.intervalMs ?? 1000);
       interval.unref();
-      const view = look();
-      if (view.ok) looked.text = JSON.stringify(view.value);
+      const view = readView();
+      if (view.ok) lastRead.text = JSON.stringify(view.value);
       return view;
     },
     close() {
-      tell = undefined;
+      onChanged = undefined;
       clearInterval(interval);
       clearTimeout(pending);
-      notices?.close();
-      tables?.close();
-      notices = undefined;
-      tables = undefined;
+      subscription?.close();
+      reader?.close();
+      subscription = undefined;
+      reader = undefined;
     },
   };
 }
 
-function readOtherwise({ otherwise }: NetworkWatchOptions): Result<NetworkView> {
+function readFallback({ readWithoutNetlink: otherwise }: NetworkWatchOptions): Result<NetworkView> {
   return otherwise === undefined ? failure('netlink-unavailable', { reason: 'no other way' }) : success(otherwise());
 }
 
@@ -104,13 +104,13 @@ function readOtherwise({ otherwise }: NetworkWatchOptions): Result<NetworkView> 
 export function readNetwork(native: Libc): Result<NetworkView> {
   const opened = openRouteSocket(native);
   if (!opened.ok) return opened;
-  const tables = new Tables(native, opened.value);
-  const view = tables.read();
-  tables.close();
+  const reader = new NetworkReader(native, opened.value);
+  const view = reader.read();
+  reader.close();
   return view;
 }
 
-class Tables {
+class NetworkReader {
   readonly #native: Libc;
   readonly #socket: RouteSocket;
   isRouter = false;
@@ -145,11 +145,11 @@ class Tables {
     if (this.isRouter) return [];
     const socket = openRouteSocket(this.#native);
     if (!socket.ok) return [];
-    const tables = (['ipv4', 'ipv6'] as const).map((family) => socket.value.routes(family, routesMax));
+    const reader = (['ipv4', 'ipv6'] as const).map((family) => socket.value.routes(family, routesMax));
     socket.value.close();
-    this.isRouter = tables.some((table) => !table.ok && table.problem.fields['reason'] === 'EFBIG');
+    this.isRouter = reader.some((table) => !table.ok && table.problem.fields['reason'] === 'EFBIG');
     if (this.isRouter) return [];
-    return tables
+    return reader
       .flatMap((table) => (table.ok ? table.value : []))
       .map(({ index, destination, prefixLength, viaGateway, metric }) => ({
         index,

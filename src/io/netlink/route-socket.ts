@@ -47,7 +47,7 @@ export function openRouteSocket(system: Libc): Result<RouteSocket> {
   if (descriptor < 0) return failure('netlink-unavailable', { reason: system.lastError() });
   const limit = new Uint8Array(new BigInt64Array([answerLimitSeconds, 0n]).buffer);
   system.setsockopt(descriptor, SOL_SOCKET, SO_RCVTIMEO, limit, limit.length);
-  const conversation: Conversation = {
+  const socket: SocketState = {
     system,
     descriptor,
     sequence: 0,
@@ -57,25 +57,24 @@ export function openRouteSocket(system: Libc): Result<RouteSocket> {
   };
 
   function add(type: number, body: Uint8Array, what: string): Result<'added' | 'present'> {
-    const error = acknowledged(conversation, type, requestFlag.create | requestFlag.exclusive, body);
+    const error = requestWithAck(socket, type, requestFlag.create | requestFlag.exclusive, body);
     if (error === 'EEXIST') return success('present');
     return error === undefined ? success('added') : refused(what, error);
   }
 
   function deleteRoute(body: Uint8Array, what: string): Result<'deleted' | 'absent'> {
-    const error = acknowledged(conversation, messageType.deleteRoute, 0, body);
+    const error = requestWithAck(socket, messageType.deleteRoute, 0, body);
     if (error === 'ESRCH' || error === 'ENODEV') return success('absent');
     return error === undefined ? success('deleted') : refused(what, error);
   }
 
   return success({
-    links: () => dump(conversation, messageType.getLink, messageType.newLink, undefined, messages.decodeLink),
-    devices: () => dump(conversation, messageType.getLink, messageType.newLink, undefined, decodeDevice),
-    addresses: () =>
-      dump(conversation, messageType.getAddress, messageType.newAddress, undefined, messages.decodeAddress),
+    links: () => dump(socket, messageType.getLink, messageType.newLink, undefined, messages.decodeLink),
+    devices: () => dump(socket, messageType.getLink, messageType.newLink, undefined, decodeDevice),
+    addresses: () => dump(socket, messageType.getAddress, messageType.newAddress, undefined, messages.decodeAddress),
     routes: (family, limit, table) =>
       dump(
-        conversation,
+        socket,
         messageType.getRoute,
         messageType.newRoute,
         family,
@@ -83,10 +82,10 @@ export function openRouteSocket(system: Libc): Result<RouteSocket> {
         limit,
       ),
     sourceRoutes: (family) =>
-      dump(conversation, messageType.getRoute, messageType.newRoute, family, decodeRouteIf(messages.isSourceRoute)),
+      dump(socket, messageType.getRoute, messageType.newRoute, family, decodeRouteIf(messages.isSourceRoute)),
     setSourceRoute(route) {
       const flags = requestFlag.create | requestFlag.replace;
-      const error = acknowledged(conversation, messageType.newRoute, flags, messages.encodeSourceRoute(route));
+      const error = requestWithAck(socket, messageType.newRoute, flags, messages.encodeSourceRoute(route));
       return error === undefined ? success(undefined) : refused('set a source route', error);
     },
     deleteSourceRoute: (route) => deleteRoute(messages.encodeSourceRoute(route), 'delete a source route'),
@@ -94,12 +93,12 @@ export function openRouteSocket(system: Libc): Result<RouteSocket> {
     deleteRoute: (route) => deleteRoute(messages.encodeRoute(route), 'delete a route'),
     addAddress: (address) => add(messageType.newAddress, messages.encodeAddress(address), 'add an address'),
     deleteAddress(address) {
-      const error = acknowledged(conversation, messageType.deleteAddress, 0, messages.encodeAddress(address));
+      const error = requestWithAck(socket, messageType.deleteAddress, 0, messages.encodeAddress(address));
       if (error === 'EADDRNOTAVAIL' || error === 'ENODEV') return success('absent');
       return error === undefined ? success('deleted') : refused('delete an address', error);
     },
     setLinkUp(index) {
-      const error = acknowledged(conversation, messageType.newLink, 0, messages.encodeLinkUp(index));
+      const error = requestWithAck(socket, messageType.newLink, 0, messages.encodeLinkUp(index));
       return error === undefined ? success(undefined) : refused('bring a device up', error);
     },
     close: () => void system.close(descriptor),
@@ -113,7 +112,7 @@ const decodeRouteIf =
     return route !== undefined && isWanted(route) ? route : undefined;
   };
 
-interface Conversation {
+interface SocketState {
   readonly system: Libc;
   readonly descriptor: number;
   readonly buffer: Uint8Array;
@@ -123,13 +122,13 @@ interface Conversation {
 }
 
 /** Undefined, or the name of the error. */
-function acknowledged(conversation: Conversation, type: number, flags: number, body: Uint8Array): string | undefined {
-  const unsent = request(conversation, type, requestFlag.request | requestFlag.acknowledge | flags, body);
+function requestWithAck(socket: SocketState, type: number, flags: number, body: Uint8Array): string | undefined {
+  const unsent = request(socket, type, requestFlag.request | requestFlag.acknowledge | flags, body);
   if (unsent !== undefined) return unsent;
-  for (let turn = 0; turn < maximumDatagrams; turn += 1) {
-    const received = receive(conversation);
+  for (let datagram = 0; datagram < maximumDatagrams; datagram += 1) {
+    const received = receive(socket);
     if (typeof received === 'string') return received;
-    const answer = received.find((message) => message.type === messageType.error && isAnswer(conversation, message));
+    const answer = received.find((message) => message.type === messageType.error && isAnswer(socket, message));
     if (answer !== undefined) return messages.errorName(answer.body);
   }
   return 'EAGAIN';
@@ -148,7 +147,7 @@ function dump<Item>(...request: Parameters<typeof dumpOnce<Item>>): Result<reado
 }
 
 function dumpOnce<Item>(
-  conversation: Conversation,
+  socket: SocketState,
   type: number,
   answerType: number,
   family: AddressFamily | undefined,
@@ -156,15 +155,15 @@ function dumpOnce<Item>(
   limit = Number.POSITIVE_INFINITY,
 ): Result<{ readonly items: readonly Item[]; readonly interrupted: boolean }> {
   const flags = requestFlag.request | requestFlag.dump;
-  const unsent = request(conversation, type, flags, messages.encodeDumpBody(type, family));
+  const unsent = request(socket, type, flags, messages.encodeDumpBody(type, family));
   if (unsent !== undefined) return refused('list', unsent);
   const items: Item[] = [];
   let interrupted = false;
-  for (let turn = 0; turn < maximumDatagrams; turn += 1) {
-    const received = receive(conversation);
+  for (let datagram = 0; datagram < maximumDatagrams; datagram += 1) {
+    const received = receive(socket);
     if (typeof received === 'string') return refused('list', received);
     for (const message of received) {
-      if (!isAnswer(conversation, message)) continue;
+      if (!isAnswer(socket, message)) continue;
       if ((message.flags & dumpInterrupted) !== 0) interrupted = true;
       if (message.type === messageType.done) return success({ items, interrupted });
       if (message.type === messageType.error) return refused('list', messages.errorName(message.body) ?? 'no answer');
@@ -177,20 +176,20 @@ function dumpOnce<Item>(
 }
 
 /** An answer to an earlier request that was given up must not be taken for this one's. */
-function isAnswer(conversation: Conversation, message: messages.NetlinkMessage): boolean {
-  return message.sequence === conversation.sequence;
+function isAnswer(socket: SocketState, message: messages.NetlinkMessage): boolean {
+  return message.sequence === socket.sequence;
 }
 
-function request(conversation: Conversation, type: number, flags: number, body: Uint8Array): string | undefined {
-  conversation.sequence = (conversation.sequence + 1) >>> 0;
-  const { system, descriptor } = conversation;
-  const bytes = messages.encodeRequest(type, flags, conversation.sequence, body);
+function request(socket: SocketState, type: number, flags: number, body: Uint8Array): string | undefined {
+  socket.sequence = (socket.sequence + 1) >>> 0;
+  const { system, descriptor } = socket;
+  const bytes = messages.encodeRequest(type, flags, socket.sequence, body);
   const sent = system.sendto(descriptor, bytes, bytes.length, 0, kernel, kernel.length);
   return sent === bytes.length ? undefined : system.lastError();
 }
 
-function receive(conversation: Conversation): messages.NetlinkMessage[] | string {
-  const { system, descriptor, buffer, from, fromSize } = conversation;
+function receive(socket: SocketState): messages.NetlinkMessage[] | string {
+  const { system, descriptor, buffer, from, fromSize } = socket;
   fromSize.set(intBytes(from.length));
   const length = system.recvfrom(descriptor, buffer, buffer.length, 0, from, fromSize);
   return length < 0 ? system.lastError() : messages.decodeMessages(buffer.subarray(0, length));

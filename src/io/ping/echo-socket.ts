@@ -21,19 +21,24 @@ export interface EchoSocket {
 }
 
 /** `source`: address bytes. */
-export type EchoHeard = (source: Uint8Array, echo: Echo) => void;
+export type ReplyHandler = (source: Uint8Array, echo: Echo) => void;
 
 const IPPROTO_ICMP = 1;
 const IPPROTO_ICMPV6 = 58;
 const receiveBufferBytes = 65_536;
 const largestReply = 2048;
 
-export function openEchoSocket(native: Libc, family: Family, identifier: number, heard: EchoHeard): Result<EchoSocket> {
+export function openEchoSocket(
+  native: Libc,
+  family: Family,
+  identifier: number,
+  onReply: ReplyHandler,
+): Result<EchoSocket> {
   const domain = family === 4 ? linux.AF_INET : linux.AF_INET6;
   const protocol = family === 4 ? IPPROTO_ICMP : IPPROTO_ICMPV6;
   const flags = linux.SOCK_NONBLOCK | linux.SOCK_CLOEXEC;
   const ping = native.socket(domain, linux.SOCK_DGRAM | flags, protocol);
-  if (ping >= 0) return success(echoSocket(native, ping, family, identifier, 'ping', heard));
+  if (ping >= 0) return success(echoSocket(native, ping, family, identifier, 'ping', onReply));
   const raw = native.socket(domain, linux.SOCK_RAW | flags, protocol);
   if (raw < 0) return failure('ping-socket-failed', { error: native.lastError() });
   if (!attachProgram(native, raw, replyFilter(family, identifier))) {
@@ -41,7 +46,7 @@ export function openEchoSocket(native: Libc, family: Family, identifier: number,
     native.close(raw);
     return failure('ping-socket-failed', { error });
   }
-  return success(echoSocket(native, raw, family, identifier, 'raw', heard));
+  return success(echoSocket(native, raw, family, identifier, 'raw', onReply));
 }
 
 function echoSocket(
@@ -50,21 +55,21 @@ function echoSocket(
   family: Family,
   identifier: number,
   kind: 'ping' | 'raw',
-  heard: EchoHeard,
+  onReply: ReplyHandler,
 ): EchoSocket {
   setOption(native, fd, options.receiveBuffer(receiveBufferBytes));
   const buffer = new Uint8Array(largestReply);
   const from = new Uint8Array(28);
-  const take = (bytes: Uint8Array, source: Uint8Array | undefined): void => {
+  const handlePacket = (bytes: Uint8Array, source: Uint8Array | undefined): void => {
     const echo = decodeReply(family, bytes, kind === 'raw' && family === 4);
     // A ping socket has an identifier that the kernel chose, and sees no other.
     if (echo === undefined || source === undefined || (kind === 'raw' && echo.identifier !== identifier)) return;
-    heard(source, echo);
+    onReply(source, echo);
   };
   // Where it cannot be watched, answers are read with the next question.
   const watched = watchSocket(native, fd);
   const watcher = watched.ok ? watched.value.watcher : undefined;
-  watcher?.on('message', (bytes, { address }) => take(bytes, targetAddress(address.replace(/%.*/, ''))?.bytes));
+  watcher?.on('message', (bytes, { address }) => handlePacket(bytes, targetAddress(address.replace(/%.*/, ''))?.bytes));
   // An error is no answer.
   watcher?.on('error', () => undefined);
   return {
@@ -77,7 +82,7 @@ function echoSocket(
       for (let count = 0; count < limit; count++) {
         const length = native.recvfrom(fd, buffer, buffer.length, linux.MSG_DONTWAIT, from, intBytes(from.length));
         if (length < 0) return;
-        take(buffer.subarray(0, length), decodeSource(family, from));
+        handlePacket(buffer.subarray(0, length), decodeSource(family, from));
       }
     },
     close() {
@@ -94,20 +99,22 @@ const loadHalfAtIndex = 0x48;
 /** X = four times the low half of the byte: the length of an IPv4 header. */
 const indexFromHeaderLength = 0xb1;
 const jumpIfEqual = 0x15;
-const answer = 0x06;
+const returnValue = 0x06;
 
 /** Packets of a raw IPv4 socket begin with the IPv4 header, those of a raw ICMPv6 socket with the message itself. */
 function replyFilter(family: Family, identifier: number): Instruction[] {
-  const step = (code: number, value: number): Instruction => ({ code, ifTrue: 0, ifFalse: 0, value });
+  const instruction = (code: number, value: number): Instruction => ({ code, ifTrue: 0, ifFalse: 0, value });
   const [first, byte, half] =
-    family === 4 ? [[step(indexFromHeaderLength, 0)], loadByteAtIndex, loadHalfAtIndex] : [[], loadByte, loadHalf];
+    family === 4
+      ? [[instruction(indexFromHeaderLength, 0)], loadByteAtIndex, loadHalfAtIndex]
+      : [[], loadByte, loadHalf];
   return [
     ...first,
-    step(byte, 0),
+    instruction(byte, 0),
     { code: jumpIfEqual, ifTrue: 0, ifFalse: 3, value: replyType[family] },
-    step(half, 4),
+    instruction(half, 4),
     { code: jumpIfEqual, ifTrue: 0, ifFalse: 1, value: identifier },
-    step(answer, 0xffffffff),
-    step(answer, 0),
+    instruction(returnValue, 0xffffffff),
+    instruction(returnValue, 0),
   ];
 }

@@ -6,7 +6,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import type { PingTarget } from '../../core/config/configuration.ts';
 
 export interface PingCommand {
-  ask(target: PingTarget, answered: () => void): void;
+  send(target: PingTarget, answered: () => void): void;
   close(): void;
 }
 
@@ -42,7 +42,7 @@ export function createPingCommand(): PingCommand {
   }
 
   return {
-    ask({ address, family }, answered) {
+    send({ address, family }, answered) {
       if (!running.has(address)) run(family === 6 ? ['ping6', 'ping'] : ['ping'], address, answered);
     },
     close() {

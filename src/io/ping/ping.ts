@@ -18,7 +18,7 @@ export interface PingOptions {
   readonly command?: PingCommand;
 }
 
-interface Question {
+interface EchoRequest {
   readonly text: string;
   readonly address: TargetAddress;
   readonly token: Uint8Array;
@@ -26,7 +26,7 @@ interface Question {
 
 const tokenBytes = 16;
 /** Beyond that the oldest will not be answered any more. */
-const questionsMax = 1024;
+const requestsMax = 1024;
 /** More than can be waiting for as many questions. */
 const readsMax = 2048;
 
@@ -36,33 +36,33 @@ export function createPing(options: PingOptions = {}): Ping {
   const identifier = randomInt(0x10000);
   /** Undefined: none could be had. */
   const sockets = new Map<Family, EchoSocket | undefined>();
-  const questions = new Map<number, Question>();
+  const requests = new Map<number, EchoRequest>();
   let handlers: PingHandlers | undefined;
   let sequence = 0;
   let closed = false;
 
-  function heard(source: Uint8Array, echo: Echo): void {
-    const question = questions.get(echo.sequence);
+  function onReply(source: Uint8Array, echo: Echo): void {
+    const request = requests.get(echo.sequence);
     // Addresses of the two families differ in length.
-    if (question === undefined || !equalBytes(question.address.bytes, source)) return;
-    if (!equalBytes(question.token, echo.payload)) return;
-    questions.delete(echo.sequence);
-    if (!closed) handlers?.answered(question.text);
+    if (request === undefined || !equalBytes(request.address.bytes, source)) return;
+    if (!equalBytes(request.token, echo.payload)) return;
+    requests.delete(echo.sequence);
+    if (!closed) handlers?.answered(request.text);
   }
 
-  function put(target: PingTarget, address: TargetAddress, socket: EchoSocket): void {
+  function sendRequest(target: PingTarget, address: TargetAddress, socket: EchoSocket): void {
     sequence = (sequence + 1) & 0xffff;
     const token = randomBytes(tokenBytes);
-    questions.delete(sequence);
-    questions.set(sequence, { text: target.address, address, token });
-    if (questions.size > questionsMax) forgetOldest(questions);
-    if (!socket.send(address, sequence, token)) questions.delete(sequence);
+    requests.delete(sequence);
+    requests.set(sequence, { text: target.address, address, token });
+    if (requests.size > requestsMax) forgetOldest(requests);
+    if (!socket.send(address, sequence, token)) requests.delete(sequence);
   }
 
   /** Once for each family, when the first address of it is known. */
   function openFor(family: Family): Problem | undefined {
     if (sockets.has(family)) return undefined;
-    const opened = native === undefined ? undefined : openEchoSocket(native, family, identifier, heard);
+    const opened = native === undefined ? undefined : openEchoSocket(native, family, identifier, onReply);
     sockets.set(family, opened?.ok ? opened.value : undefined);
     if (opened?.ok) return undefined;
     const error = opened === undefined ? 'no native calls' : String(opened.problem.fields['error']);
@@ -70,11 +70,11 @@ export function createPing(options: PingOptions = {}): Ping {
   }
 
   return {
-    open(targets, given) {
-      handlers = given;
+    open(targets, newHandlers) {
+      handlers = newHandlers;
       return targets.flatMap((target) => openFor(target.family) ?? []);
     },
-    ask(targets) {
+    send(targets) {
       if (closed || handlers === undefined) return;
       for (const socket of sockets.values()) socket?.read(readsMax);
       for (const target of targets) {
@@ -84,8 +84,8 @@ export function createPing(options: PingOptions = {}): Ping {
         const problem = openFor(target.family);
         if (problem !== undefined) handlers.problem?.(problem);
         const socket = sockets.get(target.family);
-        if (socket !== undefined) put(target, address, socket);
-        else command.ask(target, () => handlers?.answered(target.address));
+        if (socket !== undefined) sendRequest(target, address, socket);
+        else command.send(target, () => handlers?.answered(target.address));
       }
     },
     close() {
@@ -97,9 +97,9 @@ export function createPing(options: PingOptions = {}): Ping {
   };
 }
 
-function forgetOldest(questions: Map<number, Question>): void {
-  for (const oldest of questions.keys()) {
-    questions.delete(oldest);
+function forgetOldest(requests: Map<number, EchoRequest>): void {
+  for (const oldest of requests.keys()) {
+    requests.delete(oldest);
     return;
   }
 }

@@ -3,16 +3,16 @@
 import type { Problem } from '../../core/base/result.ts';
 import type { ClientAccess } from '../../core/config/runtime/client-access.ts';
 import type { CrmPlan, CrmQuestion } from '../../core/node/crm-plan.ts';
-import type { Configured, OwedAttribute, PairWord } from '../../ports/planner.ts';
+import type { Configured, PairState, PendingAttribute } from '../../ports/planner.ts';
 
 export type ToPlanner =
   | { readonly type: 'ask'; readonly question: CrmQuestion }
   | { readonly type: 'reload' }
-  | { readonly type: 'pair'; readonly pair: PairWord }
+  | { readonly type: 'pair'; readonly pair: PairState }
   /** Base64, as below. */
   | { readonly type: 'fromPeer'; readonly body: string }
   /** Permanent attributes that scripts have handed over: all that are not committed yet. */
-  | { readonly type: 'owed'; readonly owed: readonly OwedAttribute[] }
+  | { readonly type: 'owed'; readonly owed: readonly PendingAttribute[] }
   /** The socket for tools may be opened there, for these. */
   | { readonly type: 'serve'; readonly runDir: string; readonly access: ClientAccess }
   /** What was to be looked at; absent before the node has booted. */

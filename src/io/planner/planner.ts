@@ -5,11 +5,11 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { ClientAccess } from '../../core/config/runtime/client-access.ts';
 import type { CrmQuestion } from '../../core/node/crm-plan.ts';
-import type { OwedAttribute, PairWord, Planner, PlannerHandlers } from '../../ports/planner.ts';
+import type { PairState, PendingAttribute, Planner, PlannerHandlers } from '../../ports/planner.ts';
 import { createBackoff } from '../system/backoff.ts';
 import { type HangWatch, hangLimits, samplerOf, watchForHang } from '../system/hang-watch.ts';
 import { productFile } from '../system/product-files.ts';
-import { hurry } from '../system/start-priority.ts';
+import { raiseStartPriority } from '../system/start-priority.ts';
 import type { FromPlanner, ToPlanner } from './messages.ts';
 
 export interface PlannerOptions {
@@ -58,10 +58,10 @@ export function createPlanner(options: PlannerOptions): Planner {
     quietMs: 30_000,
   });
   let restartTimer: NodeJS.Timeout | undefined;
-  let pair: PairWord | undefined;
+  let pair: PairState | undefined;
   /** Asked while there was none to answer. */
   let unsentQuestion: CrmQuestion | undefined;
-  let pendingAttributes: readonly OwedAttribute[] = [];
+  let pendingAttributes: readonly PendingAttribute[] = [];
   let startedAtMs = 0;
 
   const send = (message: ToPlanner): void => {
@@ -90,7 +90,7 @@ export function createPlanner(options: PlannerOptions): Planner {
     );
     child = started;
     // Also once it is up: a takeover waits for its answer.
-    if (started.pid !== undefined) hurry(started.pid);
+    if (started.pid !== undefined) raiseStartPriority(started.pid);
     started.stdin.on('error', () => undefined);
     started.once('error', (error) => onChildGone(started, error.message));
     started.once('exit', (code, signal) => onChildGone(started, signal ?? `exit code ${code}`));
@@ -133,7 +133,7 @@ export function createPlanner(options: PlannerOptions): Planner {
     if (message.type === 'configured') handlers?.configured(message.configured);
     else if (message.type === 'problem') handlers?.problem(message.problem);
     else if (message.type === 'toPeer') handlers?.toPeer(Buffer.from(message.body, 'base64'));
-    else if (message.type === 'settled') handlers?.settled(message.ids);
+    else if (message.type === 'settled') handlers?.attributesSettled(message.ids);
     else if (message.type === 'look') {
       const situation = handlers?.situation();
       send({ type: 'situation', id: message.id, ...(situation === undefined ? {} : { situation }) });
@@ -155,7 +155,7 @@ export function createPlanner(options: PlannerOptions): Planner {
     if (handlers === undefined) return;
     // One that has lived for a while has not ended by its configuration.
     const wasShort = performance.now() - startedAtMs < shortRunMs;
-    if (wasShort) backoff.setback();
+    if (wasShort) backoff.recordFailure();
     restartTimer = setTimeout(startChild, wasShort ? backoff.value() : 0);
     handlers.lost(reason);
   };
@@ -165,13 +165,13 @@ export function createPlanner(options: PlannerOptions): Planner {
       handlers = newHandlers;
       startChild();
     },
-    ask,
+    requestPlan: ask,
     reload: () => send({ type: 'reload' }),
-    pair(status) {
+    setPairState(status) {
       pair = status;
       send({ type: 'pair', pair });
     },
-    owe(list) {
+    setPendingAttributes(list) {
       pendingAttributes = list;
       send({ type: 'owed', owed: pendingAttributes });
     },

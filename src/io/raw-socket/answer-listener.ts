@@ -6,11 +6,11 @@
 import type { AddressFamily, ConflictWatch, NetworkLink } from '../../../resource-agents/context.ts';
 import { assert } from '../../core/base/assert.ts';
 import { intBytes, type Libc, linux, littleEndian } from '../system/libc.ts';
-import { advertisementClaim, arpClaim, arpRival, equalBytes, etherType, hardwareText } from './frames.ts';
+import { advertiserOf, arpSenderProbing, arpSenderUsing, equalBytes, etherType, hardwareText } from './frames.ts';
 
 export interface AnswerListener {
   /** Call before the probe is sent. `own`: hardware addresses of this machine, whose answers do not count. */
-  watch(link: NetworkLink, address: Uint8Array, own: readonly Uint8Array[]): ConflictWatch;
+  watch(link: NetworkLink, address: Uint8Array, localHardware: readonly Uint8Array[]): ConflictWatch;
 }
 
 const SOL_SOCKET = 1;
@@ -21,7 +21,7 @@ const NEIGHBOUR_ADVERTISEMENT = 136;
 const receiveBufferSize = 65_536;
 const maximumFrame = 2048;
 /** Bounds one look: more frames than the receive buffer can hold. */
-const maximumFramesPerLook = 1024;
+const maximumFramesPerRead = 1024;
 /** Bounds those whose owner never looked again; the oldest goes. */
 const maximumWatchers = 256;
 
@@ -30,8 +30,8 @@ interface Watcher {
   /** Of the device on which is asked. */
   readonly hardware: Uint8Array;
   readonly address: Uint8Array;
-  readonly own: readonly Uint8Array[];
-  stranger: string | undefined;
+  readonly localHardware: readonly Uint8Array[];
+  conflictWith: string | undefined;
 }
 
 export function openListener(system: Libc, family: AddressFamily): AnswerListener | undefined {
@@ -43,26 +43,32 @@ export function openListener(system: Libc, family: AddressFamily): AnswerListene
   const fromSize = new Uint8Array(4);
 
   /** Reads what has arrived, without waiting, and shows each frame to every watcher. */
-  const look = (): void => {
-    for (let count = 0; count < maximumFramesPerLook; count += 1) {
+  const readPending = (): void => {
+    for (let count = 0; count < maximumFramesPerRead; count += 1) {
       fromSize.set(intBytes(from.length));
       const length = system.recvfrom(descriptor, buffer, buffer.length, 0, from, fromSize);
       if (length <= 0) return;
       const frame = buffer.subarray(0, length);
-      for (const watcher of watchers) notice(watcher, family, frame, from);
+      for (const watcher of watchers) checkFrame(watcher, family, frame, from);
     }
   };
 
   return {
-    watch(link, address, own) {
-      look();
-      const watcher: Watcher = { index: link.index, hardware: link.hardware, address, own, stranger: undefined };
+    watch(link, address, localHardware) {
+      readPending();
+      const watcher: Watcher = {
+        index: link.index,
+        hardware: link.hardware,
+        address,
+        localHardware,
+        conflictWith: undefined,
+      };
       watchers.add(watcher);
       if (watchers.size > maximumWatchers) watchers.delete(firstOf(watchers));
       return {
         answeredBy() {
-          look();
-          return watcher.stranger;
+          readPending();
+          return watcher.conflictWith;
         },
         close: () => void watchers.delete(watcher),
       };
@@ -70,22 +76,22 @@ export function openListener(system: Libc, family: AddressFamily): AnswerListene
   };
 }
 
-function notice(watcher: Watcher, family: AddressFamily, frame: Uint8Array, from: Uint8Array): void {
+function checkFrame(watcher: Watcher, family: AddressFamily, frame: Uint8Array, from: Uint8Array): void {
   // `struct sockaddr_ll`: device index at 4. An advertisement comes from the address itself, whose scope names no device.
   const sameDevice = family === 'ipv6' || new DataView(from.buffer).getInt32(4, littleEndian) === watcher.index;
   if (!sameDevice) return;
-  const claim =
+  const sender =
     family === 'ipv6'
-      ? advertisementClaim(frame, watcher.address)
-      : (arpClaim(frame, watcher.address) ?? strongerRival(watcher, frame));
-  if (claim === undefined || watcher.own.some((hardware) => equalBytes(hardware, claim))) return;
-  watcher.stranger ??= hardwareText(claim);
+      ? advertiserOf(frame, watcher.address)
+      : (arpSenderUsing(frame, watcher.address) ?? winningProber(watcher, frame));
+  if (sender === undefined || watcher.localHardware.some((hardware) => equalBytes(hardware, sender))) return;
+  watcher.conflictWith ??= hardwareText(sender);
 }
 
 /** Of two that ask for one address at the same moment the lower hardware address gets it: else neither would. */
-function strongerRival({ address, hardware }: Watcher, frame: Uint8Array): Uint8Array | undefined {
-  const rival = arpRival(frame, address);
-  return rival !== undefined && hardwareText(rival) < hardwareText(hardware) ? rival : undefined;
+function winningProber({ address, hardware }: Watcher, frame: Uint8Array): Uint8Array | undefined {
+  const prober = arpSenderProbing(frame, address);
+  return prober !== undefined && hardwareText(prober) < hardwareText(hardware) ? prober : undefined;
 }
 
 function openArp(system: Libc): number {

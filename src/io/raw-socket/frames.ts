@@ -31,19 +31,19 @@ export function arpProbe(hardware: Uint8Array, address: Uint8Array): Uint8Array 
 }
 
 /** The hardware address in a frame that says that its sender uses, or also wants, `address`; else undefined. */
-export function arpClaim(frame: Uint8Array, address: Uint8Array): Uint8Array | undefined {
-  if (frame.length < ethernetHeader + arpSize || word(frame, 12) !== etherType.arp) return undefined;
+export function arpSenderUsing(frame: Uint8Array, address: Uint8Array): Uint8Array | undefined {
+  if (frame.length < ethernetHeader + arpSize || uint16At(frame, 12) !== etherType.arp) return undefined;
   const body = frame.subarray(ethernetHeader);
   // Ethernet and IPv4, six and four bytes.
-  if (word(body, 0) !== 1 || word(body, 2) !== 0x0800 || body[4] !== 6 || body[5] !== 4) return undefined;
+  if (uint16At(body, 0) !== 1 || uint16At(body, 2) !== 0x0800 || body[4] !== 6 || body[5] !== 4) return undefined;
   return equalBytes(body.subarray(14, 18), address) ? body.slice(8, 14) : undefined;
 }
 
 /** The hardware address of somebody who asks for `address` because he is about to use it himself (RFC 5227 2.1.1). */
-export function arpRival(frame: Uint8Array, address: Uint8Array): Uint8Array | undefined {
-  if (arpClaim(frame, new Uint8Array(4)) === undefined) return undefined;
+export function arpSenderProbing(frame: Uint8Array, address: Uint8Array): Uint8Array | undefined {
+  if (arpSenderUsing(frame, new Uint8Array(4)) === undefined) return undefined;
   const body = frame.subarray(ethernetHeader);
-  return word(body, 6) === 1 && equalBytes(body.subarray(24, 28), address) ? body.slice(8, 14) : undefined;
+  return uint16At(body, 6) === 1 && equalBytes(body.subarray(24, 28), address) ? body.slice(8, 14) : undefined;
 }
 
 /**
@@ -71,7 +71,7 @@ export function neighbourProbe(hardware: Uint8Array, address: Uint8Array): Uint8
 }
 
 /** An ICMPv6 message (no IPv6 header): the hardware address of the node that advertises `address`, else undefined. */
-export function advertisementClaim(message: Uint8Array, address: Uint8Array): Uint8Array | undefined {
+export function advertiserOf(message: Uint8Array, address: Uint8Array): Uint8Array | undefined {
   if (message.length < 24 || message[0] !== NEIGHBOUR_ADVERTISEMENT) return undefined;
   if (!equalBytes(message.subarray(8, 24), address)) return undefined;
   for (let offset = 24; offset + 8 <= message.length; ) {
@@ -150,6 +150,6 @@ function ethernet(frame: Uint8Array, destination: Uint8Array, source: Uint8Array
   frame[13] = type & 0xff;
 }
 
-function word(bytes: Uint8Array, offset: number): number {
+function uint16At(bytes: Uint8Array, offset: number): number {
   return ((bytes[offset] ?? 0) << 8) | (bytes[offset + 1] ?? 0);
 }

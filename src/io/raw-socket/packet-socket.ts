@@ -17,7 +17,7 @@ export interface PacketSockets {
     link: NetworkLink,
     family: AddressFamily,
     address: Uint8Array,
-    own: readonly Uint8Array[],
+    localHardware: readonly Uint8Array[],
   ): ConflictWatch | undefined;
 }
 
@@ -44,12 +44,12 @@ export function openPacketSockets(system: Libc): Result<PacketSockets> {
       const reply = transmit(link, frames.gratuitousArp('reply', link.hardware, address));
       return request.ok ? reply : request;
     },
-    probe(link, family, address, own) {
+    probe(link, family, address, localHardware) {
       if (!link.ethernet || !link.up) return undefined;
       const listener = listeners.get(family) ?? openListener(system, family);
       if (listener === undefined) return undefined;
       listeners.set(family, listener);
-      const watch = listener.watch(link, address, own);
+      const watch = listener.watch(link, address, localHardware);
       const probe =
         family === 'ipv4' ? frames.arpProbe(link.hardware, address) : frames.neighbourProbe(link.hardware, address);
       if (transmit(link, probe).ok) return watch;

@@ -55,11 +55,11 @@ export function createSerialNetwork(links: readonly SerialLink[], options: Netwo
   };
 
   return {
-    async open(given): Promise<Result<readonly LinkWarning[]>> {
+    async open(newHandlers): Promise<Result<readonly LinkWarning[]>> {
       assert(handlers === undefined, 'a network is opened once');
-      handlers = given;
+      handlers = newHandlers;
       for (const link of links)
-        lines.set(link.id, { link, health: createLinkHealth(link.id, options.nowUs, given), port: undefined });
+        lines.set(link.id, { link, health: createLinkHealth(link.id, options.nowUs, newHandlers), port: undefined });
       const first = openAll();
       if ([...lines.values()].some(({ port }) => port !== undefined)) return success([]);
       if (options.keepTrying !== true) this.close();

@@ -8,7 +8,7 @@ import { failure, type Problem, type Result, success } from '../../core/base/res
 import type { SerialLink } from '../../core/config/configuration.ts';
 import { createSerialReader, readSerial } from '../../core/transport/serial-framing.ts';
 import type { Libc } from '../system/libc.ts';
-import { claimTty, openTty, releaseTty, waitingOutput } from './tty.ts';
+import { lockTty, openTty, unlockTty, waitingOutput } from './tty.ts';
 
 export interface SerialPortHandlers {
   /** A frame of the line, start to end line. */
@@ -39,7 +39,7 @@ export function openSerialPort(native: Libc, link: SerialLink, handlers: SerialP
   const fd = opened.value;
   // The stream opens the line once more and keeps the number, so the claim comes after it.
   const stream = new ReadStream(fd);
-  if (!claimTty(native, fd)) {
+  if (!lockTty(native, fd)) {
     stream.destroy();
     return failure('serial-in-use', { device: link.device });
   }
@@ -96,7 +96,7 @@ class OpenPort implements SerialPort {
     if (this.#closed) return;
     this.#closed = true;
     clearTimeout(this.#timer);
-    releaseTty(this.#native, this.#fd);
+    unlockTty(this.#native, this.#fd);
     this.#stream.destroy();
   }
 

@@ -60,14 +60,14 @@ function makeRaw(native: Libc, fd: number, baud: number): boolean {
 }
 
 /** False when another process has it: two on one line would each read half of every message. */
-export function claimTty(native: Libc, fd: number): boolean {
+export function lockTty(native: Libc, fd: number): boolean {
   if (native.flock(fd, LOCK_EX_NB) !== 0) return false;
   native.ioctl(fd, TIOCEXCL, intBytes(0));
   return true;
 }
 
 /** The descriptor itself is closed a moment later, by the event loop. */
-export function releaseTty(native: Libc, fd: number): void {
+export function unlockTty(native: Libc, fd: number): void {
   native.flock(fd, LOCK_UN);
   native.ioctl(fd, TIOCNXCL, intBytes(0));
 }

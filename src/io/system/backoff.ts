@@ -1,6 +1,6 @@
 /** A value that doubles with each setback, up to a limit, and starts again after a quiet period. */
 export interface Backoff {
-  setback(): void;
+  recordFailure(): void;
   /** `first` after the first setback, and twice as much after each further one. It is `none` without a recent setback. */
   value(): number;
 }
@@ -18,12 +18,12 @@ export function createBackoff(
   { none, first, most, free = 0, quietMs }: BackoffOptions,
   nowMs: () => number = () => performance.now(),
 ): Backoff {
-  let setbacks = 0;
+  let failures = 0;
   let lastMs = Number.NEGATIVE_INFINITY;
-  const recent = (): number => (nowMs() - lastMs < quietMs ? setbacks : 0);
+  const recent = (): number => (nowMs() - lastMs < quietMs ? failures : 0);
   return {
-    setback() {
-      setbacks = recent() + 1;
+    recordFailure() {
+      failures = recent() + 1;
       lastMs = nowMs();
     },
     value() {

@@ -6,7 +6,7 @@ export interface Heap {
   collect(): void;
 }
 
-const restMs = 1000;
+const idleMs = 1000;
 /** Less is not worth some 20 ms in which nothing is answered. */
 const grownBytes = 3 << 20;
 
@@ -26,13 +26,13 @@ const ownHeap: Heap = {
  * For a process that works in bursts and then rests for days: V8 would keep what a burst has left, a fifth of such a process,
  * for another 8 to 16 s. Returns what is to be called with every piece of work.
  */
-export function shrinkAtRest(heap: Heap = ownHeap): () => void {
-  let leastBytes = heap.bytes();
+export function shrinkWhenIdle(heap: Heap = ownHeap): () => void {
+  let smallestBytes = heap.bytes();
   const timer = setTimeout(() => {
-    leastBytes = Math.min(leastBytes, heap.bytes());
-    if (heap.bytes() - leastBytes < grownBytes) return;
+    smallestBytes = Math.min(smallestBytes, heap.bytes());
+    if (heap.bytes() - smallestBytes < grownBytes) return;
     heap.collect();
-    leastBytes = heap.bytes();
-  }, restMs).unref();
+    smallestBytes = heap.bytes();
+  }, idleMs).unref();
   return () => void timer.refresh();
 }

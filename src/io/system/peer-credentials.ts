@@ -30,8 +30,8 @@ export function credentialsOf(socket: Socket): PeerCredentials | undefined {
 
 /** `undefined` when the kernel or the C library does not answer: the audit line then says "unknown". */
 export function peerCredentials(descriptor: number): PeerCredentials | undefined {
-  const words = option(descriptor, soPeercred, ucredBytes);
-  const [pid, uid, gid] = words ?? [];
+  const numbers = option(descriptor, soPeercred, ucredBytes);
+  const [pid, uid, gid] = numbers ?? [];
   if (pid === undefined || uid === undefined || gid === undefined) return undefined;
   const groups = option(descriptor, soPeergroups, groupsMax * 4) ?? [];
   return { pid, uid, gid, gids: [...new Set([gid, ...groups])] };

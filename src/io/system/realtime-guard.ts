@@ -6,7 +6,7 @@
  */
 import { setNormalPriority, setRealtime } from './realtime.ts';
 import { readScheduling, type Scheduling } from './scheduling.ts';
-import { slowDown } from './start-priority.ts';
+import { restoreNice } from './start-priority.ts';
 
 export type GuardedProcess = 'daemon' | 'agent host';
 
@@ -51,7 +51,7 @@ const kernel: Scheduler = {
   drop(pid) {
     if (!setNormalPriority('for this process alone', pid).ok) return false;
     // The process still has the nice value of its start, -20.
-    slowDown(pid);
+    restoreNice(pid);
     return true;
   },
   restore: (pid, priority) => setRealtime(priority, pid).ok,

@@ -15,7 +15,7 @@ const restart = 0x01234567;
 const machinesNamespace = 'pid:[4026531836]';
 
 /** The ways there are; tests have others. */
-export interface RebootWays {
+export interface RebootMethods {
   /** Undefined when there is no native call; else 0, or an error's name. */
   system(): string | 0 | undefined;
   namespace(): string;
@@ -23,20 +23,20 @@ export interface RebootWays {
 }
 
 /** Does not return when it works, except in a container, whose end comes a moment later. */
-export function rebootMachine(ways: RebootWays = realWays): Result<void> {
-  const refused = ways.system();
+export function rebootMachine(methods: RebootMethods = realMethods): Result<void> {
+  const refused = methods.system();
   if (refused === 0) return success(undefined);
   const reason = refused ?? 'no native calls on this platform';
   try {
-    if (ways.namespace() !== machinesNamespace) return failure('reboot-failed', { reason });
-    ways.trigger();
+    if (methods.namespace() !== machinesNamespace) return failure('reboot-failed', { reason });
+    methods.trigger();
     return success(undefined);
   } catch (error) {
     return failure('reboot-failed', { reason: `${reason}, sysrq: ${(error as NodeJS.ErrnoException).code ?? error}` });
   }
 }
 
-const realWays: RebootWays = {
+const realMethods: RebootMethods = {
   system() {
     const native = libc();
     if (native === undefined) return undefined;

@@ -7,21 +7,21 @@ import { constants, getPriority, setPriority } from 'node:os';
 import { setNormalPriority } from './realtime.ts';
 
 /** What the administrator gave this process, over the execve(2) that gives it its flags. */
-const ordinary = 'PAIRBEAT_NICE';
+const originalNiceVariable = 'PAIRBEAT_NICE';
 
-/** Until `slowDown`; helper threads that are created meanwhile stay there. `pid` 0 is this process. */
-export function hurry(pid = 0): void {
-  if (pid === 0) process.env[ordinary] ??= String(getPriority());
+/** Until `restoreNice`; helper threads that are created meanwhile stay there. `pid` 0 is this process. */
+export function raiseStartPriority(pid = 0): void {
+  if (pid === 0) process.env[originalNiceVariable] ??= String(getPriority());
   setNice(pid, constants.priority.PRIORITY_HIGHEST);
 }
 
 /** Before the first program that is not ours is started: it gets ordinary priority. */
-export function keepPaceToOurselves(): void {
-  if (!setNormalPriority('for this process alone').ok) slowDown();
+export function resetPriorityOfChildren(): void {
+  if (!setNormalPriority('for this process alone').ok) restoreNice();
 }
 
-export function slowDown(pid = 0): void {
-  setNice(pid, Number(process.env[ordinary] ?? 0));
+export function restoreNice(pid = 0): void {
+  setNice(pid, Number(process.env[originalNiceVariable] ?? 0));
 }
 
 function setNice(pid: number, nice: number): void {

@@ -15,10 +15,10 @@ export interface User {
   readonly home?: string;
 }
 
-const directoryPatienceMs = 5000;
+const directoryTimeoutMs = 5000;
 
 export async function findUser(name: string): Promise<User | undefined> {
-  return findLocalUser(name) ?? (await askDirectory(name));
+  return findLocalUser(name) ?? (await findDirectoryUser(name));
 }
 
 /** `files` only for tests. */
@@ -54,16 +54,16 @@ export function findUserName(uid: number, file = '/etc/passwd'): string | undefi
   return linesOf(file).find((entry) => entry[2] === String(uid))?.[0];
 }
 
-async function askDirectory(name: string): Promise<User | undefined> {
-  const [uid, gid, groups] = await Promise.all(['-u', '-g', '-G'].map((what) => id(what, name)));
+async function findDirectoryUser(name: string): Promise<User | undefined> {
+  const [uid, gid, groups] = await Promise.all(['-u', '-g', '-G'].map((option) => id(option, name)));
   if (uid?.length !== 1 || gid?.length !== 1 || groups === undefined) return undefined;
   return { name, uid: uid[0]!, gid: gid[0]!, groups };
 }
 
-function id(what: string, name: string): Promise<number[] | undefined> {
+function id(option: string, name: string): Promise<number[] | undefined> {
   // A name cannot be taken for an option: "--" ends them.
   return new Promise((resolve) => {
-    execFile('/usr/bin/id', [what, '--', name], { timeout: directoryPatienceMs, env: {} }, (error, output) => {
+    execFile('/usr/bin/id', [option, '--', name], { timeout: directoryTimeoutMs, env: {} }, (error, output) => {
       const numbers = output.trim().split(/\s+/).map(Number);
       resolve(error === null && numbers.every(isId) ? numbers : undefined);
     });

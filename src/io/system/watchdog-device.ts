@@ -12,7 +12,7 @@ export interface WatchdogDevice {
   timeoutSeconds(): number | undefined;
   /** What it waits from now on, which may be another time than was asked for; or the name of the error. */
   setTimeoutSeconds(seconds: number): Result<number, string>;
-  tickle(): Result<void>;
+  feed(): Result<void>;
   /** Closes it so that it stops waiting, if it can. */
   release(): void;
   /** Once opened it never stops waiting (`nowayout` of its driver): whoever closes it resets the machine. */
@@ -24,7 +24,7 @@ const WDIOC_SETTIMEOUT = 0xc0045706;
 const WDIOC_GETTIMEOUT = 0x80045707;
 
 /** Any letter but V. */
-const sign = Buffer.from([0]);
+const feedByte = Buffer.from([0]);
 const magicClose = Buffer.from('V');
 
 /** Never waits: a device that does not take the letter at once is not relied upon. */
@@ -57,7 +57,7 @@ export function openWatchdogDevice(path: string): Result<WatchdogDevice> {
       return answer.ok ? answer.value : undefined;
     },
     setTimeoutSeconds: (seconds) => control(WDIOC_SETTIMEOUT, seconds),
-    tickle: () => write(sign),
+    feed: () => write(feedByte),
     release() {
       write(magicClose);
       closeSync(descriptor);

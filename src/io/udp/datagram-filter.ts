@@ -24,7 +24,7 @@ const BPF_LD_W_ABS = 0x20;
 const BPF_JEQ_K = 0x15;
 const BPF_RET_K = 0x06;
 const everything = 0xffffffff;
-const nothing: Instruction = { code: BPF_RET_K, ifTrue: 0, ifFalse: 0, value: 0 };
+const dropDatagram: Instruction = { code: BPF_RET_K, ifTrue: 0, ifFalse: 0, value: 0 };
 
 export interface Unwanted {
   /** The address of a device, or `all`: only what was sent to this machine alone is let through. */
@@ -44,36 +44,36 @@ export function attachDatagramFilter(
   { broadcast: refusedBroadcast, ownCopies = false }: Unwanted,
 ): boolean {
   if (starts.length === 0 && refusedBroadcast === undefined && !ownCopies) return true;
-  const choice = starts.length === 0 ? [] : demandStart(starts.map(wordOf));
+  const choice = starts.length === 0 ? [] : requirePrefix(starts.map(uint32OfText));
   return attachProgram(native, fd, [
     ...(ownCopies ? refuseOwnCopies : []),
     ...(refusedBroadcast === undefined
       ? []
       : refusedBroadcast === 'all'
-        ? demandUnicast
+        ? requireUnicast
         : refuseBroadcasts(refusedBroadcast)),
     ...choice,
     { code: BPF_RET_K, ifTrue: 0, ifFalse: 0, value: everything },
   ]);
 }
 
-const demandUnicast: readonly Instruction[] = [
+const requireUnicast: readonly Instruction[] = [
   { code: BPF_LD_W_ABS, ifTrue: 0, ifFalse: 0, value: packetTypeOffset },
   { code: BPF_JEQ_K, ifTrue: 1, ifFalse: 0, value: PACKET_HOST },
-  nothing,
+  dropDatagram,
 ];
 
 const refuseOwnCopies: readonly Instruction[] = [
   { code: BPF_LD_W_ABS, ifTrue: 0, ifFalse: 0, value: packetTypeOffset },
   { code: BPF_JEQ_K, ifTrue: 0, ifFalse: 1, value: PACKET_LOOPBACK },
-  nothing,
+  dropDatagram,
 ];
 
-function demandStart(words: readonly number[]): Instruction[] {
+function requirePrefix(prefixes: readonly number[]): Instruction[] {
   return [
     { code: BPF_LD_W_ABS, ifTrue: 0, ifFalse: 0, value: payloadOffset },
-    ...words.map((value, at) => ({ code: BPF_JEQ_K, ifTrue: words.length - at, ifFalse: 0, value })),
-    nothing,
+    ...prefixes.map((value, at) => ({ code: BPF_JEQ_K, ifTrue: prefixes.length - at, ifFalse: 0, value })),
+    dropDatagram,
   ];
 }
 
@@ -81,11 +81,11 @@ function demandStart(words: readonly number[]): Instruction[] {
 function refuseBroadcasts(broadcast: string): Instruction[] {
   return [
     { code: BPF_LD_W_ABS, ifTrue: 0, ifFalse: 0, value: SKF_NET_OFF + destinationAddressOffset },
-    { code: BPF_JEQ_K, ifTrue: 1, ifFalse: 0, value: wordAt(encodeAddress(broadcast)) },
+    { code: BPF_JEQ_K, ifTrue: 1, ifFalse: 0, value: uint32Of(encodeAddress(broadcast)) },
     { code: BPF_JEQ_K, ifTrue: 0, ifFalse: 1, value: everything },
-    nothing,
+    dropDatagram,
   ];
 }
 
-const wordOf = (text: string): number => wordAt(new TextEncoder().encode(text));
-const wordAt = (bytes: Uint8Array): number => new DataView(bytes.buffer, bytes.byteOffset).getUint32(0, false);
+const uint32OfText = (text: string): number => uint32Of(new TextEncoder().encode(text));
+const uint32Of = (bytes: Uint8Array): number => new DataView(bytes.buffer, bytes.byteOffset).getUint32(0, false);

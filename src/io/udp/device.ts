@@ -27,26 +27,26 @@ export function lookUpDevice(native: Libc, name: string): Result<Device> {
   const fd = native.socket(linux.AF_INET, linux.SOCK_DGRAM | linux.SOCK_CLOEXEC, 0);
   if (fd < 0) return failure('socket-failed', { device: name, call: 'socket', error: native.lastError() });
   try {
-    const ask = (request: number): Uint8Array | undefined => {
+    const query = (request: number): Uint8Array | undefined => {
       const ifreq = new Uint8Array(ifreqBytes);
       ifreq.set(new TextEncoder().encode(name).subarray(0, nameBytes - 1));
       return native.ioctl(fd, request, ifreq) === 0 ? ifreq : undefined;
     };
-    const answer = ask(SIOCGIFINDEX);
+    const answer = query(SIOCGIFINDEX);
     if (answer === undefined) return failure('device-missing', { device: name });
     const index = new DataView(answer.buffer).getInt32(nameBytes, littleEndian);
-    const broadcast = broadcastAddress(ask);
+    const broadcast = broadcastAddress(query);
     return success(broadcast === undefined ? { name, index } : { name, index, broadcast });
   } finally {
     native.close(fd);
   }
 }
 
-function broadcastAddress(ask: (request: number) => Uint8Array | undefined): string | undefined {
-  const address = ask(SIOCGIFADDR)?.subarray(unionAddress);
-  const netmask = ask(SIOCGIFNETMASK)?.subarray(unionAddress);
+function broadcastAddress(query: (request: number) => Uint8Array | undefined): string | undefined {
+  const address = query(SIOCGIFADDR)?.subarray(unionAddress);
+  const netmask = query(SIOCGIFNETMASK)?.subarray(unionAddress);
   if (address === undefined || netmask === undefined) return undefined;
-  const configured = ask(SIOCGIFBRDADDR)?.subarray(unionAddress);
+  const configured = query(SIOCGIFBRDADDR)?.subarray(unionAddress);
   if (configured !== undefined && decodeAddress(configured) !== anyAddress) return decodeAddress(configured);
   // `ip address add` without `brd` leaves it unset, and the loopback device never has one. The kernel routes the last
   // address of the subnet as broadcast all the same (fib_add_ifaddr), except for /31 and /32.

@@ -19,7 +19,7 @@ export interface LinkHealthHandlers {
 
 const repeatAfterUs = 60 * usPerSecond;
 /** Sending must have worked for this long before trouble counts as over. */
-const calmUs = usPerSecond;
+const recoveryUs = usPerSecond;
 
 export function createLinkHealth(link: LinkId, nowUs: () => Microseconds, handlers: LinkHealthHandlers): LinkHealth {
   let openProblem: Problem | undefined;
@@ -32,13 +32,13 @@ export function createLinkHealth(link: LinkId, nowUs: () => Microseconds, handle
   const report = (problem: Problem): void => {
     const now = nowUs();
     const { error = '' } = problem.fields;
-    const statement = `${problem.code} ${error}`;
-    if (statement === reported && now - lastReportUs < repeatAfterUs) return;
-    reported = statement;
+    const problemKey = `${problem.code} ${error}`;
+    if (problemKey === reported && now - lastReportUs < repeatAfterUs) return;
+    reported = problemKey;
     lastReportUs = now;
     handlers.linkProblem(link, problem);
   };
-  const settle = (): void => {
+  const reportRecovery = (): void => {
     if (reported === undefined || openProblem !== undefined || sendError !== undefined) return;
     reported = undefined;
     handlers.linkRecovered(link);
@@ -48,15 +48,15 @@ export function createLinkHealth(link: LinkId, nowUs: () => Microseconds, handle
     opened(problem) {
       openProblem = problem;
       if (problem !== undefined) report({ ...problem, fields: { ...problem.fields, link } });
-      settle();
+      reportRecovery();
     },
     sent(error) {
       if (error === undefined && sendError === undefined) return;
       if (error === undefined) {
-        if (nowUs() - lastFailureUs < calmUs) return;
+        if (nowUs() - lastFailureUs < recoveryUs) return;
         sendError = undefined;
         lost = 0;
-        settle();
+        reportRecovery();
         return;
       }
       sendError = error;

@@ -13,7 +13,7 @@ import { type DetourSockets, openDetourSockets } from './detour-sockets.ts';
 import { type Device, lookUpDevice } from './device.ts';
 import { createLinkHealth, type LinkHealth } from './link-health.ts';
 import { allowSharing, openReceiveSocket, openSendSocket } from './open-socket.ts';
-import { attribute, planReceivers, type ReceiverPlan } from './plan.ts';
+import { linkOfDatagram, planReceivers, type ReceiverPlan } from './plan.ts';
 import { createReceiver, type Receiver } from './receiver.ts';
 import { createSender, type Sender } from './sender.ts';
 import { datagramsDropped } from './socket-options.ts';
@@ -33,41 +33,41 @@ export interface NetworkOptions {
 }
 
 /** The sockets of one plan or one link, and what they were opened for. */
-interface Opening<Opened> {
+interface OpenEnd<Opened> {
   readonly opened: Opened;
   readonly device: Device;
 }
 
 interface ReceivingEnd {
   plan: ReceiverPlan;
-  opening: Opening<Receiver> | undefined;
+  opening: OpenEnd<Receiver> | undefined;
 }
 
 interface SendingEnd {
   readonly link: DatagramLink;
   readonly health: LinkHealth;
-  opening: Opening<Sender> | undefined;
+  opening: OpenEnd<Sender> | undefined;
 }
 
 export function createUdpNetwork(links: readonly DatagramLink[], options: NetworkOptions): Network {
   const native = 'native' in options ? options.native : libc();
   if (native === undefined) return networkWithoutNativeCalls;
-  let machinery: Machinery | undefined;
+  let udpLinks: UdpLinks | undefined;
   return {
     async open(handlers) {
-      assert(machinery === undefined, 'a network is opened once');
-      machinery = new Machinery(native, links, options, handlers);
-      return machinery.open();
+      assert(udpLinks === undefined, 'a network is opened once');
+      udpLinks = new UdpLinks(native, links, options, handlers);
+      return udpLinks.open();
     },
-    transmit: (link, bytes, to) => machinery?.transmit(link, bytes, to),
-    drain: (done) => queueMicrotask(() => machinery?.drain(done)),
-    change: (all) => machinery?.change(all.filter((link): link is DatagramLink => link.kind !== 'serial')) ?? [],
-    dropped: () => machinery?.dropped() ?? 0,
-    close: () => machinery?.close(),
+    transmit: (link, bytes, to) => udpLinks?.transmit(link, bytes, to),
+    drain: (done) => queueMicrotask(() => udpLinks?.drain(done)),
+    change: (all) => udpLinks?.change(all.filter((link): link is DatagramLink => link.kind !== 'serial')) ?? [],
+    dropped: () => udpLinks?.dropped() ?? 0,
+    close: () => udpLinks?.close(),
   };
 }
 
-class Machinery {
+class UdpLinks {
   readonly #native: Libc;
   readonly #options: NetworkOptions;
   readonly #handlers: NetworkHandlers;
@@ -109,12 +109,12 @@ class Machinery {
     for (const end of this.#sending.values()) if (kept.get(end.link.id) !== end) closeEnd(end);
     this.#receiving = receiving;
     this.#sending = kept;
-    if (this.#openWhatIsNot().size > 0) this.#retryLater();
+    if (this.#openMissingSockets().size > 0) this.#retryLater();
     return this.#warnings.splice(0);
   }
 
   open(): Result<readonly LinkWarning[]> {
-    const problems = this.#openWhatIsNot();
+    const problems = this.#openMissingSockets();
     this.#openDetour();
     const openLinks = this.#sending.size - problems.size;
     if (openLinks === 0) {
@@ -173,13 +173,13 @@ class Machinery {
         if (!this.#closed) this.#handlers.datagram(detourLink, bytes, source);
       },
     });
-    this.#keepToOurselves(others);
+    this.#disallowSharing(others);
     if (opened.ok) this.#detour = opened.value;
     else this.#warnings.push({ link: detourLink, problem: opened.problem });
   }
 
   /** Sockets bound to a group or to the broadcast address may be shared: the kernel gives each one a copy. */
-  #keepToOurselves(ends: readonly ReceivingEnd[]): void {
+  #disallowSharing(ends: readonly ReceivingEnd[]): void {
     for (const { plan, opening } of ends)
       if (opening !== undefined && plan.bindTo === 'any') allowSharing(this.#native, opening.opened.fd, false);
   }
@@ -189,8 +189,8 @@ class Machinery {
     if (this.#closed || this.#retryTimer !== undefined) return;
     this.#retryTimer = setTimeout(() => {
       this.#retryTimer = undefined;
-      this.#closeWhatIsStale();
-      const problems = this.#openWhatIsNot();
+      this.#closeStaleSockets();
+      const problems = this.#openMissingSockets();
       for (const warning of this.#warnings.splice(0)) this.#handlers.linkProblem(warning.link, warning.problem);
       const troubled = [...this.#sending.values()].some((end) => end.health.troubled);
       if (problems.size > 0 || troubled) this.#retryLater();
@@ -198,19 +198,19 @@ class Machinery {
   }
 
   /** A device of the same name that was made anew, or whose broadcast address changed, needs new sockets. */
-  #closeWhatIsStale(): void {
-    const looked = new Map<string, Result<Device>>();
+  #closeStaleSockets(): void {
+    const devices = new Map<string, Result<Device>>();
     for (const end of [...this.#receiving, ...this.#sending.values()]) {
       if (end.opening === undefined) continue;
       const { name } = end.opening.device;
-      const found = looked.get(name) ?? lookUpDevice(this.#native, name);
-      looked.set(name, found);
+      const found = devices.get(name) ?? lookUpDevice(this.#native, name);
+      devices.set(name, found);
       if (!found.ok || !sameDevice(found.value, end.opening.device)) closeEnd(end);
     }
   }
 
   /** Returns the links that do not work, with the reason. */
-  #openWhatIsNot(): Map<LinkId, Problem> {
+  #openMissingSockets(): Map<LinkId, Problem> {
     const problems = new Map<LinkId, Problem>();
     for (const end of this.#receiving) {
       const problem = end.opening === undefined ? this.#openReceiving(end) : undefined;
@@ -239,7 +239,7 @@ class Machinery {
       end.opening = { opened: this.#receiver(end, socket.value), device: device.value };
       this.#warn(plan.links, socket.value.warnings);
     }
-    this.#keepToOurselves(neighbours);
+    this.#disallowSharing(neighbours);
     for (const fd of this.#detour?.fds ?? []) allowSharing(this.#native, fd, false);
     return socket.ok ? undefined : socket.problem;
   }
@@ -249,7 +249,7 @@ class Machinery {
       datagram: (bytes, sourceAddress, sourcePort) => {
         if (this.#closed) return;
         const source = end.plan.family === 4 ? sourceAddress : `[${sourceAddress}]`;
-        this.#handlers.datagram(attribute(end.plan, sourceAddress).id, bytes, `${source}:${sourcePort}`);
+        this.#handlers.datagram(linkOfDatagram(end.plan, sourceAddress).id, bytes, `${source}:${sourcePort}`);
       },
       broken: (problem) => {
         closeEnd(end);

@@ -41,7 +41,7 @@ export function planReceivers(links: readonly DatagramLink[]): ReceiverPlan[] {
  * The link that a datagram came in on. A ucast datagram from an address that no link names (the peer has several
  * addresses) counts for the first one: it came through this device, and its MAC says who sent it.
  */
-export function attribute(plan: ReceiverPlan, sourceAddress: string): DatagramLink {
+export function linkOfDatagram(plan: ReceiverPlan, sourceAddress: string): DatagramLink {
   const bySource = plan.links.find(
     (link) => (link.kind === 'ucast' || link.kind === 'ucast6') && link.peerAddress === sourceAddress,
   );

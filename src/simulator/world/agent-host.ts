@@ -3,16 +3,20 @@
  * product's own (`guardian.ts` connects it).
  */
 
+import type { Guardian } from '../../agent-host/guardian/guardian.ts';
+import {
+  createGuardianSender,
+  type GuardianSender,
+  type GuardianSenderSystem,
+} from '../../agent-host/guardian/guardian-sender.ts';
+import { groupsLeftRunning, markLeftRunning } from '../../agent-host/guardian/left-running.ts';
 import type { GroupKey } from '../../core/base/types.ts';
 import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
 import type { StartEvidence } from '../../core/node/evidence.ts';
-import type { Guardian } from '../../io/agent-host/guardian.ts';
-import { createGuardianSpeech, type GuardianSpeech, type SpeechSystem } from '../../io/agent-host/guardian-speech.ts';
-import { groupsLeftRunning, markLeftRunning } from '../../io/agent-host/left-running.ts';
 import type {
   GroupRenamed,
+  GuardianCredentials,
   HostHello,
-  HostVoice,
   InventoryEntry,
   Operation,
   OperationOutcome,
@@ -56,7 +60,7 @@ export class AgentHost {
   /** For the checkers: the world time of the guardian's last report. */
   reportedUs = Number.NEGATIVE_INFINITY;
   readonly inventory: Map<string, InventoryEntry>;
-  readonly speech: GuardianSpeech;
+  readonly speech: GuardianSender;
   readonly #guardian: Guardian;
   readonly #machine: Machine;
   readonly #lanes = new Map<string, Lane>();
@@ -68,7 +72,7 @@ export class AgentHost {
     this.inventory = new Map([...recorded].map(([key, entry]) => [key, leftBehind(entry)]));
     this.#lettingGo = machine.host?.lettingGo;
     const leftRunning = (): Set<GroupKey> => groupsLeftRunning([...this.inventory.values()], this.lettingGo);
-    this.speech = createGuardianSpeech({ ...this.#speechSystem(), leftRunning });
+    this.speech = createGuardianSender({ ...this.#speechSystem(), leftRunning });
     this.#guardian = createSimulatedGuardian(machine, this, {
       submit: (operation, done) => this.#enqueue({ operation, evidence: undefined, client: undefined, done }),
       killInFlight: () => this.#killInFlight(),
@@ -82,7 +86,7 @@ export class AgentHost {
 
   /** The last keepalive that this process was told of; 0 before the first. */
   get lastBeatUs(): number {
-    return this.#guardian.lastBeatUs();
+    return this.#guardian.lastKeepaliveUs();
   }
 
   /** As a daemon last sent it. The guardian knows nothing of a configuration that no daemon has read. */
@@ -93,7 +97,7 @@ export class AgentHost {
   connect(daemon: Daemon, adopted: boolean): HostHello {
     this.daemon = daemon;
     this.hasStartingDaemon = false;
-    this.speech.greet(daemon.voice);
+    this.speech.daemonConnected(daemon.voice);
     const inventory = markLeftRunning([...this.inventory.values()], this.lettingGo);
     const lettingGo = inventory.some(({ isLeftRunning }) => isLeftRunning) ? this.lettingGo : undefined;
     const hello = {
@@ -101,12 +105,12 @@ export class AgentHost {
       adopted,
       inventory,
       ...(lettingGo === undefined ? {} : { lettingGo }),
-      guardianActed: this.#guardian.hasActedSinceKeepalive() || this.speech.isOver(),
+      guardianActed: this.#guardian.hasActedSinceKeepalive() || this.speech.isIncarnationEnded(),
       lastBeatUs: this.lastBeatUs,
       promisedDeadtimeMs: this.#guardian.promisedDeadtimeMs(),
     };
     const { deadtimeMs } = daemon.engine.transport.ownDeadtime;
-    this.#guardian.greeted(deadtimeMs, guardianMarginOf(this.#machine, deadtimeMs));
+    this.#guardian.daemonConnected(deadtimeMs, guardianMarginOf(this.#machine, deadtimeMs));
     return hello;
   }
 
@@ -114,14 +118,14 @@ export class AgentHost {
   connectWithoutBoot(): void {
     const { deadtimeMs } = this.#machine.files;
     this.hasStartingDaemon = true;
-    this.speech.greet(undefined);
-    this.#guardian.greeted(deadtimeMs, guardianMarginOf(this.#machine, deadtimeMs));
+    this.speech.daemonConnected(undefined);
+    this.#guardian.daemonConnected(deadtimeMs, guardianMarginOf(this.#machine, deadtimeMs));
   }
 
-  speakFor(voice: HostVoice): void {
+  speakFor(voice: GuardianCredentials): void {
     if (voice.listener !== undefined) this.incarnationWithListener = voice.incarnation;
     else if (voice.incarnation === this.incarnationWithListener) this.incarnationWithListener = undefined;
-    this.speech.give(voice);
+    this.speech.setCredentials(voice);
   }
 
   /** The daemon's process has ended. */
@@ -135,12 +139,12 @@ export class AgentHost {
   beat(): void {
     if (!this.alive) return;
     this.#machine.lastBeatUs = this.#machine.world.nowUs;
-    this.#guardian.beat(this.#machine.clock());
+    this.#guardian.keepaliveSent(this.#machine.clock());
   }
 
   /** The daemon knows that the guardian has acted. */
   seen(): void {
-    this.#guardian.seen();
+    this.#guardian.actionAcknowledged();
   }
 
   run(operation: Operation, evidence: StartEvidence | undefined, client: Daemon): void {
@@ -154,7 +158,7 @@ export class AgentHost {
     if (this.alive && isStart(operation)) this.#guardian.startBegins();
     const refused = !this.alive
       ? 'unknown'
-      : isStart(operation) && (this.acted || this.speech.isOver())
+      : isStart(operation) && (this.acted || this.speech.isIncarnationEnded())
         ? 'failed'
         : undefined;
     if (refused === undefined) this.#enqueue({ operation, evidence, client, done });
@@ -216,7 +220,7 @@ export class AgentHost {
 
   /** The peer counts by another deadtime. */
   counts(deadtimeMs: number): void {
-    this.#guardian.terms(deadtimeMs, guardianMarginOf(this.#machine, deadtimeMs));
+    this.#guardian.setDeadtime(deadtimeMs, guardianMarginOf(this.#machine, deadtimeMs));
   }
 
   /** Whether an operation on this resource is in flight. */
@@ -239,7 +243,7 @@ export class AgentHost {
     return [...this.#lanes.values()].some((lane) => lane.current !== undefined);
   }
 
-  #speechSystem(): SpeechSystem {
+  #speechSystem(): GuardianSenderSystem {
     return speechSystemOf(this.#machine, {
       isAlive: () => this.alive,
       reported: () => {

@@ -7,7 +7,7 @@ import type { LinkId } from '../../core/base/types.ts';
 import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { NodeCommand } from '../../core/node/events.ts';
 import type { StoredRecords } from '../../daemon/state/records.ts';
-import type { HostHello, HostVoice, InventoryEntry, OperationResult } from '../../ports/agents.ts';
+import type { GuardianCredentials, HostHello, InventoryEntry, OperationResult } from '../../ports/agents.ts';
 import { expectRelease } from '../checkers/own-pause.ts';
 import type { ReferenceModel } from '../checkers/reference-model.ts';
 import { expectNoEffect } from '../checkers/s15-no-effect.ts';
@@ -44,7 +44,7 @@ export class Daemon {
   stopped = false;
   ended = false;
   /** What its host was last given to speak with. */
-  voice: HostVoice | undefined;
+  voice: GuardianCredentials | undefined;
   /** World time from which `initdead` or the wait after a rejoin counts. */
   waitingSinceUs: number;
   waitMs: number;

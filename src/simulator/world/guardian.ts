@@ -1,7 +1,7 @@
-/** Connects the product's guardian (`io/agent-host/guardian.ts`) to a simulated agent host and to the time of the world. */
+/** Connects the product's guardian (`agent-host/guardian/guardian.ts`) to a simulated agent host and to the time of the world. */
 
-import { createGuardian, type Guardian } from '../../io/agent-host/guardian.ts';
-import type { GuardianTimers } from '../../io/agent-host/guardian-timers.ts';
+import { createGuardian, type Guardian } from '../../agent-host/guardian/guardian.ts';
+import type { GuardianTimers } from '../../agent-host/guardian/guardian-timers.ts';
 import type { InventoryEntry, Operation, OperationOutcome, OperationResult } from '../../ports/agents.ts';
 import type { AgentHost } from './agent-host.ts';
 import type { Machine } from './machine.ts';
@@ -63,17 +63,17 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
       killInFlight: operations.killInFlight,
       isBusy: () => host.busy,
     },
-    speech: host.speech,
-    notedBeatUs: () => undefined,
-    servesAddress: ({ resource }) => resource.type === 'IPaddr',
+    sender: host.speech,
+    sharedKeepaliveUs: () => undefined,
+    isAddress: ({ resource }) => resource.type === 'IPaddr',
     stopTimeoutMs: () => world.setup.stopTimeoutMs,
     lettingGo: () => host.lettingGo,
     log: () => undefined,
     acted(remaining) {
       unsent = remaining;
     },
-    couldNotLetGo: () => undefined,
-    silent: () => undefined,
+    releaseFailed: () => undefined,
+    deadlinePassed: () => undefined,
     nothingLeft: () => host.kill(),
     isConnected: () => host.daemon !== undefined || host.hasStartingDaemon,
   });

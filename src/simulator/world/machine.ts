@@ -222,7 +222,7 @@ export class Machine {
     if (this.host === undefined) return;
     this.host.disconnect();
     if (!keepHost) {
-      this.host.speech.fallSilent();
+      this.host.speech.stopSending();
       this.host.kill();
       // Its record of unmanaged resources stays for the next one.
       if (this.host.inventory.size === 0) this.host = undefined;

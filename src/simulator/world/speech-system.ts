@@ -1,7 +1,7 @@
 /** What the guardian of a simulated machine speaks with: its clock, its wires and what it wrote down. */
 
+import type { GuardianSenderSystem } from '../../agent-host/guardian/guardian-sender.ts';
 import { type GroupKey, usPerMs } from '../../core/base/types.ts';
-import type { SpeechSystem } from '../../io/agent-host/guardian-speech.ts';
 import type { Machine } from './machine.ts';
 
 /** The agent host that speaks. */
@@ -14,16 +14,16 @@ interface Speaker {
   readonly busy: () => readonly GroupKey[];
 }
 
-export function speechSystemOf(machine: Machine, speaker: Speaker): SpeechSystem {
+export function speechSystemOf(machine: Machine, speaker: Speaker): GuardianSenderSystem {
   const { world } = machine;
   return {
     clock: { nowUs: () => machine.clock(), wallSeconds: () => 1_700_000_000 },
     hashes: world.hashes,
     entropy: `entropy of the host on ${machine.name}`,
     held: () => ({ groups: new Set(speaker.held()), busy: new Set(speaker.busy()) }),
-    knowsAll: () => true,
-    ended: () => machine.endedIncarnation,
-    end(incarnation) {
+    isInventoryComplete: () => true,
+    endedIncarnation: () => machine.endedIncarnation,
+    endIncarnation(incarnation) {
       machine.endedIncarnation = incarnation;
       return true;
     },

@@ -9,9 +9,9 @@ import {
   type LiveConfiguration,
 } from '../../../src/daemon/configuration/live-configuration.ts';
 import { CrmMode, type CrmModeParts, withResources } from '../../../src/daemon/crm/crm-mode.ts';
-import { OwedAttributes } from '../../../src/io/files/owed-attributes.ts';
+import { PendingAttributes } from '../../../src/io/files/pending-attributes.ts';
 import type { AgentHost } from '../../../src/ports/agents.ts';
-import type { Configured, OwedAttribute, PlannerHandlers } from '../../../src/ports/planner.ts';
+import type { Configured, PendingAttribute, PlannerHandlers } from '../../../src/ports/planner.ts';
 import { baseHaCf, parse } from '../../core/config/parsing.ts';
 import { engineOf } from '../fake-daemon.ts';
 
@@ -33,9 +33,18 @@ const crmMode = (more: Partial<CrmModeParts> = {}): CrmMode => {
   const open = (given: PlannerHandlers): void => {
     handlers = given;
   };
-  const owe = (owed: readonly OwedAttribute[]): void => void told.push(owed.map(({ value }) => value));
-  const planner = { open, owe, ask() {}, reload() {}, pair() {}, fromPeer() {}, close() {} };
-  const owed = new OwedAttributes(folder, (error) => {
+  const setPendingAttributes = (owed: readonly PendingAttribute[]): void =>
+    void told.push(owed.map(({ value }) => value));
+  const planner = {
+    open,
+    setPendingAttributes,
+    requestPlan() {},
+    reload() {},
+    setPairState() {},
+    fromPeer() {},
+    close() {},
+  };
+  const owed = new PendingAttributes(folder, (error) => {
     throw error;
   });
   return new CrmMode({ planner, log: { write() {} }, nowUs: () => 0, pendingAttributes: owed, ...more });
@@ -100,11 +109,11 @@ it('has permanent attributes committed, and leaves those that are not to the nex
   crm.keepPermanent({ name: 'db_REPL_INFO', set: 'replication', value: 'node1' });
   crm.keepPermanent({ node: 'node1', name: 'db-status', value: 'NEW' });
   expect(told.at(-1)).toEqual(['node1', 'NEW']);
-  handlers.settled([1, 2]);
+  handlers.attributesSettled([1, 2]);
   expect(told.at(-1)).toEqual(['NEW']);
   void crmMode().open();
   expect(told.at(-1)).toEqual(['NEW']);
-  handlers.settled([1]);
+  handlers.attributesSettled([1]);
   void crmMode().open();
   expect(told.at(-1)).toEqual([]);
 });

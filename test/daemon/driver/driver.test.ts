@@ -395,7 +395,7 @@ describe('a broken invariant', () => {
       ports: ({ host }) => ({
         host: {
           ...host,
-          beat: () => {
+          keepaliveSent: () => {
             daemon.driver.feed(impossible);
             daemon.driver.requestStop();
           },

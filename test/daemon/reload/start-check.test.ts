@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { resourceNamed } from '../../../src/admin/local/resource-probe.ts';
+import { resourceNamed } from '../../../src/agent-host/standalone/resource-probe.ts';
 import { createStartCheck } from '../../../src/daemon/reload/start-check.ts';
 
 const haDir = mkdtempSync(join(tmpdir(), 'why-not-here-'));

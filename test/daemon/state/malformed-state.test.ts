@@ -2,20 +2,20 @@
  * Every file that a node reads at its start, in every state in which one can be found: the node starts with what is true,
  * or it refuses with a reason. It never begins with a lower generation, never forgets a failed stop, never waits for
  * something that lies in place of a file. The host's own inventory has the same table beside its code
- * (test/io/agent-host/record-file.test.ts).
+ * (test/io/agent-host/inventory-file.test.ts).
  */
 import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { createRespawnRecord } from '../../../src/agent-host/respawn/respawn-record.ts';
 import type { Problem, Result } from '../../../src/core/base/result.ts';
 import { findDaemon, nodeNameIn } from '../../../src/daemon/pid-files.ts';
 import { createHostCache } from '../../../src/daemon/state/host-cache.ts';
 import { openRecords } from '../../../src/daemon/state/records.ts';
 import { hostFiles } from '../../../src/io/agent-host/host-files.ts';
 import { recordedHost } from '../../../src/io/agent-host/host-launch.ts';
-import { createServiceRecord } from '../../../src/io/agent-host/service-record.ts';
 import { createDurableFiles } from '../../../src/io/files/durable-file.ts';
 import { openFifo } from '../../../src/io/files/fifo.ts';
 import { nextGeneration } from '../../../src/io/files/node-identity.ts';
@@ -244,6 +244,6 @@ describe('what nothing depends on', () => {
       damages[damage]!(path);
     }
     if (damage !== harmless) expect(recordedHost(files)).toBeUndefined();
-    expect(await createServiceRecord(files.services).endLeftovers()).toBe(0);
+    expect(await createRespawnRecord(files.services).endLeftovers()).toBe(0);
   });
 });

@@ -4,7 +4,7 @@ import { type Result, success } from '../../../src/core/base/result.ts';
 import { nodeName } from '../../../src/core/base/types.ts';
 import { openRecords, type Records } from '../../../src/daemon/state/records.ts';
 import type { Disk } from '../../../src/ports/disk.ts';
-import { createDiskTwin, type DiskTwin } from '../../twins/disk-twin.ts';
+import { createFakeDisk, type FakeDisk } from '../../fakes/fake-disk.ts';
 
 const directory = '/var/lib/heartbeat';
 const bootId = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
@@ -18,8 +18,8 @@ async function opened(disk: Disk): Promise<Records> {
 }
 
 /** What the disk port hands out: its checksum verifies, so anything may be in it. */
-async function holding(name: string, text: string): Promise<{ readonly twin: DiskTwin; readonly disk: Disk }> {
-  const twin = createDiskTwin();
+async function holding(name: string, text: string): Promise<{ readonly twin: FakeDisk; readonly disk: Disk }> {
+  const twin = createFakeDisk();
   const disk = twin.disk(directory);
   expect(await disk.write(name, new TextEncoder().encode(text))).toMatchObject({ ok: true });
   return { twin, disk };
@@ -27,7 +27,7 @@ async function holding(name: string, text: string): Promise<{ readonly twin: Dis
 
 describe('records', () => {
   it('are empty on a new disk', async () => {
-    const records = await opened(createDiskTwin().disk(directory));
+    const records = await opened(createFakeDisk().disk(directory));
     expect(records).toMatchObject({
       persistedPeers: [],
       stickyStopFailures: [],
@@ -38,7 +38,7 @@ describe('records', () => {
   });
 
   it('come back in the next life of the daemon, also after a power loss', async () => {
-    const twin = createDiskTwin();
+    const twin = createFakeDisk();
     const records = await opened(twin.disk(directory));
     expect(await records.savePeerGeneration('node2', uuid(2), 7)).toMatchObject({ ok: true });
     for (const [name, group] of [
@@ -57,7 +57,7 @@ describe('records', () => {
   });
 
   it('of running groups hold for one boot of the machine; a SPLIT until it is acknowledged', async () => {
-    const twin = createDiskTwin();
+    const twin = createFakeDisk();
     const disk = twin.disk(directory);
     const earlier = new TextEncoder().encode(JSON.stringify({ bootId: 'an earlier boot', groups: ['web'] }));
     for (const name of ['failed-stops.json', 'taken-on-silence.json', 'split.json']) await disk.write(name, earlier);
@@ -66,7 +66,7 @@ describe('records', () => {
 
   it('of unmanaged groups come back for one boot of the machine, with who and when', async () => {
     const unmanaged = [{ group: 'web', who: 'root', at: '2026-01-02T03:04:05Z' }];
-    const disk = createDiskTwin().disk(directory);
+    const disk = createFakeDisk().disk(directory);
     await (await opened(disk)).save('unmanaged.json', JSON.stringify({ unmanaged }));
     expect((await opened(disk)).unmanaged).toEqual(unmanaged);
     await disk.write('unmanaged.json', new TextEncoder().encode(JSON.stringify({ unmanaged, bootId: 'another' })));
@@ -85,7 +85,7 @@ describe('records', () => {
       requestedUs: 1,
       confirmedUs: 2,
     };
-    const twin = createDiskTwin();
+    const twin = createFakeDisk();
     const disk = twin.disk(directory);
     const records = await opened(disk);
     await records.savePeerGeneration('node2', uuid(2), 7);
@@ -101,7 +101,7 @@ describe('records', () => {
   });
 
   it('name the boot that they are of, whatever the content says', async () => {
-    const disk = createDiskTwin().disk(directory);
+    const disk = createFakeDisk().disk(directory);
     const records = await opened(disk);
     await records.save('failed-stops.json', JSON.stringify({ groups: ['web'], bootId: 'another' }));
     const read = await disk.read('failed-stops.json');
@@ -109,7 +109,7 @@ describe('records', () => {
   });
 
   it('tell when the disk does not take them', async () => {
-    const twin = createDiskTwin();
+    const twin = createFakeDisk();
     const records = await opened(twin.disk(directory));
     twin.failWrites('ENOSPC');
     expect(await records.savePeerGeneration('node2', uuid(2), 7)).toMatchObject({
@@ -149,7 +149,7 @@ describe('records', () => {
 
 describe('the generations of peers', () => {
   it('are in the order in which the peers were last new: the last uuid of a name is its present one', async () => {
-    const disk = createDiskTwin().disk(directory);
+    const disk = createFakeDisk().disk(directory);
     const records = await opened(disk);
     await records.savePeerGeneration('node2', uuid(1), 5);
     await records.savePeerGeneration('node2', uuid(2), 1);
@@ -161,7 +161,7 @@ describe('the generations of peers', () => {
   });
 
   it('are kept of 32 peers, the latest ones', async () => {
-    const disk = createDiskTwin().disk(directory);
+    const disk = createFakeDisk().disk(directory);
     const records = await opened(disk);
     for (let number = 1; number <= 40; number++) await records.savePeerGeneration('node2', uuid(number), number);
     const { persistedPeers } = await opened(disk);
@@ -169,7 +169,7 @@ describe('the generations of peers', () => {
   });
 
   it('are all there when two are saved at the same time', async () => {
-    const disk = createDiskTwin().disk(directory);
+    const disk = createFakeDisk().disk(directory);
     const records = await opened(disk);
     await Promise.all([records.savePeerGeneration('node2', uuid(1), 1), records.savePeerGeneration('B', uuid(2), 2)]);
     expect((await opened(disk)).persistedPeers).toEqual([

@@ -3,10 +3,10 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
+import { createInventory } from '../../../src/agent-host/inventory/inventory.ts';
 import { processGroupsIn, slowOperationReport } from '../../../src/daemon/status/slow-operation-report.ts';
 import { hostFiles } from '../../../src/io/agent-host/host-files.ts';
-import { createInventory } from '../../../src/io/agent-host/inventory.ts';
-import { openRecordFile } from '../../../src/io/agent-host/record-file.ts';
+import { openInventoryFile } from '../../../src/io/agent-host/inventory-file.ts';
 import { LoneNode, ms } from '../../core/node/lone-node.ts';
 
 const runDir = mkdtempSync(join(tmpdir(), 'under-way-'));
@@ -20,7 +20,7 @@ it('names the resource, how long it has taken, its limit, and the process group 
   const [start] = node.held;
   mkdirSync(runDir, { recursive: true });
   const inventory = createInventory(
-    openRecordFile(hostFiles(runDir).inventory, [], () => undefined),
+    openInventoryFile(hostFiles(runDir).inventory, [], () => undefined),
     [],
   );
   inventory.begin(start!, 'token');

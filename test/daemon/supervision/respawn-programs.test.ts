@@ -17,8 +17,9 @@ function scene() {
   const said: string[] = [];
   const alarms = createDaemonAlarms({ nowUs: () => nowUs++ });
   const host = {
-    runServices: (services: readonly RespawnConfiguration[]) => void said.push(services.map(({ file }) => file).join()),
-    retryServices: () => void said.push('retry'),
+    setRespawnPrograms: (services: readonly RespawnConfiguration[]) =>
+      void said.push(services.map(({ file }) => file).join()),
+    retryRespawnPrograms: () => void said.push('retry'),
   };
   return { said, alarms, services: createRespawnPrograms(host, alarms) };
 }

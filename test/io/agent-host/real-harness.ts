@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { FenceDevice } from '../../../src/core/config/fencing/fence-device.ts';
-import { createAgentHost } from '../../../src/io/agent-host/agent-host.ts';
+import { createAgentHost } from '../../../src/io/agent-host/host-client.ts';
 import { builtHostEntry } from '../../../src/io/agent-host/host-launch.ts';
 import { createClock } from '../../../src/io/system/clock.ts';
 import type { AgentHost } from '../../../src/ports/agents.ts';

@@ -6,7 +6,7 @@ import { afterEach, describe, expect, it } from 'vitest';
 import type { Result } from '../../../src/core/base/result.ts';
 import { createDurableFiles } from '../../../src/io/files/durable-file.ts';
 import type { Disk } from '../../../src/ports/disk.ts';
-import { createDiskTwin } from '../../twins/disk-twin.ts';
+import { createFakeDisk } from '../../fakes/fake-disk.ts';
 
 interface Setup {
   readonly disk: Disk;
@@ -32,10 +32,10 @@ const implementations: readonly { readonly name: string; readonly setUp: () => P
   {
     name: 'in-memory twin',
     setUp: async () => {
-      const twin = createDiskTwin();
+      const fake = createFakeDisk();
       return {
-        disk: twin.disk('/state'),
-        tamper: async (name, change) => twin.tamper(`/state/${name}`, change),
+        disk: fake.disk('/state'),
+        tamper: async (name, change) => fake.tamper(`/state/${name}`, change),
         tidyUp: async () => {},
       };
     },

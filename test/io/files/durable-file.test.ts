@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Problem } from '../../../src/core/base/result.ts';
 import { createDurableFiles } from '../../../src/io/files/durable-file.ts';
-import { createDiskTwin, type DiskTwin } from '../../twins/disk-twin.ts';
+import { createFakeDisk, type FakeDisk } from '../../fakes/fake-disk.ts';
 
 const old = new TextEncoder().encode('old content');
 const newer = new TextEncoder().encode('newer content');
@@ -12,10 +12,10 @@ const seeds = Array.from({ length: 60 }, (_, seed) => seed);
 describe('durable file under a crash', () => {
   it('is old or new whenever the machine stops during a write, and new once the write was confirmed', async () => {
     const outcomes = { old: 0, new: 0, confirmed: 0 };
-    await atEveryStep(async (twin, where) => {
-      const confirmed = await attempt(() => twin.disk('/state').write('record', newer));
-      twin.restart();
-      const content = await readText(twin);
+    await atEveryStep(async (fake, where) => {
+      const confirmed = await attempt(() => fake.disk('/state').write('record', newer));
+      fake.restart();
+      const content = await readText(fake);
       if (confirmed) expect(content, where).toBe('newer content');
       else expect(['old content', 'newer content'], where).toContain(content);
       outcomes[confirmed ? 'confirmed' : content === 'old content' ? 'old' : 'new'] += 1;
@@ -25,29 +25,29 @@ describe('durable file under a crash', () => {
   });
 
   it('is old or gone whenever the machine stops during a remove, never older than old', async () => {
-    const twice = async (seed: number): Promise<DiskTwin> => {
-      const twin = await withOldContent(seed);
-      await twin.disk('/state').write('record', newer);
-      return twin;
+    const twice = async (seed: number): Promise<FakeDisk> => {
+      const fake = await withOldContent(seed);
+      await fake.disk('/state').write('record', newer);
+      return fake;
     };
-    await atEveryStep(async (twin, where) => {
-      const confirmed = await attempt(() => twin.disk('/state').remove('record'));
-      twin.restart();
-      const content = await readText(twin);
+    await atEveryStep(async (fake, where) => {
+      const confirmed = await attempt(() => fake.disk('/state').remove('record'));
+      fake.restart();
+      const content = await readText(fake);
       if (confirmed) expect(content, where).toBe(undefined);
       else expect(['newer content', undefined], where).toContain(content);
     }, twice);
   });
 
   it('can be written and read again after any crash', async () => {
-    await atEveryStep(async (twin, where) => {
-      await attempt(() => twin.disk('/state').write('record', newer));
-      twin.restart();
-      expect(await twin.disk('/state').write('record', new TextEncoder().encode('newest')), where).toMatchObject({
+    await atEveryStep(async (fake, where) => {
+      await attempt(() => fake.disk('/state').write('record', newer));
+      fake.restart();
+      expect(await fake.disk('/state').write('record', new TextEncoder().encode('newest')), where).toMatchObject({
         ok: true,
       });
-      twin.restart();
-      expect(await readText(twin), where).toBe('newest');
+      fake.restart();
+      expect(await readText(fake), where).toBe('newest');
     });
   });
 
@@ -55,10 +55,10 @@ describe('durable file under a crash', () => {
     const lost = seeds
       .filter((seed) => seed > 0)
       .map(async (seed) => {
-        const twin = createDiskTwin(seed);
-        await twin.files.writeSynced('/state/record', old);
-        twin.restart();
-        return !twin.exists('/state/record');
+        const fake = createFakeDisk(seed);
+        await fake.files.writeSynced('/state/record', old);
+        fake.restart();
+        return !fake.exists('/state/record');
       });
     expect(new Set(await Promise.all(lost))).toEqual(new Set([true, false]));
   });
@@ -72,33 +72,33 @@ describe('durable file on a failing disk', () => {
     ['EIO', 'disk-failed'],
     ['EACCES', 'file-permission'],
   ])('%s is the problem %s, and the old content stays', async (error, code) => {
-    const twin = await withOldContent(1);
-    twin.failWrites(error);
-    expect(await twin.disk('/state').write('record', newer)).toMatchObject({
+    const fake = await withOldContent(1);
+    fake.failWrites(error);
+    expect(await fake.disk('/state').write('record', newer)).toMatchObject({
       ok: false,
       problem: { code, fields: { file: '/state/record', error } },
     });
-    expect(await readText(twin)).toBe('old content');
+    expect(await readText(fake)).toBe('old content');
   });
 
   it('works again after the failure', async () => {
-    const twin = await withOldContent(1);
-    twin.failWrites('ENOSPC');
-    await twin.disk('/state').write('record', newer);
-    twin.failWrites(undefined);
-    expect(await twin.disk('/state').write('record', newer)).toMatchObject({ ok: true });
-    expect(await readText(twin)).toBe('newer content');
+    const fake = await withOldContent(1);
+    fake.failWrites('ENOSPC');
+    await fake.disk('/state').write('record', newer);
+    fake.failWrites(undefined);
+    expect(await fake.disk('/state').write('record', newer)).toMatchObject({ ok: true });
+    expect(await readText(fake)).toBe('newer content');
   });
 
   it('tells when it had to use the previous copy of a damaged file, but not after a mere crash', async () => {
-    const twin = await withOldContent(1);
-    await twin.disk('/state').write('record', newer);
-    twin.tamper('/state/record', (bytes) => bytes.fill(0));
+    const fake = await withOldContent(1);
+    await fake.disk('/state').write('record', newer);
+    fake.tamper('/state/record', (bytes) => bytes.fill(0));
     const told: Problem[] = [];
-    const disk = createDurableFiles('/state', { files: twin.files, onDamage: (problem) => told.push(problem) });
+    const disk = createDurableFiles('/state', { files: fake.files, onDamage: (problem) => told.push(problem) });
     await disk.read('record');
     expect(told).toEqual([{ code: 'file-damaged-previous-used', fields: { file: '/state/record' } }]);
-    await twin.files.remove('/state/record');
+    await fake.files.remove('/state/record');
     await disk.read('record');
     expect(told).toHaveLength(1);
   });
@@ -106,22 +106,22 @@ describe('durable file on a failing disk', () => {
 
 /** Runs the check with a crash after 0, 1, 2 ... steps, each with many ways of what survives. */
 async function atEveryStep(
-  check: (twin: DiskTwin, where: string) => Promise<void>,
-  prepare: (seed: number) => Promise<DiskTwin> = withOldContent,
+  check: (fake: FakeDisk, where: string) => Promise<void>,
+  prepare: (seed: number) => Promise<FakeDisk> = withOldContent,
 ): Promise<void> {
   for (let steps = 0; steps < mostSteps; steps += 1) {
     for (const seed of seeds) {
-      const twin = await prepare(seed);
-      twin.crashAfter(steps);
-      await check(twin, `crash after ${steps} steps, seed ${seed}`);
+      const fake = await prepare(seed);
+      fake.crashAfter(steps);
+      await check(fake, `crash after ${steps} steps, seed ${seed}`);
     }
   }
 }
 
-async function withOldContent(seed: number): Promise<DiskTwin> {
-  const twin = createDiskTwin(seed);
-  await twin.disk('/state').write('record', old);
-  return twin;
+async function withOldContent(seed: number): Promise<FakeDisk> {
+  const fake = createFakeDisk(seed);
+  await fake.disk('/state').write('record', old);
+  return fake;
 }
 
 /** Whether the operation was confirmed. */
@@ -129,8 +129,8 @@ async function attempt(operation: () => Promise<{ readonly ok: boolean }>): Prom
   return (await operation()).ok;
 }
 
-async function readText(twin: DiskTwin): Promise<string | undefined> {
-  const read = await twin.disk('/state').read('record');
+async function readText(fake: FakeDisk): Promise<string | undefined> {
+  const read = await fake.disk('/state').read('record');
   expect(read).toMatchObject({ ok: true });
   return read.ok && read.value !== undefined ? Buffer.from(read.value).toString() : undefined;
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { createPlainFiles } from '../../../src/io/files/plain-files.ts';
 import type { PlainFiles } from '../../../src/ports/plain-files.ts';
-import { createDiskTwin } from '../../twins/disk-twin.ts';
+import { createFakeDisk } from '../../fakes/fake-disk.ts';
 
 interface Setup {
   readonly files: PlainFiles;
@@ -31,11 +31,11 @@ const implementations: readonly { readonly name: string; readonly setUp: () => P
   {
     name: 'in-memory twin',
     setUp: async () => {
-      const twin = createDiskTwin();
+      const fake = createFakeDisk();
       return {
-        files: createPlainFiles('/state', twin.files),
+        files: createPlainFiles('/state', fake.files),
         raw: async (name) => {
-          const bytes = await twin.files.read(`/state/${name}`, limit);
+          const bytes = await fake.files.read(`/state/${name}`, limit);
           return bytes === undefined ? undefined : Buffer.from(bytes).toString();
         },
         tidyUp: async () => {},
@@ -58,7 +58,7 @@ describe.each(implementations)('plain files: $name', ({ setUp }) => {
   it('answer undefined for a file that was never written, and make sure of nothing', async () => {
     const { files } = await fresh();
     expect(await files.read('cib.xml', limit)).toEqual({ ok: true, value: undefined });
-    expect(await files.makeSure()).toEqual({ ok: true, value: undefined });
+    expect(await files.sync()).toEqual({ ok: true, value: undefined });
   });
 
   it('hold exactly the bytes that were written last, for every reader', async () => {
@@ -98,12 +98,12 @@ describe('plain files under a crash', () => {
     const outcomes = { old: 0, new: 0, confirmed: 0 };
     for (let steps = 0; steps < 8; steps++) {
       for (const seed of seeds) {
-        const twin = createDiskTwin(seed);
-        const files = createPlainFiles('/state', twin.files);
+        const fake = createFakeDisk(seed);
+        const files = createPlainFiles('/state', fake.files);
         await files.replace('cib.xml', text('old'));
-        twin.crashAfter(steps);
+        fake.crashAfter(steps);
         const { ok } = await files.replace('cib.xml', text('newer'));
-        twin.restart();
+        fake.restart();
         const read = await files.read('cib.xml', limit);
         const content = read.ok && read.value !== undefined ? Buffer.from(read.value).toString() : 'nothing';
         expect(ok ? ['newer'] : ['old', 'newer'], `${steps} steps, seed ${seed}`).toContain(content);
@@ -114,17 +114,17 @@ describe('plain files under a crash', () => {
   });
 
   it('say so when nothing happened to the file itself', async () => {
-    const twin = createDiskTwin(1);
-    const files = createPlainFiles('/state', twin.files);
+    const fake = createFakeDisk(1);
+    const files = createPlainFiles('/state', fake.files);
     await files.replace('cib.xml', text('old'));
-    twin.failWrites('ENOSPC');
+    fake.failWrites('ENOSPC');
     expect(await files.replace('cib.xml', text('newer'))).toMatchObject({
       ok: false,
       problem: { code: 'disk-full', fields: { unchanged: true } },
     });
-    twin.failWrites(undefined);
+    fake.failWrites(undefined);
     const failing = createPlainFiles('/state', {
-      ...twin.files,
+      ...fake.files,
       syncDirectory: () => Promise.reject(Object.assign(new Error('EIO'), { code: 'EIO' })),
     });
     const answer = await failing.replace('cib.xml', text('newer'));

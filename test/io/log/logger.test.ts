@@ -155,7 +155,7 @@ describe('logger', () => {
     const log = logger(
       { logfile: path('ha-log') },
       {
-        words: () => {
+        messageText: () => {
           throw new Error('no words');
         },
       },
@@ -232,7 +232,7 @@ describe('logger', () => {
 function logger(configuration: Partial<LoggingConfiguration>, options: Partial<LoggerOptions> = {}): Logger {
   return createLogger({
     configuration: { debug: 0, syslogFormat: true, badPackets: true, ...configuration },
-    words: ({ code, fields: { node } }) => `${code} of ${node}`,
+    messageText: ({ code, fields: { node } }) => `${code} of ${node}`,
     identifier: 'heartbeat',
     standardError,
     environment: {},

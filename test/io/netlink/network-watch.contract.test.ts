@@ -6,9 +6,9 @@ import type { NetworkView } from '../../../src/core/network/view.ts';
 import { createNetworkWatch } from '../../../src/io/netlink/network-watch.ts';
 import { libc } from '../../../src/io/system/libc.ts';
 import type { NetworkWatch } from '../../../src/ports/network-watch.ts';
+import { createFakeNetworkWatch } from '../../fakes/fake-network-watch.ts';
 import { enterOwnNetwork } from '../../own-network.ts';
 import { soon } from '../../soon.ts';
-import { createNetworkWatchTwin } from '../../twins/network-watch-twin.ts';
 
 /** A machine with a device `eth0`, to which things happen. */
 interface Machine {
@@ -31,7 +31,7 @@ function realMachine(options: Parameters<typeof createNetworkWatch>[0]): Machine
 
 function machineInMemory(): Machine {
   const device = { index: 2, name: 'eth0', kind: '', loopback: false, carrier: true };
-  const watch = createNetworkWatchTwin({ devices: [device] });
+  const watch = createFakeNetworkWatch({ devices: [device] });
   return {
     watch,
     cable: (carrier) => watch.become({ devices: [{ ...device, carrier }] }),

@@ -57,9 +57,9 @@ describe('an echo reply', () => {
     const answers: string[] = [];
     const ping = createPing({ native: kernel.native });
     expect(ping.open([target], { answered: (address) => void answers.push(address) })).toEqual([]);
-    ping.ask([target]);
+    ping.send([target]);
     const request = kernel.sent[0]!;
-    return { ...kernel, answers, ping, request, look: () => ping.ask([]) };
+    return { ...kernel, answers, ping, request, look: () => ping.send([]) };
   }
 
   it('counts when it is the answer to the question', () => {
@@ -126,7 +126,7 @@ describe('an echo reply', () => {
 
   it('uses a new token for every question', () => {
     const { sent, ping } = asked();
-    ping.ask([target]);
+    ping.send([target]);
     expect(sent).toHaveLength(2);
     expect(sent[0]!.subarray(8)).not.toEqual(sent[1]!.subarray(8));
     expect(intBytes(1)).toHaveLength(4);

@@ -3,8 +3,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { signal } from '../../../src/io/agent-host/process-identity.ts';
 import { createPlanner } from '../../../src/io/planner/planner.ts';
+import { signal } from '../../../src/io/process/process-identity.ts';
 
 /** Dies over its first question. Whoever comes after it answers. */
 const dying = `
@@ -37,13 +37,13 @@ it('gives what it is asked while no planner is there to the next one', async () 
       configured: () => undefined,
       planned: ({ id }) => resolve(id),
       situation: () => undefined,
-      settled: () => undefined,
+      attributesSettled: () => undefined,
       toPeer: () => undefined,
       problem: () => undefined,
       // As the core does at once.
-      lost: () => planner.ask({ id: 2, ...question }),
+      lost: () => planner.requestPlan({ id: 2, ...question }),
     });
-    planner.ask({ id: 1, ...question });
+    planner.requestPlan({ id: 1, ...question });
   });
   planner.close();
   rmSync(directory, { recursive: true });
@@ -82,9 +82,9 @@ it.each([
       planned: () => resolve('planned'),
       situation: () => undefined,
       // The program reports its process ID with this message.
-      settled([pid]) {
+      attributesSettled([pid]) {
         if (isWoken) waking = setInterval(() => signal(Number(pid), 'SIGCONT'), 50);
-        planner.ask({ id: 1, configuration: '', quorum: true, canFence: false, nodes: [] });
+        planner.requestPlan({ id: 1, configuration: '', quorum: true, canFence: false, nodes: [] });
       },
       toPeer: () => undefined,
       problem: () => undefined,

@@ -2,10 +2,10 @@ import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bytesOfAddress } from '../../../resource-agents/ipaddr/address-text.ts';
 import {
-  advertisementClaim,
-  arpClaim,
+  advertiserOf,
   arpProbe,
-  arpRival,
+  arpSenderProbing,
+  arpSenderUsing,
   gratuitousArp,
   hardwareText,
   internetChecksum,
@@ -66,31 +66,31 @@ it('computes the checksum of RFC 1071', () => {
 });
 
 it('recognises who claims an IPv4 address, in request and reply', () => {
-  expect(arpClaim(gratuitousArp('reply', stranger, ipv4), ipv4)).toEqual(stranger);
-  expect(arpClaim(gratuitousArp('request', stranger, ipv4), ipv4)).toEqual(stranger);
-  expect(arpClaim(gratuitousArp('reply', stranger, ipv4), bytesOfAddress('192.168.1.101')!)).toBeUndefined();
-  expect(arpClaim(arpProbe(stranger, ipv4), ipv4)).toBeUndefined();
+  expect(arpSenderUsing(gratuitousArp('reply', stranger, ipv4), ipv4)).toEqual(stranger);
+  expect(arpSenderUsing(gratuitousArp('request', stranger, ipv4), ipv4)).toEqual(stranger);
+  expect(arpSenderUsing(gratuitousArp('reply', stranger, ipv4), bytesOfAddress('192.168.1.101')!)).toBeUndefined();
+  expect(arpSenderUsing(arpProbe(stranger, ipv4), ipv4)).toBeUndefined();
 });
 
 it('recognises who advertises an IPv6 address', () => {
   const message = unsolicitedAdvertisement(stranger, ipv6).subarray(54);
-  expect(advertisementClaim(message, ipv6)).toEqual(stranger);
-  expect(advertisementClaim(message, bytesOfAddress('2001:db8::9')!)).toBeUndefined();
-  expect(advertisementClaim(neighbourProbe(stranger, ipv6).subarray(54), ipv6)).toBeUndefined();
+  expect(advertiserOf(message, ipv6)).toEqual(stranger);
+  expect(advertiserOf(message, bytesOfAddress('2001:db8::9')!)).toBeUndefined();
+  expect(advertiserOf(neighbourProbe(stranger, ipv6).subarray(54), ipv6)).toBeUndefined();
   // Without the option the sender has no name, yet somebody is there.
-  expect(advertisementClaim(message.subarray(0, 24), ipv6)).toEqual(new Uint8Array(6));
+  expect(advertiserOf(message.subarray(0, 24), ipv6)).toEqual(new Uint8Array(6));
 });
 
 it('takes any bytes from the network without harm', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
-      arpClaim(bytes, ipv4);
-      advertisementClaim(bytes, ipv6);
+      arpSenderUsing(bytes, ipv4);
+      advertiserOf(bytes, ipv6);
     }),
   );
   const looping = unsolicitedAdvertisement(stranger, ipv6).subarray(54);
   looping[25] = 0;
-  expect(advertisementClaim(looping, ipv6)).toEqual(new Uint8Array(6));
+  expect(advertiserOf(looping, ipv6)).toEqual(new Uint8Array(6));
 });
 
 it('writes hardware addresses as everybody does', () => {
@@ -109,9 +109,9 @@ function verifies(frame: Uint8Array): boolean {
 }
 
 it('takes a probe of somebody else for the same address for a rival, one for another address not', () => {
-  expect(arpRival(arpProbe(stranger, ipv4), ipv4)).toEqual(stranger);
-  expect(arpRival(arpProbe(stranger, bytesOfAddress('192.168.1.101')!), ipv4)).toBeUndefined();
-  expect(arpRival(gratuitousArp('request', stranger, ipv4), ipv4)).toBeUndefined();
+  expect(arpSenderProbing(arpProbe(stranger, ipv4), ipv4)).toEqual(stranger);
+  expect(arpSenderProbing(arpProbe(stranger, bytesOfAddress('192.168.1.101')!), ipv4)).toBeUndefined();
+  expect(arpSenderProbing(gratuitousArp('request', stranger, ipv4), ipv4)).toBeUndefined();
 });
 
 it('tells neighbours that a device which forwards is a router', () => {

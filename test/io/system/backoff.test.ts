@@ -6,7 +6,7 @@ it('doubles after the free setbacks, stops at its limit, and starts again after 
   const backoff = createBackoff({ none: 0, first: 100, most: 500, free: 2, quietMs: 1000 }, () => nowMs);
   const afterSetback = (): number => {
     nowMs += 999;
-    backoff.setback();
+    backoff.recordFailure();
     return backoff.value();
   };
   expect(Array.from({ length: 7 }, afterSetback)).toEqual([0, 0, 100, 200, 400, 500, 500]);

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { shrinkAtRest } from '../../../src/io/system/heap.ts';
+import { shrinkWhenIdle } from '../../../src/io/system/heap.ts';
 
 const megabyte = 1 << 20;
 
@@ -8,7 +8,7 @@ afterEach(() => void vi.useRealTimers());
 
 function process(liveMb: number) {
   const heap = { takenMb: liveMb, liveMb, collections: 0 };
-  const worked = shrinkAtRest({
+  const worked = shrinkWhenIdle({
     bytes: () => heap.takenMb * megabyte,
     collect() {
       heap.takenMb = heap.liveMb;

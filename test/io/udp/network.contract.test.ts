@@ -8,7 +8,7 @@ import type { DatagramLink } from '../../../src/core/config/configuration.ts';
 import { createClock } from '../../../src/io/system/clock.ts';
 import { createUdpNetwork } from '../../../src/io/udp/network.ts';
 import type { Network } from '../../../src/ports/network.ts';
-import { createCable } from '../../twins/network-twin.ts';
+import { createCable } from '../../fakes/fake-network.ts';
 
 const link = linkId('ucast/lo/127.0.0.1');
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { linkId } from '../../../src/core/base/types.ts';
 import type { DatagramLink } from '../../../src/core/config/configuration.ts';
-import { attribute, bindAddress, planReceivers } from '../../../src/io/udp/plan.ts';
+import { bindAddress, linkOfDatagram, planReceivers } from '../../../src/io/udp/plan.ts';
 
 describe('receiving sockets for the configured links', () => {
   it('is one, bound to any address, for a single ucast or bcast link', () => {
@@ -16,13 +16,13 @@ describe('receiving sockets for the configured links', () => {
     const links = [ucast('192.168.1.8'), ucast('192.168.1.9')];
     const [plan, ...others] = planReceivers(links);
     expect(others).toEqual([]);
-    expect(attribute(plan!, '192.168.1.9')).toBe(links[1]);
-    expect(attribute(plan!, '192.168.1.8')).toBe(links[0]);
+    expect(linkOfDatagram(plan!, '192.168.1.9')).toBe(links[1]);
+    expect(linkOfDatagram(plan!, '192.168.1.8')).toBe(links[0]);
   });
 
   it('counts a source that no ucast link names for the first one', () => {
     const links = [ucast('192.168.1.8'), ucast('192.168.1.9')];
-    expect(attribute(planReceivers(links)[0]!, '192.168.1.77')).toBe(links[0]);
+    expect(linkOfDatagram(planReceivers(links)[0]!, '192.168.1.77')).toBe(links[0]);
   });
 
   it('keeps broadcasts and unicasts on one device apart', () => {

@@ -5,8 +5,8 @@
 import { createInterface } from 'node:readline';
 import { groupKey } from '../../../src/core/base/types.ts';
 import type { ResourceConfiguration } from '../../../src/core/config/configuration.ts';
-import { createAgentHost } from '../../../src/io/agent-host/agent-host.ts';
-import { createOwnRunner } from '../../../src/io/agent-host/own-runner.ts';
+import { createAgentHost } from '../../../src/io/agent-host/host-client.ts';
+import { createBuiltInRunner } from '../../../src/io/agents/built-in/runner.ts';
 import { createCommandTools } from '../../../src/io/netlink/command-tools.ts';
 import { createClock } from '../../../src/io/system/clock.ts';
 import type { AgentAction, HostHello, Operation, OperationResult } from '../../../src/ports/agents.ts';
@@ -41,7 +41,7 @@ const host = createAgentHost({
   environment: {},
   log: { write: (level, message) => process.stderr.write(`${level} ${JSON.stringify(message)}\n`) },
 });
-const commands = createOwnRunner({
+const commands = createBuiltInRunner({
   net: createCommandTools(),
   nowUs: clock.nowUs,
   haDir: () => '/etc/ha.d',
@@ -113,7 +113,7 @@ hello = await host.connect(
     conflict: (conflict) => void conflicts.push(conflict.hardwareAddress),
   },
 );
-setInterval(() => host.beat(clock.nowUs()), 1000);
+setInterval(() => host.keepaliveSent(clock.nowUs()), 1000);
 process.stdout.write('ready\n');
 for await (const line of createInterface({ input: process.stdin })) {
   const startedUs = clock.nowUs();

@@ -4,7 +4,7 @@
  */
 import { readdirSync } from 'node:fs';
 import { ask } from '../../../src/client/connection.ts';
-import { readRecords } from '../../../src/io/agent-host/record-file.ts';
+import { readInventoryFile } from '../../../src/io/agent-host/inventory-file.ts';
 import { eventually, expectEqual, expectTrue } from '../expect.ts';
 import type { Host } from '../host.ts';
 import { sleep } from '../machine.ts';
@@ -125,7 +125,7 @@ async function fullRunDirectory(context: LabTestContext): Promise<void> {
   await probe.steady({ owner: 'node2' });
   context.note(`outage ${(await probe.outage(atUs)).ms.toFixed(0)} ms`);
   await eventually('the web server follows', () => pair.httpdRuns(node2), Boolean);
-  const inventory = () => readRecords(node2.path('/run/heartbeat/host-inventory.ndjson'));
+  const inventory = () => readInventoryFile(node2.path('/run/heartbeat/host-inventory.ndjson'));
   const read = inventory();
   const saysIt = read?.records.some(({ entry }) => entry?.resource.written === 'httpd') === true;
   expectTrue(

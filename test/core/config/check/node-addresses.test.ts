@@ -1,6 +1,6 @@
 /** Addresses in the files that belong to the machines themselves. */
 import { describe, expect, it } from 'vitest';
-import { ownOf } from '../../../../src/io/netlink/machine-addresses.ts';
+import { permanentAddresses } from '../../../../src/io/netlink/machine-addresses.ts';
 import { baseHaCf, parse, parseAdded, spots } from '../parsing.ts';
 
 describe('a ping node', () => {
@@ -51,7 +51,7 @@ describe('a service address', () => {
     addresses: [at(2, '192.0.2.6'), at(2, '192.0.2.100'), at(2, 'fd00::6'), at(3, '198.51.100.100')],
     routes: [{ index: 2, destination: '0.0.0.0', prefixLength: 0, viaGateway: true, metric: 0 }],
   };
-  const machineAddresses = () => ownOf(view);
+  const machineAddresses = () => permanentAddresses(view);
 
   it.each(['192.0.2.6/24/eth0', 'IPaddr2::192.0.2.6', 'IPv6addr::fd00:0::6/64'])(
     '%s is the address of the machine itself',

@@ -1,0 +1,43 @@
+/**
+ * The links as the guardian uses them: it only speaks. Sockets are opened when the daemon hands over the links, not when they
+ * are needed; a serial line belongs to the daemon as long as that lives, so it is opened for the first word.
+ */
+import type { DatagramLink, SerialLink } from '../../core/config/configuration.ts';
+import { frameForSerial } from '../../core/transport/serial-framing.ts';
+import { openSerialPort, type SerialPort } from '../../io/serial/serial-port.ts';
+import { libc } from '../../io/system/libc.ts';
+import { openSenders } from '../../io/udp/senders.ts';
+import type { GuardianCredentials } from '../../ports/agents.ts';
+import type { GuardianSockets } from './guardian-sender.ts';
+
+export function openGuardianSockets({
+  links,
+  addresses,
+}: Pick<GuardianCredentials, 'links' | 'addresses'>): GuardianSockets {
+  const datagram = links.filter((link): link is DatagramLink => link.kind !== 'serial');
+  const senders = openSenders(datagram, addresses);
+  const serial = links.filter((link): link is SerialLink => link.kind === 'serial');
+  const ports = new Map<SerialLink, SerialPort>();
+
+  const portOf = (link: SerialLink): SerialPort | undefined => {
+    const native = libc();
+    const openPort = ports.get(link);
+    if (openPort !== undefined || native === undefined) return openPort;
+    const opened = openSerialPort(native, link, { frame: () => undefined, broken: () => void ports.delete(link) });
+    if (opened.ok) ports.set(link, opened.value);
+    return opened.ok ? opened.value : undefined;
+  };
+
+  return {
+    send(datagrams, encodeForSerial) {
+      for (const datagram of datagrams) senders.send(datagram);
+      if (serial.length === 0) return;
+      const frame = frameForSerial(encodeForSerial());
+      for (const link of serial) portOf(link)?.send(frame);
+    },
+    close() {
+      senders.close();
+      for (const port of ports.values()) port.close();
+    },
+  };
+}

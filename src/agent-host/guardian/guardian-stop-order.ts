@@ -1,0 +1,56 @@
+/** The order in which the guardian stops resources: groups by their ordering constraints, and each group last resource first. */
+import { instanceOf } from '../../core/config/crm-configuration.ts';
+import { heldStoppingBefore, inStopOrder, type StopOrderTable } from '../../core/config/resources/stop-order.ts';
+import type { InventoryEntry } from '../../ports/agents.ts';
+
+/** Stops the entries of one group in the given order, and calls `done` whether or not that succeeded. */
+export type StopGroup = (entries: readonly InventoryEntry[], done: () => void) => void;
+
+/** Stops each group as soon as the groups that must stop before it are done. Unrelated groups stop in parallel. */
+export function stopInOrder(
+  entries: readonly InventoryEntry[],
+  table: StopOrderTable | undefined,
+  stopGroup: StopGroup,
+  allDone: () => void,
+): void {
+  const groups = byGroup(entries);
+  const held = new Set(groups.keys());
+  /** The groups that have not begun, each with the groups that it waits for. */
+  const waiting = new Map<string, readonly string[]>();
+  for (const key of inStopOrder(held, table)) {
+    // In a cycle a group waits only for the groups before it, so that one of them begins.
+    const before = heldStoppingBefore(key, held, table).filter((earlier) => waiting.has(earlier));
+    waiting.set(key, before);
+  }
+  const finished = new Set<string>();
+  const beginReadyGroups = (): void => {
+    for (const [key, before] of waiting) {
+      if (!before.every((earlier) => finished.has(earlier))) continue;
+      waiting.delete(key);
+      stopGroup((groups.get(key) ?? []).toSorted(lastFirst), () => {
+        finished.add(key);
+        if (finished.size === held.size) allDone();
+        else beginReadyGroups();
+      });
+    }
+  };
+  if (held.size === 0) allDone();
+  else beginReadyGroups();
+}
+
+/** An instance and its Promoted role form one group. */
+function byGroup(entries: readonly InventoryEntry[]): ReadonlyMap<string, InventoryEntry[]> {
+  const groups = new Map<string, InventoryEntry[]>();
+  for (const entry of entries) {
+    const key = instanceOf(entry.group);
+    groups.set(key, [...(groups.get(key) ?? []), entry]);
+  }
+  return groups;
+}
+
+const isRole = ({ group }: InventoryEntry): boolean => instanceOf(group) !== group;
+
+/** A promoted instance is demoted before it is stopped, because many agents refuse to stop it otherwise. */
+function lastFirst(left: InventoryEntry, right: InventoryEntry): number {
+  return Number(isRole(right)) - Number(isRole(left)) || right.index - left.index;
+}

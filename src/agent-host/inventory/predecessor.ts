@@ -1,0 +1,31 @@
+/** What an agent host finds of the one before it. */
+import type { Problem } from '../../core/base/result.ts';
+import type { HostFiles } from '../../io/agent-host/host-files.ts';
+import { currentRecords, type InventoryRecord, readInventoryFile } from '../../io/agent-host/inventory-file.ts';
+import type { InventoryEntry } from '../../ports/agents.ts';
+import type { LogLevel } from '../../ports/log.ts';
+import { reap, waitUntilEnded } from './reaper.ts';
+
+export interface InheritedInventory {
+  readonly entries: readonly InventoryEntry[];
+  /** More may run than that. */
+  readonly lost: boolean;
+}
+
+/** What the host before this one held; what it had in flight is ended first. */
+export async function takeOverFromPredecessor(
+  files: HostFiles,
+  log: (level: LogLevel, message: Problem) => void,
+): Promise<InheritedInventory> {
+  const earlier = readInventoryFile(files.inventory);
+  const lost = earlier?.complete === false;
+  if (lost) log('error', { code: 'host-inventory-damaged', fields: { file: files.inventory } });
+  const records = currentRecords(earlier?.records ?? []);
+  const reaped = reap(records);
+  for (const { token, pids } of reaped) {
+    log('warning', { code: 'operation-reaped', fields: { token, processes: pids.join(' ') } });
+  }
+  await waitUntilEnded(reaped);
+  const entries = records.map((record: InventoryRecord) => record.entry).filter((entry) => entry !== undefined);
+  return { entries, lost };
+}

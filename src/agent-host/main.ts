@@ -1,0 +1,412 @@
+/**
+ * The agent host: a process of its own that runs agents, knows what it started, and outlives the daemon as guardian.
+ * It is kept small (its memory is the price of every fork) and imports little. One daemon at a time speaks to it.
+ */
+
+import { randomBytes } from 'node:crypto';
+import { mkdirSync, rmSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Problem } from '../core/base/result.ts';
+import type { StopOrderTable } from '../core/config/resources/stop-order.ts';
+import type { WatchdogView } from '../core/config/runtime/watchdog.ts';
+import { type HostFiles, hostFiles, isLockIntact, lockWithin } from '../io/agent-host/host-files.ts';
+import { hostProtocolVersion, type MessageFromHost, type MessageToHost } from '../io/agent-host/host-messages.ts';
+import { type InventoryRecord, openInventoryFile } from '../io/agent-host/inventory-file.ts';
+import { createKeepaliveTimestamp, type KeepaliveTimestamp } from '../io/agent-host/keepalive-timestamp.ts';
+import { agentEnvironment } from '../io/agents/agent-environment.ts';
+import { createBuiltInRunner } from '../io/agents/built-in/runner.ts';
+import { type HostSettings, initialHostSettings } from '../io/agents/host-settings.ts';
+import { createFencer, daemonMarker, reapFencing } from '../io/fencing/fencer.ts';
+import { readPlainFile, replacePlainFile } from '../io/files/plain-file.ts';
+import { listenToNetwork } from '../io/netlink/listen.ts';
+import { createNetworkTools, nativeNetwork } from '../io/netlink/network-tools.ts';
+import { processRecord } from '../io/process/process-identity.ts';
+import { createClock } from '../io/system/clock.ts';
+import { endProcess } from '../io/system/end-process.ts';
+import { nodeHashes } from '../io/system/hashes.ts';
+import { collectGarbage } from '../io/system/heap.ts';
+import { rebootMachine } from '../io/system/reboot.ts';
+import { resetPriorityOfChildren } from '../io/system/start-priority.ts';
+import { openWatchdogDevice } from '../io/system/watchdog-device.ts';
+import type { FenceProbe, GuardianSettings, InventoryEntry, Operation, OutdateCall } from '../ports/agents.ts';
+import type { LogLevel } from '../ports/log.ts';
+import { handleUncaughtErrors } from './fault-handler.ts';
+import { createGuardian } from './guardian/guardian.ts';
+import { createGuardianSender } from './guardian/guardian-sender.ts';
+import { openGuardianSockets } from './guardian/guardian-sockets.ts';
+import { eventLoopTimers } from './guardian/guardian-timers.ts';
+import { groupsLeftRunning, isLeftRunning, markLeftRunning } from './guardian/left-running.ts';
+import { createWatchdog } from './guardian/watchdog.ts';
+import { createHostLog } from './host-log.ts';
+import { createHostPriority } from './host-priority.ts';
+import { createCallStore, storedStopPlan } from './inventory/call-store.ts';
+import { createInventory } from './inventory/inventory.ts';
+import { type InheritedInventory, takeOverFromPredecessor } from './inventory/predecessor.ts';
+import { createFailfast } from './respawn/failfast.ts';
+import { createRespawnRecord } from './respawn/respawn-record.ts';
+import { createRespawnRunner } from './respawn/respawn-runner.ts';
+import { runOutdate } from './runners/drbd-outdate.ts';
+import { createExecutor } from './runners/executor.ts';
+import { createHookRunner } from './runners/hook-runner.ts';
+import { createNetworkRefresher } from './runners/network-refresher.ts';
+import { createSessions, type Session } from './sessions.ts';
+import { warmUp } from './warm-up.ts';
+
+const lockTimeoutMs = 2000;
+const finalHooksTimeoutMs = 10_000;
+/** Shorter than the next host waits for the lock. */
+const finalTasksTimeoutMs = 1500;
+/** What a daemon may take that starts again on purpose, as far as the watchdog is concerned. */
+const plannedRestartSeconds = 30;
+/** A stop may take an hour; a host that is broken has not that long. */
+const faultReleaseTimeoutMaxMs = 60_000;
+
+export async function runAgentHost(runDir: string): Promise<void> {
+  resetPriorityOfChildren();
+  const files = hostFiles(runDir);
+  if (!(await lockWithin(files.lock, lockTimeoutMs))) return;
+  process.umask(0o022);
+  process.chdir('/');
+  const log = createHostLog(files.log);
+  const predecessor = await takeOverFromPredecessor(files, log);
+  reportReaped(log, reapFencing(files.identity));
+  replacePlainFile(files.identity, JSON.stringify({ pid: process.pid, startTime: startTime() }), 0o600);
+  serve(files, predecessor, log);
+}
+
+function serve(
+  files: HostFiles,
+  predecessor: InheritedInventory,
+  writeLog: (level: LogLevel, message: Problem) => void,
+): void {
+  const clock = createClock();
+  const sessions = createSessions(files.socket);
+  const log = (level: LogLevel, message: Problem): void => {
+    writeLog(level, message);
+    sessions.current()?.send({ type: 'log', level, message });
+  };
+  let settings: HostSettings | undefined;
+  let formerOrder: StopOrderTable | undefined;
+  let isInventoryFileBroken = false;
+  const inventoryFile = openInventoryFile(files.inventory, predecessor.entries.map(asRecord), (reason) => {
+    if (!isInventoryFileBroken) log('error', { code: 'host-inventory-unwritable', fields: { reason } });
+    isInventoryFileBroken = true;
+  });
+  const inventory = createInventory(inventoryFile, predecessor.entries, () => networkRefresher.inventoryChanged());
+  const withFormerCalls = createCallStore(files.calls, inventory.entries, (reason) =>
+    log('error', { code: 'host-inventory-unwritable', fields: { reason } }),
+  );
+  const net = createNetworkTools({ remembering: true });
+  const builtIn = createBuiltInRunner({
+    net,
+    nowUs: clock.nowUs,
+    haDir: () => settings?.haDir ?? '',
+    settings: () => settings ?? initialHostSettings,
+    conflictCheck: () => settings?.conflictCheck ?? true,
+    entries: inventory.entries,
+    peerAddresses: () => networkRefresher.peerAddresses(),
+    pingAddresses: () => networkRefresher.pingAddresses(),
+    log,
+    conflict: (conflict) => sessions.current()?.send({ type: 'conflict', conflict }),
+  });
+  const networkRefresher = createNetworkRefresher({
+    inventory,
+    builtIn,
+    listen: listenToNetwork,
+    nowMs: () => clock.nowUs() / 1000,
+  });
+  const executor = createExecutor({
+    clock,
+    inventory,
+    builtIn,
+    tokenPrefix: `${process.pid}.${startTime()}`,
+    settings: () => settings ?? initialHostSettings,
+  });
+  const hooks = createHookRunner(() => settings ?? initialHostSettings, log);
+  const watchdog = createWatchdog({
+    clock,
+    open: openWatchdogDevice,
+    log,
+    changed: (view) => sessions.current()?.send(watchdogMessage(view)),
+  });
+  const fencer = createFencer({
+    nowMs: () => clock.nowUs() / 1000,
+    devices: () => settings?.fenceDevices ?? [],
+    haDir: () => settings?.haDir ?? '',
+    toolsDir: () => settings?.fenceToolsDir ?? '',
+    secretsDir: dirname(files.identity),
+    marker: files.identity,
+    log,
+  });
+  /** Attempts end with the daemon that wanted them, also those that it makes itself while there is no host. */
+  const endFencing = (): void => {
+    fencer.endAll();
+    if ((settings?.fenceDevices ?? []).length > 0) reportReaped(log, reapFencing(daemonMarker(files.identity)));
+  };
+  const failfast = createFailfast({
+    requestLogSync() {
+      sessions.current()?.send({ type: 'saveLog' });
+      return sessions.current() !== undefined;
+    },
+    rebootMachine,
+  });
+  const respawnRunner = createRespawnRunner({
+    clock,
+    record: createRespawnRecord(files.services),
+    environment: () => agentEnvironment(settings ?? initialHostSettings, 'service'),
+    log,
+    changed: (views) => sessions.current()?.send({ type: 'services', services: views }),
+    reboot: (failed) => {
+      // The addresses first: whatever the reboot takes, nobody is served by half a machine.
+      guardian.act();
+      void failfast.reboot((problem) => {
+        log('critical', problem);
+        failed();
+      });
+    },
+  });
+  /** Programs end with their host, unless a daemon comes back meanwhile. */
+  const exitUnless = (isNeeded: () => boolean): void =>
+    respawnRunner.stopAll(() => {
+      if (isNeeded()) return;
+      rmSync(files.socket, { force: true });
+      void Promise.race([builtIn.end(), delay(finalTasksTimeoutMs)]).then(() => endProcess(0));
+    });
+  /** The last hooks tell of the end itself; a daemon that comes back meanwhile keeps the host. */
+  const exitAfterHooks = (dismissedBy: Session): void => {
+    void hooks.idleWithin(finalHooksTimeoutMs).then(() => {
+      const isNeeded = (): boolean => ![undefined, dismissedBy].includes(sessions.current());
+      if (!isNeeded()) exitUnless(isNeeded);
+    });
+  };
+  let endedIncarnation = readEndedIncarnation(files);
+  const sender = createGuardianSender({
+    clock,
+    hashes: nodeHashes,
+    entropy: randomBytes(32).toString('hex'),
+    held: () => ({ groups: new Set(inventory.entries().map(({ group }) => group)), busy: executor.busyGroups() }),
+    leftRunning: () => groupsLeftRunning(inventory.entries(), settings?.lettingGo),
+    isInventoryComplete: () => !predecessor.lost,
+    endedIncarnation: () => endedIncarnation,
+    endIncarnation(incarnation) {
+      endedIncarnation = incarnation;
+      try {
+        replacePlainFile(files.ended, incarnation, 0o600);
+        return isLockIntact(files.lock);
+      } catch (error) {
+        log('error', { code: 'host-inventory-unwritable', fields: { reason: String(error) } });
+        return false;
+      }
+    },
+    open: openGuardianSockets,
+    every(intervalMs, run) {
+      const timer = setInterval(run, intervalMs);
+      return () => clearInterval(timer);
+    },
+  });
+  /** Of the daemon that introduced itself last. */
+  let keepaliveTimestamp: KeepaliveTimestamp | undefined;
+  const guardian = createGuardian({
+    clock,
+    timers: eventLoopTimers,
+    inventory,
+    executor,
+    sender,
+    sharedKeepaliveUs: () => keepaliveTimestamp?.read(),
+    isAddress: (entry) => builtIn.isAddress(entry),
+    stopTimeoutMs: () => settings?.stopTimeoutMs ?? initialHostSettings.stopTimeoutMs,
+    lettingGo: () => settings?.lettingGo,
+    log,
+    acted: (remaining) => sessions.current()?.send({ type: 'guardianActed', inventory: remaining }),
+    releaseFailed: () => watchdog.stopFeeding(),
+    onlyUnmanagedLeft: () => watchdog.release(),
+    deadlinePassed: () => fencer.endAll(),
+    nothingLeft: () => exitUnless(() => sessions.current() !== undefined),
+    isConnected: () => sessions.current() !== undefined,
+  });
+
+  const run = (session: Session, operation: Operation): void => {
+    if (operation.action === 'start' || operation.action === 'migrate_from') {
+      guardian.startBegins();
+      if (guardian.hasActed() || sender.isIncarnationEnded() || failfast.isPending()) {
+        session.refuse(operation, 'the guardian has stopped everything', clock.nowUs());
+        return;
+      }
+    }
+    executor.submit(operation, (result) => session.send({ type: 'result', result }));
+  };
+
+  const outdate = async (session: Session, call: OutdateCall): Promise<void> => {
+    const exitCode = await runOutdate(call, settings ?? initialHostSettings);
+    session.send({ type: 'outdated', id: call.id, ...(exitCode === undefined ? {} : { exitCode }) });
+  };
+
+  const probeFenceDevice = async (session: Session, probe: FenceProbe): Promise<void> => {
+    const result = await fencer.probe(probe);
+    if (result !== undefined) session.send({ type: 'fenceDeviceProbed', result });
+  };
+
+  const handle = (session: Session, message: MessageToHost): void => {
+    switch (message.type) {
+      case 'hello':
+        // Of a daemon that this one supersedes.
+        fencer.endAll();
+        formerOrder = storedStopPlan(files.calls);
+        settings = withFormerCalls(message.settings);
+        mkdirSync(settings.agentStateDir, { recursive: true });
+        sender.daemonConnected(message.voice);
+        networkRefresher.setCredentials(message.voice);
+        priority.apply(message.terms);
+        answerHello(session, message.terms, message.settings.lettingGo);
+        session.send({ type: 'services', services: respawnRunner.views() });
+        watchdog.configureFromNextKeepalive(settings.watchdog);
+        session.send(watchdogMessage(watchdog.view()));
+        break;
+      case 'terms':
+        settings = withFormerCalls(message.settings);
+        guardian.setDeadtime(message.terms.deadtimeMs, message.terms.marginMs);
+        break;
+      case 'voice':
+        sender.setCredentials(message.voice);
+        networkRefresher.setCredentials(message.voice);
+        break;
+      case 'order':
+        inventory.reorder(message.group, message.resources);
+        break;
+      case 'rename':
+        for (const [former, present] of inventory.rename(message.renamed)) builtIn.renamed(former, present);
+        break;
+      case 'run':
+        run(session, message.operation);
+        break;
+      case 'keep':
+        guardian.startBegins();
+        for (const operation of message.operations) inventory.keep(operation);
+        break;
+      case 'release':
+        executor.release(message.operations, (result) => session.send({ type: 'result', result }));
+        break;
+      case 'hook':
+        hooks.submit(message.call, () => {
+          if (message.number !== undefined) session.send({ type: 'hookEnded', number: message.number });
+        });
+        break;
+      case 'services':
+        respawnRunner.configure(message.services);
+        break;
+      case 'retryServices':
+        respawnRunner.retry();
+        break;
+      case 'outdate':
+        void outdate(session, message.call);
+        break;
+      case 'fence':
+        void fencer.fence(message.call).then((result) => session.send({ type: 'fenced', result }));
+        break;
+      case 'endFence':
+        fencer.end(message.attempt);
+        break;
+      case 'probeFenceDevice':
+        void probeFenceDevice(session, message.probe);
+        break;
+      case 'beat':
+        guardian.keepaliveSent(message.sentUs);
+        watchdog.keepaliveSent();
+        break;
+      case 'ping':
+        session.send({ type: 'pong', number: message.number });
+        break;
+      case 'guardianSeen':
+        guardian.actionAcknowledged();
+        break;
+      case 'logSaved':
+        failfast.logSaved();
+        break;
+      case 'dismiss':
+        fencer.endAll();
+        if (message.keep) watchdog.extendForRestart(plannedRestartSeconds);
+        if (message.keep || !inventory.entries().every((entry) => isLeftRunning(entry, settings?.lettingGo))) break;
+        watchdog.release();
+        // A daemon has given up its start. The guardian reports the end of the one before it, and then ends this process.
+        if (sender.isForPredecessor()) break;
+        sender.stopSending();
+        exitAfterHooks(session);
+    }
+  };
+  /** With a word of its own for this daemon, once that of the one before has been read for the last time. */
+  const answerHello = (session: Session, guardianSettings: GuardianSettings, order: StopOrderTable = {}): void => {
+    const capabilities = { fences: true, power: true, crm: true, maintenance: true } as const;
+    const answer = { type: 'hello', version: hostProtocolVersion, hello: hello(order), ...capabilities } as const;
+    keepaliveTimestamp?.close();
+    keepaliveTimestamp = createKeepaliveTimestamp();
+    guardian.daemonConnected(guardianSettings.deadtimeMs, guardianSettings.marginMs);
+    // Last: the daemon notes its first keepalive as soon as it knows where, and that one counts by these terms.
+    session.send(keepaliveTimestamp === undefined ? answer : { ...answer, beats: keepaliveTimestamp.location });
+  };
+  let hasHadDaemon = false;
+  const hello = (order: StopOrderTable) => {
+    const adopted = hasHadDaemon;
+    hasHadDaemon = true;
+    const held = inventory.entries();
+    const lettingGo = held.some(({ group }) => order[group] === undefined) ? settings?.lettingGo : undefined;
+    return {
+      hostPid: process.pid,
+      adopted,
+      inventory: markLeftRunning(markLeftRunning(held, formerOrder), settings?.lettingGo),
+      ...(lettingGo === undefined ? {} : { lettingGo }),
+      ...(predecessor.lost ? { inventoryLost: true } : {}),
+      guardianActed: guardian.hasActedSinceKeepalive() || sender.isIncarnationEnded(),
+      lastBeatUs: guardian.lastKeepaliveUs(),
+      promisedDeadtimeMs: guardian.promisedDeadtimeMs(),
+    };
+  };
+
+  handleUncaughtErrors(process, {
+    log,
+    releaseAll: guardian.act,
+    releaseTimeoutMs: () =>
+      Math.min(faultReleaseTimeoutMaxMs, settings?.stopTimeoutMs ?? initialHostSettings.stopTimeoutMs),
+    exit: endProcess,
+  });
+  for (const signal of ['SIGHUP', 'SIGINT'] as const) process.on(signal, () => undefined);
+  // Sent to everything when the machine goes down. With a daemon, that one decides.
+  process.on('SIGTERM', () => {
+    if (sessions.current() === undefined) guardian.act();
+  });
+  sessions.listen(handle, () => {
+    endFencing();
+    guardian.disconnected();
+  });
+  // Or the first full collection falls into one of the first operations. With something to guard there is no time for it.
+  const collectGarbageIfIdle = (): void => (inventory.isEmpty() && !executor.isBusy() ? collectGarbage() : undefined);
+  const warmedUp = nativeNetwork()
+    ? warmUp(net, clock, initialHostSettings).then(collectGarbageIfIdle)
+    : Promise.resolve();
+  const priority = createHostPriority(warmedUp, clock, log, () => sessions.current()?.pid);
+}
+
+function readEndedIncarnation(files: HostFiles): string | undefined {
+  try {
+    return readPlainFile(files.ended, 256)?.toString();
+  } catch {
+    return undefined;
+  }
+}
+
+const watchdogMessage = (view: WatchdogView | undefined): MessageFromHost => ({
+  type: 'watchdog',
+  ...(view === undefined ? {} : { watchdog: view }),
+});
+
+function asRecord(entry: InventoryEntry): InventoryRecord {
+  return { key: `${entry.group} ${entry.resource.written}`, entry };
+}
+
+function reportReaped(log: (level: LogLevel, message: Problem) => void, processes: readonly number[]): void {
+  if (processes.length > 0) log('warning', { code: 'fencing-reaped', fields: { processes: processes.join(' ') } });
+}
+
+function startTime(): number {
+  return processRecord(process.pid)?.startTime ?? 0;
+}

@@ -1,0 +1,56 @@
+/**
+ * Which processes are programs of `respawn` and `failfast` lines: written down in `<run-dir>/host-services.json`, so that
+ * a new agent host ends what a dead one left running before it starts the same programs again.
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import { readPlainFile, replacePlainFile } from '../../io/files/plain-file.ts';
+import { isStillRunning, type ProcessIdentity, processRecord, signal } from '../../io/process/process-identity.ts';
+import { bootId } from '../../io/system/boot-id.ts';
+
+export interface RespawnRecord {
+  /** With the processes that run now. A disk that is full costs the record, never the program. */
+  write(pids: readonly number[]): void;
+  /** Ends what the host before this one left. Resolves at once when there is nothing. */
+  endLeftovers(): Promise<number>;
+}
+
+interface Content {
+  readonly boot: string;
+  readonly processes: readonly ProcessIdentity[];
+}
+
+const contentMaxBytes = 64 * 1024;
+const killAfterMs = 3000;
+const pollMs = 20;
+
+export function createRespawnRecord(path: string): RespawnRecord {
+  return {
+    write(pids) {
+      const processes = pids.map((pid) => ({ pid, startTime: processRecord(pid)?.startTime ?? 0 }));
+      try {
+        replacePlainFile(path, JSON.stringify({ boot: bootId(), processes } satisfies Content), 0o600);
+      } catch {
+        // The next change tries again.
+      }
+    },
+    async endLeftovers() {
+      const leftovers = read(path).filter(isStillRunning);
+      for (const { pid } of leftovers) signal(-pid, 'SIGTERM');
+      for (let waitedMs = 0; leftovers.some(isStillRunning) && waitedMs < killAfterMs; waitedMs += pollMs)
+        await delay(pollMs);
+      for (const leftover of leftovers.filter(isStillRunning)) signal(-leftover.pid, 'SIGKILL');
+      return leftovers.length;
+    },
+  };
+}
+
+function read(path: string): readonly ProcessIdentity[] {
+  try {
+    const content = JSON.parse(readPlainFile(path, contentMaxBytes)?.toString() ?? '') as Partial<Content>;
+    const { processes } = content;
+    if (content.boot !== bootId() || !Array.isArray(processes)) return [];
+    return processes.filter(({ pid, startTime }) => Number.isInteger(pid) && pid > 1 && Number.isInteger(startTime));
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,168 @@
+/**
+ * Runs the programs of `respawn` and `failfast` lines in the agent host, by the rules of core/node/helpers: started here
+ * because a fork of this small process is cheap, and because it outlives the daemon, so that a restarted daemon finds
+ * them running. Each has a session of its own, no terminal, /dev/null for input and output, and its user's identity.
+ */
+import type { ChildProcess } from 'node:child_process';
+import type { Problem } from '../../core/base/result.ts';
+import type { RespawnConfiguration } from '../../core/config/configuration.ts';
+import {
+  programText,
+  type ServiceEffect,
+  type ServiceEnd,
+  type ServiceEvent,
+  type ServiceView,
+  viewOf,
+} from '../../core/node/helpers/helper.ts';
+import { createServices, servicesDeadline, stepServices } from '../../core/node/helpers/helpers.ts';
+import { resetOutOfMemoryScore } from '../../io/process/oom-score.ts';
+import { signal } from '../../io/process/process-identity.ts';
+import { spawnAs } from '../../io/process/spawn-as-user.ts';
+import { findUser, type User } from '../../io/system/users.ts';
+import type { Clock } from '../../ports/clock.ts';
+import type { LogLevel } from '../../ports/log.ts';
+import type { RespawnRecord } from './respawn-record.ts';
+
+export interface RespawnSystem {
+  readonly clock: Clock;
+  readonly record: RespawnRecord;
+  /** What agents get; the user's own variables are added. */
+  environment(): Readonly<Record<string, string>>;
+  log(level: LogLevel, message: Problem): void;
+  /** Something has changed. */
+  changed(programs: readonly ServiceView[]): void;
+  /** A failfast program died. `failed`: this machine cannot be rebooted. */
+  reboot(failed: () => void): void;
+  readonly findUser?: (name: string) => Promise<User | undefined>;
+}
+
+export interface RespawnRunner {
+  configure(programs: readonly RespawnConfiguration[]): void;
+  retry(): void;
+  views(): readonly ServiceView[];
+  /** Stops all, last first; `done` when none is left, at once if there is none. A configuration meanwhile forgets it. */
+  stopAll(done: () => void): void;
+}
+
+export function createRespawnRunner(system: RespawnSystem): RespawnRunner {
+  const state = createServices();
+  /** Ids of what has been told to start, and its process once it has one. */
+  const processes = new Map<string, ChildProcess | undefined>();
+  const pendingSignals = new Map<string, 'SIGTERM' | 'SIGKILL'>();
+  let timer: NodeJS.Timeout | undefined;
+  let whenStopped: (() => void) | undefined;
+  const ready = system.record.endLeftovers().then((count) => {
+    if (count > 0) system.log('warning', { code: 'services-left-behind', fields: { count } });
+  });
+
+  const step = (event: ServiceEvent): void => {
+    for (const effect of stepServices(state, event, system.clock.nowUs())) performEffect(effect);
+    clearTimeout(timer);
+    const dueUs = servicesDeadline(state);
+    if (dueUs !== undefined)
+      timer = setTimeout(() => step({ type: 'timer' }), Math.max(0, Math.ceil((dueUs - system.clock.nowUs()) / 1000)));
+    system.changed(state.list.map(viewOf));
+    if (state.list.length > 0) return;
+    const done = whenStopped;
+    whenStopped = undefined;
+    done?.();
+  };
+
+  const performEffect = (effect: ServiceEffect): void => {
+    switch (effect.type) {
+      case 'log':
+        return system.log(effect.level, effect.message);
+      case 'spawn':
+        processes.set(effect.id, undefined);
+        void ready.then(() => spawn(effect.id, effect.configuration));
+        return;
+      case 'signal': {
+        const pid = processes.get(effect.id)?.pid;
+        // It waits for its user to be looked up: it gets the signal as soon as it lives.
+        if (pid === undefined) pendingSignals.set(effect.id, effect.signal);
+        else signal(-pid, effect.signal);
+        return;
+      }
+      case 'reboot':
+        return system.reboot(() => step({ type: 'rebootFailed', id: effect.id }));
+    }
+  };
+
+  const spawn = async (id: string, configuration: RespawnConfiguration): Promise<void> => {
+    const user = await (system.findUser ?? findUser)(configuration.user);
+    const end =
+      user === undefined ? notStarted(`there is no user ${configuration.user}`) : start(id, configuration, user);
+    if (end !== undefined) onEnded(id, end);
+  };
+
+  /** Undefined when it runs. */
+  const start = (id: string, configuration: RespawnConfiguration, user: User): ServiceEnd | undefined => {
+    try {
+      const { child, withGroups } = spawnAs(user, configuration.file, configuration.args, {
+        cwd: '/',
+        env: { ...system.environment(), ...userVariables(user) },
+        detached: true,
+        stdio: 'ignore',
+      });
+      child.once('error', (error) => {
+        if (child.pid === undefined) onEnded(id, notStarted(codeOf(error)));
+      });
+      if (child.pid === undefined) return undefined;
+      onStarted(id, configuration, child, child.pid);
+      if (!withGroups)
+        system.log('warning', { code: 'service-without-groups', fields: { program: configuration.file } });
+      return undefined;
+    } catch (error) {
+      return notStarted(codeOf(error));
+    }
+  };
+
+  const onStarted = (id: string, configuration: RespawnConfiguration, child: ChildProcess, pid: number): void => {
+    resetOutOfMemoryScore(pid);
+    processes.set(id, child);
+    record();
+    const fields = { program: programText(configuration), pid, user: configuration.user };
+    system.log('info', { code: 'service-started', fields });
+    child.once('exit', (exitCode, signalName) =>
+      onEnded(
+        id,
+        signalName === null ? { kind: 'exited', exitCode: exitCode ?? 0 } : { kind: 'signalled', signal: signalName },
+      ),
+    );
+    const pendingSignal = pendingSignals.get(id);
+    if (pendingSignal !== undefined) signal(-pid, pendingSignal);
+    pendingSignals.delete(id);
+  };
+
+  const onEnded = (id: string, end: ServiceEnd): void => {
+    processes.delete(id);
+    pendingSignals.delete(id);
+    record();
+    step({ type: 'ended', id, end });
+  };
+
+  const record = (): void =>
+    system.record.write([...processes.values()].map((child) => child?.pid).filter((pid) => pid !== undefined));
+
+  return {
+    configure(programs) {
+      whenStopped = undefined;
+      step({ type: 'configured', services: programs });
+    },
+    retry: () => step({ type: 'retry' }),
+    views: () => state.list.map(viewOf),
+    stopAll(done) {
+      whenStopped = done;
+      step({ type: 'configured', services: [] });
+    },
+  };
+}
+
+function userVariables({ name, home }: User): Record<string, string> {
+  return { USER: name, LOGNAME: name, HOME: home ?? '/' };
+}
+
+const notStarted = (reason: string): ServiceEnd => ({ kind: 'not-started', reason });
+
+const codeOf = (error: unknown): string =>
+  (error as NodeJS.ErrnoException).code ?? (error instanceof Error ? error.message : String(error));

@@ -1,0 +1,279 @@
+/**
+ * Takes operations in, gives results out. Operations on one resource run one after another, resources run beside each
+ * other, and no more than a few processes begin at a time. Own agents run in this process and wait for nobody.
+ */
+
+import type { GroupKey } from '../../core/base/types.ts';
+import { instanceOf } from '../../core/config/crm-configuration.ts';
+import { saysGone } from '../../core/node/agents.ts';
+import { usesFallbackAgent } from '../../io/agents/built-in/lookup.ts';
+import type { BuiltInResult, BuiltInRunner } from '../../io/agents/built-in/runner.ts';
+import type { HostSettings } from '../../io/agents/host-settings.ts';
+import { resetOutOfMemoryScore } from '../../io/process/oom-score.ts';
+import { processRecord } from '../../io/process/process-identity.ts';
+import type { Operation, OperationResult } from '../../ports/agents.ts';
+import type { Clock } from '../../ports/clock.ts';
+import type { Inventory } from '../inventory/inventory.ts';
+import { checkFallbackOperation, removeFallbackMarker } from './fallback-markers.ts';
+import { createProcessSlots } from './process-slots.ts';
+import { changedParameters } from './reload-runner.ts';
+import { runScript, type ScriptResult, type ScriptRun } from './script-runner.ts';
+
+export interface ExecutorSystem {
+  readonly clock: Clock;
+  readonly inventory: Inventory;
+  readonly builtIn: BuiltInRunner;
+  settings(): HostSettings;
+  /** Prefix that makes operation tokens unique beyond this process. */
+  readonly tokenPrefix: string;
+  /** A process that has run for so long holds up no other. */
+  readonly longAfterMs?: number;
+}
+
+export type ResultCallback = (result: OperationResult) => void;
+
+export interface Executor {
+  submit(operation: Operation, onResult: ResultCallback): void;
+  /** Overtakes everything else on these resources; own agents only. */
+  release(operations: readonly Operation[], onResult: ResultCallback): void;
+  /** Drops what waits and kills what runs (`releaseAll` of own agents goes first, it is quicker). */
+  killInFlight(): void;
+  isBusy(): boolean;
+  /** Groups of which anything waits or runs. */
+  busyGroups(): ReadonlySet<GroupKey>;
+}
+
+interface WaitingOperation {
+  readonly operation: Operation;
+  readonly answer: ResultCallback;
+}
+
+interface ResourceQueue {
+  readonly waiting: WaitingOperation[];
+  current?: RunningOperation;
+}
+
+interface RunningOperation {
+  readonly operation: Operation;
+  /** The resource was held already as this operation began. */
+  readonly heldBefore: boolean;
+  /** By its status alone: nothing has started it here. */
+  readonly wasFound: boolean;
+  script?: ScriptRun;
+  /** A release has overtaken it. */
+  superseded: boolean;
+  /** Why what still waits for a process must not run any more: the guardian has acted (S2), or a change goes first. */
+  cancelled: string | undefined;
+}
+
+const maximumProcesses = 8;
+const defaultLongAfterMs = 1000;
+/** Bounds a mad caller; a real daemon has at most one operation a resource outstanding. */
+const maximumWaiting = 64;
+const cancelledByGuardian = 'stopped by the guardian';
+const cancelledByChange = 'overtaken by another call';
+
+export function createExecutor(system: ExecutorSystem): Executor {
+  const queues = new Map<string, ResourceQueue>();
+  const slots = createProcessSlots(maximumProcesses, system.longAfterMs ?? defaultLongAfterMs);
+  let tokenCount = 0;
+
+  const queueOf = (operation: Operation): ResourceQueue => {
+    const key = queueKey(operation);
+    const queue = queues.get(key) ?? { waiting: [] };
+    queues.set(key, queue);
+    return queue;
+  };
+
+  const runQueue = async (queue: ResourceQueue, key: string): Promise<void> => {
+    if (queue.current !== undefined) return;
+    for (let next = queue.waiting.shift(); next !== undefined; next = queue.waiting.shift()) {
+      await perform(queue, next);
+    }
+    queues.delete(key);
+  };
+
+  const perform = async (queue: ResourceQueue, { operation, answer: onResult }: WaitingOperation): Promise<void> => {
+    const heldBefore = system.inventory.holds(operation);
+    const wasFound = system.inventory.entryOf(operation)?.found === true;
+    const current: RunningOperation = { operation, heldBefore, wasFound, superseded: false, cancelled: undefined };
+    queue.current = current;
+    const startedUs = system.clock.nowUs();
+    tokenCount += 1;
+    const token = `${system.tokenPrefix}.${tokenCount}`;
+    const isRecorded =
+      !['announce', 'notify'].includes(operation.action) &&
+      !(operation.action === 'status' && system.builtIn.serves(operation));
+    if (isRecorded) system.inventory.begin(operation, token);
+    const { gone, ...result } = await catchingFaults(operation, () => runCheckingFallback(current, operation, token));
+    if (isRecorded && !current.superseded)
+      system.inventory.end(operation, result.outcome, gone || (operation.endsHold === true && saysGone(result)));
+    delete queue.current;
+    onResult({ id: operation.id, ...result, startedUs, finishedUs: system.clock.nowUs() });
+  };
+
+  const runCheckingFallback = async (
+    current: RunningOperation,
+    operation: Operation,
+    token: string,
+  ): Promise<BuiltInResult> => {
+    if (system.builtIn.isAddress(operation)) return callAgent(current, operation, token);
+    const settings = system.settings();
+    if (!usesFallbackAgent(operation.resource, settings)) return callAgent(current, operation, token);
+    const refused = checkFallbackOperation(settings.agentStateDir, operation, current.heldBefore && !current.wasFound);
+    if (refused !== undefined) return { ...refused, gone: false };
+    const result = await callAgent(current, operation, token);
+    if (operation.action === 'stop' && result.outcome === 'done')
+      removeFallbackMarker(settings.agentStateDir, operation);
+    return result;
+  };
+
+  /** `undefined`: nobody knows with which parameters it runs. */
+  const changedSinceStart = (operation: Operation): readonly string[] | undefined => {
+    const held = system.inventory.entryOf(operation);
+    const { calls = {} } = system.settings();
+    const former = calls[held?.resource.args[0] ?? ''];
+    const next = calls[operation.resource.args[0] ?? ''];
+    return held?.state !== 'running' || former === undefined || next === undefined
+      ? undefined
+      : changedParameters(former, next);
+  };
+
+  const callAgent = async (current: RunningOperation, operation: Operation, token: string): Promise<BuiltInResult> => {
+    const changed = operation.action === 'reload-agent' ? changedSinceStart(operation) : [];
+    if (changed === undefined) return { outcome: 'failed', reason: 'it is not known what runs', gone: false };
+    // The configuration says the same in other words.
+    if (operation.action === 'reload-agent' && changed.length === 0) return { outcome: 'done', gone: false };
+    if (system.builtIn.serves(operation)) return system.builtIn.run(operation);
+    if (operation.action === 'announce') return { outcome: 'done', gone: false } as const;
+    // One that was overtaken has nothing left to do, and what overtook it waits behind it.
+    const canWait = (): boolean => operation.action === 'status' && current.cancelled === undefined;
+    const releaseSlot = await slots.acquire(canWait);
+    try {
+      if (current.superseded) return { outcome: 'failed', reason: 'superseded', gone: false } as const;
+      if (current.cancelled !== undefined)
+        return { ...notRunResult(operation, current.cancelled), gone: !current.heldBefore };
+      const statusSeenRunning = system.inventory.statusSeenRunning(operation);
+      const started = (pid: number): void => {
+        const startTime = processRecord(pid)?.startTime ?? 0;
+        resetOutOfMemoryScore(pid);
+        system.inventory.processStarted(operation, token, { pid, startTime });
+      };
+      current.script = runScript(operation, system.settings(), token, statusSeenRunning, started, changed);
+      const result = adjustForMissingAgent(current, await current.script.result);
+      const wasKilled = current.cancelled === cancelledByGuardian && result.outcome === 'timeout';
+      return wasKilled ? { ...result, ...notRunResult(operation, cancelledByGuardian) } : result;
+    } finally {
+      releaseSlot();
+    }
+  };
+
+  const refuseWaiting = (queue: ResourceQueue, reason: string): void => {
+    for (const { operation, answer: onResult } of queue.waiting.splice(0))
+      onResult(refusedResult(system.clock, operation, reason));
+  };
+
+  /** Nobody waits for a script's status that is asked now and then: whatever else its agent is called for goes first. */
+  const cancelMonitors = (queue: ResourceQueue): void => {
+    const statuses = queue.waiting.filter(({ operation }) => operation.action === 'status');
+    queue.waiting.splice(0, queue.waiting.length, ...queue.waiting.filter((waiting) => !statuses.includes(waiting)));
+    for (const { operation, answer: onResult } of statuses)
+      onResult(refusedResult(system.clock, operation, cancelledByChange));
+    if (queue.current?.operation.action === 'status') cancel(queue.current, cancelledByChange);
+  };
+
+  const cancel = (current: RunningOperation, reason: string): void => {
+    current.cancelled = reason;
+    current.script?.kill();
+  };
+
+  return {
+    submit(operation, onResult) {
+      const queue = queueOf(operation);
+      const isReadOnly = operation.action === 'status' || operation.action === 'announce';
+      if (!isReadOnly && !system.builtIn.serves(operation)) cancelMonitors(queue);
+      if (queue.waiting.length >= maximumWaiting)
+        return onResult(refusedResult(system.clock, operation, 'too many operations are waiting'));
+      queue.waiting.push({ operation, answer: onResult });
+      void runQueue(queue, queueKey(operation));
+    },
+
+    release(operations, onResult) {
+      for (const operation of operations) {
+        const queue = queueOf(operation);
+        refuseWaiting(queue, 'overtaken by a release');
+        // What is under way can no longer touch the network, and must not write its end over that of the release.
+        if (queue.current !== undefined) queue.current.superseded = true;
+        system.builtIn.cancel(operation);
+        void releaseOne(queue, operation, onResult);
+      }
+    },
+
+    killInFlight() {
+      for (const queue of queues.values()) {
+        refuseWaiting(queue, cancelledByGuardian);
+        if (queue.current === undefined) continue;
+        cancel(queue.current, cancelledByGuardian);
+        // Addresses have been released by now; what of the others still starts must not go on.
+        const { operation } = queue.current;
+        if (system.builtIn.serves(operation) && !system.builtIn.isAddress(operation)) system.builtIn.cancel(operation);
+      }
+    },
+
+    isBusy: () => queues.size > 0,
+
+    busyGroups() {
+      const groups = new Set<GroupKey>();
+      for (const { current, waiting } of queues.values())
+        for (const { operation } of current === undefined ? waiting : [current, ...waiting])
+          groups.add(operation.group);
+      return groups;
+    },
+  };
+
+  async function releaseOne(queue: ResourceQueue, operation: Operation, onResult: ResultCallback): Promise<void> {
+    const startedUs = system.clock.nowUs();
+    const overtook = queue.current !== undefined;
+    const { gone, ...result } = await catchingFaults(operation, () => system.builtIn.run(operation, true));
+    system.inventory.end(operation, result.outcome, gone);
+    onResult({ id: operation.id, ...result, startedUs, finishedUs: system.clock.nowUs() });
+    // A command that was already running (fallback without netlink) may have configured the address after all.
+    if (overtook) queue.waiting.unshift({ operation, answer: () => undefined });
+    void runQueue(queue, queueKey(operation));
+  }
+}
+
+/** An agent is called once at a time, for an instance and for its role. */
+const queueKey = ({ group, resource }: Operation): string =>
+  `${instanceOf(group)} ${resource.kind === 'call' ? instanceOf(resource.written) : resource.written}`;
+
+function refusedResult(clock: Clock, operation: Operation, reason: string): OperationResult {
+  const nowUs = clock.nowUs();
+  return { id: operation.id, ...notRunResult(operation, reason), startedUs: nowUs, finishedUs: nowUs };
+}
+
+/** An operation that the guardian has ended is `unknown`: it is no failure of the resource, and must not be counted as one. */
+function notRunResult(operation: Operation, reason: string): Pick<OperationResult, 'outcome' | 'reason'> {
+  return { outcome: operation.action === 'status' || reason === cancelledByGuardian ? 'unknown' : 'failed', reason };
+}
+
+/** A fault in one operation is that operation's failure: everything else here must go on, above all releases. */
+async function catchingFaults(operation: Operation, work: () => Promise<BuiltInResult>): Promise<BuiltInResult> {
+  try {
+    return await work();
+  } catch (error) {
+    return { ...notRunResult(operation, `fault in the agent host: ${String(error)}`), gone: false };
+  }
+}
+
+/**
+ * An agent that could not be called started nothing: the resource is not held, and a stop of what is not held has
+ * nothing to do. A missing agent of something that runs is another matter: that stop has failed (S9).
+ */
+function adjustForMissingAgent(
+  { operation, heldBefore }: RunningOperation,
+  { notCalled, ...result }: ScriptResult,
+): Omit<ScriptResult, 'notCalled'> & { readonly gone: boolean } {
+  if (notCalled === undefined || heldBefore) return { ...result, gone: false };
+  return { ...result, outcome: operation.action === 'stop' ? 'done' : result.outcome, gone: true };
+}

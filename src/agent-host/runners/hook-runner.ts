@@ -1,0 +1,90 @@
+/**
+ * Runs the administrator's hooks (rc.d) one after another, beside whatever agents do: a hook that takes its time holds
+ * up other hooks of its queue and nothing else. What becomes of a hook is logged; it never has a consequence for a resource.
+ */
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Problem } from '../../core/base/result.ts';
+import { agentEnvironment } from '../../io/agents/agent-environment.ts';
+import type { HostSettings } from '../../io/agents/host-settings.ts';
+import { type ProcessResult, runAgentProcess } from '../../io/process/agent-process.ts';
+import { resetOutOfMemoryScore } from '../../io/process/oom-score.ts';
+import { summarizeOutput } from '../../io/process/output-summary.ts';
+import type { HookCall } from '../../ports/agents.ts';
+import type { LogLevel } from '../../ports/log.ts';
+
+export interface HookRunner {
+  submit(call: HookCall, ended?: () => void): void;
+  /** Resolves when nothing runs and nothing waits, or when the time is over. At once if there is nothing. */
+  idleWithin(milliseconds: number): Promise<void>;
+}
+
+/** Hooks that may wait in one queue. A takeover is told in less than ten events. */
+export const hooksWaitingMax = 64;
+const idlePollMs = 20;
+
+interface WaitingHook {
+  readonly call: HookCall;
+  readonly ended: (() => void) | undefined;
+}
+
+export function createHookRunner(
+  settings: () => HostSettings,
+  log: (level: LogLevel, message: Problem) => void,
+): HookRunner {
+  /** Only those in which something runs; what waits is behind it. */
+  const queues = new Map<string, WaitingHook[]>();
+
+  const runQueue = async (name: string, waiting: WaitingHook[]): Promise<void> => {
+    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
+      logResult(next.call, await runHook(next.call, settings()), log);
+      next.ended?.();
+    }
+    queues.delete(name);
+  };
+
+  return {
+    submit(call, ended) {
+      const name = call.queue ?? '';
+      const waiting = queues.get(name);
+      if (waiting !== undefined && waiting.length >= hooksWaitingMax) {
+        log('warning', { code: 'hook-dropped', fields: { hook: call.name ?? call.file, limit: hooksWaitingMax } });
+        ended?.();
+      } else if (waiting !== undefined) waiting.push({ call, ended });
+      else {
+        const first = [{ call, ended }];
+        queues.set(name, first);
+        void runQueue(name, first);
+      }
+    },
+    async idleWithin(milliseconds) {
+      for (let waitedMs = 0; queues.size > 0 && waitedMs < milliseconds; waitedMs += idlePollMs)
+        await delay(idlePollMs);
+    },
+  };
+}
+
+function runHook(call: HookCall, settings: HostSettings): Promise<ProcessResult> {
+  return runAgentProcess({
+    file: call.file,
+    args: call.args,
+    environment: { ...agentEnvironment(settings, 'hook'), ...call.environment },
+    timeoutMs: call.timeoutMs,
+    started: resetOutOfMemoryScore,
+  }).ended;
+}
+
+function logResult(call: HookCall, result: ProcessResult, log: (level: LogLevel, message: Problem) => void): void {
+  const hook = call.name ?? call.file;
+  if (result.kind === 'exited' && result.exitCode === 0) return log('debug', { code: 'hook-done', fields: { hook } });
+  const said =
+    result.kind === 'not-started' ? result.reason : (summarizeOutput(result.output, result.errorOutput) ?? '');
+  const how =
+    result.kind === 'exited'
+      ? `exit code ${result.exitCode}`
+      : result.kind === 'signalled'
+        ? `ended by ${result.signal}`
+        : result.kind === 'timeout'
+          ? `no end within ${call.timeoutMs} ms, killed`
+          : 'it could not be run';
+  log('warning', { code: 'hook-failed', fields: { hook, how, said } });
+}

@@ -1,0 +1,35 @@
+import type { ProcessResult } from '../../io/process/agent-process.ts';
+import { summarizeOutput } from '../../io/process/output-summary.ts';
+import type { Operation } from '../../ports/agents.ts';
+import type { ScriptResult } from './script-runner.ts';
+
+export type CallAgent = (action: 'promote' | 'demote' | 'monitor') => Promise<ProcessResult>;
+
+/** Running promoted, also degraded. */
+const promotedCodes: readonly (number | undefined)[] = [8, 191];
+/** Running without the role, also degraded; not running. */
+const unpromotedCodes: readonly (number | undefined)[] = [0, 190, 7];
+
+export async function runRole(
+  { action }: Operation,
+  call: CallAgent,
+  toResult: (end: ProcessResult) => ScriptResult,
+): Promise<ScriptResult> {
+  if (action === 'status') return statusOf(await call('monitor'));
+  if (action === 'start') return toResult(await call('promote'));
+  const demoted = toResult(await call('demote'));
+  if (demoted.outcome !== 'failed') return demoted;
+  const status = statusOf(await call('monitor'));
+  return status.outcome === 'not-running' ? { ...demoted, outcome: 'done' } : demoted;
+}
+
+function statusOf(end: ProcessResult): ScriptResult {
+  if (end.kind === 'not-started') return { outcome: 'unknown', reason: end.reason };
+  const reason = summarizeOutput(end.output, end.errorOutput);
+  const withReason = reason === undefined ? {} : { reason };
+  if (end.kind === 'timeout') return { outcome: 'timeout', ...withReason };
+  if (end.kind === 'signalled') return { outcome: 'unknown', reason: `ended by ${end.signal}` };
+  const { exitCode } = end;
+  if (promotedCodes.includes(exitCode)) return { outcome: 'running', exitCode, ...withReason };
+  return { outcome: unpromotedCodes.includes(exitCode) ? 'not-running' : 'failed', exitCode, ...withReason };
+}

@@ -1,0 +1,262 @@
+/**
+ * Runs an administrator's script or a stock OCF agent for one operation: finds the file, asks `status` before an R1 or
+ * LSB start (as Heartbeat does), judges the answer. Everything within one deadline.
+ */
+import { basename } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
+import { actionVariable, agentEnvironment, ocfEnvironment } from '../../io/agents/agent-environment.ts';
+import { isRole } from '../../io/agents/built-in/lookup.ts';
+import type { HostSettings } from '../../io/agents/host-settings.ts';
+import { explainLookupFailure } from '../../io/agents/lookup-failures.ts';
+import { readOcfParameters } from '../../io/agents/ocf-parameters.ts';
+import { type AgentFile, findAgentFile, findCalledAgent } from '../../io/agents/script-lookup.ts';
+import { explainShebangFault } from '../../io/agents/shebang.ts';
+import { createSystemctl } from '../../io/agents/systemctl.ts';
+import { type AgentProcess, type ProcessResult, runAgentProcess } from '../../io/process/agent-process.ts';
+import { summarizeOutput } from '../../io/process/output-summary.ts';
+import type { Operation, OperationOutcome } from '../../ports/agents.ts';
+import type { AgentCall } from '../../ports/planner.ts';
+import { maskedUnitOf } from './masked-unit.ts';
+import { runReload } from './reload-runner.ts';
+import { verdictForScriptVersion } from './replaced-script.ts';
+import { runRole } from './role-runner.ts';
+import { judgeStatus, type StatusVerdict } from './script-status.ts';
+import { runUnit } from './unit-runner.ts';
+
+export interface ScriptResult {
+  readonly outcome: OperationOutcome;
+  readonly exitCode?: number;
+  readonly reason?: string;
+  /** Nothing was done: there is no agent to call, it cannot or may not be called, or its service is not installed. */
+  readonly notCalled?: true;
+}
+
+export interface ScriptRun {
+  readonly result: Promise<ScriptResult>;
+  /** Ends it now, with its process group. */
+  kill(): void;
+}
+
+const retryDelayMs = 100;
+const runningPromoted = 8;
+const notInstalled = 5;
+
+interface Agent {
+  readonly found: AgentFile;
+  readonly environment: Readonly<Record<string, string>>;
+  readonly operation: Operation;
+  /** Before the action, for scripts that take arguments. */
+  readonly args: readonly string[];
+}
+
+export function runScript(
+  operation: Operation,
+  settings: HostSettings,
+  token: string,
+  statusSeenRunning: boolean,
+  started: (pid: number) => void,
+  /** With `reload-agent`: the parameters that are not what they were. */
+  changed: readonly string[] = [],
+): ScriptRun {
+  let current: AgentProcess | undefined;
+  let killed = false;
+  const deadline = performance.now() + operation.timeoutMs;
+
+  /** A machine that cannot make a process now can do so later: neither a start nor a stop is given up before its time. */
+  const call: Call = async (agent, action) => {
+    for (;;) {
+      const end = await callOnce(agent, action);
+      const isLast = killed || deadline - performance.now() < retryDelayMs;
+      if (end.kind !== 'not-started') return end;
+      if (!end.isTransient) return { ...end, reason: explainShebangFault(agent.found.file) ?? end.reason };
+      if (operation.action === 'status' || isLast) return end;
+      await delay(retryDelayMs);
+    }
+  };
+
+  const callOnce: Call = async (agent, action) => {
+    if (killed) return { kind: 'timeout', output: '', errorOutput: '' };
+    current = runAgentProcess({
+      // `systemctl` is looked for in the PATH of the agents.
+      file: agent.found.convention === 'unit' ? 'systemctl' : agent.found.file,
+      args: typeof action === 'string' ? argumentsFor(agent, action) : action,
+      environment: agent.environment,
+      timeoutMs: Math.max(1, deadline - performance.now()),
+      started,
+    });
+    return current.ended;
+  };
+
+  return {
+    result: perform(operation, settings, token, statusSeenRunning, changed, call),
+    kill() {
+      killed = true;
+      current?.kill();
+    },
+  };
+}
+
+/** `action`: an agent's, or the arguments of another command. */
+type Call = (agent: Agent, action: string | readonly string[]) => Promise<ProcessResult>;
+
+async function perform(
+  operation: Operation,
+  settings: HostSettings,
+  token: string,
+  statusSeenRunning: boolean,
+  changed: readonly string[],
+  call: Call,
+): Promise<ScriptResult> {
+  const lookedUp = callOf(operation, settings);
+  if (!lookedUp.ok) return notCallable(operation, lookedUp.problem);
+  const agentCall = lookedUp.value;
+  const found =
+    agentCall === undefined
+      ? findAgentFile(operation.resource, settings)
+      : findCalledAgent(operation.resource, agentCall, settings);
+  if (!found.ok) return notCallable(operation, found.problem);
+  const environment = environmentFor(found.value, operation, settings, token, agentCall);
+  if ('problem' in environment) return notCallable(operation, environment.problem);
+  const args = agentCall === undefined ? operation.resource.args : positional(agentCall);
+  const agent: Agent = { found: found.value, environment: environment.variables, operation, args };
+  const { convention } = agent.found;
+  if (operation.action === 'reload-agent') {
+    if (convention !== 'ocf') return { outcome: 'failed', reason: 'its script takes in no parameters while it runs' };
+    return runReload(
+      changed,
+      (action) => call(agent, action),
+      (end) => actionResult(operation, end),
+    );
+  }
+  if (convention === 'lsb') {
+    const unit = maskedUnitOf(found.value.file);
+    const manager = createSystemctl((args) =>
+      call({ ...agent, found: { file: unit ?? '', convention: 'unit' } }, args),
+    );
+    if (unit !== undefined) return runUnit(operation, unit, manager);
+  }
+  if (convention === 'unit')
+    return runUnit(
+      operation,
+      found.value.file,
+      createSystemctl((args) => call(agent, args)),
+    );
+  if (convention === 'ocf' && isRole(operation)) {
+    const asRole = (action: string): Promise<ProcessResult> =>
+      call({ ...agent, environment: { ...agent.environment, [actionVariable]: action } }, action);
+    return runRole(operation, asRole, (end) => actionResult(operation, end));
+  }
+  if (operation.action === 'status') return statusOf(agent, call);
+  // Only OCF agents know that action.
+  if (operation.action === 'notify' && convention !== 'ocf') return { outcome: 'done' };
+  if (operation.action === 'start' && convention !== 'ocf') {
+    const before = await statusOf(agent, call);
+    if (before.outcome === 'running') return { outcome: 'done', reason: 'it was running already' };
+    if (before.outcome === 'timeout')
+      return { ...before, reason: `its status did not answer in time. ${before.reason ?? ''}`.trim() };
+  }
+  const result = actionResult(operation, await call(agent, operation.action));
+  if (convention === 'ocf' && result.exitCode === notInstalled) return { ...result, notCalled: true };
+  const mayCheckStatus = operation.action === 'stop' && convention !== 'ocf' && statusSeenRunning;
+  return mayCheckStatus && result.outcome === 'failed' ? recheckFailedStop(agent, result, call) : result;
+}
+
+/**
+ * Many a script fails to stop what has died already. Heartbeat lets its status decide then; here only a status that has
+ * been seen to say "running" while it ran (S9).
+ */
+async function recheckFailedStop(agent: Agent, failed: ScriptResult, call: Call): Promise<ScriptResult> {
+  const status = await statusOf(agent, call);
+  if (status.outcome !== 'not-running') return failed;
+  const suffix = failed.reason === undefined ? '' : `: ${failed.reason}`;
+  return { ...failed, outcome: 'done', reason: `its stop failed, but its status says that it is stopped${suffix}` };
+}
+
+async function statusOf(agent: Agent, call: Call): Promise<ScriptResult> {
+  const { convention } = agent.found;
+  const end = await call(agent, convention === 'ocf' ? 'monitor' : 'status');
+  if (end.kind === 'not-started') return { outcome: 'unknown', reason: end.reason };
+  const reason = summarizeOutput(end.output, end.errorOutput);
+  if (end.kind === 'timeout') return withReason({ outcome: 'timeout' }, reason);
+  if (end.kind === 'signalled') return { outcome: 'unknown', reason: `ended by ${end.signal}` };
+  const { exitCode, output } = end;
+  const rawVerdict: StatusVerdict = judgeStatus(convention, exitCode, output, end.errorOutput);
+  const answer = { verdict: rawVerdict, exitCode, output: `${output}\n${end.errorOutput}` };
+  const verdict =
+    convention === 'ocf' ? rawVerdict : verdictForScriptVersion(agent.found.file, agent.operation, answer);
+  if (verdict !== rawVerdict)
+    return {
+      outcome: verdict,
+      exitCode,
+      reason: `its script is another one now, and its words are not known: ${reason ?? 'none'}`,
+    };
+  return withReason({ outcome: verdict, exitCode: end.exitCode }, reason);
+}
+
+function actionResult(operation: Operation, end: ProcessResult): ScriptResult {
+  if (end.kind === 'not-started') {
+    const result = { outcome: 'failed', reason: `it could not be run: ${end.reason}` } as const;
+    return end.isTransient ? result : { ...result, notCalled: true };
+  }
+  const reason = summarizeOutput(end.output, end.errorOutput);
+  if (end.kind === 'signalled') return { outcome: 'failed', reason: `ended by ${end.signal}` };
+  if (end.kind === 'timeout') {
+    const suffix = reason === undefined ? '' : ` Last words: ${reason}`;
+    return { outcome: 'timeout', reason: `no end of ${operation.action} within ${operation.timeoutMs} ms.${suffix}` };
+  }
+  const { exitCode } = end;
+  // Found running with the role: that is more than was asked for.
+  const isDone = exitCode === 0 || (exitCode === runningPromoted && operation.action === 'start');
+  return withReason({ outcome: isDone ? 'done' : 'failed', exitCode }, reason);
+}
+
+/** An agent that cannot be called: only a start is certain not to have happened. */
+function notCallable(operation: Operation, problem: Problem): ScriptResult {
+  const outcome = operation.action === 'status' ? 'unknown' : 'failed';
+  return { outcome, reason: explainLookupFailure(problem), notCalled: true };
+}
+
+function argumentsFor({ found, args }: Agent, action: string): string[] {
+  return found.convention === 'r1' ? [...args, action] : [action];
+}
+
+/** `undefined`: a word of haresources, which says everything itself. */
+function callOf({ resource }: Operation, { calls }: HostSettings): Result<AgentCall | undefined> {
+  if (resource.kind !== 'call') return success(undefined);
+  const call = calls?.[resource.args[0] ?? ''];
+  return call === undefined ? failure('agent-call-unknown', { resource: resource.written }) : success(call);
+}
+
+/** Scripts of Heartbeat have parameters without names: `1`, `2`, ... */
+function positional({ parameters }: AgentCall): string[] {
+  const args: string[] = [];
+  for (let number = 1; parameters[number] !== undefined; number++) args.push(parameters[number]!);
+  return args;
+}
+
+function environmentFor(
+  found: AgentFile,
+  operation: Operation,
+  settings: HostSettings,
+  token: string,
+  agentCall: AgentCall | undefined,
+): { readonly variables: Record<string, string> } | { readonly problem: Problem } {
+  if (found.convention !== 'ocf') return { variables: agentEnvironment(settings, token) };
+  const call = agentCall ?? fallbackCall(found, operation);
+  if (call !== undefined) return { variables: ocfEnvironment(settings, token, operation, call.parameters, call) };
+  const parameters = readOcfParameters(settings.haDir, basename(found.file), operation.resource.args[0] ?? '');
+  if (!parameters.ok) return { problem: parameters.problem };
+  return { variables: ocfEnvironment(settings, token, operation, parameters.value) };
+}
+
+/** Agents make file names of the instance, and the word of haresources may be a path. */
+function fallbackCall({ file, parameters }: AgentFile, { resource }: Operation): AgentCall | undefined {
+  if (parameters === undefined) return undefined;
+  const instance = resource.written.replace(/[^A-Za-z0-9_.-]+/g, '_');
+  return { resource: instance, class: 'ocf', type: basename(file), parameters };
+}
+
+function withReason(result: ScriptResult, reason: string | undefined): ScriptResult {
+  return reason === undefined ? result : { ...result, reason };
+}

@@ -1,0 +1,67 @@
+import type { Operation } from '../../ports/agents.ts';
+import type { JobResult, ServiceManager, UnitState, UnitUnknown } from '../../ports/service-manager.ts';
+import type { ScriptResult } from './script-runner.ts';
+
+export async function runUnit(operation: Operation, unit: string, manager: ServiceManager): Promise<ScriptResult> {
+  switch (operation.action) {
+    case 'start':
+      return startUnit(unit, manager);
+    case 'stop':
+      return stopUnit(unit, manager);
+    default:
+      return statusOf(await manager.state(unit));
+  }
+}
+
+async function startUnit(unit: string, manager: ServiceManager): Promise<ScriptResult> {
+  const job = await manager.start(unit);
+  if (!job.ok) return failed(job, `${unit} did not start`);
+  const state = await manager.state(unit);
+  if (state.kind === 'unknown') return { outcome: state.timedOut ? 'timeout' : 'failed', reason: state.reason };
+  if (isRunning(state)) return { outcome: 'done' };
+  const hint =
+    state.active === 'inactive' && state.result === 'success'
+      ? '; a unit of Type=oneshot needs RemainAfterExit=yes to count as running'
+      : '';
+  return { outcome: 'failed', reason: `${unit} was started and is ${describeState(state)}${hint}` };
+}
+
+/** What counts is what is left, not how the job ended: a service that dies of its stop is stopped. */
+async function stopUnit(unit: string, manager: ServiceManager): Promise<ScriptResult> {
+  const job = await manager.stop(unit);
+  const state = await manager.state(unit);
+  if (job.timedOut || (state.kind === 'unknown' && state.timedOut)) return failed({ ...job, timedOut: true }, unit);
+  if (state.kind === 'unknown') return { outcome: 'failed', reason: state.reason };
+  if (isStopped(state)) return { outcome: 'done' };
+  return failed(job, `${unit} is ${describeState(state)} after its stop`);
+}
+
+function statusOf(state: UnitState | UnitUnknown): ScriptResult {
+  if (state.kind === 'unknown') return { outcome: state.timedOut ? 'timeout' : 'unknown', reason: state.reason };
+  const reason = describeState(state);
+  if (isRunning(state)) return { outcome: 'running', reason };
+  if (isStopped(state)) return { outcome: 'not-running', reason };
+  // A failed unit of which something is left.
+  return { outcome: state.active === 'failed' ? 'failed' : 'unknown', reason };
+}
+
+const isRunning = ({ active }: UnitState): boolean => ['active', 'reloading', 'refreshing'].includes(active);
+
+const isStopped = ({ active, hasProcess }: UnitState): boolean =>
+  (active === 'inactive' || active === 'failed') && !hasProcess;
+
+function failed({ timedOut, message, exitCode }: JobResult, summary: string): ScriptResult {
+  const code = exitCode === undefined ? {} : { exitCode };
+  const cause = timedOut ? 'systemctl did not answer in time' : message;
+  return {
+    outcome: timedOut ? 'timeout' : 'failed',
+    ...code,
+    reason: cause === undefined || cause === '' ? summary : `${summary}: ${cause}`,
+  };
+}
+
+function describeState({ load, active, sub, result }: UnitState): string {
+  const extra = load === 'loaded' || load === '' ? [] : [load];
+  if (result !== '' && result !== 'success') extra.push(`result ${result}`);
+  return `${active} (${sub})${extra.length > 0 ? `, ${extra.join(', ')}` : ''}`;
+}

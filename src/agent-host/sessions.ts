@@ -1,0 +1,116 @@
+/**
+ * Connections of daemons to the agent host. One daemon at a time: a new hello ends the session before it, whose
+ * operations are refused from then on. The socket has mode 0600 in a directory of root's: the kernel checks who connects.
+ *
+ * The connection of a daemon that was replaced stays open until that daemon closes it. If it was suspended, the first thing
+ * it does is to write, and on a closed socket it would never read that it was replaced: it would take the host for dead, and
+ * end it under the new daemon.
+ */
+import { chmodSync, rmSync } from 'node:fs';
+import { createServer, type Socket } from 'node:net';
+import {
+  encodeLine,
+  hostProtocolVersion,
+  lineReader,
+  type MessageFromHost,
+  type MessageToHost,
+} from '../io/agent-host/host-messages.ts';
+import { afterIterations } from '../io/process/after-iterations.ts';
+import { credentialsOf } from '../io/system/peer-credentials.ts';
+import type { Operation } from '../ports/agents.ts';
+
+export interface Session {
+  /** The daemon's process ID, if the kernel reports it. */
+  readonly pid: number | undefined;
+  /** Without effect once the session has ended. */
+  send(message: MessageFromHost): void;
+  refuse(operation: Operation, reason: string, nowUs: number): void;
+}
+
+export interface Sessions {
+  current(): Session | undefined;
+  listen(handle: (session: Session, message: MessageToHost) => void, disconnected: () => void): void;
+}
+
+const helloTimeoutMs = 5000;
+/** Connections of replaced daemons that are kept; of more the oldest is closed. */
+const replacedLimit = 8;
+/** A daemon that does not read its answers is not waited for (S18). */
+const maximumUnsentBytes = 16 << 20;
+
+export function createSessions(path: string): Sessions {
+  let current: { readonly session: Session; readonly socket: Socket } | undefined;
+  const replaced = new Set<Socket>();
+
+  const replace = (former: { readonly session: Session; readonly socket: Socket }): void => {
+    former.session.send({ type: 'superseded' });
+    replaced.add(former.socket);
+    const [oldest] = replaced;
+    if (replaced.size > replacedLimit) oldest?.destroy();
+  };
+
+  const accept = (
+    socket: Socket,
+    handle: (session: Session, message: MessageToHost) => void,
+    disconnected: () => void,
+  ): void => {
+    const session = sessionOn(socket);
+    let hasGreeted = false;
+    // After a stall of this process the timer runs before the hello is read.
+    const helloTimer = setTimeout(() => afterIterations(2, () => hasGreeted || socket.destroy()), helloTimeoutMs);
+    const read = lineReader<MessageToHost>((message) => {
+      if (message.type === 'hello' && message.version === hostProtocolVersion && current?.session !== session) {
+        clearTimeout(helloTimer);
+        hasGreeted = true;
+        const former = current;
+        current = { session, socket };
+        if (former !== undefined) replace(former);
+      }
+      if (current?.session === session) handle(session, message);
+      // One that did not introduce itself.
+      else if (!replaced.has(socket)) socket.destroy();
+    });
+    socket.setEncoding('utf8');
+    socket.on('data', (chunk: string) => void (read(chunk) || socket.destroy()));
+    socket.on('error', () => undefined);
+    socket.once('close', () => {
+      clearTimeout(helloTimer);
+      replaced.delete(socket);
+      if (current?.session !== session) return;
+      current = undefined;
+      disconnected();
+    });
+  };
+
+  return {
+    current: () => current?.session,
+    listen(handle, disconnected) {
+      rmSync(path, { force: true });
+      const server = createServer((socket) => accept(socket, handle, disconnected));
+      const umask = process.umask(0o177);
+      server.listen(path);
+      process.umask(umask);
+      chmodSync(path, 0o600);
+    },
+  };
+}
+
+function sessionOn(socket: Socket): Session {
+  let ended = false;
+  const send = (message: MessageFromHost): void => {
+    if (ended || socket.destroyed) return;
+    ended = message.type === 'superseded';
+    socket.write(encodeLine(message));
+    if (socket.writableLength > maximumUnsentBytes) socket.destroy();
+  };
+  return {
+    pid: credentialsOf(socket)?.pid || undefined,
+    send,
+    refuse(operation, reason, nowUs) {
+      send({
+        type: 'result',
+        result: { id: operation.id, outcome: 'failed', reason, startedUs: nowUs, finishedUs: nowUs },
+      });
+    },
+  };
+}

@@ -1,0 +1,369 @@
+/**
+ * The daemon's side of the agent host: finds a living one or starts one, sends it operations, notices at once when it
+ * dies and soon when it hangs, and releases addresses without it if need be. Implements the port `AgentHost`.
+ */
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { PacketFilter } from '../../../resource-agents/context.ts';
+import { success } from '../../core/base/result.ts';
+import type { RespawnConfiguration } from '../../core/config/configuration.ts';
+import type { FenceDevice } from '../../core/config/fencing/fence-device.ts';
+import { clusterAddressType } from '../../core/config/resources/cluster-address.ts';
+import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
+import type { WatchdogSettings } from '../../core/config/runtime/watchdog.ts';
+import type {
+  AgentHost,
+  AgentHostHandlers,
+  GuardianCredentials,
+  GuardianSettings,
+  HostHello,
+  Operation,
+} from '../../ports/agents.ts';
+import type { Log } from '../../ports/log.ts';
+import type { AgentCall } from '../../ports/planner.ts';
+import { createBuiltInRunner } from '../agents/built-in/runner.ts';
+import type { HostSettings } from '../agents/host-settings.ts';
+import { createFencer, daemonMarker, reapFencing } from '../fencing/fencer.ts';
+import { createNetworkTools } from '../netlink/network-tools.ts';
+import { isStillRunning, type ProcessIdentity, processRecord } from '../process/process-identity.ts';
+import { createBackoff } from '../system/backoff.ts';
+import { createClock } from '../system/clock.ts';
+import { createFenceDispatcher } from './fence-dispatcher.ts';
+import { connectHost } from './host-connect.ts';
+import { type HostConnection, openHostConnection } from './host-connection.ts';
+import { hostFiles } from './host-files.ts';
+import { builtHostEntry, killHost, recordedHost } from './host-launch.ts';
+import { createPendingOperations } from './pending-operations.ts';
+
+export interface AgentHostOptions {
+  readonly runDir: string;
+  readonly haDir: string;
+  readonly stateDir: string;
+  /** Variables for agents, with the names that the agents see (`HA_LOGFILE`, ...). */
+  readonly environment: Readonly<Record<string, string>>;
+  readonly log: Log;
+  readonly conflictCheck?: boolean;
+  readonly initDir?: string;
+  readonly ocfRoot?: string;
+  readonly stopTimeoutMs?: number;
+  readonly watchdog?: WatchdogSettings;
+  readonly fenceDevices?: readonly FenceDevice[];
+  /** Of crm mode, by name. */
+  readonly calls?: Readonly<Record<string, AgentCall>>;
+  /** Crm mode: how things are let go of when the daemon is gone. */
+  readonly lettingGo?: StopOrderTable;
+  /** The built entry of the host process. */
+  readonly hostEntry?: string;
+}
+
+/** Answers of the host to a release come within a millisecond; then this process's own release counts. */
+const releaseTimeoutMs = 50;
+/** The pause before a lost host is replaced. The first replacements are immediate, because nothing is guarded meanwhile. */
+const relaunchPauseMs = { none: 0, first: 250, most: 10_000, free: 3, quietMs: 30_000 };
+/** The factor on the limits for a hang. It grows when hosts hang repeatedly, in case the limits are too short for this machine. */
+const hangLimitFactor = { none: 1, first: 2, most: 4, quietMs: 300_000 };
+/** A host that stays slow is reported again after this time. */
+const slowReportUs = 60_000_000;
+
+export function createAgentHost(initial: AgentHostOptions): AgentHost {
+  let options = initial;
+  const files = hostFiles(options.runDir);
+  const clock = createClock();
+  const builtIn = createBuiltInRunner({
+    net: createNetworkTools(),
+    // Rules without their address do nothing: the host, or the next one, tidies them up.
+    filter: noPacketFilter,
+    nowUs: clock.nowUs,
+    haDir: () => options.haDir,
+    conflictCheck: () => false,
+    log: (level, message) => options.log.write(level, message),
+    conflict: () => undefined,
+  });
+  const pending = createPendingOperations(clock, (result, isFollowed) =>
+    connected?.handlers.result(result, isFollowed),
+  );
+  let connected: { readonly terms: GuardianSettings; readonly handlers: AgentHostHandlers } | undefined;
+  let connection: HostConnection | undefined;
+  /** The one that `line` led to last: another that is recorded now obeys another daemon. */
+  let hostProcess: ProcessIdentity | undefined;
+  // Where there is no host that can: by this process. The next host leaves its attempts alone, the next daemon ends them.
+  const localFencer = createFencer({
+    nowMs: () => clock.nowUs() / 1000,
+    devices: () => options.fenceDevices ?? [],
+    haDir: () => options.haDir,
+    toolsDir: () => fenceToolsDir(options),
+    secretsDir: options.runDir,
+    marker: daemonMarker(files.identity),
+    log: (level, message) => options.log.write(level, message),
+  });
+  const fences = createFenceDispatcher({
+    connection: () => (connection?.canFence() === true ? connection : undefined),
+    localFencer,
+    fenced: (result) => connected?.handlers.fenced?.(result),
+    probed: (result) => connected?.handlers.fenceDeviceProbed?.(result),
+  });
+  let respawnPrograms: readonly RespawnConfiguration[] | undefined;
+  let dismissed = false;
+  const relaunchPause = createBackoff(relaunchPauseMs);
+  const hangFactor = createBackoff(hangLimitFactor);
+  let slowReportedUs = Number.NEGATIVE_INFINITY;
+  const reportSlow = (): void => {
+    if (clock.nowUs() - slowReportedUs < slowReportUs) return;
+    slowReportedUs = clock.nowUs();
+    options.log.write('warning', { code: 'host-slow', fields: {} });
+  };
+  /** The starts and announcements that were sent to the host. Answered ones are removed when the next is added. */
+  let starts: readonly Operation[] = [];
+  let replaced: ProcessIdentity | undefined;
+  let credentials: GuardianCredentials | undefined;
+  /** Hooks whose end somebody waits for. */
+  const hooks = new Map<number, () => void>();
+  let hookNumber = 0;
+  const hookEnded = (number: number): void => {
+    hooks.get(number)?.();
+    hooks.delete(number);
+  };
+
+  /** A host that takes the place of a lost one starts them anew. */
+  const sendRespawnPrograms = (): void => {
+    if (respawnPrograms !== undefined) connection?.send({ type: 'services', services: respawnPrograms });
+  };
+
+  /** Reaches a host, starting one if none is there, and introduces this daemon. */
+  const open = async (guardianSettings: GuardianSettings, handlers: AgentHostHandlers): Promise<HostHello> => {
+    mkdirSync(options.runDir, { recursive: true });
+    return connectHost<HostHello>({
+      entry: options.hostEntry ?? builtHostEntry,
+      runDir: options.runDir,
+      files,
+      hangFactor: hangFactor.value,
+      hung: hangFactor.recordFailure,
+      slow: reportSlow,
+      async greet(socket) {
+        const settings = hostSettingsOf(options);
+        const opened = openHostConnection(
+          socket,
+          guardianSettings,
+          settings,
+          hangFactor.value(),
+          connectionHandlers(handlers),
+          credentials,
+        );
+        const [sentOptions, sentCredentials] = [options, credentials];
+        const hello = await opened.hello;
+        if (typeof hello !== 'object') return hello;
+        if (!opened.isOpen()) return 'closed';
+        connection = opened;
+        hostProcess = processRecord(hello.hostPid);
+        // The configuration or the incarnation may have changed while a slow host was waited for.
+        if (connected !== undefined && (options !== sentOptions || connected.terms !== guardianSettings))
+          connection.send({ type: 'terms', terms: connected.terms, settings: hostSettingsOf(options) });
+        if (credentials !== undefined && credentials !== sentCredentials)
+          connection.send({ type: 'voice', voice: credentials });
+        return hello;
+      },
+    });
+  };
+
+  /** Before this daemon has made any attempt: all that run are of one that is gone. */
+  const reapForeignFencing = (): void => {
+    if ((options.fenceDevices ?? []).length === 0) return;
+    const processes = reapFencing(daemonMarker(files.identity));
+    if (processes.length > 0)
+      options.log.write('warning', { code: 'fencing-reaped', fields: { processes: processes.join(' ') } });
+  };
+
+  const connectionHandlers = (handlers: AgentHostHandlers) => ({
+    result: pending.answer,
+    guardianActed: (inventory: Parameters<AgentHostHandlers['guardianActed']>[0]) => handlers.guardianActed(inventory),
+    syncLog: async () => handlers.syncLog?.(),
+    outdated: (id: number, exitCode: number | undefined) => handlers.outdated?.(id, exitCode),
+    conflict: (conflict: Parameters<NonNullable<AgentHostHandlers['conflict']>>[0]) => handlers.conflict?.(conflict),
+    watchdog: (view: Parameters<NonNullable<AgentHostHandlers['watchdog']>>[0]) => handlers.watchdog?.(view),
+    services: (views: Parameters<NonNullable<AgentHostHandlers['services']>>[0]) => handlers.services?.(views),
+    log: (level: Parameters<Log['write']>[0], message: Parameters<Log['write']>[1]) =>
+      options.log.write(level, message),
+    hookEnded,
+    slow: reportSlow,
+    hung: hangFactor.recordFailure,
+    fenced: fences.answered,
+    fenceDeviceProbed: (result: Parameters<NonNullable<AgentHostHandlers['fenceDeviceProbed']>>[0]) =>
+      handlers.fenceDeviceProbed?.(result),
+    closed: (reason: string, superseded: boolean) => void onHostLost(reason, superseded, handlers),
+  });
+
+  /** This daemon was suspended, say: meanwhile another one took its place, its host ended, and the next one was started. */
+  const belongsToAnotherDaemon = (recorded: ProcessIdentity | undefined): boolean =>
+    recorded !== undefined && recorded.pid !== hostProcess?.pid && isStillRunning(recorded);
+
+  const onHostLost = async (reason: string, superseded: boolean, handlers: AgentHostHandlers): Promise<void> => {
+    connection = undefined;
+    for (const number of [...hooks.keys()]) hookEnded(number);
+    fences.hostLost(reason);
+    if (dismissed || connected === undefined) return;
+    if (superseded || belongsToAnotherDaemon(recordedHost(files))) {
+      // The host obeys another daemon of this node now: this one must neither kill it nor take it back.
+      dismissed = true;
+      localFencer.endAll();
+      pending.answerAll('unknown', reason);
+      return handlers.lost(reason);
+    }
+    // It may only hang, or be stopped: what it would do when it wakes up must not happen any more.
+    killHost(hostProcess);
+    pending.answerAll('unknown', reason);
+    handlers.lost(reason);
+    while (!dismissed) {
+      relaunchPause.recordFailure();
+      if (relaunchPause.value() > 0) await delay(relaunchPause.value());
+      if (dismissed) return;
+      try {
+        const hello = await open(connected.terms, handlers);
+        sendRespawnPrograms();
+        if (!dismissed) handlers.ready(hello);
+        return;
+      } catch (error) {
+        options.log.write('error', { code: 'host-start-failed', fields: { reason: String(error) } });
+      }
+    }
+  };
+
+  return {
+    async connect(guardianSettings, handlers) {
+      reapForeignFencing();
+      const hello = await open(guardianSettings, handlers);
+      connected = { terms: guardianSettings, handlers };
+      return hello;
+    },
+    run(operation) {
+      if (operation.action === 'start' || operation.action === 'announce')
+        starts = [...starts.filter(pending.has), operation];
+      pending.add(operation);
+      if (connection === undefined)
+        setImmediate(() => pending.answerOne(operation, 'unknown', 'the agent host is being restarted'));
+      else connection.send({ type: 'run', operation });
+    },
+    keep(operations) {
+      connection?.send({ type: 'keep', operations });
+    },
+    releaseAddresses(operations) {
+      for (const operation of operations) pending.add(operation);
+      connection?.send({ type: 'release', operations });
+      void releaseLocally(operations);
+    },
+    runHook(call, ended) {
+      if (ended === undefined || connection === undefined) {
+        connection?.send({ type: 'hook', call });
+        if (ended !== undefined) setImmediate(ended);
+        return;
+      }
+      hookNumber += 1;
+      hooks.set(hookNumber, ended);
+      connection.send({ type: 'hook', call, number: hookNumber });
+    },
+    setRespawnPrograms(wanted) {
+      respawnPrograms = wanted;
+      sendRespawnPrograms();
+    },
+    retryRespawnPrograms() {
+      connection?.send({ type: 'retryServices' });
+    },
+    outdate(call) {
+      if (connection === undefined) setImmediate(() => connected?.handlers.outdated?.(call.id, undefined));
+      else connection.send({ type: 'outdate', call });
+    },
+    fence: fences.fence,
+    endFence: fences.endFence,
+    probeFenceDevice: fences.probe,
+    reconfigure({ guardianSettings, ...changes }) {
+      options = { ...options, ...changes };
+      if (connected === undefined) return;
+      connected = { ...connected, terms: guardianSettings ?? connected.terms };
+      connection?.send({ type: 'terms', terms: connected.terms, settings: hostSettingsOf(options) });
+    },
+    reorder(group, resources) {
+      connection?.send({ type: 'order', group, resources: resources.map(({ written }) => written) });
+    },
+    rename(renamed) {
+      connection?.send({ type: 'rename', renamed });
+    },
+    setGuardianCredentials(newCredentials) {
+      credentials = newCredentials;
+      connection?.send({ type: 'voice', voice: credentials });
+    },
+    keepaliveSent(sentUs) {
+      connection?.keepaliveSent(sentUs);
+      if (connection?.supportsUnmanaged() === false) replaceForMaintenance();
+    },
+    dismiss(keep) {
+      dismissed = true;
+      localFencer.endAll();
+      connection?.end({ type: 'dismiss', keep });
+      connection = undefined;
+    },
+  };
+
+  /**
+   * An agent host that outlived an upgrade would stop unmanaged resources. It is killed while it has nothing to do, and its successor
+   * reads its inventory.
+   */
+  function replaceForMaintenance(): void {
+    if (!pending.isEmpty() || hooks.size > 0 || hostProcess === undefined || hostProcess === replaced) return;
+    if (!Object.values(options.lettingGo ?? {}).some(({ isUnmanaged }) => isUnmanaged)) return;
+    replaced = hostProcess;
+    options.log.write('notice', { code: 'host-replaced-for-maintenance', fields: {} });
+    killHost(hostProcess);
+  }
+
+  /** In this process and at once, whatever the host does; its answer only decides what is reported. */
+  async function releaseLocally(operations: readonly Operation[]): Promise<void> {
+    // Which other parts of a shared address run here only the host knows; this process would take all of them away.
+    const isLeftToHost = ({ resource }: Operation): boolean =>
+      connection !== undefined && resource.type === clusterAddressType;
+    const outcomes = await Promise.all(
+      operations.map(async (operation) =>
+        isLeftToHost(operation) ? { operation } : { operation, ...(await builtIn.run(operation, true)) },
+      ),
+    );
+    const startedUs = clock.nowUs();
+    if (connection !== undefined) await delay(releaseTimeoutMs);
+    const unanswered = outcomes.filter(({ operation }) => pending.has(operation));
+    if (unanswered.length === 0) return;
+    // A slow host is left alive, unless it could still bring one of these addresses up, or only it can release one.
+    const isAtRisk = (release: Operation): boolean =>
+      isLeftToHost(release) ||
+      starts.some((start) => pending.has(start) && start.resource.written === release.resource.written);
+    if (connection !== undefined && unanswered.some(({ operation }) => isAtRisk(operation))) killHost(hostProcess);
+    for (const { operation } of unanswered) {
+      const { gone: _, ...result } = await builtIn.run(operation, true);
+      pending.answer({ id: operation.id, ...result, startedUs, finishedUs: clock.nowUs() });
+    }
+  }
+}
+
+const noPacketFilter: PacketFilter = {
+  load: async () => success(undefined),
+  show: async () => success(''),
+  hearAlso: async () => success(undefined),
+  connections: () => 0,
+};
+
+function hostSettingsOf(options: AgentHostOptions): HostSettings {
+  return {
+    haDir: options.haDir,
+    initDir: options.initDir ?? '/etc/init.d',
+    ocfRoot: options.ocfRoot ?? '/usr/lib/ocf',
+    agentStateDir: `${options.runDir}/agents`,
+    environment: options.environment,
+    conflictCheck: options.conflictCheck ?? true,
+    stopTimeoutMs: options.stopTimeoutMs ?? 30_000,
+    ...(options.watchdog === undefined ? {} : { watchdog: options.watchdog }),
+    fenceDevices: options.fenceDevices ?? [],
+    ...(options.calls === undefined ? {} : { calls: options.calls }),
+    ...(options.lettingGo === undefined ? {} : { lettingGo: options.lettingGo }),
+    fenceToolsDir: fenceToolsDir(options),
+  };
+}
+
+/** /run is often mounted so that nothing can be run from it. */
+const fenceToolsDir = ({ stateDir }: AgentHostOptions): string => join(stateDir, 'fencing');

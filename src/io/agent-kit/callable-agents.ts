@@ -1,0 +1,100 @@
+/** Resource agents of this machine, own and installed ones, as programs that can be called. */
+import { readdirSync, statSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { ownAgent, ownAgentTypes, spareAgent, spareAgentTypes } from '../../../resource-agents/registry.ts';
+import { failure, type Result, success } from '../../core/base/result.ts';
+import { nearestWord } from '../../core/config/syntax/nearest.ts';
+
+export interface CallableAgent {
+  /** `ocf:heartbeat:IPaddr2`, or the path as it was given. */
+  readonly name: string;
+  readonly provider: string;
+  readonly type: string;
+  /** Before the action. */
+  readonly command: readonly [file: string, ...args: string[]];
+}
+
+export interface AgentSearch {
+  readonly ocfRoot: string;
+  /** The program that own agents are called through; it lies in `dist/bin`, as all programs do. */
+  readonly builtInProgram: string;
+}
+
+export const defaultAgentSearch: AgentSearch = {
+  ocfRoot: '/usr/lib/ocf',
+  builtInProgram: fileURLToPath(new URL('./agent-face.js', import.meta.url)),
+};
+
+const builtInProvider = 'pairbeat';
+
+export function listAgents(search: AgentSearch): CallableAgent[] {
+  const builtIn = [...ownAgentTypes, ...spareAgentTypes].map((type) => builtInCall(type, search));
+  const root = join(search.ocfRoot, 'resource.d');
+  const installed = namesIn(root).flatMap((provider) =>
+    namesIn(join(root, provider))
+      .filter((type) => isProgram(join(root, provider, type)))
+      .map((type) => installedCall(provider, type, search)),
+  );
+  return [...builtIn, ...installed];
+}
+
+/** By path, `TYPE`, `PROVIDER:TYPE` or `ocf:PROVIDER:TYPE`. A bare name is the agent that a cluster would run. */
+export function findAgent(wanted: string, search: AgentSearch): Result<CallableAgent> {
+  if (wanted.includes('/')) {
+    const file = resolve(wanted);
+    if (!isProgram(file)) return failure('ra-unknown', { agent: wanted });
+    return success({ name: wanted, provider: 'heartbeat', type: basename(file), command: [file] });
+  }
+  const all = listAgents(search);
+  const matches = ({ name, type }: CallableAgent): boolean => [name, name.replace(/^ocf:/, ''), type].includes(wanted);
+  const found = all.filter(matches);
+  const addressAgent = found.find(({ provider, type }) => provider === builtInProvider && ownAgent(type) !== undefined);
+  const agent = addressAgent ?? found.find(({ provider }) => provider !== builtInProvider) ?? found[0];
+  if (agent !== undefined) return success(agent);
+  const nearest = nearestWord(
+    wanted,
+    all.flatMap(({ name, type }) => [type, name]),
+  );
+  return failure('ra-unknown', { agent: wanted, ...(nearest === undefined ? {} : { nearest }) });
+}
+
+/** What runs under this name: own agents serve `heartbeat` too, where no other one of the name is installed. */
+export function agentNamed(provider: string, type: string, search: AgentSearch): CallableAgent | undefined {
+  if (!isName(provider) || !isName(type)) return undefined;
+  if (isProgram(join(search.ocfRoot, 'resource.d', provider, type))) return installedCall(provider, type, search);
+  const mayBeBuiltIn = provider === 'heartbeat' || provider === builtInProvider;
+  return mayBeBuiltIn && (ownAgent(type) ?? spareAgent(type)) !== undefined ? builtInCall(type, search) : undefined;
+}
+
+const isName = (name: string): boolean => /^[\w-][\w.-]*$/.test(name);
+
+const builtInCall = (type: string, { builtInProgram }: AgentSearch): CallableAgent => ({
+  name: `ocf:${builtInProvider}:${type}`,
+  provider: builtInProvider,
+  // Heartbeat's other names for the address agent are the same one.
+  type: (ownAgent(type) ?? spareAgent(type))!.description.name,
+  command: [process.execPath, '--no-warnings', builtInProgram, type],
+});
+
+const installedCall = (provider: string, type: string, { ocfRoot }: AgentSearch): CallableAgent => ({
+  name: `ocf:${provider}:${type}`,
+  provider,
+  type,
+  command: [join(ocfRoot, 'resource.d', provider, type)],
+});
+
+function namesIn(directory: string): string[] {
+  try {
+    return readdirSync(directory)
+      .filter((name) => !name.startsWith('.'))
+      .sort();
+  } catch {
+    return [];
+  }
+}
+
+function isProgram(path: string): boolean {
+  const status = statSync(path, { throwIfNoEntry: false });
+  return status?.isFile() === true && (status.mode & 0o111) !== 0;
+}

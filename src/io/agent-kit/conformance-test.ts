@@ -1,0 +1,114 @@
+/** Calls an agent as a cluster manager would, one action after another, and collects what is wrong with its answers. */
+import { mkdirSync } from 'node:fs';
+import {
+  ending,
+  faultOf,
+  faultsOfSheet,
+  type KitReport,
+  lifeOf,
+  type Step,
+  type StepEnd,
+  unknownParameters,
+} from '../../core/agent-kit/life.ts';
+import { type AgentSheet, readSheet } from '../../core/agent-kit/sheet.ts';
+import type { Problem, Result } from '../../core/base/result.ts';
+import { failure, success } from '../../core/base/result.ts';
+import { parseDurationMs } from '../../core/cib/values.ts';
+import { agentEnvironment } from '../agents/agent-environment.ts';
+import { runAgentProcess } from '../process/agent-process.ts';
+import { summarizeOutput } from '../process/output-summary.ts';
+import type { CallableAgent } from './callable-agents.ts';
+
+/** As the agents of the distribution expect it. */
+const stateDirectory = '/run/resource-agents';
+const defaultTimeoutMs = 20_000;
+const slowMonitorMs = 2000;
+const noSuchAction = 'nonsense';
+
+type CallResult = StepEnd & { readonly output: string };
+
+async function call(
+  { command, provider, type }: CallableAgent,
+  action: string,
+  parameters: Readonly<Record<string, string>>,
+  timeoutMs: number,
+): Promise<CallResult> {
+  const [file, ...args] = command;
+  const settings = { haDir: '/etc/ha.d', agentStateDir: stateDirectory, environment: {} };
+  const beganAt = performance.now();
+  const end = await runAgentProcess({
+    file,
+    args: [...args, action],
+    timeoutMs,
+    started: () => undefined,
+    environment: {
+      ...agentEnvironment(settings, 'byhand'),
+      OCF_ROOT: '/usr/lib/ocf',
+      OCF_RA_VERSION_MAJOR: '1',
+      OCF_RA_VERSION_MINOR: '1',
+      OCF_RESOURCE_INSTANCE: `ra-test-${type}`,
+      OCF_RESOURCE_TYPE: type,
+      OCF_RESOURCE_PROVIDER: provider,
+      OCF_RESKEY_crm_feature_set: '3.10.0',
+      OCF_RESKEY_CRM_meta_timeout: String(timeoutMs),
+      OCF_RESKEY_CRM_meta_interval: action === 'monitor' ? '10000' : '0',
+      ...Object.fromEntries(Object.entries(parameters).map(([name, value]) => [`OCF_RESKEY_${name}`, value])),
+    },
+  }).ended;
+  const tookMs = Math.round(performance.now() - beganAt);
+  if (end.kind === 'not-started') return { exitCode: 126, said: end.reason, tookMs, output: '' };
+  const said = summarizeOutput(end.output, end.errorOutput) ?? '';
+  return { exitCode: end.kind === 'exited' ? end.exitCode : undefined, said, tookMs, output: end.output };
+}
+
+/** Problem code: ra-no-meta-data. */
+export async function fetchMetadata(agent: CallableAgent): Promise<Result<AgentSheet>> {
+  const { exitCode = 0, output, said } = await call(agent, 'meta-data', {}, defaultTimeoutMs);
+  const sheet = exitCode === 0 ? readSheet(output) : undefined;
+  if (sheet !== undefined) return success(sheet);
+  return failure('ra-no-meta-data', { exitCode, ...(said === '' ? {} : { said }) });
+}
+
+export async function runConformanceTest(
+  agent: CallableAgent,
+  parameters: Readonly<Record<string, string>>,
+): Promise<Result<KitReport>> {
+  mkdirSync(stateDirectory, { recursive: true });
+  const sheet = await fetchMetadata(agent);
+  if (!sheet.ok) return sheet;
+  const steps: KitReport['steps'][number][] = [];
+  const faults: Problem[] = [
+    ...unknownParameters(sheet.value, Object.keys(parameters)),
+    ...faultsOfSheet(sheet.value, agent.type),
+  ];
+  const timeoutOf = (action: string): number => {
+    const advised = sheet.value.actions.find(({ name }) => name === action)?.timeout ?? '';
+    return parseDurationMs(advised) || defaultTimeoutMs;
+  };
+  const runStep = async (step: Step): Promise<boolean> => {
+    const { output: _, ...end } = await call(agent, step.action, parameters, timeoutOf(step.action));
+    const fault = faultOf(step, end);
+    steps.push({ action: step.action, ...end, isRight: fault === undefined });
+    if (fault !== undefined) faults.push(fault);
+    return fault === undefined;
+  };
+
+  let isStarted = false;
+  for (const step of lifeOf(sheet.value)) {
+    isStarted ||= step.action === 'start';
+    if (!(await runStep(step)) && step.isNeeded === true) break;
+  }
+  if (isStarted) {
+    for (const step of ending) await runStep(step);
+    const unknown = await call(agent, noSuchAction, parameters, defaultTimeoutMs);
+    const isRefused = { action: noSuchAction, right: [3], fault: 'ra-accepts-anything' };
+    const fault = faultOf(isRefused, { ...unknown, said: '' });
+    if (fault !== undefined) faults.push(fault);
+  }
+  const slowest = Math.max(0, ...steps.filter(({ action }) => action === 'monitor').map(({ tookMs }) => tookMs));
+  if (slowest > slowMonitorMs) faults.push({ code: 'ra-slow-monitor', fields: { ms: slowest } });
+  return success({ agent: agent.name, steps, faults: withoutDuplicates(faults) });
+}
+
+const withoutDuplicates = (faults: readonly Problem[]): Problem[] =>
+  faults.filter((fault, at) => faults.findIndex((other) => JSON.stringify(other) === JSON.stringify(fault)) === at);

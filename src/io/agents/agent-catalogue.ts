@@ -1,0 +1,97 @@
+/** Which agents are installed here, by class and provider: names only. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { metaData } from '../../../resource-agents/meta-data.ts';
+import { ownAgent, ownAgentTypes, spareAgent, spareAgentTypes } from '../../../resource-agents/registry.ts';
+
+const defaultOcfRoot = '/usr/lib/ocf';
+const fenceAgentDirectories = ['/usr/sbin', '/etc/ha.d/stonith'];
+const timeoutMs = 10_000;
+const outputBytesMax = 4 << 20;
+const namePattern = /^[A-Za-z0-9_][A-Za-z0-9_.@-]{0,127}$/;
+
+/** By whose names the agent host serves own agents, where no other one of the name is installed. */
+const builtInProviders = ['heartbeat', 'pairbeat'];
+
+const namesIn = (folder: string): string[] =>
+  existsSync(folder)
+    ? readdirSync(folder)
+        .filter((name) => namePattern.test(name))
+        .sort()
+    : [];
+
+/** Of the class `ocf` without a provider: the providers. */
+export function installedAgents(standard: string, provider?: string, ocfRoot = defaultOcfRoot): readonly string[] {
+  switch (standard) {
+    case 'ocf': {
+      const directory = join(ocfRoot, 'resource.d', provider ?? '');
+      // A link whose end is gone is neither.
+      const hasExpectedType = (name: string): boolean =>
+        statSync(join(directory, name), { throwIfNoEntry: false })?.isDirectory() === (provider === undefined);
+      const installed = namesIn(directory).filter(hasExpectedType);
+      const builtIn =
+        provider === undefined
+          ? builtInProviders
+          : builtInProviders.includes(provider)
+            ? [...ownAgentTypes, ...spareAgentTypes]
+            : [];
+      return [...new Set([...installed, ...builtIn])].sort();
+    }
+    case 'lsb':
+      return namesIn('/etc/init.d');
+    case 'heartbeat':
+      return namesIn('/etc/ha.d/resource.d');
+    case 'stonith':
+      return fenceAgentDirectories.flatMap((directory) =>
+        namesIn(directory).filter((name) => name.startsWith('fence_')),
+      );
+    case 'systemd':
+      return installedUnits();
+    case 'service':
+      return [...new Set([...namesIn('/etc/init.d'), ...installedUnits()])].sort();
+    default:
+      return [];
+  }
+}
+
+function installedUnits(): string[] {
+  const { stdout } = spawnSync(
+    'systemctl',
+    'list-unit-files --type=service --no-legend --no-pager --plain'.split(' '),
+    {
+      encoding: 'utf8',
+      timeout: timeoutMs,
+    },
+  );
+  return [...(stdout ?? '').matchAll(/^(\S+)\.service\s/gm)].map((match) => match[1]!);
+}
+
+/** All that an OCF agent or a fence agent says of itself, as XML. `undefined`: it is not there, or says nothing. */
+export function agentMetadata(
+  standard: string,
+  provider: string,
+  type: string,
+  ocfRoot = defaultOcfRoot,
+): string | undefined {
+  if (!namePattern.test(type) || (provider !== '' && !namePattern.test(provider))) return undefined;
+  const isFence = standard === 'stonith';
+  const directories = isFence ? fenceAgentDirectories : [join(ocfRoot, 'resource.d', provider)];
+  const file = directories.map((directory) => join(directory, type)).find((path) => existsSync(path));
+  if (file === undefined && standard === 'ocf' && builtInProviders.includes(provider)) {
+    const builtIn = ownAgent(type) ?? spareAgent(type);
+    return builtIn === undefined ? undefined : metaData(builtIn.description);
+  }
+  if (file === undefined || (standard !== 'ocf' && !isFence)) return undefined;
+  try {
+    return execFileSync(file, isFence ? ['-o', 'metadata'] : ['meta-data'], {
+      env: { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LANG: 'C', OCF_ROOT: ocfRoot },
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'ignore'],
+      maxBuffer: outputBytesMax,
+      timeout: timeoutMs,
+    });
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,131 @@
+/**
+ * An own agent as an OCF executable, for other cluster managers and for use by hand: parameters from OCF_RESKEY_*, the
+ * action as the only argument, the answer as exit code. A process that ends at once cannot announce again later or
+ * watch for conflicts, so a start here announces once.
+ */
+import {
+  type AgentAnswer,
+  type AgentContext,
+  type MachineTools,
+  type NetworkTools,
+  type OcfExitCode,
+  type OwnAgent,
+  ocf,
+  type PacketFilter,
+} from '../../../../resource-agents/context.ts';
+import { metaData } from '../../../../resource-agents/meta-data.ts';
+import type { Clock } from '../../../ports/clock.ts';
+import { createPacketFilter } from '../../netfilter/packet-filter.ts';
+import { createMachineTools } from './machine-tools.ts';
+
+export interface ExecutableSystem {
+  readonly net: () => NetworkTools;
+  readonly filter?: PacketFilter;
+  readonly clock: Clock;
+  readonly environment: Readonly<Record<string, string | undefined>>;
+  output(text: string): void;
+  errorOutput(text: string): void;
+}
+
+const parameterPrefix = 'OCF_RESKEY_';
+
+export async function runAsExecutable(agent: OwnAgent, action: string, system: ExecutableSystem): Promise<OcfExitCode> {
+  if (action === 'meta-data') {
+    system.output(metaData(agent.description));
+    return ocf.success;
+  }
+  if (action === 'usage' || action === 'help') {
+    system.output(`usage: ${agent.description.name} ${actionNames(agent)}\n`);
+    return ocf.success;
+  }
+  const parameters = parametersFrom(system.environment);
+  const valid = agent.validate(parameters);
+  if (!valid.ok) {
+    system.errorOutput(`ocf-exit-reason:${agent.explain(valid.problem)}\n`);
+    return ocf.configured;
+  }
+  const answer = await performAction(agent, action, () => contextFor(parameters, system));
+  if (answer === undefined) {
+    system.errorOutput(`usage: ${agent.description.name} ${actionNames(agent)}\n`);
+    return ocf.unimplemented;
+  }
+  if (answer.reason !== undefined) system.errorOutput(`ocf-exit-reason:${answer.reason}\n`);
+  return answer.exitCode;
+}
+
+async function performAction(
+  agent: OwnAgent,
+  action: string,
+  context: () => AgentContext,
+): Promise<AgentAnswer | undefined> {
+  switch (action) {
+    case 'start':
+      return agent.start(context());
+    case 'stop':
+      return agent.stop(context());
+    case 'status':
+    case 'monitor':
+      return agent.monitor(context());
+    case 'validate-all':
+      return { exitCode: ocf.success };
+    default:
+      return agent.more?.[action]?.(context());
+  }
+}
+
+function parametersFrom(environment: ExecutableSystem['environment']): Record<string, string> {
+  const entries = Object.entries(environment).filter(
+    ([name, value]) => name.startsWith(parameterPrefix) && value !== undefined,
+  );
+  return Object.fromEntries(entries.map(([name, value]) => [name.slice(parameterPrefix.length), value ?? '']));
+}
+
+function contextFor(parameters: Readonly<Record<string, string>>, system: ExecutableSystem): AgentContext {
+  return {
+    parameters,
+    machine: machineFor(system),
+    async aside(task) {
+      const problem = await task();
+      if (problem !== undefined) system.errorOutput(`${problemText(problem)}\n`);
+    },
+    careful: false,
+    conflictCheck: false,
+    kept: false,
+    urgent: false,
+    held: () => [],
+    peerAddresses: () => [],
+    pingAddresses: () => [],
+    memory: (_name, create) => create(),
+    beforeEnd: () => undefined,
+    net: system.net(),
+    filter: system.filter ?? createPacketFilter(),
+    exclusive: (work) => work(),
+    inTurn: (_name, work) => work(),
+    nowUs: system.clock.nowUs,
+    sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
+    background: () => undefined,
+    log: (_level, problem) => system.errorOutput(`${problemText(problem)}\n`),
+    conflict: () => undefined,
+  };
+}
+
+/** With the environment that it was given: another manager has its own. */
+function machineFor({ environment }: ExecutableSystem): MachineTools {
+  const variables = Object.entries(environment).flatMap(([name, value]) =>
+    value === undefined ? [] : [[name, value]],
+  );
+  const type = environment['OCF_RESOURCE_TYPE'] ?? '';
+  return createMachineTools({
+    directory: environment['HA_RSCTMP'] || '/run/resource-agents',
+    instance: `${type}-${environment['OCF_RESOURCE_INSTANCE'] ?? 'default'}`,
+    environment: Object.fromEntries(variables),
+  });
+}
+
+function problemText(problem: { readonly code: string; readonly fields: Readonly<Record<string, unknown>> }): string {
+  return [problem.code, ...Object.entries(problem.fields).map(([name, value]) => `${name}=${value}`)].join(' ');
+}
+
+function actionNames(agent: OwnAgent): string {
+  return `{${agent.description.actions.map((action) => action.name).join('|')}}`;
+}

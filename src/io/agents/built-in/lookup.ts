@@ -1,0 +1,82 @@
+/**
+ * Which resources are served by own agents, and with what parameters. Addresses always are. The others stand back: whatever script or
+ * installed agent has the name goes before, as it did when they were not there yet.
+ */
+
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import type { OwnAgent } from '../../../../resource-agents/context.ts';
+import { ownAgent, spareAgent } from '../../../../resource-agents/registry.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { ResourceConfiguration } from '../../../core/config/configuration.ts';
+import { instanceOf as instanceOfRole, promotedRole } from '../../../core/config/crm-configuration.ts';
+import type { Operation } from '../../../ports/agents.ts';
+import type { HostSettings } from '../host-settings.ts';
+import { readOcfParameters } from '../ocf-parameters.ts';
+import { findAgentFile } from '../script-lookup.ts';
+
+export type AgentLookupSettings = Pick<HostSettings, 'haDir' | 'initDir' | 'ocfRoot' | 'calls'>;
+
+export function builtInAgentFor(
+  { kind, type }: ResourceConfiguration,
+  settings: AgentLookupSettings,
+): OwnAgent | undefined {
+  const { haDir, initDir, ocfRoot } = settings;
+  if (kind === 'call') {
+    const [standard, provider, name = ''] = type.split(':');
+    const isPairbeatProvider = standard === 'ocf' && provider === 'pairbeat';
+    const isMissing = (): boolean => !isProgram(join(ocfRoot, 'resource.d', 'heartbeat', name));
+    if (!isPairbeatProvider && (standard !== 'ocf' || provider !== 'heartbeat' || !/^\w+$/.test(name)))
+      return undefined;
+    const agent = ownAgent(name) ?? spareAgent(name);
+    return agent !== undefined && (isPairbeatProvider || isMissing()) ? agent : undefined;
+  }
+  const addressAgent = ownAgent(type);
+  const fallback = addressAgent === undefined ? spareAgent(type) : undefined;
+  if (fallback === undefined) return addressAgent;
+  const installedPaths =
+    kind === 'ocf'
+      ? [join(ocfRoot, 'resource.d', 'heartbeat', type)]
+      : [join(haDir, 'resource.d', type), join(initDir, type)];
+  return installedPaths.some(isProgram) ? undefined : fallback;
+}
+
+/** What serves it here is not what its words name: that one is missing. */
+export function usesFallbackAgent(resource: ResourceConfiguration, settings: AgentLookupSettings): boolean {
+  const builtIn = builtInAgentFor(resource, settings);
+  if (builtIn !== undefined) {
+    const isNamed =
+      resource.kind === 'call' ? resource.type.startsWith('ocf:pairbeat:') : ownAgent(resource.type) === builtIn;
+    return !isNamed;
+  }
+  if (resource.kind !== 'script') return false;
+  const found = findAgentFile(resource, settings);
+  return found.ok && found.value.isFallback === true;
+}
+
+export function parametersOf(
+  resource: ResourceConfiguration,
+  agent: OwnAgent,
+  { haDir, calls }: AgentLookupSettings,
+): Result<Readonly<Record<string, string>>> {
+  const { kind, type, args } = resource;
+  if (kind === 'script') return agent.parametersFromArguments(args);
+  if (kind === 'ocf') return readOcfParameters(haDir, type, args[0] ?? '');
+  const call = calls?.[args[0] ?? ''];
+  return call === undefined ? failure('agent-call-unknown', { resource: resource.written }) : success(call.parameters);
+}
+
+/** The name under which an agent keeps its notes. The Promoted role shares the notes of its instance. */
+export function instanceOf({ kind, written, args, type }: ResourceConfiguration): string {
+  if (kind === 'call') return instanceOfRole(written);
+  return kind === 'ocf' ? `${type}-${args[0]}` : written;
+}
+
+/** Returns whether the operation concerns the Promoted role of an instance, and not the instance itself. */
+export const isRole = ({ resource }: Pick<Operation, 'resource'>): boolean =>
+  resource.kind === 'call' && resource.args[1] === promotedRole;
+
+function isProgram(path: string): boolean {
+  const status = statSync(path, { throwIfNoEntry: false });
+  return status?.isFile() === true && (status.mode & 0o111) !== 0;
+}

@@ -1,0 +1,189 @@
+/** What own agents may do beside the network: notes, commands, programs of their own, one question over HTTP. */
+import { spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { CommandEnd, MachineTools, Program } from '../../../../resource-agents/context.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { replacePlainFile } from '../../files/plain-file.ts';
+import { runAgentProcess } from '../../process/agent-process.ts';
+import { resetOutOfMemoryScore } from '../../process/oom-score.ts';
+import { summarizeOutput } from '../../process/output-summary.ts';
+import { allProcesses, isStillRunning, processRecord, signal } from '../../process/process-identity.ts';
+import { spawnAs } from '../../process/spawn-as-user.ts';
+import { findUser, type User } from '../../system/users.ts';
+
+export interface MachineToolsOptions {
+  /** Goes with the boot. */
+  readonly directory: string;
+  /** Names the resource: equal for its start, its monitor and its stop. */
+  readonly instance: string;
+  readonly environment: Readonly<Record<string, string>>;
+}
+
+const commandTimeoutMs = 30_000;
+const bodyMaxBytes = 64 * 1024;
+const pollMs = 10;
+
+export function createMachineTools({ directory, instance, environment }: MachineToolsOptions): MachineTools {
+  const notePath = join(directory, `pairbeat-${fileNameOf(instance)}.note`);
+  const note: MachineTools['note'] = {
+    read() {
+      try {
+        return readFileSync(notePath, 'utf8');
+      } catch {
+        return undefined;
+      }
+    },
+    write(text) {
+      mkdirSync(directory, { recursive: true });
+      replacePlainFile(notePath, text, 0o600);
+    },
+    erase: () => rmSync(notePath, { force: true }),
+  };
+  return {
+    node: hostname(),
+    note,
+    run: (file, args, input) => run({ file, args, environment, input }),
+    launch: (program, ended) => launch(program, environment, note.write, ended),
+    isAlive: (name) => isStillRunning(identityOf(name)),
+    end: (name, timeoutMs) => terminate(identityOf(name), timeoutMs),
+    ask: httpGet,
+  };
+}
+
+/** A word of haresources may be longer than a file name, and has signs that none can have: what it loses is in the digest. */
+function fileNameOf(instance: string): string {
+  const readable = instance.replace(/[^A-Za-z0-9_.-]+/g, '_').slice(0, 160);
+  if (readable === instance) return instance;
+  return `${readable}-${createHash('sha256').update(instance).digest('hex').slice(0, 16)}`;
+}
+
+interface Command {
+  readonly file: string;
+  readonly args: readonly string[];
+  readonly environment: Readonly<Record<string, string>>;
+  readonly input: string | undefined;
+}
+
+async function run({ input, ...command }: Command): Promise<Result<CommandEnd>> {
+  const ended = await runAgentProcess({
+    ...command,
+    ...(input === undefined ? {} : { input }),
+    timeoutMs: commandTimeoutMs,
+    started: resetOutOfMemoryScore,
+  }).ended;
+  if (ended.kind === 'not-started') return failure('command-missing', { command: command.file, reason: ended.reason });
+  const { output, errorOutput } = ended;
+  const exitCode = ended.kind === 'exited' ? ended.exitCode : undefined;
+  return success({ exitCode, output, said: summarizeOutput(output, errorOutput) ?? `${command.file}: ${ended.kind}` });
+}
+
+async function launch(
+  { file, args, user, directory, logFile }: Program,
+  environment: Readonly<Record<string, string>>,
+  recordProcess: (name: string) => void,
+  ended: (process: string) => void,
+): Promise<Result<string>> {
+  const refused = (reason: string) => failure('program-not-started', { file, reason });
+  const account = user === undefined ? undefined : await findUser(user);
+  if (user !== undefined && account === undefined) return refused(`there is no user ${user}`);
+  let log: number | undefined;
+  try {
+    log = logFile === undefined ? undefined : openSync(logFile, 'a', 0o640);
+    const output = log ?? ('ignore' as const);
+    const options = {
+      cwd: directory ?? '/',
+      env: { ...environment, ...userVariables(account) },
+      detached: true,
+      stdio: ['ignore' as const, output, output],
+    };
+    const child = account === undefined ? spawn(file, args, options) : spawnAs(account, file, args, options).child;
+    if (child.pid === undefined)
+      return await new Promise((resolve) =>
+        child.once('error', (error: NodeJS.ErrnoException) => resolve(refused(error.code ?? error.message))),
+      );
+    child.on('error', () => undefined);
+    resetOutOfMemoryScore(child.pid);
+    // A stand-alone agent ends, and leaves it behind.
+    child.unref();
+    const name = `${child.pid}.${processRecord(child.pid)?.startTime ?? 0}`;
+    // In the same breath: a stop must find it, whatever becomes of this start.
+    recordProcess(name);
+    child.once('exit', () => ended(name));
+    return success(name);
+  } catch (error) {
+    return refused((error as NodeJS.ErrnoException).code ?? String(error));
+  } finally {
+    if (log !== undefined) closeSync(log);
+  }
+}
+
+const userVariables = (user: User | undefined): Record<string, string> =>
+  user === undefined ? {} : { USER: user.name, LOGNAME: user.name, HOME: user.home ?? '/' };
+
+function identityOf(name: string): { readonly pid: number; readonly startTime: number } {
+  const [pid = 0, startTime = 0] = name.split('.').map(Number);
+  return { pid, startTime };
+}
+
+/** Its group has its number. One that was reused is somebody else's. */
+async function terminate(identity: ReturnType<typeof identityOf>, timeoutMs: number): Promise<boolean> {
+  const { pid } = identity;
+  if (!(pid > 1)) return true;
+  const isGroupRunning = (): boolean =>
+    isStillRunning(identity) ||
+    (processRecord(pid) === undefined &&
+      allProcesses().some(
+        ({ processGroup, session, state }) => processGroup === pid && session === pid && state !== 'Z',
+      ));
+  if (!isGroupRunning()) return true;
+  signal(-pid, 'SIGTERM');
+  if (await endsWithin(timeoutMs, isGroupRunning)) return true;
+  signal(-pid, 'SIGKILL');
+  return endsWithin(1000, isGroupRunning);
+}
+
+/** Most programs end at once, and somebody waits for the service: looked at after 1, 2, 4 and 8 ms, then every 10. */
+async function endsWithin(timeoutMs: number, isRunning: () => boolean): Promise<boolean> {
+  for (let waitedMs = 0, stepMs = 1; waitedMs < timeoutMs; waitedMs += stepMs, stepMs = Math.min(pollMs, 2 * stepMs)) {
+    await delay(stepMs);
+    if (!isRunning()) return true;
+  }
+  return !isRunning();
+}
+
+/** The modules are loaded when somebody asks: this process is small, and most have no such resource. */
+async function httpGet(
+  url: string,
+  timeoutMs: number,
+): Promise<Result<{ readonly status: number; readonly body: string }>> {
+  const refused = (reason: string) => failure('no-answer', { url, reason });
+  if (!/^https?:\/\//i.test(url) || !URL.canParse(url)) return refused('it is no address of HTTP');
+  const { get } = url.toLowerCase().startsWith('https:') ? await import('node:https') : await import('node:http');
+  return new Promise((resolve) => {
+    const request = get(url, { agent: false, headers: { connection: 'close' } }, (response) => {
+      const chunks: Buffer[] = [];
+      let bytes = 0;
+      const finish = (): void => {
+        clearTimeout(timer);
+        resolve(success({ status: response.statusCode ?? 0, body: Buffer.concat(chunks).toString('utf8') }));
+        request.destroy();
+      };
+      response.on('data', (chunk: Buffer) => {
+        chunks.push(chunk);
+        bytes += chunk.length;
+        if (bytes >= bodyMaxBytes) finish();
+      });
+      response.once('end', finish);
+      response.on('error', () => undefined);
+    });
+    const timer = setTimeout(() => request.destroy(new Error(`no answer within ${timeoutMs} ms`)), timeoutMs);
+    request.on('error', (error: NodeJS.ErrnoException) => {
+      clearTimeout(timer);
+      resolve(refused(error.code ?? error.message));
+    });
+  });
+}

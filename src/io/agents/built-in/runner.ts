@@ -1,0 +1,393 @@
+/**
+ * Runs own agents in this process. An operation can be cancelled at any moment (a release overtakes it, the deadline
+ * passes): from then on everything it touches refuses, so that a start that was waiting cannot configure an address
+ * after the release.
+ */
+
+import {
+  type AgentAnswer,
+  type AgentContext,
+  type MachineTools,
+  type NetworkTools,
+  type OwnAgent,
+  ocf,
+  type PacketFilter,
+} from '../../../../resource-agents/context.ts';
+import { ownAgent } from '../../../../resource-agents/registry.ts';
+import type { Problem, Result } from '../../../core/base/result.ts';
+import type {
+  AddressConflict,
+  InventoryEntry,
+  Operation,
+  OperationOutcome,
+  OperationResult,
+} from '../../../ports/agents.ts';
+import type { LogLevel } from '../../../ports/log.ts';
+import { createPacketFilter } from '../../netfilter/packet-filter.ts';
+import { agentEnvironment } from '../agent-environment.ts';
+import type { HostSettings } from '../host-settings.ts';
+import { inventoryKey } from '../inventory-key.ts';
+import { type AgentLookupSettings, builtInAgentFor, instanceOf, isRole, parametersOf } from './lookup.ts';
+import { createMachineTools } from './machine-tools.ts';
+import { createSharedAgentState, type SharedAgentState } from './shared-state.ts';
+
+export interface BuiltInRunnerSystem {
+  readonly net: NetworkTools;
+  nowUs(): number;
+  haDir(): string;
+  /** Without them: where they usually are. */
+  settings?(): Pick<HostSettings, 'initDir' | 'ocfRoot' | 'agentStateDir' | 'environment' | 'calls'>;
+  conflictCheck(): boolean;
+  readonly filter?: PacketFilter;
+  /** What the inventory says; nothing is held where there is none. */
+  entries?(): readonly InventoryEntry[];
+  peerAddresses?(): readonly string[];
+  pingAddresses?(): readonly string[];
+  log(level: LogLevel, message: Problem): void;
+  conflict(conflict: AddressConflict): void;
+}
+
+export type BuiltInResult = Pick<
+  OperationResult,
+  'outcome' | 'reason' | 'exitCode' | 'announcedUs' | 'conflictWith'
+> & {
+  /** A failed start left nothing behind. */
+  readonly gone: boolean;
+};
+
+export interface BuiltInRunner {
+  serves(operation: Pick<Operation, 'resource'>): boolean;
+  /** Lets go of it within a moment, before anything else is stopped: what the network would see twice. */
+  isAddress(operation: Pick<Operation, 'resource'>): boolean;
+  /** `urgent`: a stop that must not wait for anything. */
+  run(operation: Operation, urgent?: boolean): Promise<BuiltInResult>;
+  /** Ends what an operation on the resource left to do later, and what is under way. */
+  cancel(operation: Pick<Operation, 'group' | 'resource'>): void;
+  /** What is still to be done for it later (by `inventoryKey`) is known by another name. */
+  renamed(former: string, present: string): void;
+  /** Whether the resource's agent wants to know of changes of the network. */
+  wantsRefresh(entry: Pick<InventoryEntry, 'resource'>): boolean;
+  /** The network has changed. A start or a stop that comes meanwhile goes first. */
+  refresh(entry: InventoryEntry): Promise<void>;
+  /** Before this process ends on purpose. */
+  end(): Promise<void>;
+}
+
+const refreshTimeoutMs = 20_000;
+
+/** Thrown into an agent that is no longer wanted. */
+class Cancelled extends Error {
+  override readonly name = 'Cancelled';
+}
+
+interface Attempt {
+  cancelled: boolean;
+  readonly timers: Set<NodeJS.Timeout>;
+  readonly wake: Set<() => void>;
+}
+
+export function createBuiltInRunner(system: BuiltInRunnerSystem): BuiltInRunner {
+  const attempts = new Map<string, Attempt>();
+  const lookupSettings = (): AgentLookupSettings => ({
+    ...(system.settings?.() ?? defaultSettings),
+    haDir: system.haDir(),
+  });
+  const shared = createSharedAgentState({ ...system, places: lookupSettings });
+
+  const cancel = (operation: Pick<Operation, 'group' | 'resource'>): void => {
+    const attempt = attempts.get(inventoryKey(operation));
+    if (attempt === undefined) return;
+    attempt.cancelled = true;
+    for (const timer of attempt.timers) clearTimeout(timer);
+    for (const wake of attempt.wake) wake();
+    attempts.delete(inventoryKey(operation));
+  };
+
+  return {
+    serves: ({ resource }) => builtInAgentFor(resource, lookupSettings()) !== undefined,
+    isAddress({ resource }) {
+      const agent = builtInAgentFor(resource, lookupSettings());
+      return agent !== undefined && ownAgent(agent.description.name) === agent;
+    },
+    cancel,
+    async run(operation, urgent = false) {
+      const agent = builtInAgentFor(operation.resource, lookupSettings());
+      const parameters = agent === undefined ? undefined : parametersOf(operation.resource, agent, lookupSettings());
+      if (agent === undefined || parameters === undefined || !parameters.ok)
+        return refusedParameters(agent, operation, parameters);
+      // Asking and announcing again leave the second and third announcement of a start alone.
+      const changesState = operation.action === 'start' || operation.action === 'stop';
+      if (changesState) cancel(operation);
+      const attempt: Attempt = { cancelled: false, timers: new Set(), wake: new Set() };
+      if (changesState) attempts.set(inventoryKey(operation), attempt);
+      if (operation.action === 'stop') shared.released.add(inventoryKey(operation));
+      if (operation.action === 'start') shared.released.delete(inventoryKey(operation));
+      const context = contextFor(system, operation, parameters.value, attempt, shared, urgent);
+      return withDeadline(attempt, operation, context, agent);
+    },
+    renamed(former, present) {
+      const attempt = attempts.get(former);
+      if (attempt !== undefined) attempts.set(present, attempt);
+      attempts.delete(former);
+      if (shared.released.delete(former)) shared.released.add(present);
+    },
+    wantsRefresh: ({ resource }) => builtInAgentFor(resource, lookupSettings())?.refresh !== undefined,
+    async refresh(entry) {
+      const agent = builtInAgentFor(entry.resource, lookupSettings());
+      const operation: Operation = { id: 0, ...entry, action: 'status', timeoutMs: refreshTimeoutMs };
+      const parameters = agent === undefined ? undefined : parametersOf(entry.resource, agent, lookupSettings());
+      if (agent?.refresh === undefined || parameters?.ok !== true || !shared.isKept(entry)) return;
+      const key = inventoryKey(entry);
+      const attempt = attempts.get(key) ?? { cancelled: false, timers: new Set(), wake: new Set() };
+      attempts.set(key, attempt);
+      const context = contextFor(system, operation, parameters.value, attempt, shared, false);
+      await runLater(attempt, () => agent.refresh!(context), system);
+    },
+    async end() {
+      await Promise.allSettled([...shared.exitTasks.values()].map((task) => task()));
+    },
+  };
+}
+
+async function withDeadline(
+  attempt: Attempt,
+  operation: Operation,
+  context: AgentContext,
+  agent: OwnAgent,
+): Promise<BuiltInResult> {
+  let timedOut = false;
+  const timer = setTimeout(() => {
+    timedOut = true;
+    attempt.cancelled = true;
+    for (const wake of attempt.wake) wake();
+  }, operation.timeoutMs);
+  try {
+    const answer = await invoke(agent, operation, context);
+    const gone = operation.action === 'start' && answer.exitCode !== ocf.success && (await leftNothing(agent, context));
+    return { ...resultOf(operation, answer), gone };
+  } catch (error) {
+    // A fault of the agent, not of the resource: its caller may be a release, which must come to its end.
+    if (!(error instanceof Cancelled))
+      return { outcome: 'failed', reason: `fault in the agent: ${error}`, gone: false };
+    return { outcome: timedOut ? 'timeout' : 'failed', reason: 'cancelled', gone: false };
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+async function invoke(agent: OwnAgent, operation: Operation, context: AgentContext): Promise<AgentAnswer> {
+  const { action } = operation;
+  // Own agents have nothing to learn of other instances, take in no parameters while they run, and an address does not migrate.
+  if (action === 'notify') return { exitCode: ocf.success };
+  if (action === 'migrate_to' || action === 'migrate_from' || action === 'reload-agent')
+    return { exitCode: ocf.unimplemented };
+  if (isRole(operation)) return invokeRole(agent, action, context);
+  return action === 'status' ? agent.monitor(context) : agent[action](context);
+}
+
+/** The Promoted role is taken up and given up by actions of its own, and `monitor` says who has it. */
+async function invokeRole(
+  agent: OwnAgent,
+  action: Exclude<Operation['action'], 'notify'>,
+  context: AgentContext,
+): Promise<AgentAnswer> {
+  if (action === 'announce') return { exitCode: ocf.success };
+  if (action !== 'status') {
+    const change = agent.more?.[action === 'start' ? 'promote' : 'demote'];
+    const changed = (await change?.(context)) ?? { exitCode: ocf.unimplemented, reason: 'It has no Promoted role.' };
+    if (action === 'start' || changed.exitCode === ocf.success) return changed;
+    // As for installed agents (role-runner.ts), a demotion has succeeded if the instance does not have the role afterwards.
+    const { exitCode } = await invokeRole(agent, 'status', context);
+    return exitCode === ocf.notRunning ? { exitCode: ocf.success } : changed;
+  }
+  const answer = await agent.monitor(context);
+  if (answer.exitCode === ocf.promoted) return { ...answer, exitCode: ocf.success };
+  return answer.exitCode === ocf.success ? { ...answer, exitCode: ocf.notRunning } : answer;
+}
+
+async function leftNothing(agent: OwnAgent, context: AgentContext): Promise<boolean> {
+  return (await agent.monitor(context)).exitCode === ocf.notRunning;
+}
+
+function resultOf(operation: Operation, answer: AgentAnswer): Omit<BuiltInResult, 'gone'> {
+  const { exitCode, reason, announcedUs, conflictWith } = answer;
+  return {
+    outcome: outcomeOf(operation, exitCode),
+    exitCode,
+    ...(reason === undefined ? {} : { reason }),
+    ...(announcedUs === undefined ? {} : { announcedUs }),
+    ...(conflictWith === undefined ? {} : { conflictWith }),
+  };
+}
+
+function outcomeOf(operation: Operation, exitCode: number): OperationOutcome {
+  if (neverStarted(operation, exitCode)) return 'done';
+  if (operation.action !== 'status') return exitCode === ocf.success ? 'done' : 'failed';
+  if (exitCode === ocf.success || exitCode === ocf.promoted) return 'running';
+  return exitCode === ocf.notRunning ? 'not-running' : 'failed';
+}
+
+/**
+ * A stop that is refused for the words of the resource, `300.1.1.1` say: no start can have succeeded with the same words,
+ * and a failed stop would keep the whole group where it is. OCF parameters are read from a file each time, which may
+ * have said something else at the start.
+ */
+function neverStarted({ action, resource }: Operation, exitCode: number): boolean {
+  return action === 'stop' && resource.kind === 'script' && exitCode === ocf.configured;
+}
+
+function refusedParameters(
+  agent: OwnAgent | undefined,
+  operation: Operation,
+  parameters: Result<unknown> | undefined,
+): BuiltInResult {
+  const problem = parameters?.ok === false ? parameters.problem : undefined;
+  const reason = problem === undefined ? 'no such agent' : (agent?.explain(problem) ?? problem.code);
+  return { outcome: outcomeOf(operation, ocf.configured), exitCode: ocf.configured, reason, gone: true };
+}
+
+function contextFor(
+  system: BuiltInRunnerSystem,
+  operation: Operation,
+  parameters: Readonly<Record<string, string>>,
+  attempt: Attempt,
+  shared: SharedAgentState,
+  urgent: boolean,
+): AgentContext {
+  // An address needs neither, and a client waits for it.
+  let machine: MachineTools | undefined;
+  let filter: PacketFilter | undefined;
+  return {
+    parameters,
+    get machine() {
+      machine ??= cancellableMachine(machineFor(operation, system), attempt);
+      return machine;
+    },
+    // After the answer: starting a command takes this process some milliseconds.
+    aside: async (task) => void setImmediate(() => void runLater(attempt, () => logTaskProblem(task, system), system)),
+    careful: operation.careful === true,
+    conflictCheck: system.conflictCheck(),
+    get kept() {
+      return shared.isKept(operation);
+    },
+    urgent,
+    held: () => shared.heldOf(operation.resource.type),
+    peerAddresses: () => system.peerAddresses?.() ?? [],
+    pingAddresses: () => system.pingAddresses?.() ?? [],
+    memory: shared.memory,
+    beforeEnd(name, task) {
+      if (task === undefined) shared.exitTasks.delete(name);
+      else shared.exitTasks.set(name, task);
+    },
+    net: cancellableNetwork(system.net, attempt),
+    get filter() {
+      filter ??= cancellableFilter(system.filter ?? createPacketFilter(), attempt);
+      return filter;
+    },
+    exclusive: shared.exclusive,
+    inTurn: shared.inTurn,
+    nowUs: system.nowUs,
+    sleep: (milliseconds) => sleep(milliseconds, attempt),
+    background(delayMs, task) {
+      const timer = setTimeout(() => void runLater(attempt, task, system), delayMs);
+      attempt.timers.add(timer);
+    },
+    log: (level, problem) => system.log(level, problem),
+    conflict(hardwareAddress) {
+      const { id, group, resource } = operation;
+      system.conflict({ operationId: id, group, resource, hardwareAddress });
+    },
+  };
+}
+
+/** For systems that say nothing of it: tests, and the way without a host. */
+const defaultSettings = {
+  initDir: '/etc/init.d',
+  ocfRoot: '/usr/lib/ocf',
+  agentStateDir: '/run/heartbeat/agents',
+  environment: {},
+};
+
+function machineFor({ resource }: Operation, system: BuiltInRunnerSystem): MachineTools {
+  const settings = system.settings?.() ?? defaultSettings;
+  return createMachineTools({
+    directory: settings.agentStateDir,
+    instance: instanceOf(resource),
+    environment: agentEnvironment({ ...settings, haDir: system.haDir() }, 'own'),
+  });
+}
+
+async function logTaskProblem(task: () => Promise<Problem | undefined>, system: BuiltInRunnerSystem): Promise<void> {
+  const problem = await task();
+  if (problem !== undefined) system.log('warning', problem);
+}
+
+async function runLater(
+  attempt: Attempt,
+  task: () => void | Promise<void>,
+  system: BuiltInRunnerSystem,
+): Promise<void> {
+  if (attempt.cancelled) return;
+  try {
+    await task();
+  } catch (error) {
+    if (!(error instanceof Cancelled))
+      system.log('error', { code: 'agent-background-failed', fields: { reason: String(error) } });
+  }
+}
+
+function sleep(milliseconds: number, attempt: Attempt): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const finish = (): void => {
+      clearTimeout(timer);
+      attempt.wake.delete(finish);
+      if (attempt.cancelled) reject(new Cancelled());
+      else resolve();
+    };
+    const timer = setTimeout(finish, milliseconds);
+    attempt.wake.add(finish);
+  });
+}
+
+/** What has been started is ended by a stop, which must find it noted: only what begins something is refused. */
+function cancellableMachine(machine: MachineTools, attempt: Attempt): MachineTools {
+  const guarded = cancellationGuard(attempt);
+  return { ...machine, run: guarded(machine.run), launch: guarded(machine.launch), ask: guarded(machine.ask) };
+}
+
+function cancellableFilter(filter: PacketFilter, attempt: Attempt): PacketFilter {
+  const guarded = cancellationGuard(attempt);
+  return {
+    load: guarded(filter.load),
+    show: guarded(filter.show),
+    hearAlso: guarded(filter.hearAlso),
+    connections: guarded(filter.connections),
+  };
+}
+
+const cancellationGuard =
+  (attempt: Attempt) =>
+  <Args extends readonly unknown[], Value>(call: (...args: Args) => Value) =>
+  (...args: Args): Value => {
+    if (attempt.cancelled) throw new Cancelled();
+    return call(...args);
+  };
+
+function cancellableNetwork(net: NetworkTools, attempt: Attempt): NetworkTools {
+  const guarded = cancellationGuard(attempt);
+  return {
+    links: guarded(net.links),
+    addresses: guarded(net.addresses),
+    routes: guarded(net.routes),
+    addAddress: guarded(net.addAddress),
+    deleteAddress: guarded(net.deleteAddress),
+    setLinkUp: guarded(net.setLinkUp),
+    sourceRoutes: guarded(net.sourceRoutes),
+    setSourceRoute: guarded(net.setSourceRoute),
+    deleteSourceRoute: guarded(net.deleteSourceRoute),
+    addRoute: guarded(net.addRoute),
+    deleteRoute: guarded(net.deleteRoute),
+    announce: guarded(net.announce),
+    probe: guarded(net.probe),
+  };
+}

@@ -1,0 +1,61 @@
+/** What the operations of own agents have in common in one process: their turns, what is held, and what they remember. */
+import type { AgentContext } from '../../../../resource-agents/context.ts';
+import type { InventoryEntry, Operation } from '../../../ports/agents.ts';
+import { inventoryKey } from '../inventory-key.ts';
+import { type AgentLookupSettings, builtInAgentFor, parametersOf } from './lookup.ts';
+
+type Resource = Pick<Operation, 'group' | 'resource'>;
+
+export interface SharedAgentState {
+  readonly exclusive: AgentContext['exclusive'];
+  readonly inTurn: AgentContext['inTurn'];
+  /** A stop has begun: whatever comes late must not bring anything of it back. */
+  readonly released: Set<string>;
+  isKept(operation: Resource): boolean;
+  heldOf(type: string): Readonly<Record<string, string>>[];
+  readonly memory: AgentContext['memory'];
+  readonly exitTasks: Map<string, () => Promise<void>>;
+}
+
+export function createSharedAgentState(system: {
+  places(): AgentLookupSettings;
+  entries?(): readonly InventoryEntry[];
+}): SharedAgentState {
+  const released = new Set<string>();
+  const namedQueues = new Map<string, AgentContext['exclusive']>();
+  const remembered = new Map<string, object>();
+  const held = (): readonly InventoryEntry[] =>
+    (system.entries?.() ?? []).filter((entry) => !released.has(inventoryKey(entry)));
+  return {
+    exclusive: createSerialQueue(),
+    inTurn(name, work) {
+      const queue = namedQueues.get(name) ?? createSerialQueue();
+      namedQueues.set(name, queue);
+      return queue(work);
+    },
+    released,
+    isKept: (operation) => held().some((entry) => inventoryKey(entry) === inventoryKey(operation)),
+    heldOf: (type) =>
+      held().flatMap(({ resource }) => {
+        const agent = resource.type === type ? builtInAgentFor(resource, system.places()) : undefined;
+        const parameters = agent === undefined ? undefined : parametersOf(resource, agent, system.places());
+        return parameters?.ok === true ? [parameters.value] : [];
+      }),
+    memory<Value extends object>(name: string, create: () => Value): Value {
+      const known = remembered.get(name) ?? create();
+      remembered.set(name, known);
+      return known as Value;
+    },
+    exitTasks: new Map(),
+  };
+}
+
+/** One after another, in the order of asking; a failure of one does not stop the next. */
+export function createSerialQueue(): AgentContext['exclusive'] {
+  let last: Promise<unknown> = Promise.resolve();
+  return (work) => {
+    const result = last.then(work, work);
+    last = result.catch(() => undefined);
+    return result;
+  };
+}

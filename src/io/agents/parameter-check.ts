@@ -1,0 +1,48 @@
+/** What an own agent thinks of the parameters that `OCF::TYPE::INSTANCE` has in its file; nothing is started. */
+import { ownAgent, spareAgent } from '../../../resource-agents/registry.ts';
+import type { ResourceConfiguration } from '../../core/config/configuration.ts';
+import type { FallbackAgentFacts, ParameterFault } from '../../core/config/host-facts.ts';
+import { fallbackAgentFor, fallbackAgentText, wrappedParameters } from '../../core/config/resources/fallback-agent.ts';
+import { nearestWord } from '../../core/config/syntax/nearest.ts';
+import { installedSoftware, missingProgram } from './installed-software.ts';
+import { readOcfParameters } from './ocf-parameters.ts';
+
+export function parameterFaults(haDir: string, type: string, instance: string): readonly ParameterFault[] {
+  const agent = ownAgent(type);
+  const read = agent === undefined ? undefined : readOcfParameters(haDir, type, instance);
+  if (agent === undefined || read?.ok !== true) return [];
+  const { parameters } = agent.description;
+  const faults = Object.keys(read.value).flatMap((name): ParameterFault[] => {
+    const known = parameters.find((parameter) => parameter.name === name);
+    if (known === undefined) {
+      const nearest = nearestWord(
+        name,
+        parameters.map((parameter) => parameter.name),
+      );
+      return [{ kind: 'unknown', name, ...(nearest === undefined ? {} : { nearest }) }];
+    }
+    return known.noEffect === undefined ? [] : [{ kind: 'no-effect', name, reason: known.noEffect }];
+  });
+  const valid = agent.validate(read.value);
+  return valid.ok ? faults : [...faults, { kind: 'invalid', reason: agent.explain(valid.problem) }];
+}
+
+/** Where the script of a resource is missing. As the host does it: an own agent first, then what is installed. */
+export function installedFallbackFor(
+  resource: ResourceConfiguration,
+  ocfRoot = '/usr/lib/ocf',
+): FallbackAgentFacts | undefined {
+  const builtIn = spareAgent(resource.type);
+  if (builtIn !== undefined) {
+    const runs = `the built-in agent ${resource.type}`;
+    const parameters = builtIn.parametersFromArguments(resource.args);
+    const valid = parameters.ok ? builtIn.validate(parameters.value) : parameters;
+    return valid.ok ? { runs } : { runs, refusal: builtIn.explain(valid.problem) };
+  }
+  const found = fallbackAgentFor(resource, installedSoftware(ocfRoot));
+  if (found !== undefined) return { runs: fallbackAgentText(found) };
+  // A word with arguments can be no unit: it means that agent and nothing else.
+  const [parameters, lacks] = [wrappedParameters(resource), missingProgram(ocfRoot, resource.type)];
+  if (parameters === undefined || lacks === undefined || resource.args.length === 0) return undefined;
+  return { runs: fallbackAgentText({ kind: 'agent', type: resource.type, parameters }), lacks };
+}

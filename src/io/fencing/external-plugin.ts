@@ -1,0 +1,109 @@
+/**
+ * A script of cluster-glue, `external/NAME`: called as `SCRIPT ACTION [HOST]` with its parameters as plain environment
+ * variables, exit 0 or not. Before it acts it must list the target (S8: a device that does not know it proves nothing).
+ * Its `status` tells of the device and not of the target's power, so its success is confirmed and never verified.
+ */
+
+import { nodeName } from '../../core/base/types.ts';
+import { type FenceDevice, plugOf } from '../../core/config/fencing/fence-device.ts';
+import type { ProcessResult } from '../process/agent-process.ts';
+import {
+  describeResult,
+  exitCodeOf,
+  type FenceAdapter,
+  type FenceReport,
+  type ProbeReport,
+  unconfirmedReport,
+} from './fence-report.ts';
+import type { FenceRun } from './fence-run.ts';
+
+type NamedParameters = Readonly<Record<string, string>>;
+
+export function createExternalPlugin(device: FenceDevice, file: string): FenceAdapter {
+  const callScript = (run: FenceRun, environment: NamedParameters, ...args: string[]): Promise<ProcessResult> =>
+    run.call({ file, args, environment });
+
+  /** The host argument for the target, or why there is none. */
+  async function hostArgumentFor(
+    run: FenceRun,
+    environment: NamedParameters,
+    target: string,
+  ): Promise<FenceReport | string> {
+    const end = await callScript(run, environment, 'gethosts');
+    if (end.kind !== 'exited' || end.exitCode !== 0)
+      return { ...unconfirmedReport(device, 'gethosts', end), outcome: 'failed' };
+    const outlet = plugOf(device.parameters, nodeName(target)) ?? target;
+    const found = end.output.split(/[\s,]+/).find((host) => host.toLowerCase() === outlet.toLowerCase());
+    return found ?? { outcome: 'failed', verified: false, detail: `it does not list ${outlet}` };
+  }
+
+  async function fence(run: FenceRun, action: 'reset' | 'off', target: string): Promise<FenceReport> {
+    const environment = await parametersOf(device, file, run);
+    if (environment === undefined) return parametersUnknown;
+    const host = await hostArgumentFor(run, environment, target);
+    if (typeof host !== 'string') return host;
+    const end = await callScript(run, environment, action, host);
+    if (exitCodeOf(end) !== 0) return unconfirmedReport(device, action, end);
+    return { outcome: 'confirmed', verified: false, detail: describeResult(device, action, end) };
+  }
+
+  async function probe(run: FenceRun, target: string): Promise<ProbeReport> {
+    const environment = await parametersOf(device, file, run);
+    if (environment === undefined) return { ok: false, detail: parametersUnknown.detail };
+    const end = await callScript(run, environment, 'status');
+    if (exitCodeOf(end) !== 0) return { ok: false, detail: describeResult(device, 'status', end) };
+    const host = await hostArgumentFor(run, environment, target);
+    return typeof host === 'string'
+      ? { ok: true, detail: describeResult(device, 'status', end) }
+      : { ok: false, detail: host.detail };
+  }
+
+  async function switchOn(run: FenceRun, target: string): Promise<ProbeReport> {
+    const environment = await parametersOf(device, file, run);
+    if (environment === undefined) return { ok: false, detail: parametersUnknown.detail };
+    const host = await hostArgumentFor(run, environment, target);
+    if (typeof host !== 'string') return { ok: false, detail: host.detail };
+    const end = await callScript(run, environment, 'on', host);
+    return { ok: exitCodeOf(end) === 0, detail: describeResult(device, 'on', end) };
+  }
+
+  return { fence, probe, switchOn };
+}
+
+const parametersUnknown: FenceReport = {
+  outcome: 'failed',
+  verified: false,
+  detail: 'it does not name its parameters (getconfignames), or there are fewer than it names',
+};
+
+/** Names do not change while a script is installed. */
+const parameterNamesCache = new Map<string, readonly string[]>();
+const cacheSizeMax = 32;
+
+/** Positional parameters get their names from the script; the last one goes to the end of the line. */
+async function parametersOf(device: FenceDevice, file: string, run: FenceRun): Promise<NamedParameters | undefined> {
+  const { parameters } = device;
+  if (parameters.form === 'named') return parameters.values;
+  const names = parameterNamesCache.get(file) ?? (await configurationNames(file, run));
+  if (names === undefined) return undefined;
+  if (parameterNamesCache.size < cacheSizeMax) parameterNamesCache.set(file, names);
+  return nameParametersByPosition(names, parameters.text);
+}
+
+export function nameParametersByPosition(names: readonly string[], text: string): NamedParameters | undefined {
+  const values: Record<string, string> = {};
+  let rest = text.trim();
+  for (const [index, name] of names.entries()) {
+    if (rest === '') return undefined;
+    const word = index === names.length - 1 ? rest : (/^\S+/.exec(rest)?.[0] ?? '');
+    values[name] = word;
+    rest = rest.slice(word.length).trimStart();
+  }
+  return values;
+}
+
+async function configurationNames(file: string, run: FenceRun): Promise<readonly string[] | undefined> {
+  const end = await run.call({ file, args: ['getconfignames'] });
+  if (end.kind !== 'exited' || end.exitCode !== 0) return undefined;
+  return end.output.split(/\s+/).filter((name) => /^[A-Za-z_][A-Za-z0-9_]*$/.test(name));
+}

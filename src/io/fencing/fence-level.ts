@@ -1,0 +1,66 @@
+/**
+ * Several devices that count as one, as where a machine has two power supplies: it is off when each of them has said OFF. One after
+ * the other rebooting its outlet would never leave it without power, so each must be seen to be off before the next one counts.
+ */
+import { exitCodeOf, type FenceAdapter, type FenceReport, type ProbeReport } from './fence-report.ts';
+import type { FenceRun } from './fence-run.ts';
+
+export function createFenceLevel(
+  parts: readonly { readonly name: string; readonly adapter: FenceAdapter }[],
+): FenceAdapter {
+  async function fence(run: FenceRun, action: 'reset' | 'off', target: string): Promise<FenceReport> {
+    const restoreSteps: NonNullable<FenceReport['restorePower']>[] = [];
+    const withRestoreSteps = (report: Omit<FenceReport, 'restorePower'>): FenceReport =>
+      restoreSteps.length === 0 ? report : { ...report, restorePower: (later) => restoreAll(later, restoreSteps) };
+    for (const { name, adapter } of parts) {
+      const { restorePower, ...report } = await adapter.fence(run, action, target);
+      if (restorePower !== undefined) restoreSteps.push(restorePower);
+      const detail = `${name}: ${report.detail}`;
+      if (report.outcome !== 'confirmed') return withRestoreSteps({ ...report, detail });
+      if (action === 'reset' && !report.verified)
+        return withRestoreSteps({
+          outcome: 'failed',
+          verified: false,
+          detail: `${name}: rebooted, and not seen to be off`,
+        });
+    }
+    return withRestoreSteps({
+      outcome: 'confirmed',
+      verified: true,
+      detail: `off by ${parts.map(({ name }) => name).join(', ')}`,
+    });
+  }
+
+  /** The first that has something to say against it. */
+  async function queryAll(query: (adapter: FenceAdapter) => Promise<ProbeReport>): Promise<ProbeReport[]> {
+    const reports: ProbeReport[] = [];
+    for (const { name, adapter } of parts) {
+      const report = await query(adapter);
+      reports.push({ ...report, detail: `${name}: ${report.detail}` });
+    }
+    return reports;
+  }
+
+  return {
+    fence,
+    async probe(run, target) {
+      const reports = await queryAll((adapter) => adapter.probe(run, target));
+      return reports.find(({ ok }) => !ok) ?? reports[0]!;
+    },
+    async switchOn(run, target) {
+      const reports = await queryAll((adapter) => adapter.switchOn(run, target));
+      return reports.find(({ ok }) => !ok) ?? reports[0]!;
+    },
+    async power(run, target) {
+      const reports = await queryAll((adapter) => adapter.power?.(run, target) ?? adapter.probe(run, target));
+      const on = reports.find(({ power }) => power === 'on');
+      return on ?? reports.find(({ ok, power }) => !ok || power !== 'off') ?? reports[0]!;
+    },
+  };
+}
+
+async function restoreAll(run: FenceRun, restoreSteps: readonly NonNullable<FenceReport['restorePower']>[]) {
+  const results = [];
+  for (const restoreStep of restoreSteps) results.push(await restoreStep(run));
+  return results.find((end) => exitCodeOf(end) !== 0) ?? results[0]!;
+}

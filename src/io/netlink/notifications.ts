@@ -1,0 +1,83 @@
+/**
+ * Word from the kernel that devices, addresses or routes have changed, through the event loop.
+ * What the messages say is not read: whoever is told looks for himself, and so a message that was lost loses nothing.
+ */
+
+import { failure, type Result, success } from '../../core/base/result.ts';
+import { type Libc, linux, littleEndian } from '../system/libc.ts';
+import { watchSocket } from '../system/watch-socket.ts';
+import { encodeDumpBody, encodeRequest, messageType, requestFlag } from './messages.ts';
+
+export interface Subscription {
+  close(): void;
+}
+
+/** RTMGRP_* of rtnetlink(7). */
+const groups = { link: 1, address4: 0x10, route4: 0x40, address6: 0x100, route6: 0x400 } as const;
+const socketFlags = linux.SOCK_NONBLOCK | linux.SOCK_CLOEXEC;
+const NETLINK_ROUTE = 0;
+const NETLINK_NETFILTER = 12;
+/** NFNLGRP_NFTABLES, the seventh group, as a bit. */
+const packetFilterGroup = 1 << 6;
+
+/** `notice` is called soon after the opening in any case: that proves that the way through the event loop works. */
+export function subscribeToNetwork(system: Libc, withRoutes: boolean, onChange: () => void): Result<Subscription> {
+  const opened = openGroups(system, NETLINK_ROUTE, wantedGroups(withRoutes), onChange);
+  if (!opened.ok) return opened;
+  const request = encodeRequest(
+    messageType.getLink,
+    requestFlag.request | requestFlag.dump,
+    1,
+    encodeDumpBody(messageType.getLink, undefined),
+  );
+  system.sendto(opened.value.fd, request, request.length, 0, sockaddr(0), sockaddr(0).length);
+  return opened;
+}
+
+/** A socket with the same notices, for who reads them himself. */
+export const openNotificationSocket = (system: Libc, withRoutes: boolean): Result<number> =>
+  openSocket(system, NETLINK_ROUTE, wantedGroups(withRoutes));
+
+const wantedGroups = (withRoutes: boolean): number =>
+  groups.link | groups.address4 | groups.address6 | (withRoutes ? groups.route4 | groups.route6 : 0);
+
+function openSocket(system: Libc, protocol: number, wanted: number): Result<number> {
+  const netlink = system.socket(linux.AF_NETLINK, linux.SOCK_RAW | socketFlags, protocol);
+  if (netlink < 0) return failure('netlink-unavailable', { reason: system.lastError() });
+  const address = sockaddr(wanted);
+  if (system.bind(netlink, address, address.length) >= 0) return success(netlink);
+  const reason = system.lastError();
+  system.close(netlink);
+  return failure('netlink-unavailable', { reason });
+}
+
+/** Of changes of the packet filter (nftables). */
+export const subscribeToPacketFilter = (system: Libc, onChange: () => void): Result<Subscription> =>
+  openGroups(system, NETLINK_NETFILTER, packetFilterGroup, onChange);
+
+function openGroups(
+  system: Libc,
+  protocol: number,
+  wanted: number,
+  onChange: () => void,
+): Result<Subscription & { readonly fd: number }> {
+  const opened = openSocket(system, protocol, wanted);
+  if (!opened.ok) return opened;
+  const watched = watchSocket(system, opened.value);
+  system.close(opened.value);
+  if (!watched.ok) return failure('netlink-unavailable', { reason: String(watched.problem.fields['error']) });
+  const { watcher, watchedFd: place } = watched.value;
+  watcher.on('message', onChange);
+  // ENOBUFS: there was more than the socket holds. Every other error is a reason to look as well.
+  watcher.on('error', onChange);
+  return success({ fd: place, close: () => void watcher.close() });
+}
+
+/** `struct sockaddr_nl`: port 0 is the kernel as a destination, and any as one's own. */
+function sockaddr(multicast: number): Uint8Array {
+  const bytes = new Uint8Array(12);
+  const view = new DataView(bytes.buffer);
+  view.setUint16(0, linux.AF_NETLINK, littleEndian);
+  view.setUint32(8, multicast, littleEndian);
+  return bytes;
+}

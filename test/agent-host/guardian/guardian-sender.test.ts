@@ -1,0 +1,186 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { createGuardianSender, type GuardianSender } from '../../../src/agent-host/guardian/guardian-sender.ts';
+import { type GroupKey, groupKey, nodeName } from '../../../src/core/base/types.ts';
+import { textOf } from '../../../src/core/transport/message.ts';
+import { openPacket } from '../../../src/core/transport/packet.ts';
+import { nodeHashes } from '../../../src/io/system/hashes.ts';
+import type { GuardianCredentials } from '../../../src/ports/agents.ts';
+import { linkA, ms, Pair } from '../../core/transport/harness.ts';
+import { keys } from '../../core/transport/support.ts';
+
+const voice: GuardianCredentials = {
+  node: nodeName('node1'),
+  uuid: '11'.repeat(16),
+  generation: 7,
+  incarnation: 'first',
+  keepaliveMs: 100,
+  listener: { node: nodeName('node2'), generation: 3 },
+  addresses: [],
+  authentication: keys('sha256'),
+  links: [],
+};
+
+let sent: readonly Uint8Array[];
+let said: string[];
+let numbers: number[];
+let groups: Set<GroupKey>;
+let busy: Set<GroupKey>;
+let ended: string | undefined;
+let sound: boolean;
+let knowsAll: boolean;
+let tick: (() => void) | undefined;
+
+function speechOf(): GuardianSender {
+  return createGuardianSender({
+    clock: { nowUs: () => 5, wallSeconds: () => 1 },
+    hashes: nodeHashes,
+    entropy: 'e',
+    held: () => ({ groups, busy }),
+    isInventoryComplete: () => knowsAll,
+    endedIncarnation: () => ended,
+    endIncarnation(incarnation) {
+      ended = incarnation;
+      return sound;
+    },
+    open: ({ authentication }) => ({
+      send(datagrams) {
+        sent = datagrams;
+        const opened = openPacket(datagrams[0]!, authentication, nodeHashes);
+        if (!opened.ok) throw new Error(opened.problem.code);
+        said.push(textOf(opened.value.message, 'pbhold') ?? '?');
+        numbers.push(Number.parseInt(textOf(opened.value.message, 'pbnum') ?? '', 16));
+      },
+      close: () => undefined,
+    }),
+    every(_, run) {
+      tick = run;
+      return () => {
+        tick = undefined;
+      };
+    },
+  });
+}
+
+beforeEach(() => {
+  [said, numbers, groups, busy] = [[], [], new Set([groupKey('db'), groupKey('web')]), new Set()];
+  [ended, sound, knowsAll, tick] = [undefined, true, true, undefined];
+});
+
+describe('the guardian', () => {
+  it('names 300 groups in datagrams that the path carries, and the peer reads all of them', () => {
+    const pair = new Pair({ capabilities: ['guardian', 'parts'] }).start('node1', 'node2').run(ms(500));
+    const given = pair.members.node1.effects.findLast((effect) => effect.type === 'guardianVoice');
+    groups = new Set(Array.from({ length: 300 }, (_, at) => groupKey(`resource-${at}`)));
+    const speech = speechOf();
+    speech.setCredentials({ ...voice, ...given?.voice });
+    speech.begin();
+    expect(Math.max(...sent.map(({ length }) => length))).toBeLessThanOrEqual(1232);
+    for (const bytes of sent) pair.arrive('node2', { from: 'node1', link: linkA, bytes });
+    expect(pair.heard('node2', 'guardianSaid')).toMatchObject([{ event: { certain: true, holds: { length: 300 } } }]);
+  });
+
+  it('names what is left, at once when it changes, and at last nothing, often enough to arrive', () => {
+    const speech = speechOf();
+    speech.setCredentials(voice);
+    speech.begin();
+    speech.sendIfChanged();
+    expect([said, ended]).toEqual([['p:db p:web'], 'first']);
+    groups.delete(groupKey('web'));
+    speech.sendIfChanged();
+    busy.add(groupKey('db'));
+    groups.clear();
+    tick?.();
+    let over = false;
+    speech.afterFinalReport(() => {
+      over = true;
+    });
+    busy.clear();
+    speech.sendIfChanged();
+    for (let times = 0; tick !== undefined; times++) {
+      expect([over, times < 30]).toEqual([false, true]);
+      tick();
+    }
+    expect([over, said.slice(1, 4)]).toEqual([true, ['p:db', 'p:db', '']]);
+    expect(numbers).toEqual([...new Set(numbers)].sort((left, right) => left - right));
+  });
+
+  it('says that a stop has failed only when nothing of the group is tried any more', () => {
+    const speech = speechOf();
+    speech.setCredentials(voice);
+    speech.begin();
+    busy.add(groupKey('db'));
+    speech.stopFailed(groupKey('db'));
+    tick?.();
+    busy.clear();
+    tick?.();
+    expect(said).toEqual(['p:db p:web', 'p:db p:web', 'f:db p:web']);
+  });
+
+  it.each(['the record of the end', 'the inventory'])('never says that all is stopped without %s', (missing) => {
+    if (missing === 'the inventory') knowsAll = false;
+    else sound = false;
+    const speech = speechOf();
+    speech.setCredentials(voice);
+    speech.begin();
+    groups.clear();
+    tick?.();
+    expect([said, tick]).toEqual([['p:*'], undefined]);
+  });
+
+  it('lets no later host carry out a start of what it has ended, and every start of the next incarnation', () => {
+    const first = speechOf();
+    first.setCredentials(voice);
+    expect(first.isIncarnationEnded()).toBe(false);
+    first.begin();
+    const next = speechOf();
+    next.daemonConnected(voice);
+    expect([first.isIncarnationEnded(), next.isIncarnationEnded()]).toEqual([true, true]);
+    next.setCredentials({ ...voice, generation: 8, incarnation: 'second' });
+    expect(next.isIncarnationEnded()).toBe(false);
+  });
+
+  it('is silent where nobody would understand it, and as soon as another incarnation speaks', () => {
+    const speech = speechOf();
+    const { listener: _, ...unheard } = voice;
+    speech.setCredentials(unheard);
+    speech.begin();
+    expect([said, ended]).toEqual([[], undefined]);
+    speech.setCredentials(voice);
+    speech.begin();
+    speech.setCredentials({ ...voice, generation: 8, incarnation: 'second' });
+    expect([said.length, tick]).toEqual([1, undefined]);
+  });
+
+  it('goes on reporting while a new daemon is starting, and does not count that daemon as ended', () => {
+    const speech = speechOf();
+    speech.setCredentials(voice);
+    speech.begin();
+    speech.daemonConnected(undefined);
+    tick?.();
+    expect([said.length, speech.isForPredecessor(), speech.isIncarnationEnded()]).toEqual([2, true, false]);
+  });
+
+  it('reports to the peer that the previous incarnation knew, but not to one that has stopped reading reports', () => {
+    const speech = speechOf();
+    const { listener: _, ...unheard } = { ...voice, generation: 8, incarnation: 'second' };
+    speech.setCredentials(voice);
+    speech.setCredentials(unheard);
+    speech.begin();
+    expect([said.length, ended]).toEqual([1, 'second']);
+    speech.setCredentials({ ...voice, incarnation: 'third' });
+    speech.setCredentials({ ...unheard, incarnation: 'third' });
+    speech.begin();
+    expect(said).toHaveLength(1);
+  });
+
+  it('keeps to the datagram size that the previous incarnation knew', () => {
+    const speech = speechOf();
+    const { listener: _, ...unheard } = { ...voice, generation: 8, incarnation: 'second' };
+    groups = new Set(Array.from({ length: 300 }, (_, at) => groupKey(`resource-${at}`)));
+    speech.setCredentials({ ...voice, datagramBytes: 548 });
+    speech.setCredentials(unheard);
+    speech.begin();
+    expect(sent.length).toBeGreaterThan(1);
+    expect(Math.max(...sent.map(({ length }) => length))).toBeLessThanOrEqual(548);
+  });
+});

@@ -1,0 +1,259 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { createGuardian, type Guardian } from '../../../src/agent-host/guardian/guardian.ts';
+import { eventLoopTimers } from '../../../src/agent-host/guardian/guardian-timers.ts';
+import { groupKey } from '../../../src/core/base/types.ts';
+import type { StopOrderTable } from '../../../src/core/config/resources/stop-order.ts';
+import type { InventoryEntry, Operation, OperationResult } from '../../../src/ports/agents.ts';
+
+let guardian: Guardian;
+let entries: InventoryEntry[];
+let deeds: string[];
+let nowMs = 0;
+/** Types whose stop and release fail. */
+let stuck: ReadonlySet<string>;
+/** In the memory that is shared with the daemon. */
+let notedUs: number | undefined;
+let chains: StopOrderTable | undefined;
+
+const entry = (type: string, index: number): InventoryEntry => ({
+  group: groupKey('g'),
+  index,
+  resource: { written: type, kind: 'script', type, args: [] },
+  state: 'running',
+});
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  nowMs = Date.now() - 1;
+  entries = [entry('IPaddr', 0), entry('web', 1)];
+  deeds = [];
+  stuck = new Set();
+  notedUs = undefined;
+  chains = undefined;
+  const clock = { nowUs: () => (Date.now() - nowMs) * 1000, wallSeconds: () => 0 };
+  const finish = (operation: Operation, answer: (result: OperationResult) => void): void => {
+    const { id, resource } = operation;
+    if (stuck.has(resource.type)) return answer({ id, outcome: 'failed', startedUs: 0, finishedUs: 0 });
+    entries = entries.filter(({ resource }) => resource.type !== operation.resource.type);
+    deeds.push(`stop ${operation.resource.type}`);
+    answer({ id, outcome: 'done', startedUs: 0, finishedUs: 0 });
+  };
+  guardian = createGuardian({
+    clock,
+    timers: eventLoopTimers,
+    inventory: { entries: () => entries, isEmpty: () => entries.length === 0 },
+    executor: {
+      submit: finish,
+      release: (operations, answer) => operations.forEach((operation) => void finish(operation, answer)),
+      killInFlight: () => void deeds.push('kill'),
+      isBusy: () => false,
+    },
+    sender: {
+      begin: () => undefined,
+      sendIfChanged: () => undefined,
+      stopFailed: () => undefined,
+      afterFinalReport: (then) => then(),
+    },
+    sharedKeepaliveUs: () => notedUs,
+    isAddress: ({ resource }) => resource.type === 'IPaddr',
+    stopTimeoutMs: () => 1000,
+    lettingGo: () => chains,
+    log: () => undefined,
+    acted: () => void deeds.push('acted'),
+    deadlinePassed: () => void deeds.push('silent'),
+    releaseFailed: () => void deeds.push('could not let go'),
+    nothingLeft: () => void deeds.push('end'),
+    onlyUnmanagedLeft: () => void deeds.push('only unmanaged left'),
+    isConnected: () => true,
+  });
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+it('waits for a daemon that only notes its keepalives, and counts from the last one', async () => {
+  guardian.setDeadtime(1000, 100);
+  guardian.keepaliveSent(1000);
+  await vi.advanceTimersByTimeAsync(800);
+  notedUs = 700_000;
+  await vi.advanceTimersByTimeAsync(750);
+  expect(guardian.hasActed()).toBe(false);
+  await vi.advanceTimersByTimeAsync(100);
+  expect(guardian.hasActed()).toBe(true);
+  expect(guardian.lastKeepaliveUs()).toBe(700_000);
+});
+
+it('lets a first keepalive that was noted before any terms count by those that follow', async () => {
+  notedUs = 1000;
+  guardian.setDeadtime(1000, 100);
+  guardian.startBegins();
+  await vi.advanceTimersByTimeAsync(800);
+  expect(deeds).toEqual([]);
+  await vi.advanceTimersByTimeAsync(200);
+  expect(guardian.hasActed()).toBe(true);
+});
+
+it('takes a keepalive that was noted before a longer deadtime came for one that still said the old', async () => {
+  guardian.setDeadtime(1000, 100);
+  guardian.keepaliveSent(1000);
+  await vi.advanceTimersByTimeAsync(500);
+  notedUs = 400_000;
+  guardian.setDeadtime(60_000, 2000);
+  await vi.advanceTimersByTimeAsync(700);
+  expect(guardian.hasActed()).toBe(false);
+  await vi.advanceTimersByTimeAsync(150);
+  expect(guardian.hasActed()).toBe(true);
+});
+
+it('acts by the old deadtime when a new daemon with a longer one has sent no keepalive yet', async () => {
+  guardian.setDeadtime(1000, 100);
+  guardian.keepaliveSent(1000);
+  await vi.advanceTimersByTimeAsync(500);
+  guardian.setDeadtime(60_000, 2000);
+  await vi.advanceTimersByTimeAsync(300);
+  expect(guardian.hasActed()).toBe(false);
+  await vi.advanceTimersByTimeAsync(150);
+  expect(deeds).toEqual(['silent', 'stop IPaddr', 'kill', 'acted', 'stop web']);
+});
+
+it("says that the daemon is silent also where nothing is held: what it had begun is nobody's any more", async () => {
+  entries = [];
+  guardian.setDeadtime(1000, 100);
+  guardian.keepaliveSent(1000);
+  await vi.advanceTimersByTimeAsync(800);
+  expect(deeds).toEqual([]);
+  await vi.advanceTimersByTimeAsync(200);
+  expect(deeds).toEqual(['silent']);
+});
+
+it('tells every new daemon that it has acted, until one of them has sent a keepalive', async () => {
+  guardian.setDeadtime(1000, 100);
+  guardian.keepaliveSent(1000);
+  await vi.advanceTimersByTimeAsync(950);
+  guardian.daemonConnected(1000, 100);
+  guardian.disconnected();
+  expect([guardian.hasActed(), guardian.hasActedSinceKeepalive()]).toEqual([false, true]);
+  guardian.daemonConnected(1000, 100);
+  guardian.keepaliveSent(950_000);
+  expect(guardian.hasActedSinceKeepalive()).toBe(false);
+});
+
+it('counts by the longer deadtime from the first keepalive on', async () => {
+  guardian.setDeadtime(1000, 100);
+  guardian.keepaliveSent(1000);
+  await vi.advanceTimersByTimeAsync(500);
+  guardian.setDeadtime(60_000, 2000);
+  guardian.keepaliveSent(500_000);
+  await vi.advanceTimersByTimeAsync(50_000);
+  expect(guardian.hasActed()).toBe(false);
+});
+
+it('knows no old deadtime as long as no keepalive was ever sent: the peer counts nothing', async () => {
+  guardian.setDeadtime(1000, 100);
+  guardian.startBegins();
+  await vi.advanceTimersByTimeAsync(500);
+  guardian.setDeadtime(60_000, 2000);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(guardian.hasActed()).toBe(false);
+});
+
+it('says when everything has been stopped, for a host that wants to end', async () => {
+  guardian.act(() => deeds.push('done'));
+  expect(deeds).toEqual(['stop IPaddr', 'kill']);
+  await vi.advanceTimersByTimeAsync(1);
+  expect(deeds).toEqual(['stop IPaddr', 'kill', 'acted', 'stop web', 'done']);
+});
+
+it('says at once that an address could not be released: the peer is about to configure it', async () => {
+  stuck = new Set(['IPaddr']);
+  guardian.act();
+  expect(deeds).toEqual(['could not let go', 'kill']);
+});
+
+it('says that a resource could not be stopped when it has tried as often as it does', async () => {
+  stuck = new Set(['web']);
+  guardian.act();
+  await vi.advanceTimersByTimeAsync(9000);
+  expect(deeds).not.toContain('could not let go');
+  await vi.advanceTimersByTimeAsync(2000);
+  expect(deeds.filter((deed) => deed === 'could not let go')).toEqual(['could not let go']);
+});
+
+it('releases addresses first, then stops each chain from its end, also past what does not stop', async () => {
+  const alone = (type: string): InventoryEntry => ({ ...entry(type, 0), group: groupKey(type) });
+  entries = ['disk', 'database', 'IPaddr', 'web'].map(alone);
+  const after = (...keys: string[]) => ({ after: keys, timeoutMs: 1000 });
+  chains = { disk: after('database'), database: after('web'), web: after(), IPaddr: after('web') };
+  stuck = new Set(['web']);
+  guardian.act();
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(deeds).toContain('stop IPaddr');
+  expect(deeds).not.toContain('stop database');
+  await vi.advanceTimersByTimeAsync(15_000);
+  expect(deeds.filter((deed) => deed.startsWith('stop'))).toEqual(['stop IPaddr', 'stop database', 'stop disk']);
+});
+
+it('acts once when a daemon greets while it reads its socket for the last time', async () => {
+  guardian.setDeadtime(1000, 100);
+  guardian.keepaliveSent(1000);
+  vi.advanceTimersToNextTimer();
+  guardian.setDeadtime(1000, 100);
+  await vi.advanceTimersByTimeAsync(1000);
+  // A second time it would kill its own stops, and report that they have failed.
+  expect(deeds.filter((deed) => deed === 'kill')).toEqual(['kill']);
+});
+
+it('goes on trying a stop after a daemon has greeted that never sends a keepalive', async () => {
+  stuck = new Set(['web']);
+  guardian.setDeadtime(1000, 100);
+  guardian.keepaliveSent(1000);
+  await vi.advanceTimersByTimeAsync(1000);
+  guardian.actionAcknowledged();
+  await vi.advanceTimersByTimeAsync(3000);
+  stuck = new Set();
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(deeds).toContain('stop web');
+});
+
+it('does not kill its own stops when the deadline passes after it was told to act', async () => {
+  stuck = new Set(['web']);
+  guardian.setDeadtime(1000, 100);
+  guardian.keepaliveSent(1000);
+  guardian.act();
+  await vi.advanceTimersByTimeAsync(2000);
+  guardian.act(() => deeds.push('done'));
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(deeds).toEqual(['stop IPaddr', 'kill', 'acted', 'silent', 'could not let go', 'done']);
+});
+
+const unmanaged = { after: [], timeoutMs: 1000, isUnmanaged: true } as const;
+
+it('leaves unmanaged resources running, stops the others, and then lets the watchdog be closed', async () => {
+  entries.push({ ...entry('database', 0), group: groupKey('managed') });
+  chains = { g: unmanaged };
+  guardian.setDeadtime(1000, 100);
+  guardian.keepaliveSent(1000);
+  await vi.advanceTimersByTimeAsync(5000);
+  expect(deeds).toEqual(['silent', 'kill', 'acted', 'stop database', 'only unmanaged left']);
+});
+
+it('keeps the watchdog armed while a managed resource beside an unmanaged one cannot be stopped', async () => {
+  entries.push({ ...entry('database', 0), group: groupKey('managed') });
+  [chains, stuck] = [{ g: unmanaged }, new Set(['database'])];
+  guardian.setDeadtime(1000, 100);
+  guardian.keepaliveSent(1000);
+  await vi.advanceTimersByTimeAsync(20_000);
+  expect(deeds).toEqual(['silent', 'kill', 'acted', 'could not let go']);
+});
+
+it('stops what it had left running when a daemon ends maintenance and dies before its first keepalive', async () => {
+  chains = { g: unmanaged };
+  guardian.setDeadtime(1000, 100);
+  guardian.keepaliveSent(1000);
+  await vi.advanceTimersByTimeAsync(2000);
+  chains = {};
+  guardian.daemonConnected(1000, 100);
+  guardian.disconnected();
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(deeds.filter((deed) => deed.startsWith('stop'))).toEqual(['stop IPaddr', 'stop web']);
+});

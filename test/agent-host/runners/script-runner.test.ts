@@ -1,0 +1,138 @@
+import { chmodSync, closeSync, mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { runScript, type ScriptRun } from '../../../src/agent-host/runners/script-runner.ts';
+import { groupKey } from '../../../src/core/base/types.ts';
+import type { ResourceConfiguration } from '../../../src/core/config/configuration.ts';
+import type { AgentAction } from '../../../src/ports/agents.ts';
+
+let directory: string;
+let held: number | undefined;
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), 'pairbeat-scripts-'));
+  mkdirSync(join(directory, 'resource.d'));
+  writeFileSync(join(directory, 'resource.d', 'web'), '#!/bin/sh\necho stopped\n', { mode: 0o755 });
+});
+afterEach(() => {
+  letGo();
+  rmSync(directory, { recursive: true });
+});
+
+const web: ResourceConfiguration = { written: 'web', kind: 'script', type: 'web', args: [] };
+
+function run(action: AgentAction, timeoutMs = 20_000, resource = web): ScriptRun {
+  const settings = {
+    haDir: directory,
+    initDir: '/nonexistent',
+    ocfRoot: join(directory, 'ocf'),
+    agentStateDir: directory,
+    environment: { PATH: '/usr/bin:/bin' },
+    conflictCheck: false,
+    stopTimeoutMs: 5000,
+  };
+  const operation = { id: 1, group: groupKey('g'), index: 0, resource, action, timeoutMs };
+  return runScript(operation, settings, 'test', false, () => undefined);
+}
+
+it('hands the arguments of a missing script to the agent that stands in for it, under a name that can be a file', async () => {
+  mkdirSync(join(directory, 'ocf/resource.d/heartbeat'), { recursive: true });
+  const agent = '#!/bin/sh\necho "$OCF_RESOURCE_INSTANCE $OCF_RESKEY_device $OCF_RESKEY_directory $1" >&2\nexit 7\n';
+  writeFileSync(join(directory, 'ocf/resource.d/heartbeat/Filesystem'), agent, { mode: 0o755 });
+  const args = ['/dev/sdb1', '/srv'];
+  const resource = { written: 'Filesystem::/dev/sdb1::/srv', kind: 'script', type: 'Filesystem', args } as const;
+  expect(await run('status', 20_000, resource).result).toMatchObject({
+    outcome: 'not-running',
+    reason: 'Filesystem_dev_sdb1_srv /dev/sdb1 /srv monitor',
+  });
+});
+
+/** The kernel runs no file that somebody has open for writing: ETXTBSY (execve(2)). */
+function hold(): void {
+  held = openSync(join(directory, 'resource.d', 'web'), 'r+');
+}
+
+function letGo(): void {
+  if (held !== undefined) closeSync(held);
+  held = undefined;
+}
+
+describe('a script that cannot be run at the moment', () => {
+  it.each(['start', 'stop'] as const)('is tried again until it can: its %s is done in the end', async (action) => {
+    hold();
+    const { result } = run(action);
+    setTimeout(letGo, 250);
+    expect(await result).toMatchObject({ outcome: 'done' });
+  });
+
+  it('has failed to stop when its time is over, with the reason', async () => {
+    hold();
+    expect(await run('stop', 300).result).toMatchObject({
+      outcome: 'failed',
+      reason: expect.stringContaining('ETXTBSY') as string,
+    });
+  });
+
+  it('is not asked again for its status, which is unknown and says nothing of the resource (F16)', async () => {
+    hold();
+    expect(await run('status').result).toMatchObject({ outcome: 'unknown' });
+  });
+
+  it('can be given up at once', async () => {
+    hold();
+    const running = run('stop');
+    setTimeout(() => running.kill(), 50);
+    expect((await running.result).outcome).not.toBe('done');
+  });
+});
+
+describe('a script that can never run', () => {
+  it.each(['start', 'stop'] as const)(
+    'has not been called by its %s, and the reason is the one to mend',
+    async (action) => {
+      const script = join(directory, 'resource.d', 'web');
+      writeFileSync(script, '#!/bin/sh\r\nexit 0\r\n');
+      expect(await run(action).result).toMatchObject({
+        outcome: 'failed',
+        notCalled: true,
+        reason: expect.stringContaining(`sed -i 's/\\r$//' ${script}`) as string,
+      });
+    },
+  );
+
+  it('is not looked for where it lies: it needs its mode', async () => {
+    const script = join(directory, 'resource.d', 'web');
+    chmodSync(script, 0o644);
+    expect(await run('start').result).toMatchObject({
+      notCalled: true,
+      reason: expect.stringContaining(`chmod 755 ${script}`) as string,
+    });
+  });
+});
+
+describe('the status of a script that another one takes the place of', () => {
+  const write = (status: string): void =>
+    writeFileSync(join(directory, 'resource.d', 'web'), `#!/bin/sh\n${status}\n`, { mode: 0o755 });
+
+  it.each([
+    ['is no answer when its words are not known', 'echo "Uptime: 5 sec  Threads: 1"', 'unknown'],
+    ['is no answer when it says nothing', 'exit 0', 'unknown'],
+    ['is no answer when it knows no status', 'echo "Usage: web {start|stop}"; exit 3', 'unknown'],
+    ['counts when it says so plainly', 'echo "web is stopped"', 'not-running'],
+    ['counts with the exit code of a stopped service', 'exit 3', 'not-running'],
+    ['counts when it says "running"', 'echo running', 'running'],
+  ])('%s', async (_, status, outcome) => {
+    write('echo running # the first one');
+    expect(await run('status').result).toMatchObject({ outcome: 'running' });
+    write(status);
+    expect(await run('status').result).toMatchObject({ outcome });
+  });
+
+  it('counts as before while the script is the same: silence is "stopped", as under Heartbeat', async () => {
+    write(`[ -e ${directory}/up ] && echo running; exit 0`);
+    writeFileSync(join(directory, 'up'), '');
+    expect(await run('status').result).toMatchObject({ outcome: 'running' });
+    rmSync(join(directory, 'up'));
+    expect(await run('status').result).toMatchObject({ outcome: 'not-running' });
+  });
+});

@@ -1,0 +1,99 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { connect, type Socket } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { createSessions, type Session } from '../../src/agent-host/sessions.ts';
+import { hostProtocolVersion, type MessageToHost } from '../../src/io/agent-host/host-messages.ts';
+import { until } from '../io/agent-host/real-harness.ts';
+
+let directory: string;
+let path: string;
+const sockets: Socket[] = [];
+/** What the host did on account of somebody's words. */
+let heard: MessageToHost['type'][];
+let sessions: Session[];
+
+beforeEach(() => {
+  directory = mkdtempSync(join(tmpdir(), 'pairbeat-sessions-'));
+  path = join(directory, 'host.sock');
+  heard = [];
+  sessions = [];
+  createSessions(path).listen(
+    (session, message) => {
+      heard.push(message.type);
+      sessions.push(session);
+    },
+    () => undefined,
+  );
+});
+
+afterEach(() => {
+  for (const socket of sockets.splice(0)) socket.destroy();
+  rmSync(directory, { recursive: true });
+});
+
+/** A daemon as far as its connection goes. It reads nothing until it is told to, as one that is suspended. */
+class Daemon {
+  readonly socket = connect(path).on('error', (error) => void this.failures.push(error.message));
+  readonly failures: string[] = [];
+  text = '';
+
+  constructor() {
+    sockets.push(this.socket);
+    this.socket.on('close', () => void this.failures.push('closed'));
+  }
+
+  say(type: string): void {
+    this.socket.write(`${JSON.stringify({ type, version: hostProtocolVersion })}\n`);
+  }
+
+  read(): void {
+    this.socket.on('data', (chunk) => {
+      this.text += chunk.toString();
+    });
+  }
+}
+
+async function introduced(): Promise<Daemon> {
+  const daemon = new Daemon();
+  const before = heard.length;
+  daemon.say('hello');
+  await until(() => heard.length > before);
+  return daemon;
+}
+
+describe('a daemon that was replaced', () => {
+  it('learns it even if it was suspended and writes before it reads', async () => {
+    const first = await introduced();
+    const second = await introduced();
+    first.say('beat');
+    first.say('beat');
+    second.say('ping');
+    await until(() => heard.includes('ping'));
+    first.say('beat');
+    sessions[0]!.send({ type: 'pong', number: 1 });
+    sessions[1]!.send({ type: 'pong', number: 2 });
+    first.read();
+    second.read();
+    await until(() => first.text !== '' && second.text !== '');
+    expect([first.text, second.text]).toEqual(['{"type":"superseded"}\n', '{"type":"pong","number":2}\n']);
+    expect(first.failures).toEqual([]);
+    expect(heard).toEqual(['hello', 'hello', 'ping']);
+  });
+
+  it('is forgotten when there are many', async () => {
+    const first = await introduced();
+    for (let count = 0; count < 9; count += 1) await introduced();
+    first.read();
+    await until(() => first.failures.includes('closed'));
+  });
+});
+
+it('whoever does not introduce himself is sent away', async () => {
+  const stranger = new Daemon();
+  stranger.say('beat');
+  stranger.read();
+  await until(() => stranger.failures.includes('closed'));
+  expect(heard).toEqual([]);
+});

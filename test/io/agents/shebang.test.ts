@@ -1,0 +1,37 @@
+/** A script that lies in its place and cannot run: the kernel says ENOENT, which is true of another file. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { explainShebangFault, shebangFault } from '../../../src/io/agents/shebang.ts';
+
+let directory: string;
+let script: string;
+beforeAll(() => {
+  directory = mkdtempSync(join(tmpdir(), 'pairbeat-first-line-'));
+  script = join(directory, 'web');
+});
+afterAll(() => rmSync(directory, { recursive: true }));
+
+it.each([
+  ['#!/bin/sh\r\nexit 0\r\n', { kind: 'line-ends' }],
+  ['#!/usr/bin/env python3\r\n', { kind: 'line-ends' }],
+  ['#! /no/such/python2 -u\n', { kind: 'interpreter', interpreter: '/no/such/python2' }],
+  ['#!/usr/bin/env no-such-python\n', { kind: 'interpreter', interpreter: 'no-such-python' }],
+  ['#!/bin/sh\nexit 0\n', undefined],
+  ['#!/usr/bin/env -S sh -e\n', undefined],
+  ['#!/usr/bin/env sh\n', undefined],
+  ['exit 0\r\n', undefined],
+  ['', undefined],
+])('%j', (text, fault) => {
+  writeFileSync(script, text);
+  expect(shebangFault(script)).toEqual(fault);
+});
+
+it('says what to type', () => {
+  writeFileSync(script, '#!/bin/sh\r\n');
+  expect(explainShebangFault(script)).toBe(
+    `${script} was saved with the line ends of Windows. sed -i 's/\\r$//' ${script}`,
+  );
+  expect(explainShebangFault(join(directory, 'missing'))).toBeUndefined();
+});

@@ -1,0 +1,53 @@
+/** Devices that count as one: a machine with two power supplies is off when both outlets are. */
+import { afterEach, beforeEach, expect, test } from 'vitest';
+import { soon } from '../../soon.ts';
+import { agentHead, type FenceBench, openFenceBench } from './bench.ts';
+
+let bench: FenceBench;
+beforeEach(() => {
+  bench = openFenceBench();
+});
+afterEach(() => bench.close());
+
+const all = 'on off reboot status monitor';
+/** Notes `NAME action`; `off` takes the outlet's power, unless the outlet is stuck. */
+const outlet = (name: string, actions = all): string => `${agentHead(actions)}echo "${name} $action" >> $D/both
+case $action in
+  off) [ -e $D/stuck-${name} ] || touch $D/off-${name} ;;
+  on) rm -f $D/off-${name} ;;
+  status) if [ -e $D/off-${name} ]; then exit 2; fi ;;
+esac`;
+
+function level(actions = all): void {
+  const parts = ['left', 'right'].map((name) => ({
+    ...bench.device(`fence_${name}`, `ip=${name}`, outlet(name, actions)),
+  }));
+  bench.use({ ...parts[0]!, name: 'both', parts });
+}
+
+test('both are switched off before it counts, and both get their power back', async () => {
+  level();
+  expect(await bench.fence('reset')).toMatchObject({ outcome: 'confirmed', verified: true });
+  expect(bench.lines('both').filter((line) => !line.endsWith('status'))).toEqual(
+    expect.arrayContaining(['left off', 'right off']),
+  );
+  await soon(() => expect(bench.lines('both').at(-1)).toBe('right on'));
+  expect(bench.lines('both').indexOf('left on')).toBeGreaterThan(bench.lines('both').indexOf('right off'));
+});
+
+test('one that stays on is a failure, and the other one gets its power back', async () => {
+  level();
+  bench.note('stuck-right');
+  expect(await bench.fence('reset')).toMatchObject({ outcome: 'failed' });
+  await soon(() => expect(bench.lines('both')).toContain('left on'));
+});
+
+test('outlets that can only be rebooted one after the other prove nothing', async () => {
+  level('reboot status monitor');
+  expect(await bench.fence('reset')).toMatchObject({ outcome: 'failed', detail: expect.stringContaining('rebooted') });
+});
+
+test('is asked as one: the first that does not work tells', async () => {
+  level();
+  expect(await bench.probe()).toMatchObject({ device: 'both', ok: true });
+});
