@@ -10,11 +10,11 @@ import { isOfPeer } from './node/membership/membership.ts';
 import { pingDeadline } from './node/ping/ping-nodes.ts';
 import type { NodeState } from './node/state.ts';
 import { nodeDeadline, stepNode } from './node/step.ts';
-import { isStoreMessage } from './transport/confidential.ts';
+import { isStoreMessage } from './transport/auth/store-messages.ts';
+import type { Message } from './transport/codec/message.ts';
 import type { TransportEffect } from './transport/effects.ts';
 import type { TransportEvent } from './transport/events.ts';
-import { hasSlept, step as stepTransport, transportDeadline } from './transport/machine.ts';
-import type { Message } from './transport/message.ts';
+import { hasStalled, step as stepTransport, transportDeadline } from './transport/machine.ts';
 import type { TransportState } from './transport/state.ts';
 
 export interface Engine {
@@ -60,7 +60,7 @@ export interface Outlet {
 /** As `stepEngine`. An address is on its way while the messages that tell of it are still being signed. */
 export function runEngine(engine: Engine, first: EngineEvent, nowUs: Microseconds, effects: Outlet): void {
   // Whatever woke this process, the node must not act on what it believed before it slept.
-  if (first.to === 'node' && hasSlept(engine.transport, nowUs)) {
+  if (first.to === 'node' && hasStalled(engine.transport, nowUs)) {
     runEngine(engine, { to: 'transport', event: { type: 'timer', nowUs } }, nowUs, effects);
   }
   const { node, transport, witness } = engine;

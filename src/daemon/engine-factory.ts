@@ -9,9 +9,9 @@ import { configurationCapability } from '../core/node/membership/configuration-d
 import { reachOptions } from '../core/node/ping/reach-options.ts';
 import type { NodeSettings } from '../core/node/settings.ts';
 import { createNode } from '../core/node/state.ts';
-import { guardianCapability } from '../core/transport/guardian-word.ts';
+import { guardianCapability } from '../core/transport/liveness/guardian-report.ts';
 import { createTransport, type TransportSettings } from '../core/transport/machine.ts';
-import { partsCapability } from '../core/transport/parts.ts';
+import { partsCapability } from '../core/transport/reliability/parts.ts';
 import type { PersistedPeer } from '../core/transport/settings.ts';
 import { nodeHashes } from '../io/system/hashes.ts';
 import { nodeZlib } from '../io/system/zlib.ts';

@@ -4,8 +4,8 @@
  */
 import { sanitizeText } from '../core/cib/store/version-file.ts';
 import type { CrmFailure, CrmQuestion } from '../core/node/crm-plan.ts';
-import { type Message, messageOf, textOf } from '../core/transport/message.ts';
-import { decodeNetstring, encodeNetstringBody } from '../core/transport/netstring.ts';
+import { type Message, messageOf, textOf } from '../core/transport/codec/message.ts';
+import { decodeNetstring, encodeNetstringBody } from '../core/transport/codec/netstring.ts';
 
 const requestType = 'pbwhyask';
 const replyType = 'pbwhy';

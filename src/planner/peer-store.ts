@@ -6,7 +6,7 @@
 import { headOf } from '../core/cib/store/ancestry.ts';
 import type { StoreMessage } from '../core/cib/store/messages.ts';
 import { fromMessage, toMessage } from '../core/cib/store/wire.ts';
-import { decodeNetstring, encodeNetstringBody } from '../core/transport/netstring.ts';
+import { decodeNetstring, encodeNetstringBody } from '../core/transport/codec/netstring.ts';
 import type { ConfigurationStore } from '../io/files/configuration-store.ts';
 import type { PairState } from '../ports/planner.ts';
 

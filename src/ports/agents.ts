@@ -23,7 +23,7 @@ import type {
 } from '../core/node/agents.ts';
 import type { FenceAction, FenceOutcome, FencePower } from '../core/node/fencing/settings.ts';
 import type { ServiceView } from '../core/node/helpers/helper.ts';
-import type { GuardianVoice } from '../core/transport/guardian-state.ts';
+import type { GuardianIdentity } from '../core/transport/liveness/guardian-state.ts';
 import type { AgentCall } from './planner.ts';
 
 export type {
@@ -46,7 +46,7 @@ export interface GuardianSettings {
 }
 
 /** With which the guardian speaks for the daemon when that is gone. The keys are in it: it goes to the host and nowhere else. */
-export interface GuardianCredentials extends GuardianVoice {
+export interface GuardianCredentials extends GuardianIdentity {
   readonly authentication: Authentication;
   readonly links: readonly LinkConfiguration[];
   /** Addresses of the ping nodes; a daemon of an older version does not say them. */

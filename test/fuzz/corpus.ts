@@ -1,10 +1,10 @@
 /** What is mutated: every recorded packet of real nodes, and packets of our own in every form that there is. */
 import { readFileSync } from 'node:fs';
 import type { Authentication } from '../../src/core/config/configuration.ts';
-import { compressMessage } from '../../src/core/transport/compression.ts';
-import type { Message } from '../../src/core/transport/message.ts';
-import { type PacketFormat, sealPacket } from '../../src/core/transport/packet.ts';
-import { createSerialReader, frameForSerial, readSerial } from '../../src/core/transport/serial-framing.ts';
+import { encodePacket, type PacketFormat } from '../../src/core/transport/auth/packet.ts';
+import { compressMessage } from '../../src/core/transport/codec/compression.ts';
+import type { Message } from '../../src/core/transport/codec/message.ts';
+import { createSerialReader, frameForSerial, readSerial } from '../../src/core/transport/links/serial-framing.ts';
 import { nodeZlib } from '../../src/io/system/zlib.ts';
 import { messageIn } from '../core/transport/harness.ts';
 import { hashes, keys, readCaptures } from '../core/transport/support.ts';
@@ -48,7 +48,7 @@ function ownFamily(name: string, authentication: Authentication, messages: reado
     const squeezed = compressMessage(message, { algorithm: 'zlib', thresholdBytes: 100, wholeMessage: true }, nodeZlib);
     const said = index % 4 === 0 ? squeezed : message;
     const nonce = { salt: new Uint8Array(16).fill(7), counter: ++counter };
-    const sealed = sealPacket(said, authentication, hashes, formats[index % 3]!, nonce);
+    const sealed = encodePacket(said, authentication, hashes, formats[index % 3]!, nonce);
     return sealed.ok ? [sealed.value] : [];
   });
   return { name, authentication, packets };

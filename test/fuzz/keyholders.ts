@@ -3,12 +3,12 @@
  * nothing may be thrown, no loop may run away, everything that is remembered must stay bounded.
  */
 import { type Engine, type EngineEffect, engineDeadline, stepEngine, stepTimers } from '../../src/core/engine.ts';
-import { ByteBuilder, bytesFromHex } from '../../src/core/transport/bytes.ts';
-import { compressMessage } from '../../src/core/transport/compression.ts';
-import { computeMac, isSigningKey } from '../../src/core/transport/mac.ts';
-import type { Field, Message } from '../../src/core/transport/message.ts';
-import { encodeNetstringBody, encodeNetstringSeal } from '../../src/core/transport/netstring.ts';
-import { sealPacket } from '../../src/core/transport/packet.ts';
+import { computeMac, isSigningKey } from '../../src/core/transport/auth/mac.ts';
+import { encodePacket } from '../../src/core/transport/auth/packet.ts';
+import { ByteBuilder, bytesFromHex } from '../../src/core/transport/codec/bytes.ts';
+import { compressMessage } from '../../src/core/transport/codec/compression.ts';
+import type { Field, Message } from '../../src/core/transport/codec/message.ts';
+import { encodeNetstringBody, encodeNetstringSignature } from '../../src/core/transport/codec/netstring.ts';
 import { createEngine } from '../../src/daemon/engine-factory.ts';
 import { nodeZlib } from '../../src/io/system/zlib.ts';
 import { parse } from '../core/config/parsing.ts';
@@ -125,12 +125,12 @@ function packetOf(victim: Victim, draw: Draw, templates: readonly Message[]): Ui
   if (draw.oneIn(6) && isSigningKey(key!)) {
     const body = encodeNetstringBody(message);
     const changed = mutate(body, draw, () => body);
-    const seal = encodeNetstringSeal({ keyIndex: 1, mac: computeMac(key, hashes, changed) });
+    const seal = encodeNetstringSignature({ keyIndex: 1, mac: computeMac(key, hashes, changed) });
     return new ByteBuilder().raw(changed).text(seal).finish();
   }
   const nonce = { salt: new Uint8Array(16).fill(9), counter: ++victim.counter };
   const format = draw.pick(['netstring', 'netstring', 'classic'] as const);
-  const sealed = sealPacket(message, authentication, options.hashes, format, nonce);
+  const sealed = encodePacket(message, authentication, options.hashes, format, nonce);
   return sealed.ok ? sealed.value : undefined;
 }
 

@@ -2,9 +2,10 @@
  * Packets without a valid signature, against a transport that is up: nothing may be thrown, nothing but `accounts` may
  * change, nothing may be asked for but lines in the log, and every packet must be found again in exactly one counter.
  */
+
+import { openPacket } from '../../src/core/transport/auth/packet.ts';
+import { createSerialReader, readSerial, type SerialReader } from '../../src/core/transport/links/serial-framing.ts';
 import { step, type TransportState } from '../../src/core/transport/machine.ts';
-import { openPacket } from '../../src/core/transport/packet.ts';
-import { createSerialReader, readSerial, type SerialReader } from '../../src/core/transport/serial-framing.ts';
 import { nodeZlib } from '../../src/io/system/zlib.ts';
 import { digestOf, linkA, linkB, ms, started } from '../core/transport/harness.ts';
 import { hashes } from '../core/transport/support.ts';

@@ -5,7 +5,7 @@
  */
 import { cpSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { decodeNetstring, findNetstringSeal } from '../../src/core/transport/netstring.ts';
+import { decodeNetstring, findNetstringSignature } from '../../src/core/transport/codec/netstring.ts';
 import { enterLab } from './enter.ts';
 import { eventually } from './expect.ts';
 import type { Host } from './host.ts';
@@ -192,7 +192,7 @@ function heard(lab: Lab): Said[] {
   for (const line of readFileSync(file, 'utf8').trim().split('\n')) {
     const { at, hex } = JSON.parse(line) as { at: number; hex: string };
     const bytes = new Uint8Array(Buffer.from(hex, 'hex'));
-    const seal = findNetstringSeal(bytes);
+    const seal = findNetstringSignature(bytes);
     const message = seal.ok ? decodeNetstring(bytes, seal.value.coveredEnd) : seal;
     if (!message.ok) continue;
     const fields: Record<string, string> = {};

@@ -3,8 +3,8 @@
  * failed. Keepalives of one node that differ in nothing are folded into one line.
  */
 
-import { type Field, textOf } from '../../src/core/transport/message.ts';
-import { decodeNetstring, findNetstringSeal } from '../../src/core/transport/netstring.ts';
+import { type Field, textOf } from '../../src/core/transport/codec/message.ts';
+import { decodeNetstring, findNetstringSignature } from '../../src/core/transport/codec/netstring.ts';
 import { type Capture, openCapture } from '../../src/io/capture/capture.ts';
 import type { CapturedDatagram } from '../../src/io/capture/datagram.ts';
 import type { Host } from '../lab/host.ts';
@@ -68,7 +68,7 @@ export class Wire {
 }
 
 function describe(bytes: Uint8Array): { text: string; keepalive: boolean } {
-  const seal = findNetstringSeal(bytes);
+  const seal = findNetstringSignature(bytes);
   const message = seal.ok ? decodeNetstring(bytes, seal.value.coveredEnd) : seal;
   if (!message.ok) return { text: `unreadable (${message.problem.code})`, keepalive: false };
   const type = textOf(message.value, 't') ?? 'no type';

@@ -198,7 +198,7 @@ export const ledger: readonly LedgerEntry[] = [
   },
   {
     what: 'packets recorded and sent again, 20,000 a second, cost a full reading each: keepalives were lost in the full buffer',
-    test: 'test/core/transport/admission.test.ts',
+    test: 'test/core/transport/auth/admission.test.ts',
     found: 'hostile input',
   },
   {
@@ -268,7 +268,7 @@ export const ledger: readonly LedgerEntry[] = [
     what: 'a booting node took a peer for dead that lived, talked, and did not hear it',
     found: 'lab',
     scenario: 'one-way-loss-at-boot',
-    test: 'test/core/transport/identity.test.ts',
+    test: 'test/core/transport/auth/identity.test.ts',
     named: 'drops what was meant for an earlier incarnation of this node',
   },
   {
@@ -316,7 +316,7 @@ export const ledger: readonly LedgerEntry[] = [
   {
     what: 'garbage that looks sealed cost more than it was charged',
     found: 'use',
-    test: 'test/core/transport/admission.test.ts',
+    test: 'test/core/transport/auth/admission.test.ts',
     named: 'of sealed packets under ever new salts costs as much time',
   },
   {
@@ -334,7 +334,7 @@ export const ledger: readonly LedgerEntry[] = [
   {
     what: 'a lost statement of what is held came again after a newer one, and a real Heartbeat believed the older',
     found: 'real Heartbeat',
-    test: 'test/core/transport/retransmission.test.ts',
+    test: 'test/core/transport/reliability/retransmission.test.ts',
     named: 'never repeats an old statement of what is held',
   },
   {
@@ -440,7 +440,7 @@ export const ledger: readonly LedgerEntry[] = [
   {
     what: 'a generation that a failing disk had not taken kept out the peer for good when that came back from a backup',
     found: 'simulator',
-    test: 'test/core/transport/identity.test.ts',
+    test: 'test/core/transport/auth/identity.test.ts',
     named: 'keeps an older one out while it is heard, and no longer',
   },
   {

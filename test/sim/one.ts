@@ -1,6 +1,6 @@
 /** One seed, looked at closely: its trace, its hashes, another list of faults, or a shorter one that shows the same. */
 import { readFileSync } from 'node:fs';
-import type { Hashes } from '../../src/core/transport/mac.ts';
+import type { Hashes } from '../../src/core/transport/auth/mac.ts';
 import { byKind } from '../../src/simulator/matrix.ts';
 import { describePlan, editedPlan, type Plan, writtenPlan } from '../../src/simulator/plan.ts';
 import type { Lives } from './lives.ts';

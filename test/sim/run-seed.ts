@@ -1,6 +1,6 @@
 /** One run: a pair, faults, then healing, and what the checkers said. */
 import { stageOf } from '../../src/core/node/state.ts';
-import type { Hashes } from '../../src/core/transport/mac.ts';
+import type { Hashes } from '../../src/core/transport/auth/mac.ts';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
 import type { Checker } from '../../src/simulator/checkers/checker.ts';
 import { missing, recoveryBoundUs } from '../../src/simulator/checkers/l1-recovers.ts';

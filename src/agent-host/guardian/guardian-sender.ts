@@ -1,5 +1,5 @@
 /**
- * The guardian speaks for a daemon that is gone (core/transport/guardian-word.ts): what of its groups is still being stopped,
+ * The guardian speaks for a daemon that is gone (core/transport/liveness/guardian-report.ts): what of its groups is still being stopped,
  * what could not be, and at last that nothing is left. From the first word on that incarnation is over: no start of it is let
  * through any more, by no host. This one holds the lock that makes it the only one, and writes down which incarnation it is;
  * the next one reads that before it takes any order. S2.
@@ -9,14 +9,13 @@
  */
 
 import type { GroupKey } from '../../core/base/types.ts';
-import type { GuardianHold } from '../../core/transport/guardian-state.ts';
-import { holdOf } from '../../core/transport/guardian-state.ts';
-import { anyGroup, guardianWord } from '../../core/transport/guardian-word.ts';
-import type { Hashes } from '../../core/transport/mac.ts';
-import type { Message } from '../../core/transport/message.ts';
-import { type PacketFormat, sealPacket } from '../../core/transport/packet.ts';
-import { cutIntoParts } from '../../core/transport/parts.ts';
-import { beginSealing, nextNonce, type Sealing } from '../../core/transport/sealed.ts';
+import { createNonceSequence, type NonceSequence, nextNonce } from '../../core/transport/auth/encryption.ts';
+import type { Hashes } from '../../core/transport/auth/mac.ts';
+import { encodePacket, type PacketFormat } from '../../core/transport/auth/packet.ts';
+import type { Message } from '../../core/transport/codec/message.ts';
+import { anyGroup, guardianReport } from '../../core/transport/liveness/guardian-report.ts';
+import { type GuardianHold, holdOf } from '../../core/transport/liveness/guardian-state.ts';
+import { splitIntoParts } from '../../core/transport/reliability/parts.ts';
 import type { GuardianCredentials } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
 
@@ -79,7 +78,7 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
   /** The peer as an earlier incarnation knew it. It is used until the present incarnation has heard the peer itself. */
   let formerPeer: KnownPeer | undefined;
   let sockets: GuardianSockets | undefined;
-  let sealing: Sealing | undefined;
+  let sealing: NonceSequence | undefined;
   let isSending = false;
   let isStartBarred = false;
   let cancelTimer = (): void => undefined;
@@ -134,24 +133,28 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
     const { clock, hashes, entropy } = system;
     const wallSeconds = clock.wallSeconds();
     lastNumber = Math.max(lastNumber + 1, clock.nowUs());
-    sealing ??= beginSealing(hashes, entropy, { generation: sender.generation, nowUs: clock.nowUs(), wallSeconds });
+    sealing ??= createNonceSequence(hashes, entropy, {
+      generation: sender.generation,
+      nowUs: clock.nowUs(),
+      wallSeconds,
+    });
     const seal = (sentHolds: readonly GuardianHold[], format: PacketFormat) => {
-      const report = guardianWord(sender, sentHolds, { number: lastNumber, wallSeconds });
-      return sealPacket(report, sender.authentication, hashes, format, nextNonce(sealing!));
+      const report = guardianReport(sender, sentHolds, { number: lastNumber, wallSeconds });
+      return encodePacket(report, sender.authentication, hashes, format, nextNonce(sealing!));
     };
     // More groups than a packet holds: that something is still held is what counts.
     const sentHolds: readonly GuardianHold[] = seal(holds, 'netstring').ok ? holds : [holdOf(anyGroup, 'stopping')];
     const packet = seal(sentHolds, 'netstring');
     if (!packet.ok) return;
-    const report = guardianWord(sender, sentHolds, { number: lastNumber, wallSeconds });
+    const report = guardianReport(sender, sentHolds, { number: lastNumber, wallSeconds });
     const { datagramBytes: limitBytes = Number.POSITIVE_INFINITY } = sender;
     const sealPart = (part: Message): Uint8Array | undefined => {
-      const sealed = sealPacket(part, sender.authentication, hashes, 'netstring', nextNonce(sealing!));
+      const sealed = encodePacket(part, sender.authentication, hashes, 'netstring', nextNonce(sealing!));
       return sealed.ok ? sealed.value : undefined;
     };
     const wholeBytes = packet.value.length;
-    const cutting = { plain: report, message: report, wholeBytes, limitBytes, hashes, seal: sealPart };
-    sockets?.send(wholeBytes <= limitBytes ? [packet.value] : cutIntoParts(cutting), () => {
+    const cutting = { plain: report, message: report, wholeBytes, limitBytes, hashes, encode: sealPart };
+    sockets?.send(wholeBytes <= limitBytes ? [packet.value] : splitIntoParts(cutting), () => {
       const line = seal(sentHolds, 'classic');
       return line.ok ? line.value : packet.value;
     });

@@ -3,7 +3,7 @@
  * are needed; a serial line belongs to the daemon as long as that lives, so it is opened for the first word.
  */
 import type { DatagramLink, SerialLink } from '../../core/config/configuration.ts';
-import { frameForSerial } from '../../core/transport/serial-framing.ts';
+import { frameForSerial } from '../../core/transport/links/serial-framing.ts';
 import { openSerialPort, type SerialPort } from '../../io/serial/serial-port.ts';
 import { libc } from '../../io/system/libc.ts';
 import { openSenders } from '../../io/udp/senders.ts';

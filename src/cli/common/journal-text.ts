@@ -1,7 +1,7 @@
 /** Events, effects and evidence of a journal in words, one line each. */
 import type { NodeEffect } from '../../core/node/effects.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
-import { textOf } from '../../core/transport/message.ts';
+import { textOf } from '../../core/transport/codec/message.ts';
 import { describe, describeLine } from '../../messages/catalogue.ts';
 
 /** `evidence` of any version: a kind that is not known is shown as it is called. */

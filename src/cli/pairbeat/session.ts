@@ -7,7 +7,7 @@ import type { Authentication, Configuration } from '../../core/config/configurat
 import type { JournalEntry } from '../../core/journal/records.ts';
 import type { HaresourcesCluster } from '../../core/migration/import-cib.ts';
 import type { InstalledScripts } from '../../core/migration/resource.ts';
-import type { Hashes } from '../../core/transport/mac.ts';
+import type { Hashes } from '../../core/transport/auth/mac.ts';
 import { type Directories, directoriesFrom } from '../../protocol/directories.ts';
 import type { FenceProbeReport } from '../../protocol/fence-probe.ts';
 import type { LinkTestReport } from '../../protocol/link-test.ts';

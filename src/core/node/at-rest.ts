@@ -8,8 +8,8 @@
  * `test/sim/at-rest.test.ts` takes every such step of simulated runs in full as well, and both must agree.
  */
 
-import type { Field, Message } from '../transport/message.ts';
-import { textOf } from '../transport/message.ts';
+import type { Field, Message } from '../transport/codec/message.ts';
+import { textOf } from '../transport/codec/message.ts';
 import type { NodeEvent } from './events.ts';
 import { askWhatIsDue, isWellAgain, monitorTimer } from './groups/checks.ts';
 import { checkResult } from './groups/monitor.ts';

@@ -7,7 +7,7 @@
 import { type BackOff, pauseAfter } from '../base/back-off.ts';
 import { arm, disarm } from '../base/timers.ts';
 import { type NodeName, usPerSecond } from '../base/types.ts';
-import { type Message, messageOf, textOf } from '../transport/message.ts';
+import { type Message, messageOf, textOf } from '../transport/codec/message.ts';
 import { changeAttribute, isAttributeName, releaseOwn } from './attributes.ts';
 import type { AttributeStore, AttributeWish } from './attributes-state.ts';
 import type { NodeEvent } from './events.ts';

@@ -9,8 +9,8 @@ import { countOn } from '../base/count-on.ts';
 import { failure, type Problem, type Result, success } from '../base/result.ts';
 import { arm, disarm } from '../base/timers.ts';
 import { compareText, type Microseconds, usPerMs } from '../base/types.ts';
-import type { Field, Message } from '../transport/message.ts';
-import { textOf } from '../transport/message.ts';
+import type { Field, Message } from '../transport/codec/message.ts';
+import { textOf } from '../transport/codec/message.ts';
 import type { AttributeWish } from './attributes-state.ts';
 import type { NodeState } from './state.ts';
 

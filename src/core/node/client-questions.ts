@@ -5,7 +5,7 @@
  */
 
 import { usPerSecond } from '../base/types.ts';
-import { type Message, messageOf, textOf } from '../transport/message.ts';
+import { type Message, messageOf, textOf } from '../transport/codec/message.ts';
 import type { NodeEvent } from './events.ts';
 import { type NodeState, stageOf } from './state.ts';
 

@@ -5,7 +5,7 @@
  */
 
 import type { LinkId, NodeName } from '../base/types.ts';
-import { type Message, textOf } from '../transport/message.ts';
+import { type Message, textOf } from '../transport/codec/message.ts';
 import type { ClusterEvent } from './effects.ts';
 import type { NodeState } from './state.ts';
 import { stageOf } from './state.ts';

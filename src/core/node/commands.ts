@@ -1,7 +1,7 @@
 /** What an operator asks for. Every request is answered: at once when refused, else accepted now and finished later. */
 
 import type { Problem } from '../base/result.ts';
-import type { Message } from '../transport/message.ts';
+import type { Message } from '../transport/codec/message.ts';
 import { endAlarm } from './alarms.ts';
 import { askPeerToChange } from './attribute-exchange.ts';
 import { changeAttribute } from './attributes.ts';

@@ -10,7 +10,7 @@
 import { failure } from '../base/result.ts';
 import { arm } from '../base/timers.ts';
 import { usPerMs } from '../base/types.ts';
-import { type Message, messageOf, textOf } from '../transport/message.ts';
+import { type Message, messageOf, textOf } from '../transport/codec/message.ts';
 import type { OutdateQuestion } from './dopd-state.ts';
 import type { NodeEvent } from './events.ts';
 import type { NodeState } from './state.ts';

@@ -5,8 +5,8 @@
 
 import type { Microseconds } from '../base/types.ts';
 import type { NetworkOutlook } from '../network/outlook.ts';
+import type { Message } from '../transport/codec/message.ts';
 import type { PeerEvent } from '../transport/events.ts';
-import type { Message } from '../transport/message.ts';
 import type { AddressConflict, HostHello, InventoryEntry, OperationResult } from './agents.ts';
 import type { AttributeWish } from './attributes-state.ts';
 import type { OwnFailure } from './crm/crm-state.ts';

@@ -7,7 +7,7 @@
 import { advance } from '../base/machine.ts';
 import { arm } from '../base/timers.ts';
 import { usPerMs } from '../base/types.ts';
-import { messageOf } from '../transport/message.ts';
+import { messageOf } from '../transport/codec/message.ts';
 import { hasAlarm, raiseAlarm } from './alarms.ts';
 import type { GroupState } from './groups/group-state.ts';
 import { staysRunning } from './groups/maintenance.ts';

@@ -5,7 +5,7 @@
  * does not hear us any more.
  */
 
-import { type Message, textOf } from '../transport/message.ts';
+import { type Message, textOf } from '../transport/codec/message.ts';
 import type { NodeState } from './state.ts';
 
 export function noteNodeList(state: NodeState, message: Message): void {

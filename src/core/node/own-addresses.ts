@@ -5,7 +5,7 @@
  */
 
 import type { ResourceConfiguration } from '../config/configuration.ts';
-import { plainAddress, sayAddresses } from '../transport/peer-addresses.ts';
+import { canonicalAddress, encodeAddresses } from '../transport/codec/peer-addresses.ts';
 import type { NodeEvent } from './events.ts';
 import type { GroupState } from './groups/group-state.ts';
 import type { NodeState } from './state.ts';
@@ -27,8 +27,8 @@ export function addressesToTell(state: NodeState): string {
     .flatMap(({ written, args }) => [written, ...args, args.join('::')].flatMap(addressesIn));
   // What was a service once may still be configured while its group is being taken away.
   const served = new Set([...own.served, ...named]);
-  const free = own.addresses.flatMap((address) => plainAddress(address) ?? []).filter((each) => !served.has(each));
-  const text = sayAddresses(own.port, [...new Set(free)]);
+  const free = own.addresses.flatMap((address) => canonicalAddress(address) ?? []).filter((each) => !served.has(each));
+  const text = encodeAddresses(own.port, [...new Set(free)]);
   state.ownAddresses = { ...own, served: [...served], told: { resources, text } };
   return text;
 }
@@ -38,7 +38,7 @@ const none: readonly never[] = [];
 /** `192.0.2.1/24/eth0`, `IPaddr2::192.0.2.1`, `ip=2001:db8::1`, `2001:db8::1,2001:db8::2`. */
 function addressesIn(text: string): string[] {
   const words = [...text.split(/[^0-9a-fA-F:.]+/), ...text.split(/::(?=\d+\.\d+\.\d+\.\d+)|[^0-9.]+/)];
-  return words.flatMap((word) => plainAddress(word) ?? []);
+  return words.flatMap((word) => canonicalAddress(word) ?? []);
 }
 
 type Lists = readonly (readonly ResourceConfiguration[])[];

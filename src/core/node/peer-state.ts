@@ -1,5 +1,5 @@
 import type { Microseconds } from '../base/types.ts';
-import type { GuardianHold } from '../transport/guardian-state.ts';
+import type { GuardianHold } from '../transport/liveness/guardian-state.ts';
 import type { ClassicPeer } from './heartbeat3-state.ts';
 import { createClassicPeer } from './heartbeat3-state.ts';
 import type { Report } from './holdings/report-state.ts';

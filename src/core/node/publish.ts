@@ -4,8 +4,8 @@
  */
 
 import type { Unfinished } from '../base/types.ts';
+import { type Field, messageOf } from '../transport/codec/message.ts';
 import type { NodeStatus } from '../transport/events.ts';
-import { type Field, messageOf } from '../transport/message.ts';
 import { attributeFields, attributesChanged, attributeText } from './attributes.ts';
 import { fencingFields, fencingWordText } from './fencing/pair-rule.ts';
 import { fencedGeneration } from './fencing/proof.ts';

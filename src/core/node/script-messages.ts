@@ -5,7 +5,7 @@
  */
 
 import { failure, type Problem, type Result, success } from '../base/result.ts';
-import { type Message, textOf } from '../transport/message.ts';
+import { type Message, textOf } from '../transport/codec/message.ts';
 import { isAttributeName } from './attributes.ts';
 import type { AttributeWish } from './attributes-state.ts';
 import type { NodeCommand } from './events.ts';

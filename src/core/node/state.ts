@@ -6,15 +6,20 @@ import { createTimers, type Timers } from '../base/timers.ts';
 import { type Microseconds, usPerMs } from '../base/types.ts';
 import type { ResourceConfiguration } from '../config/configuration.ts';
 import type { StopOrderTable } from '../config/resources/stop-order.ts';
-import type { Field } from '../transport/message.ts';
+import type { Field } from '../transport/codec/message.ts';
 import { type AttributeStore, createAttributes } from './attributes-state.ts';
 import { type ClientQuestions, createClientQuestions } from './client-questions-state.ts';
 import { type CrmState, createCrm } from './crm/crm-state.ts';
 import { createDopd, type DopdState } from './dopd-state.ts';
 import type { NodeEffect } from './effects.ts';
 import { createFencing, type FencingState } from './fencing/fencing-state.ts';
-import type { FormerGroup, GroupState, Handover, PendingTakeover } from './groups/group-state.ts';
-import { createGroup } from './groups/group-state.ts';
+import {
+  createGroup,
+  type FormerGroup,
+  type GroupState,
+  type Handover,
+  type PendingTakeover,
+} from './groups/group-state.ts';
 import type { StandbyRequest } from './groups/vocabulary.ts';
 import { handoverMachine } from './haresources/handover-machine.ts';
 import type { Holding } from './holdings/holding.ts';
@@ -22,8 +27,7 @@ import type { ReportStage } from './holdings/report-state.ts';
 import { createMeaningExchange, type MeaningExchange } from './membership/exchange-state.ts';
 import { lifeMachine } from './membership/life-machine.ts';
 import { type LastPersisted, type LastPublished, nothingPersisted, nothingPublished } from './output-state.ts';
-import type { PeerState } from './peer-state.ts';
-import { unknownPeer } from './peer-state.ts';
+import { type PeerState, unknownPeer } from './peer-state.ts';
 import { type CarrierState, createCarrier } from './ping/carrier-state.ts';
 import { createReach, type ReachState } from './ping/reach-state.ts';
 import type { NodeOptions } from './settings.ts';

@@ -9,7 +9,7 @@ import { assert, unreachable } from '../base/assert.ts';
 import { arm, earliest, takeDue } from '../base/timers.ts';
 import { type Microseconds, usPerSecond } from '../base/types.ts';
 import type { NetworkOutlook } from '../network/outlook.ts';
-import { textOf } from '../transport/message.ts';
+import { textOf } from '../transport/codec/message.ts';
 import { endAlarm, raiseAlarm } from './alarms.ts';
 import { changesNothing, noteRest } from './at-rest.ts';
 import { attributeMessage, tellAttributes } from './attribute-exchange.ts';

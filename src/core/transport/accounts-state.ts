@@ -1,12 +1,12 @@
 /** What even an unauthenticated packet may change: counters, log limits, the flood limiter, signs of somebody refused as old. */
 import type { Problem } from '../base/result.ts';
 import type { Microseconds } from '../base/types.ts';
-import type { Admission } from './admission.ts';
-import { createAdmission } from './admission.ts';
-import type { GuardianHearsay } from './guardian-state.ts';
-import type { PacketMemo } from './packet.ts';
-import { createPacketMemo } from './packet.ts';
-import type { Reassembly } from './reassembly.ts';
+import type { Admission } from './auth/admission.ts';
+import { createAdmission } from './auth/admission.ts';
+import type { PacketMemo } from './auth/packet.ts';
+import { createPacketMemo } from './auth/packet.ts';
+import type { UnconfirmedGuardianReport } from './liveness/guardian-state.ts';
+import type { Reassembly } from './reliability/reassembly.ts';
 
 /** Every counter there is, in the order in which status shows them. */
 // biome-ignore format: groups read better than one name a line
@@ -34,12 +34,12 @@ export interface Accounts {
   /** Authenticated parts of messages that are not complete yet, and so have had no effect. */
   readonly parts: Reassembly;
   /** Who calls himself the peer and is refused as old, and where the peer says so of us. */
-  refusedLife: RefusedLife | undefined;
+  staleIncarnation: StaleIncarnation | undefined;
   refusal: Refusal | undefined;
   /** Last verified status of the peer that was not meant for our present incarnation: it lives but does not hear us. */
-  deafPeer: { readonly generation: number; readonly sequence: number; readonly atUs: Microseconds | undefined };
+  oneWayStatus: { readonly generation: number; readonly sequence: number; readonly atUs: Microseconds | undefined };
   /** The last word of a guardian that this incarnation cannot take for certain. */
-  guardianHearsay: GuardianHearsay;
+  unconfirmedGuardianReport: UnconfirmedGuardianReport;
 }
 
 export function createAccounts(): Accounts {
@@ -49,22 +49,22 @@ export function createAccounts(): Accounts {
     admission: createAdmission(),
     lastStatus: createPacketMemo(),
     parts: new Map(),
-    refusedLife: undefined,
+    staleIncarnation: undefined,
     refusal: undefined,
-    deafPeer: { generation: 0, sequence: 0, atUs: undefined },
-    guardianHearsay: { generation: 0, number: 0 },
+    oneWayStatus: { generation: 0, sequence: 0, atUs: undefined },
+    unconfirmedGuardianReport: { generation: 0, number: 0 },
   };
 }
 
 /** Of the peer: who is refused here. */
-export interface RefusedLife {
+export interface StaleIncarnation {
   readonly uuid: string;
   readonly generation: number;
-  readonly life: string;
+  readonly incarnationId: string;
   readonly firstUs: Microseconds;
   lastUs: Microseconds;
   /** What it must have read, to be alive, is numbered higher than this. */
-  writtenBefore: number;
+  sequenceBeforeChallenge: number;
   aliveUs: Microseconds | undefined;
 }
 

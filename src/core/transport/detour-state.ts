@@ -9,11 +9,11 @@ export interface Detour {
   /** No configured link carries: everything goes to the peer's addresses as well. */
   active: boolean;
   /** What the node was told last: the peer is heard on the detour alone. */
-  told: boolean;
+  isReported: boolean;
   /** The last question that was answered, so that each one is answered once. */
   answered: { readonly uuid: string; readonly generation: number; readonly sequence: number };
 }
 
 export function createDetour(): Detour {
-  return { active: false, told: false, answered: { uuid: '', generation: 0, sequence: 0 } };
+  return { active: false, isReported: false, answered: { uuid: '', generation: 0, sequence: 0 } };
 }

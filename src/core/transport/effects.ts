@@ -2,7 +2,7 @@
 import type { LogEffect } from '../base/log-level.ts';
 import type { LinkId, NodeName } from '../base/types.ts';
 import type { PeerEvent } from './events.ts';
-import type { GuardianVoice } from './guardian-state.ts';
+import type { GuardianIdentity } from './liveness/guardian-state.ts';
 
 export type TransportEffect =
   /** `to`: by unicast to this `address:port`, over whatever route there is; `link` is then the detour. */
@@ -25,7 +25,7 @@ export type TransportEffect =
   /** The silence after which the peer takes over has changed: the guardian must count by this from now on. */
   | { readonly type: 'ownDeadtime'; readonly deadtimeMs: number }
   /** What the guardian needs to speak for this incarnation; the driver adds the key and the links. */
-  | { readonly type: 'guardianVoice'; readonly voice: GuardianVoice }
+  | { readonly type: 'guardianVoice'; readonly voice: GuardianIdentity }
   /** For the node machine. */
   | { readonly type: 'toNode'; readonly event: PeerEvent }
   | LogEffect;

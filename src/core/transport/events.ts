@@ -4,8 +4,8 @@
  */
 import type { LinkId, Microseconds, NodeName } from '../base/types.ts';
 import type { Authentication } from '../config/configuration.ts';
-import type { GuardianHold } from './guardian-state.ts';
-import type { Field, Message } from './message.ts';
+import type { Field, Message } from './codec/message.ts';
+import type { GuardianHold } from './liveness/guardian-state.ts';
 import type { TransportSettings } from './settings.ts';
 
 export type NodeStatus = 'init' | 'up' | 'active' | 'dead';

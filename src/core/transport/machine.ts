@@ -5,74 +5,74 @@
 import { unreachable } from '../base/assert.ts';
 import { type Microseconds, usPerMs } from '../base/types.ts';
 import { count } from './accounts.ts';
-import { detourDeadline } from './detour.ts';
-import { beginDetour } from './detour-questions.ts';
+import { createNonceSequence } from './auth/encryption.ts';
 import type { TransportEffect } from './effects.ts';
 import type { TransportEvent } from './events.ts';
-import { acceptPersistedGeneration, askDisk, pendingDeadline } from './generation.ts';
-import { giveVoice } from './guardian-word.ts';
-import { markAllLinksDown } from './link-state.ts';
-import { beginLinkTest, nextProbeUs, sendDueProbes } from './link-test.ts';
-import { flushOutbox, outboxDeadline, postMessage, postStatus } from './outbox.ts';
-import { sayDeadtime, sayDeadtimeAnew } from './own-deadtime.ts';
-import { checkPaths } from './path-probe.ts';
+import { beginLinkTest, nextProbeUs, sendDueProbes } from './links/link-test.ts';
+import { detourDeadline } from './liveness/detour.ts';
+import { beginDetour } from './liveness/detour-requests.ts';
+import { acceptPersistedGeneration, pendingDeadline, persistWhenDue } from './liveness/generation.ts';
+import { updateGuardianIdentity } from './liveness/guardian-report.ts';
+import { markAllLinksDown } from './liveness/link-state.ts';
+import { advertiseDeadtime, resetPendingDeadtime } from './liveness/own-deadtime.ts';
+import { askForDrain, judgeAfterDrain, silenceDeadline } from './liveness/silence.ts';
 import { receiveDatagram, receivePacket } from './receive.ts';
 import { reconfigure } from './reconfigure.ts';
-import { nextRequestUs, requestMissing } from './retransmission.ts';
-import { beginSealing } from './sealed.ts';
+import { flushOutbox, outboxDeadline, postMessage, postStatus } from './reliability/outbox.ts';
+import { checkPaths } from './reliability/path-probe.ts';
+import { nextRequestUs, requestMissing } from './reliability/retransmission.ts';
+import { fullSendBudget } from './reliability/send-rate.ts';
 import { sendDueKeepalive, sendKeepalive } from './send.ts';
-import { fullSendBudget } from './send-rate.ts';
-import { askForDrain, judgeAfterDrain, silenceDeadline } from './silence.ts';
-import { emptyOutbox, historyLength, namesOf, type TransportState, type Turn } from './state.ts';
+import { emptyOutbox, historyLength, incarnationNames, type StepContext, type TransportState } from './state.ts';
 
 export type { TransportOptions, TransportSettings } from './settings.ts';
 export { createTransport, type TransportState } from './state.ts';
 export { transportView } from './view.ts';
 
 export function step(state: TransportState, event: TransportEvent): TransportEffect[] {
-  const turn = beginTurn(state, event);
+  const context = beginStep(state, event);
   switch (event.type) {
     case 'start':
-      start(turn);
+      start(context);
       break;
     case 'environment':
       state.environment = { wallSeconds: event.wallSeconds, loadAverage: event.loadAverage };
       break;
     case 'rejoin':
-      rejoin(turn, event.generation);
+      rejoin(context, event.generation);
       break;
     case 'advertise':
-      advertise(turn, event);
+      advertise(context, event);
       break;
     case 'reconfigure':
-      reconfigure(turn, event.settings);
+      reconfigure(context, event.settings);
       break;
     case 'keysChanged':
       state.authentication = event.authentication;
       break;
     case 'linkTest':
-      if (isAwake(turn)) beginLinkTest(turn, event.durationMs);
+      if (isActive(context)) beginLinkTest(context, event.durationMs);
       break;
     case 'send':
-      if (isAwake(turn)) postMessage(turn, event.message, event.dest);
+      if (isActive(context)) postMessage(context, event.message, event.dest);
       break;
     case 'datagram':
-      if (isAwake(turn)) receiveDatagram(turn, event.link, event.bytes, event.source);
+      if (isActive(context)) receiveDatagram(context, event.link, event.bytes, event.source);
       break;
     case 'timer':
-      if (isAwake(turn)) runTimers(turn);
+      if (isActive(context)) runTimers(context);
       break;
     case 'socketsDrained':
-      if (isAwake(turn)) judgeAfterDrain(turn, event.token);
+      if (isActive(context)) judgeAfterDrain(context, event.token);
       break;
     case 'peerGenerationPersisted':
-      if (isAwake(turn)) receiveHeldStatus(turn, event.requestId);
+      if (isActive(context)) receiveHeldStatus(context, event.requestId);
       break;
     default:
       unreachable(event, 'transport event');
   }
-  giveVoice(turn);
-  return turn.effects;
+  updateGuardianIdentity(context);
+  return context.effects;
 }
 
 /** When `timer` is wanted next; `undefined` while nothing is to be done. */
@@ -94,7 +94,7 @@ export function transportDeadline(state: TransportState): Microseconds | undefin
 }
 
 /** Time never runs backwards, whatever order events of different threads arrive in. */
-function beginTurn(state: TransportState, event: TransportEvent): Turn {
+function beginStep(state: TransportState, event: TransportEvent): StepContext {
   if ('nowUs' in event && event.nowUs > state.nowUs) state.nowUs = event.nowUs;
   return { state, nowUs: state.nowUs, effects: [] };
 }
@@ -103,57 +103,57 @@ function beginTurn(state: TransportState, event: TransportEvent): Turn {
  * Nothing is done before `start` and after an own pause. The pause is noticed here, before anything that waited in a
  * queue is believed: whoever was silent for its own deadtime must assume that the peer has taken over (design 4).
  */
-function isAwake(turn: Turn): boolean {
-  const { state } = turn;
+function isActive(context: StepContext): boolean {
+  const { state } = context;
   if (!state.started) return false;
-  if (hasSlept(state, turn.nowUs)) fallAsleep(turn);
-  if (state.paused) count(turn, 'while-paused');
+  if (hasStalled(state, context.nowUs)) enterStall(context);
+  if (state.paused) count(context, 'while-paused');
   return !state.paused;
 }
 
 /** Own pause: no keepalive left for longer than the peer was told to wait, and nobody has noticed yet. */
-export function hasSlept(state: TransportState, nowUs: Microseconds): boolean {
+export function hasStalled(state: TransportState, nowUs: Microseconds): boolean {
   if (!state.started || state.paused) return false;
   return nowUs - state.lastKeepaliveUs > state.ownDeadtime.deadtimeMs * usPerMs;
 }
 
-function fallAsleep(turn: Turn): void {
-  const { state, nowUs } = turn;
+function enterStall(context: StepContext): void {
+  const { state, nowUs } = context;
   const gapUs = nowUs - state.lastKeepaliveUs;
   state.paused = true;
   state.drain = undefined;
-  turn.effects.push({ type: 'toNode', event: { type: 'ownPause', nowUs, gapUs } });
+  context.effects.push({ type: 'toNode', event: { type: 'ownPause', nowUs, gapUs } });
 }
 
 /** The pause is judged by the deadtime that the peer was told, not by the one that it is about to be told. */
-function advertise(turn: Turn, event: Extract<TransportEvent, { readonly type: 'advertise' }>): void {
-  const awake = isAwake(turn);
-  sayDeadtime(turn, event.deadtimeMs);
+function advertise(context: StepContext, event: Extract<TransportEvent, { readonly type: 'advertise' }>): void {
+  const active = isActive(context);
+  advertiseDeadtime(context, event.deadtimeMs);
   // A new status refills the send budget: that is rare, and the peer must learn at once that this node has left.
-  if (event.status !== turn.state.advertised.status) turn.state.sendBudget.updates = 0;
-  turn.state.advertised = { status: event.status, deadtimeMs: event.deadtimeMs, fields: event.fields };
-  if (awake && event.immediately) postStatus(turn);
+  if (event.status !== context.state.advertised.status) context.state.sendBudget.updates = 0;
+  context.state.advertised = { status: event.status, deadtimeMs: event.deadtimeMs, fields: event.fields };
+  if (active && event.immediately) postStatus(context);
 }
 
-function start(turn: Turn): void {
-  const { state, nowUs } = turn;
+function start(context: StepContext): void {
+  const { state, nowUs } = context;
   if (state.started) return;
   state.started = true;
   state.startedUs = nowUs;
-  beginKeepalives(turn);
+  beginKeepalives(context);
 }
 
 /** A new incarnation: numbers from 1, nothing to repeat, and the peer must be heard afresh. */
-function rejoin(turn: Turn, generation: number): void {
-  const { state, nowUs } = turn;
+function rejoin(context: StepContext, generation: number): void {
+  const { state, nowUs } = context;
   state.generation = generation;
-  Object.assign(state, namesOf(state));
+  Object.assign(state, incarnationNames(state));
   state.accounts.refusal = undefined;
   state.paused = false;
   state.sequence = 0;
   const { wallSeconds } = state.environment;
-  state.sealing = beginSealing(state.options.hashes, state.options.entropy, { generation, nowUs, wallSeconds });
-  sayDeadtimeAnew(turn);
+  state.nonces = createNonceSequence(state.options.hashes, state.options.entropy, { generation, nowUs, wallSeconds });
+  resetPendingDeadtime(context);
   state.history = new Array(historyLength).fill(undefined);
   state.outbox = emptyOutbox();
   state.sendBudget = fullSendBudget();
@@ -162,7 +162,7 @@ function rejoin(turn: Turn, generation: number): void {
   const { peer } = state;
   state.detour.active = false;
   if (peer !== undefined) {
-    markAllLinksDown(turn, peer);
+    markAllLinksDown(context, peer);
     peer.heard = 'never';
     // Nothing is accepted any more, and that is what we say: a peer that became a new incarnation at the same time
     // refuses whatever names its earlier one, and two that do so would never hear each other again.
@@ -175,28 +175,28 @@ function rejoin(turn: Turn, generation: number): void {
     peer.window.missing.clear();
     state.linkViewVersion++;
   }
-  if (state.started) beginKeepalives(turn);
+  if (state.started) beginKeepalives(context);
 }
 
-function beginKeepalives(turn: Turn): void {
-  const { state, nowUs } = turn;
+function beginKeepalives(context: StepContext): void {
+  const { state, nowUs } = context;
   state.nextKeepaliveUs = nowUs + state.options.timing.keepaliveMs * usPerMs;
-  sendKeepalive(turn);
+  sendKeepalive(context);
 }
 
-function runTimers(turn: Turn): void {
-  if (turn.state.peer !== undefined) askDisk(turn, turn.state.peer);
-  beginDetour(turn);
-  if (sendDueKeepalive(turn)) checkPaths(turn);
-  flushOutbox(turn);
-  sendDueProbes(turn);
-  askForDrain(turn);
-  if (turn.state.peer !== undefined) requestMissing(turn, turn.state.peer);
+function runTimers(context: StepContext): void {
+  if (context.state.peer !== undefined) persistWhenDue(context, context.state.peer);
+  beginDetour(context);
+  if (sendDueKeepalive(context)) checkPaths(context);
+  flushOutbox(context);
+  sendDueProbes(context);
+  askForDrain(context);
+  if (context.state.peer !== undefined) requestMissing(context, context.state.peer);
 }
 
-function receiveHeldStatus(turn: Turn, requestId: number): void {
-  const { peer } = turn.state;
+function receiveHeldStatus(context: StepContext, requestId: number): void {
+  const { peer } = context.state;
   if (peer === undefined) return;
-  const held = acceptPersistedGeneration(turn, peer, requestId);
-  if (held !== undefined) receivePacket(turn, peer, held);
+  const held = acceptPersistedGeneration(context, peer, requestId);
+  if (held !== undefined) receivePacket(context, peer, held);
 }

@@ -3,23 +3,23 @@
  * tests. receive.ts calls it for verified packets of a peer that is up. Control messages have no sequence number and may be replays,
  * so they never affect membership.
  */
-import { parseHexNumber } from './bytes.ts';
-import { answerProbe, noteEcho } from './link-test.ts';
-import { textOf } from './message.ts';
-import { deadtimeArrived } from './own-deadtime.ts';
-import type { VerifiedPacket } from './packet-header.ts';
-import { resend } from './retransmission.ts';
-import type { PeerState, Turn } from './state.ts';
+import { parseHexNumber } from './codec/bytes.ts';
+import { textOf } from './codec/message.ts';
+import type { VerifiedPacket } from './codec/packet-header.ts';
+import { answerProbe, noteEcho } from './links/link-test.ts';
+import { applyAcknowledgedDeadtime } from './liveness/own-deadtime.ts';
+import { resend } from './reliability/retransmission.ts';
+import type { StepContext, TransportPeer } from './state.ts';
 
-export function receiveControl(turn: Turn, peer: PeerState, packet: VerifiedPacket): void {
+export function receiveControl(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): void {
   const { message, type } = packet;
-  if (type === 'NS_rexmit') resend(turn, peer, packet);
-  if (type === 'NS_pbprobe') answerProbe(turn, peer, packet);
-  if (type === 'NS_pbecho') noteEcho(turn, packet);
+  if (type === 'NS_rexmit') resend(context, peer, packet);
+  if (type === 'NS_pbprobe') answerProbe(context, peer, packet);
+  if (type === 'NS_pbecho') noteEcho(context, packet);
   if (type === 'NS_ackmsg') {
     const sequence = parseHexNumber(textOf(message, 'ackseq')) ?? 0;
-    if (sequence <= turn.state.sequence) peer.acknowledged = Math.max(peer.acknowledged, sequence);
-    deadtimeArrived(turn, peer);
+    if (sequence <= context.state.sequence) peer.acknowledged = Math.max(peer.acknowledged, sequence);
+    applyAcknowledgedDeadtime(context, peer);
   }
   // The peer no longer has the requested message, so this node stops asking for it.
   if (type === 'NS_nak_rexmit') peer.window.missing.delete(parseHexNumber(textOf(message, 'firstseq')) ?? 0);

@@ -3,29 +3,30 @@
  * old and the new time, and links that both configurations have keep what is known of them.
  */
 import type { LinkId } from '../base/types.ts';
-import { markLinkGone } from './link-state.ts';
-import { sayDeadtime } from './own-deadtime.ts';
+import { markLinkGone } from './liveness/link-state.ts';
+import { advertiseDeadtime } from './liveness/own-deadtime.ts';
 import { keepaliveIntervalUs } from './send.ts';
 import type { TransportSettings } from './settings.ts';
-import type { PeerState, Turn } from './state.ts';
+import type { StepContext, TransportPeer } from './state.ts';
 
-export function reconfigure(turn: Turn, settings: TransportSettings): void {
-  const { state } = turn;
+export function reconfigure(context: StepContext, settings: TransportSettings): void {
+  const { state } = context;
   state.options = { ...state.options, ...settings };
   const { deadtimeMs } = settings.timing;
-  if (state.started) state.nextKeepaliveUs = Math.min(state.nextKeepaliveUs, turn.nowUs + keepaliveIntervalUs(state));
+  if (state.started)
+    state.nextKeepaliveUs = Math.min(state.nextKeepaliveUs, context.nowUs + keepaliveIntervalUs(state));
   // Before the first keepalive the peer has been told nothing.
-  else sayDeadtime(turn, deadtimeMs);
+  else advertiseDeadtime(context, deadtimeMs);
   if (!state.started) state.advertised = { ...state.advertised, deadtimeMs };
   for (const link of state.paths.keys()) if (!settings.links.includes(link)) state.paths.delete(link);
   const { peer } = state;
   if (peer === undefined) return;
   if (peer.heard === 'never') peer.deadtimeMs = deadtimeMs;
-  changeLinks(turn, peer, settings.links);
+  changeLinks(context, peer, settings.links);
 }
 
-function changeLinks(turn: Turn, peer: PeerState, links: readonly LinkId[]): void {
-  for (const link of [...peer.links.values()]) if (!links.includes(link.link)) markLinkGone(turn, peer, link);
+function changeLinks(context: StepContext, peer: TransportPeer, links: readonly LinkId[]): void {
+  for (const link of [...peer.links.values()]) if (!links.includes(link.link)) markLinkGone(context, peer, link);
   for (const link of links)
     if (!peer.links.has(link)) peer.links.set(link, { link, up: false, lastHeardUs: 0, highestSequence: 0 });
 }

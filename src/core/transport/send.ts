@@ -7,8 +7,27 @@ import { success } from '../base/result.ts';
 import type { LinkId, NodeName } from '../base/types.ts';
 import { usPerMs } from '../base/types.ts';
 import { count, logLimited } from './accounts.ts';
-import { bytesFromHex, hasMark } from './bytes.ts';
-import { compressMessage } from './compression.ts';
+import { encryptedStart, nextNonce } from './auth/encryption.ts';
+import { encodePacket, envelopeBytes, type PacketFormat } from './auth/packet.ts';
+import { bytesFromHex, hasTextAt } from './codec/bytes.ts';
+import { compressMessage } from './codec/compression.ts';
+import { wireLimits } from './codec/limits.ts';
+import { type Field, type Message, textOf } from './codec/message.ts';
+import type { EncodedHead } from './codec/netstring.ts';
+import { isTransportType } from './codec/packet-header.ts';
+import { isShortStatus, shortened, shortField } from './codec/short-status.ts';
+import { detourLink } from './detour-state.ts';
+import { frameForSerial } from './links/serial-framing.ts';
+import { answerField, detourAddresses, forDetour } from './liveness/detour.ts';
+import {
+  keepaliveFields,
+  keepaliveHead,
+  pairbeatFields,
+  senderFields,
+  withoutStamped,
+} from './liveness/keepalive-head.ts';
+import { noteDeadtimeSent } from './liveness/own-deadtime.ts';
+import { renumberKeepalive } from './liveness/renumber-keepalive.ts';
 import {
   datagramLimit,
   type LargeMessages,
@@ -16,80 +35,68 @@ import {
   mayNeedSmallDatagrams,
   needsShortStatus,
   smallestLimit,
-} from './datagram-size.ts';
-import { answerField, detourAddresses, forDetour } from './detour.ts';
-import { detourLink } from './detour-state.ts';
-import { keepaliveAgain } from './keepalive-again.ts';
-import { keepaliveFields, keepaliveHead, pairbeatFields, senderFields, withoutStamped } from './keepalive-head.ts';
-import { wireLimits } from './limits.ts';
-import { type Field, type Message, textOf } from './message.ts';
-import type { EncodedHead } from './netstring.ts';
-import { deadtimeWasSaid } from './own-deadtime.ts';
-import { envelopeBytes, type PacketFormat, sealPacket } from './packet.ts';
-import { isTransportType } from './packet-header.ts';
-import { cutIntoParts } from './parts.ts';
-import { nextNonce, sealedStart } from './sealed.ts';
-import { frameForSerial } from './serial-framing.ts';
-import { isShortStatus, shortened, shortField } from './short-status.ts';
-import { historyLength, type KeepaliveHead, type TransportState, type Turn } from './state.ts';
+} from './reliability/datagram-size.ts';
+import { splitIntoParts } from './reliability/parts.ts';
+import { historyLength, type KeepaliveHead, type StepContext, type TransportState } from './state.ts';
 
 /** Says that this node is alive. The only message that keeps the peer from declaring it dead. */
-export function sendKeepalive(turn: Turn): void {
-  sendStatus(turn, true);
+export function sendKeepalive(context: StepContext): void {
+  sendStatus(context, true);
 }
 
 /** A status ahead of schedule. It is sent for the sake of its report, so it needs no short status. */
-export function sendChangedStatus(turn: Turn): void {
-  sendStatus(turn, false);
+export function sendChangedStatus(context: StepContext): void {
+  sendStatus(context, false);
 }
 
-function sendStatus(turn: Turn, isKeepalive: boolean): void {
-  const { state } = turn;
+function sendStatus(context: StepContext, isKeepalive: boolean): void {
+  const { state } = context;
   const head = keepaliveHead(state);
-  const bytes = head.bytes + stampBytes(turn) + envelopeBytes(state.authentication, formatFor(state));
+  const bytes = head.bytes + stampBytes(context) + envelopeBytes(state.authentication, formatFor(state));
   const isWithheld = bytes > wireLimits.datagramBytes && largeMessages(state) === 'withheld';
   const isShortSent =
-    (isKeepalive || isWithheld) && needsShortStatus(state, bytes) && sendNumbered(turn, shortened(head.fields));
+    (isKeepalive || isWithheld) && needsShortStatus(state, bytes) && sendNumbered(context, shortened(head.fields));
   // Whatever the node wants to add, a keepalive that does not fit must not be missing.
   const isSent =
-    !isWithheld && (sendAgain(turn, head) || sendHead(turn, head) || sendNumbered(turn, keepaliveFields(state, [])));
+    !isWithheld &&
+    (sendRenumbered(context, head) || sendHead(context, head) || sendNumbered(context, keepaliveFields(state, [])));
   if (!isSent && !isShortSent) return;
   state.outbox.isStatusDue = false;
-  state.lastKeepaliveUs = turn.nowUs;
-  deadtimeWasSaid(turn);
-  count(turn, 'keepalives');
-  turn.effects.push({ type: 'keepaliveSent', sentUs: turn.nowUs });
+  state.lastKeepaliveUs = context.nowUs;
+  noteDeadtimeSent(context);
+  count(context, 'keepalives');
+  context.effects.push({ type: 'keepaliveSent', sentUs: context.nowUs });
 }
 
 /** An upper bound of the size of `stamp`, whose fields but `ld` have at most 12 digits. */
-const stampBytes = ({ state }: Turn): number => 90 + state.environment.loadAverage.length;
+const stampBytes = ({ state }: StepContext): number => 90 + state.environment.loadAverage.length;
 
 /** It says what the last one said. */
-function sendAgain(turn: Turn, head: KeepaliveHead): boolean {
-  const { state } = turn;
-  const again = formatFor(state) === 'netstring' ? keepaliveAgain(state, head, state.sequence + 1) : undefined;
+function sendRenumbered(context: StepContext, head: KeepaliveHead): boolean {
+  const { state } = context;
+  const again = formatFor(state) === 'netstring' ? renumberKeepalive(state, head, state.sequence + 1) : undefined;
   if (again === undefined) return false;
-  leave(turn, again.message, again.message, again.bytes, state.options.links);
+  emitPacket(context, again.message, again.message, again.bytes, state.options.links);
   noteSent(state, again.message);
   return true;
 }
 
-function sendHead(turn: Turn, head: KeepaliveHead): boolean {
-  const { state } = turn;
-  if (!sendNumbered(turn, head.fields, head.encoded)) return false;
+function sendHead(context: StepContext, head: KeepaliveHead): boolean {
+  const { state } = context;
+  if (!sendNumbered(context, head.fields, head.encoded)) return false;
   const { fields } = state.history[state.sequence % historyLength]!.message;
-  state.keepaliveSaid = { head, environment: state.environment, fields, body: undefined };
+  state.lastKeepalive = { head, environment: state.environment, fields, body: undefined };
   return true;
 }
 
 /** When the keepalive is due: sends one and sets the next on the grid, however many were missed. Returns whether it was due. */
-export function sendDueKeepalive(turn: Turn): boolean {
-  const { state } = turn;
-  if (turn.nowUs < state.nextKeepaliveUs) return false;
+export function sendDueKeepalive(context: StepContext): boolean {
+  const { state } = context;
+  if (context.nowUs < state.nextKeepaliveUs) return false;
   const intervalUs = keepaliveIntervalUs(state);
-  const missed = Math.floor((turn.nowUs - state.nextKeepaliveUs) / intervalUs);
+  const missed = Math.floor((context.nowUs - state.nextKeepaliveUs) / intervalUs);
   state.nextKeepaliveUs += (missed + 1) * intervalUs;
-  sendKeepalive(turn);
+  sendKeepalive(context);
   return true;
 }
 
@@ -101,33 +108,39 @@ export function keepaliveIntervalUs({ options, ownDeadtime }: TransportState): n
 }
 
 /** A message of the node. Names of fields that belong to the transport are dropped from it. */
-export function sendMessage(turn: Turn, message: Message, dest: NodeName | undefined): void {
+export function sendMessage(context: StepContext, message: Message, dest: NodeName | undefined): void {
   const [first, ...rest] = message.fields;
   const type = first?.name === 't' && typeof first.value === 'string' ? first.value : undefined;
   // A status is what keeps this node alive in the peer's eyes: it comes from `advertise` and the schedule alone.
   if (type === undefined || type === 'status' || isTransportType(type)) {
-    notSent(turn, type ?? '', 'not-a-message-of-the-node');
+    notSent(context, type ?? '', 'not-a-message-of-the-node');
     return;
   }
   const addressed: Field[] = dest === undefined ? [] : [{ name: 'dest', value: dest }];
-  const own = [first!, ...addressed, ...withoutStamped(rest), ...pairbeatFields(turn.state), ...destUuid(turn, dest)];
-  sendNumbered(turn, [...own, ...senderFields(turn.state)]);
+  const own = [
+    first!,
+    ...addressed,
+    ...withoutStamped(rest),
+    ...pairbeatFields(context.state),
+    ...destUuid(context, dest),
+  ];
+  sendNumbered(context, [...own, ...senderFields(context.state)]);
 }
 
 /** A message of the transport itself: never numbered, never kept. */
 export function sendControl(
-  turn: Turn,
+  context: StepContext,
   type: string,
   dest: NodeName,
   fields: readonly Field[],
-  links: readonly LinkId[] = turn.state.options.links,
+  links: readonly LinkId[] = context.state.options.links,
 ): void {
-  transmit(turn, controlMessage(turn, type, dest, fields), undefined, links);
+  transmit(context, controlMessage(context, type, dest, fields), undefined, links);
 }
 
 /** A control message in one datagram of `bytes` bytes, neither compressed nor cut: it tests whether a link carries that size. */
 export function sendPadded(
-  turn: Turn,
+  context: StepContext,
   type: string,
   dest: NodeName,
   fields: readonly Field[],
@@ -139,65 +152,76 @@ export function sendPadded(
   // Padding also lengthens the decimal lengths around it, so the first guess may be off by a few bytes.
   for (let guess = 0; guess < 4 && packet?.length !== bytes; guess++) {
     padding = Math.max(0, padding + bytes - (packet?.length ?? bytes));
-    packet = sealed(turn, controlMessage(turn, type, dest, [...fields, { name: 'pbpad', value: 'x'.repeat(padding) }]));
+    packet = tryEncode(
+      context,
+      controlMessage(context, type, dest, [...fields, { name: 'pbpad', value: 'x'.repeat(padding) }]),
+    );
   }
   if (packet === undefined) return;
-  turn.effects.push({ type: 'transmit', link, bytes: packet });
-  count(turn, 'transmitted');
+  context.effects.push({ type: 'transmit', link, bytes: packet });
+  count(context, 'transmitted');
 }
 
-function controlMessage(turn: Turn, type: string, dest: NodeName, fields: readonly Field[]): Message {
+function controlMessage(context: StepContext, type: string, dest: NodeName, fields: readonly Field[]): Message {
   const own = [
     { name: 't', value: type },
     { name: 'dest', value: dest },
     ...fields,
-    ...pairbeatFields(turn.state),
-    ...destUuid(turn, dest),
-    ...senderFields(turn.state),
+    ...pairbeatFields(context.state),
+    ...destUuid(context, dest),
+    ...senderFields(context.state),
   ];
-  return { fields: [...own, ...stamp(turn, undefined)] };
+  return { fields: [...own, ...stamp(context, undefined)] };
 }
 
 /** Signs again, because the key may have changed since, and sends on every link (or those given). */
 export function transmit(
-  turn: Turn,
+  context: StepContext,
   plain: Message,
   head?: EncodedHead,
-  links: readonly LinkId[] = turn.state.options.links,
+  links: readonly LinkId[] = context.state.options.links,
 ): boolean {
-  const { state } = turn;
-  const message = compressed(turn, plain);
-  const packet = sealPacket(
+  const { state } = context;
+  const message = compressed(context, plain);
+  const packet = encodePacket(
     message,
     state.authentication,
     state.options.hashes,
     formatFor(state),
-    nextNonce(state.sealing),
+    nextNonce(state.nonces),
     message === plain ? head : undefined,
   );
   if (!packet.ok) {
-    notSent(turn, textOf(plain, 't') ?? '', packet.problem.code);
+    notSent(context, textOf(plain, 't') ?? '', packet.problem.code);
     return false;
   }
-  leave(turn, plain, message, packet.value, links);
+  emitPacket(context, plain, message, packet.value, links);
   return true;
 }
 
 /** `message`: as it was signed, `plain` before it was compressed. */
-function leave(turn: Turn, plain: Message, message: Message, packet: Uint8Array, links: readonly LinkId[]): void {
-  const { state } = turn;
+function emitPacket(
+  context: StepContext,
+  plain: Message,
+  message: Message,
+  packet: Uint8Array,
+  links: readonly LinkId[],
+): void {
+  const { state } = context;
   const { serialLinks = [] } = state.options;
   const serial = serialLinks.length === 0 ? serialLinks : links.filter((link) => serialLinks.includes(link));
   const outgoing: Outgoing = { plain, message, packet };
   for (const link of links) {
     if (serial.includes(link)) continue;
     const limitBytes = datagramLimit(state, link);
-    for (const bytes of datagramsOf(turn, outgoing, limitBytes)) turn.effects.push({ type: 'transmit', link, bytes });
-    for (const bytes of smallCopyOf(turn, outgoing, limitBytes)) turn.effects.push({ type: 'transmit', link, bytes });
+    for (const bytes of datagramsOf(context, outgoing, limitBytes))
+      context.effects.push({ type: 'transmit', link, bytes });
+    for (const bytes of smallCopyOf(context, outgoing, limitBytes))
+      context.effects.push({ type: 'transmit', link, bytes });
   }
-  if (serial.length > 0) transmitSerially(turn, message, packet, serial);
-  if (links === state.options.links) transmitByDetour(turn, plain, packet.length);
-  count(turn, 'transmitted');
+  if (serial.length > 0) transmitSerially(context, message, packet, serial);
+  if (links === state.options.links) transmitByDetour(context, plain, packet.length);
+  count(context, 'transmitted');
 }
 
 /** A signed message, and its parts once they were cut for some link. */
@@ -208,19 +232,24 @@ interface Outgoing {
   cut?: { readonly limitBytes: number; readonly parts: readonly Uint8Array[] };
 }
 
-function datagramsOf(turn: Turn, outgoing: Outgoing, limitBytes: number, given?: LargeMessages): readonly Uint8Array[] {
+function datagramsOf(
+  context: StepContext,
+  outgoing: Outgoing,
+  limitBytes: number,
+  given?: LargeMessages,
+): readonly Uint8Array[] {
   const { plain, message, packet } = outgoing;
   if (packet.length <= limitBytes) return [packet];
-  const large = given ?? largeMessages(turn.state);
+  const large = given ?? largeMessages(context.state);
   if (large === 'whole') return [packet];
   // The message stays in the history, so a peer that misses it can ask for it.
   if (large === 'withheld') return [];
   if (outgoing.cut?.limitBytes !== limitBytes) {
-    const { hashes } = turn.state.options;
-    const seal = (part: Message): Uint8Array | undefined => sealed(turn, part, 'netstring');
+    const { hashes } = context.state.options;
+    const seal = (part: Message): Uint8Array | undefined => tryEncode(context, part, 'netstring');
     outgoing.cut = {
       limitBytes,
-      parts: cutIntoParts({ plain, message, wholeBytes: packet.length, limitBytes, hashes, seal }),
+      parts: splitIntoParts({ plain, message, wholeBytes: packet.length, limitBytes, hashes, encode: seal }),
     };
   }
   return large === 'both' ? [...outgoing.cut.parts, packet] : outgoing.cut.parts;
@@ -230,53 +259,53 @@ function datagramsOf(turn: Turn, outgoing: Outgoing, limitBytes: number, given?:
  * Long names, long MACs or several keys make even a short status too large for the smallest path. The nodes need it to meet, so it
  * is repeated in small parts until they hear each other.
  */
-function smallCopyOf(turn: Turn, outgoing: Outgoing, limitBytes: number): readonly Uint8Array[] {
+function smallCopyOf(context: StepContext, outgoing: Outgoing, limitBytes: number): readonly Uint8Array[] {
   const { smallDatagramBytes } = wireLimits;
   if (outgoing.packet.length <= smallDatagramBytes || limitBytes <= smallDatagramBytes) return [];
-  if (!mayNeedSmallDatagrams(turn.state) || !isShortStatus(outgoing.plain)) return [];
-  return datagramsOf(turn, outgoing, smallDatagramBytes, 'parts');
+  if (!mayNeedSmallDatagrams(context.state) || !isShortStatus(outgoing.plain)) return [];
+  return datagramsOf(context, outgoing, smallDatagramBytes, 'parts');
 }
 
 /** What every link carries goes to the peer's own addresses too, while no link brings anything back. */
-function transmitByDetour(turn: Turn, message: Message, linkBytes: number): void {
-  const addresses = detourAddresses(turn.state);
+function transmitByDetour(context: StepContext, message: Message, linkBytes: number): void {
+  const addresses = detourAddresses(context.state);
   if (addresses.length === 0) return;
-  const plain = forDetour(turn.state, message, linkBytes);
-  const packet = sealed(turn, plain);
+  const plain = forDetour(context.state, message, linkBytes);
+  const packet = tryEncode(context, plain);
   if (packet === undefined) return;
-  const datagrams = datagramsOf(turn, { plain, message: plain, packet }, smallestLimit(turn.state));
+  const datagrams = datagramsOf(context, { plain, message: plain, packet }, smallestLimit(context.state));
   for (const to of addresses)
-    for (const bytes of datagrams) turn.effects.push({ type: 'transmit', link: detourLink, bytes, to });
+    for (const bytes of datagrams) context.effects.push({ type: 'transmit', link: detourLink, bytes, to });
 }
 
 /** One status to one address, as large as allowed: what the node wants to add is left out where it does not fit. */
-export function answerKeepalive(turn: Turn, to: string, mostBytes: number, readsParts: boolean): void {
-  const { state } = turn;
+export function answerKeepalive(context: StepContext, to: string, maxBytes: number, readsParts: boolean): void {
+  const { state } = context;
   const { fields } = state.advertised;
   const large = readsParts && largeMessages(state) !== 'whole' ? 'parts' : 'whole';
   const short = [shortField, ...fields.filter(({ name }) => name === 'pbaddr')];
   for (const own of [keepaliveFields(state, fields), [...keepaliveFields(state, []), ...short]]) {
     const sequence = state.sequence + 1;
-    const message = { fields: [...own, ...stamp(turn, sequence)] };
+    const message = { fields: [...own, ...stamp(context, sequence)] };
     const plain = { fields: [...message.fields, answerField] };
-    const packet = sealed(turn, plain);
-    if (packet === undefined || packet.length > mostBytes) continue;
+    const packet = tryEncode(context, plain);
+    if (packet === undefined || packet.length > maxBytes) continue;
     state.sequence = sequence;
     state.history[sequence % historyLength] = { sequence, message, resentUs: undefined };
-    for (const bytes of datagramsOf(turn, { plain, message: plain, packet }, smallestLimit(state), large))
-      turn.effects.push({ type: 'transmit', link: detourLink, bytes, to });
+    for (const bytes of datagramsOf(context, { plain, message: plain, packet }, smallestLimit(state), large))
+      context.effects.push({ type: 'transmit', link: detourLink, bytes, to });
     return;
   }
 }
 
-function sealed({ state }: Turn, message: Message, format = formatFor(state)): Uint8Array | undefined {
-  const { authentication, options, sealing } = state;
-  const done = sealPacket(message, authentication, options.hashes, format, nextNonce(sealing));
+function tryEncode({ state }: StepContext, message: Message, format = formatFor(state)): Uint8Array | undefined {
+  const { authentication, options, nonces: sealing } = state;
+  const done = encodePacket(message, authentication, options.hashes, format, nextNonce(sealing));
   return done.ok ? done.value : undefined;
 }
 
 /** Only for a peer that can read it: a Pairbeat node says so, a Heartbeat node has the same ha.cf. */
-function compressed({ state }: Turn, message: Message): Message {
+function compressed({ state }: StepContext, message: Message): Message {
   const { options, peer } = state;
   const { compression, zlib } = options;
   if (compression === undefined || zlib === undefined || peer?.accepted !== true) return message;
@@ -285,13 +314,13 @@ function compressed({ state }: Turn, message: Message): Message {
 }
 
 /** What is too long for the classic form goes without: the other links have it. */
-function transmitSerially(turn: Turn, message: Message, packet: Uint8Array, links: readonly LinkId[]): void {
-  const { authentication, options } = turn.state;
+function transmitSerially(context: StepContext, message: Message, packet: Uint8Array, links: readonly LinkId[]): void {
+  const { authentication, options } = context.state;
   // A nonce is used once: what is sealed goes out as it is.
-  const isSealed = hasMark(packet, 0, sealedStart);
-  const said = isSealed ? success(packet) : sealPacket(message, authentication, options.hashes, 'classic');
-  if (!said.ok) return;
-  for (const link of links) turn.effects.push({ type: 'transmit', link, bytes: frameForSerial(said.value) });
+  const isEncrypted = hasTextAt(packet, 0, encryptedStart);
+  const serialPacket = isEncrypted ? success(packet) : encodePacket(message, authentication, options.hashes, 'classic');
+  if (!serialPacket.ok) return;
+  for (const link of links) context.effects.push({ type: 'transmit', link, bytes: frameForSerial(serialPacket.value) });
 }
 
 /**
@@ -308,16 +337,16 @@ function formatFor({ peer, authentication, options }: TransportState): PacketFor
   return options.messageFormat === 'classic' ? 'netstring-with-auth' : 'netstring';
 }
 
-function notSent(turn: Turn, messageType: string, reason: string): void {
-  count(turn, 'not-sent');
-  logLimited(turn, 'message-not-sent', 'error', 'message-not-sent', { messageType, reason });
+function notSent(context: StepContext, messageType: string, reason: string): void {
+  count(context, 'not-sent');
+  logLimited(context, 'message-not-sent', 'error', 'message-not-sent', { messageType, reason });
 }
 
-function sendNumbered(turn: Turn, own: readonly Field[], head?: EncodedHead): boolean {
-  const { state } = turn;
+function sendNumbered(context: StepContext, own: readonly Field[], head?: EncodedHead): boolean {
+  const { state } = context;
   const sequence = state.sequence + 1;
-  const message = { fields: [...own, ...stamp(turn, sequence)] };
-  if (!transmit(turn, message, head)) return false;
+  const message = { fields: [...own, ...stamp(context, sequence)] };
+  if (!transmit(context, message, head)) return false;
   noteSent(state, message);
   return true;
 }
@@ -328,8 +357,8 @@ function noteSent(state: TransportState, message: Message): void {
   state.history[sequence % historyLength] = { sequence, message, resentUs: undefined };
 }
 
-function stamp(turn: Turn, sequence: number | undefined): Field[] {
-  const { options, environment, generation } = turn.state;
+function stamp(context: StepContext, sequence: number | undefined): Field[] {
+  const { options, environment, generation } = context.state;
   const nodes = (options.peer === undefined ? 1 : 2) + (options.pingNodes ?? 0);
   const fields: Field[] = [];
   if (sequence !== undefined) fields.push({ name: 'seq', value: sequence.toString(16) });
@@ -342,8 +371,8 @@ function stamp(turn: Turn, sequence: number | undefined): Field[] {
   return fields;
 }
 
-function destUuid(turn: Turn, dest: NodeName | undefined): Field[] {
-  const { peer } = turn.state;
+function destUuid(context: StepContext, dest: NodeName | undefined): Field[] {
+  const { peer } = context.state;
   const known = dest !== undefined && peer?.name === dest && peer.accepted ? peer.uuid : undefined;
   return known === undefined ? [] : [{ name: 'destuuid', value: bytesFromHex(known) }];
 }

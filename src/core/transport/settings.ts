@@ -1,8 +1,8 @@
 /** What the transport is told to be, at the start and by a reload. */
 import type { LinkId, NodeName } from '../base/types.ts';
 import type { Authentication, CompressionConfiguration, Timing } from '../config/configuration.ts';
-import type { Zlib } from './compression.ts';
-import type { Hashes } from './mac.ts';
+import type { Hashes } from './auth/mac.ts';
+import type { Zlib } from './codec/compression.ts';
 
 export interface TransportOptions extends TransportSettings {
   readonly localNode: NodeName;

@@ -8,20 +8,20 @@ import { createRandom, nextUint32, type RandomState } from '../base/random.ts';
 import type { LinkId, Microseconds, NodeName } from '../base/types.ts';
 import type { Authentication } from '../config/configuration.ts';
 import { type Accounts, createAccounts } from './accounts-state.ts';
-import { bytesFromHex } from './bytes.ts';
+import { createNonceSequence, type NonceSequence } from './auth/encryption.ts';
+import type { FingerprintBinding, KeyStatement } from './auth/key-statement.ts';
+import { bytesFromHex } from './codec/bytes.ts';
+import type { Field, Message } from './codec/message.ts';
+import type { EncodedHead } from './codec/netstring.ts';
+import type { VerifiedPacket } from './codec/packet-header.ts';
 import { createDetour, type Detour, detourLink } from './detour-state.ts';
 import type { TransportEffect } from './effects.ts';
 import type { NodeStatus } from './events.ts';
-import { incarnationOf, type PeerIncarnation, type VoiceSaid } from './guardian-state.ts';
-import type { FingerprintBinding, KeyStatement } from './key-statement.ts';
-import type { LinkTest, ProbeCount } from './link-test-state.ts';
-import type { Field, Message } from './message.ts';
-import type { EncodedHead } from './netstring.ts';
-import type { VerifiedPacket } from './packet-header.ts';
-import type { Path } from './path-state.ts';
-import { beginSealing, type Sealing } from './sealed.ts';
-import { fullSendBudget, type SendBudget } from './send-rate.ts';
-import { createSequenceWindow, type SequenceWindow } from './sequence-window.ts';
+import type { LinkTest, ProbeCount } from './links/link-test-state.ts';
+import { type IdentityInputs, incarnationOf, type PeerIncarnation } from './liveness/guardian-state.ts';
+import type { Path } from './reliability/path-state.ts';
+import { fullSendBudget, type SendBudget } from './reliability/send-rate.ts';
+import { createSequenceWindow, type SequenceWindow } from './reliability/sequence-window.ts';
 import type { TransportOptions } from './settings.ts';
 
 export interface TransportState {
@@ -30,14 +30,14 @@ export interface TransportState {
   readonly localUuid: Uint8Array;
   authentication: Authentication;
   /** The last `pbkeys` and what it was made from. */
-  keysSaid: OwnKeyStatement | undefined;
+  ownKeyStatement: OwnKeyStatement | undefined;
   /** Present incarnation of this node, and the first one of this process: both name packets that are our own. */
   generation: number;
   readonly firstGeneration: number;
   /** Random, another one for each incarnation: two machines with one state directory have the same generation. */
   incarnation: string;
   /** Its beginning. */
-  life: string;
+  incarnationId: string;
   started: boolean;
   /** After an own pause, until `rejoin`: silent and deaf. */
   paused: boolean;
@@ -45,11 +45,11 @@ export interface TransportState {
   /** Sequence number of the last message sent in this generation. */
   sequence: number;
   /** Salt and numbers of sealed packets; of this generation as well. */
-  sealing: Sealing;
+  nonces: NonceSequence;
   advertised: Advertised;
   /** What the last keepalive said and the next one says again; only there to save work. */
   keepaliveHead: KeepaliveHead | undefined;
-  keepaliveSaid: SaidKeepalive | undefined;
+  lastKeepalive: SentKeepalive | undefined;
   /** By which this node judges its own silence. */
   ownDeadtime: OwnDeadtime;
   environment: { readonly wallSeconds: number; readonly loadAverage: string };
@@ -61,13 +61,13 @@ export interface TransportState {
   sendBudget: SendBudget;
   outbox: Outbox;
   readonly paths: Map<LinkId, Path>;
-  readonly peer: PeerState | undefined;
+  readonly peer: TransportPeer | undefined;
   readonly detour: Detour;
   /** The last test of the links that this node was asked for; it stays when it is over. */
   linkTest: LinkTest | undefined;
   readonly persistedGenerations: Map<string, number>;
   /** What the guardian was last given to speak with. */
-  voiceSaid: VoiceSaid | undefined;
+  guardianCredentials: IdentityInputs | undefined;
   /** Sockets are being read empty before silence is judged. */
   drain: { readonly token: number; readonly askedUs: Microseconds } | undefined;
   lastToken: number;
@@ -117,16 +117,16 @@ export interface SentMessage {
   resends?: number;
 }
 
-export interface PeerState {
+export interface TransportPeer {
   readonly name: NodeName;
   /** `never`: not since this node became the present incarnation. */
   heard: 'never' | 'up' | 'silent';
   uuid: string | undefined;
   generation: number;
   /** Of the incarnation that is believed; unknown until a status of it was, and of a peer that does not say. */
-  life: string | undefined;
+  incarnationId: string | undefined;
   /** When it was last heard anew. */
-  metUs: Microseconds;
+  contactSinceUs: Microseconds;
   /** A status of this generation has been believed in this process: what `pbto` tells the peer. */
   accepted: boolean;
   /** Only a status that names our present generation proves that the peer is not a recording. */
@@ -163,7 +163,7 @@ export interface PeerState {
   /** Never up: it is no link. */
   readonly detour: PeerLink;
   /** Its own addresses as it says them (`pbaddr`), and as `address:port`. */
-  addressesSaid: string;
+  addressesText: string;
   addresses: readonly string[];
   /** How large its last status was, without padding. */
   statusBytes: number;
@@ -184,7 +184,7 @@ export interface PeerLink {
   /** Only a sequence number above this is news from this link: a recording keeps no link up. */
   highestSequence: number;
   /** Of the last sealed packet that was news from this link. */
-  seal?: { readonly salt: Uint8Array; readonly counter: number };
+  lastNonce?: { readonly salt: Uint8Array; readonly counter: number };
 }
 
 /** A higher generation waits here until it is durable. */
@@ -202,7 +202,7 @@ export interface PendingGeneration {
 }
 
 /** One call of `step`: the state, the time, and what is to be done. */
-export interface Turn {
+export interface StepContext {
   readonly state: TransportState;
   readonly nowUs: Microseconds;
   readonly effects: TransportEffect[];
@@ -220,22 +220,22 @@ export function createTransport(options: TransportOptions): TransportState {
     options,
     localUuid: bytesFromHex(options.localUuid),
     authentication: options.authentication,
-    keysSaid: undefined,
+    ownKeyStatement: undefined,
     generation: options.generation,
     firstGeneration: options.generation,
-    ...namesOf({ options, generation: options.generation }),
+    ...incarnationNames({ options, generation: options.generation }),
     started: false,
     paused: false,
     nowUs: 0,
     sequence: 0,
-    sealing: beginSealing(options.hashes, options.entropy, {
+    nonces: createNonceSequence(options.hashes, options.entropy, {
       generation: options.generation,
       nowUs: 0,
       wallSeconds: options.wallSeconds,
     }),
     advertised: { status: 'init', deadtimeMs: options.timing.deadtimeMs, fields: [] },
     keepaliveHead: undefined,
-    keepaliveSaid: undefined,
+    lastKeepalive: undefined,
     ownDeadtime: { deadtimeMs: options.timing.deadtimeMs, longer: undefined },
     environment: { wallSeconds: options.wallSeconds, loadAverage: options.loadAverage },
     startedUs: 0,
@@ -247,7 +247,7 @@ export function createTransport(options: TransportOptions): TransportState {
     paths: new Map(),
     peer: options.peer === undefined ? undefined : createPeer(options, options.peer, persisted),
     persistedGenerations: persisted,
-    voiceSaid: undefined,
+    guardianCredentials: undefined,
     detour: createDetour(),
     linkTest: undefined,
     drain: undefined,
@@ -261,20 +261,22 @@ export function createTransport(options: TransportOptions): TransportState {
 }
 
 /** The beginning of its name is enough to tell two lives with one generation apart. */
-export function namesOf(node: Parameters<typeof incarnationOf>[0]): Pick<TransportState, 'incarnation' | 'life'> {
+export function incarnationNames(
+  node: Parameters<typeof incarnationOf>[0],
+): Pick<TransportState, 'incarnation' | 'incarnationId'> {
   const incarnation = incarnationOf(node);
-  return { incarnation, life: incarnation.slice(0, 8) };
+  return { incarnation, incarnationId: incarnation.slice(0, 8) };
 }
 
-function createPeer(options: TransportOptions, name: NodeName, persisted: ReadonlyMap<string, number>): PeerState {
+function createPeer(options: TransportOptions, name: NodeName, persisted: ReadonlyMap<string, number>): TransportPeer {
   const record = options.persistedPeers.findLast(({ node }) => node === name);
   return {
     name,
     heard: 'never',
     uuid: record?.uuid,
     generation: record === undefined ? 0 : persisted.get(record.uuid)!,
-    life: record?.life,
-    metUs: 0,
+    incarnationId: record?.life,
+    contactSinceUs: 0,
     accepted: false,
     confirmationRequired: record !== undefined,
     pairbeat: false,
@@ -296,7 +298,7 @@ function createPeer(options: TransportOptions, name: NodeName, persisted: Readon
     acknowledged: 0,
     links: new Map(options.links.map((link) => [link, { link, up: false, lastHeardUs: 0, highestSequence: 0 }])),
     detour: { link: detourLink, up: false, lastHeardUs: 0, highestSequence: 0 },
-    addressesSaid: '',
+    addressesText: '',
     addresses: [],
     statusBytes: 0,
     pending: undefined,
@@ -314,15 +316,15 @@ export interface KeepaliveHead {
     readonly advertised: Advertised;
     readonly options: TransportOptions;
     readonly accepted: number;
-    readonly seen: Seen;
+    readonly seen: PeerVisibility;
     readonly keys: string;
     readonly generation: number;
-    readonly lives: string;
+    readonly incarnationIds: string;
   };
 }
 
 /** What this node has heard of the peer, for `pbsees`. */
-export type Seen = 'init' | 'up' | 'dead';
+export type PeerVisibility = 'init' | 'up' | 'dead';
 
 export interface OwnDeadtime {
   readonly deadtimeMs: number;
@@ -345,7 +347,7 @@ export interface OwnKeyStatement {
 }
 
 /** What the last keepalive was made from, and what it said. */
-export interface SaidKeepalive {
+export interface SentKeepalive {
   readonly head: KeepaliveHead;
   readonly environment: TransportState['environment'];
   readonly fields: readonly Field[];

@@ -2,7 +2,7 @@
 import type { Problem } from '../base/result.ts';
 import type { LinkId, Microseconds, NodeName } from '../base/types.ts';
 import type { CounterName } from './accounts-state.ts';
-import { type PeerKeysView, peerKeysView } from './peer-keys.ts';
+import { type PeerKeysView, peerKeysView } from './auth/peer-keys.ts';
 import type { TransportState } from './state.ts';
 
 export interface TransportView {
@@ -82,7 +82,7 @@ function viewPeer(state: TransportState): PeerView | undefined {
     product,
     deadtimeMs: peer.deadtimeMs,
     lastStatusUs: peer.accepted ? peer.lastStatusUs : undefined,
-    lastDeafStatusUs: accounts.deafPeer.atUs,
+    lastDeafStatusUs: accounts.oneWayStatus.atUs,
     missingMessages: peer.window.missing.size,
     ...(keys === undefined ? {} : { keys }),
   };

@@ -1,7 +1,7 @@
 import type { Configuration } from '../../core/config/configuration.ts';
 import { guardianMarginMs } from '../../core/config/runtime/guardian-margin.ts';
 import type { Engine } from '../../core/engine.ts';
-import type { GuardianVoice } from '../../core/transport/guardian-state.ts';
+import type { GuardianIdentity } from '../../core/transport/liveness/guardian-state.ts';
 import type { GuardianCredentials, GuardianSettings } from '../../ports/agents.ts';
 
 /** `deadtimeMs`: what the peer counts by. */
@@ -20,7 +20,7 @@ export function guardianSettingsOf(
 
 /** The core says for whom the guardian speaks; the key and the links of this moment go with it. */
 export function guardianCredentialsOf(
-  identity: GuardianVoice,
+  identity: GuardianIdentity,
   { engine, configuration }: { readonly engine: Engine; readonly configuration: Configuration },
 ): GuardianCredentials {
   const pings = configuration.pingNodes.flatMap(({ targets }) => targets.map(({ address }) => address));

@@ -6,7 +6,7 @@
 
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
 import type { NodeCommand } from '../../core/node/events.ts';
-import { messageOf } from '../../core/transport/message.ts';
+import { messageOf } from '../../core/transport/codec/message.ts';
 import type { Log } from '../../ports/log.ts';
 import type { CommandProgress } from '../driver/pending-commands.ts';
 import { type HostCache, isWeight, sitePattern } from '../state/host-cache.ts';

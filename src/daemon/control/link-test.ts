@@ -3,8 +3,8 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { usPerMs } from '../../core/base/types.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
-import { largeMessages } from '../../core/transport/datagram-size.ts';
-import { answerPatienceUs, linkTestView } from '../../core/transport/link-test.ts';
+import { answerTimeoutUs, linkTestView } from '../../core/transport/links/link-test.ts';
+import { largeMessages } from '../../core/transport/reliability/datagram-size.ts';
 import type { TransportState } from '../../core/transport/state.ts';
 import { transportView } from '../../core/transport/view.ts';
 import type { LinkTestReport } from '../../protocol/link-test.ts';
@@ -26,7 +26,7 @@ export function createLinkTester(
       running = true;
       try {
         begin(durationMs);
-        await pause(durationMs + answerPatienceUs / usPerMs);
+        await pause(durationMs + answerTimeoutUs / usPerMs);
         return success(linkTestReport(configuration, transport));
       } finally {
         running = false;

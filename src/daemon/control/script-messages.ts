@@ -8,10 +8,10 @@ import {
   abandonClassicStream,
   type ClassicItem,
   createClassicStream,
-  hasBegun,
+  hasPartialInput,
   readClassicStream,
-} from '../../core/transport/classic-stream.ts';
-import { textOf } from '../../core/transport/message.ts';
+} from '../../core/transport/codec/classic-stream.ts';
+import { textOf } from '../../core/transport/codec/message.ts';
 import { openFifo } from '../../io/files/fifo.ts';
 import { describeLine } from '../../messages/catalogue.ts';
 import type { Log } from '../../ports/log.ts';
@@ -127,7 +127,7 @@ export function createScriptMessages(options: ScriptMessagesOptions): ScriptMess
     data(bytes) {
       clearTimeout(incompleteTimer);
       for (const item of readClassicStream(stream, bytes)) handleItem(item);
-      if (!hasBegun(stream)) return;
+      if (!hasPartialInput(stream)) return;
       incompleteTimer = setTimeout(() => {
         for (const item of abandonClassicStream(stream)) handleItem(item);
       }, incompleteMessageTimeoutMs);

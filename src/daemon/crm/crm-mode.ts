@@ -18,7 +18,7 @@ import { situationNow } from '../../core/node/crm/question.ts';
 import type { CrmQuestion } from '../../core/node/crm-plan.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
 import type { PermanentWish } from '../../core/node/script-messages.ts';
-import type { Message } from '../../core/transport/message.ts';
+import type { Message } from '../../core/transport/codec/message.ts';
 import type { PendingAttributes } from '../../io/files/pending-attributes.ts';
 import { nodeHashes } from '../../io/system/hashes.ts';
 import type { AgentHost } from '../../ports/agents.ts';

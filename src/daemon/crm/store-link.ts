@@ -6,10 +6,10 @@
 import { randomBytes } from 'node:crypto';
 import type { Engine } from '../../core/engine.ts';
 import type { NodeState } from '../../core/node/state.ts';
-import { isStrong, unwrapStoreMessage, wrapStoreMessage } from '../../core/transport/confidential.ts';
-import type { Hashes } from '../../core/transport/mac.ts';
-import type { Message } from '../../core/transport/message.ts';
-import { nextNonce, type Sealing } from '../../core/transport/sealed.ts';
+import { type NonceSequence, nextNonce } from '../../core/transport/auth/encryption.ts';
+import type { Hashes } from '../../core/transport/auth/mac.ts';
+import { hasStrongSendingKey, unwrapStoreMessage, wrapStoreMessage } from '../../core/transport/auth/store-messages.ts';
+import type { Message } from '../../core/transport/codec/message.ts';
 import type { PairState, Planner } from '../../ports/planner.ts';
 import type { Driver, DriverJournal } from '../driver/driver.ts';
 
@@ -27,7 +27,7 @@ const saltBytes = 16;
 
 export class StoreLink {
   readonly #parts: StoreLinkParts;
-  readonly #sealing: Sealing;
+  readonly #sealing: NonceSequence;
   #lastReported = '';
 
   constructor(parts: StoreLinkParts) {
@@ -42,7 +42,7 @@ export class StoreLink {
     const isPeerUp = peer.presence === 'up' && peer.product === 'pairbeat';
     const pairState: PairState = {
       peerLife: isPeerUp ? String(peer.generation) : '',
-      isStrong: isStrong(engine.transport.authentication),
+      isStrong: hasStrongSendingKey(engine.transport.authentication),
       hasFenced: fencing.proof !== undefined,
       held: countHeld(groups),
     };

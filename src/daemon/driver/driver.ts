@@ -7,9 +7,10 @@
  */
 
 import { type Result, success } from '../../core/base/result.ts';
-import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
 import {
   type Engine,
+  type EngineEffect,
+  type EngineEvent,
   engineDeadline,
   isKeepaliveDue,
   isUrgent,
@@ -29,8 +30,8 @@ import type { PeerContact, Predecessor } from '../../core/node/fencing/predecess
 import type { UnmanagedGroup } from '../../core/node/groups/vocabulary.ts';
 import type { UnmanagedAtPeer } from '../../core/node/holdings/report-state.ts';
 import type { FailoverRecord } from '../../core/node/milestones.ts';
-import type { GuardianVoice } from '../../core/transport/guardian-state.ts';
-import type { Message } from '../../core/transport/message.ts';
+import type { Message } from '../../core/transport/codec/message.ts';
+import type { GuardianIdentity } from '../../core/transport/liveness/guardian-state.ts';
 import type { AgentHost, HostHello } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
@@ -64,7 +65,7 @@ export interface DriverPorts {
   /** The silence after which the peer takes over is another one: the guardian counts by it. */
   readonly ownDeadtime: (deadtimeMs: number) => void;
   /** What the guardian has to know to speak for this daemon, once it is gone. */
-  readonly guardianVoice: (voice: GuardianVoice) => void;
+  readonly guardianVoice: (voice: GuardianIdentity) => void;
   /** The node has left: end the process. */
   readonly exit: (code: number, keepHost: boolean) => void;
   /** An invariant is broken: end the process now and let the guardian act. */

@@ -8,8 +8,8 @@ import { failure, type Result, success } from '../../core/base/result.ts';
 import type { Finding } from '../../core/config/findings.ts';
 import { findingText } from '../../core/config/messages/finding-texts.ts';
 import type { Engine, EngineEvent } from '../../core/engine.ts';
-import { isEqualKey, judgeKeyChange } from '../../core/transport/key-change.ts';
-import { testAuthentication } from '../../core/transport/self-test.ts';
+import { checkKeyChange, isEqualKey } from '../../core/transport/auth/key-change.ts';
+import { testAuthentication } from '../../core/transport/auth/self-test.ts';
 import { nodeHashes } from '../../io/system/hashes.ts';
 import type { Log } from '../../ports/log.ts';
 import type { KeysReport } from '../../protocol/schemas.ts';
@@ -31,7 +31,7 @@ export interface ChangeKeysOptions {
   readonly force?: boolean;
 }
 
-/** Problem codes: authkeys-invalid, authentication-self-test-failed, and those of `judgeKeyChange`. */
+/** Problem codes: authkeys-invalid, authentication-self-test-failed, and those of `checkKeyChange`. */
 export async function changeKeys(parts: ChangeKeysParts, options: ChangeKeysOptions): Promise<Result<KeysReport>> {
   const changed = await readAndChange(parts, options);
   if (!changed.ok) parts.log.write('error', changed.problem);
@@ -46,7 +46,7 @@ async function readAndChange(parts: ChangeKeysParts, options: ChangeKeysOptions)
   if (!selfTest.ok) return selfTest;
   // From here on without a pause: the judgement holds for the moment of the change.
   const { transport } = engine;
-  const judged = judgeKeyChange(transport, authentication);
+  const judged = checkKeyChange(transport, authentication);
   if (!judged.ok && options.force !== true) return judged;
   const before = transport.authentication;
   const isSame =

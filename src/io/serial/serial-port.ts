@@ -6,7 +6,7 @@ import { readSync, writeSync } from 'node:fs';
 import { ReadStream } from 'node:tty';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
 import type { SerialLink } from '../../core/config/configuration.ts';
-import { createSerialReader, readSerial } from '../../core/transport/serial-framing.ts';
+import { createSerialReader, readSerial } from '../../core/transport/links/serial-framing.ts';
 import type { Libc } from '../system/libc.ts';
 import { lockTty, openTty, unlockTty, waitingOutput } from './tty.ts';
 

@@ -1,7 +1,7 @@
 /** The system's cryptography for the core: HMAC, HKDF, and the two ciphers of sealed packets. */
 import { createCipheriv, createDecipheriv, createHmac, createSecretKey, type KeyObject } from 'node:crypto';
 import type { EncryptionMethod } from '../../core/config/configuration.ts';
-import type { Hashes } from '../../core/transport/mac.ts';
+import type { Hashes } from '../../core/transport/auth/mac.ts';
 
 const cipherNames: Readonly<Record<EncryptionMethod, 'aes-256-gcm' | 'chacha20-poly1305'>> = {
   aes256gcm: 'aes-256-gcm',

@@ -19,9 +19,9 @@ import { effectiveOwner } from '../../core/node/holdings/gate.ts';
 import { isHeld, isOffered } from '../../core/node/holdings/letters.ts';
 import { decodeReport } from '../../core/node/holdings/report.ts';
 import type { Report } from '../../core/node/holdings/report-state.ts';
-import { guardianWordType } from '../../core/transport/guardian-word.ts';
-import { textOf } from '../../core/transport/message.ts';
-import type { VerifiedPacket } from '../../core/transport/packet-header.ts';
+import { textOf } from '../../core/transport/codec/message.ts';
+import type { VerifiedPacket } from '../../core/transport/codec/packet-header.ts';
+import { guardianReportType } from '../../core/transport/liveness/guardian-report.ts';
 import type { Daemon } from '../world/daemon.ts';
 import { WholePackets } from './whole-packets.ts';
 
@@ -77,7 +77,7 @@ export class ReferenceModel {
     const report = isForUs ? decodeReport(packet!.message) : undefined;
     if (report !== undefined) this.#keep(packet!.generation, report);
     if (isForUs && packet!.type === 'shutdone') this.#saidGoodbye.add(packet!.generation);
-    if (isForUs && packet!.type === guardianWordType) this.#hearGuardian(packet!);
+    if (isForUs && packet!.type === guardianReportType) this.#hearGuardian(packet!);
     const before = transport.accounts.counters.accepted ?? 0;
     const nowUs = this.#daemon.machine.clock();
     take();

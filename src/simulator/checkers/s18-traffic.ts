@@ -4,7 +4,7 @@
  */
 import { usPerMs, usPerSecond } from '../../core/base/types.ts';
 import type { EngineEffect } from '../../core/engine.ts';
-import { textOf } from '../../core/transport/message.ts';
+import { textOf } from '../../core/transport/codec/message.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';

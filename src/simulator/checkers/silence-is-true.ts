@@ -4,9 +4,9 @@
  */
 
 import { usPerMs } from '../../core/base/types.ts';
-import { textOf } from '../../core/transport/message.ts';
-import { openPacket } from '../../core/transport/packet.ts';
-import { readHeader } from '../../core/transport/packet-header.ts';
+import { openPacket } from '../../core/transport/auth/packet.ts';
+import { textOf } from '../../core/transport/codec/message.ts';
+import { readHeader } from '../../core/transport/codec/packet-header.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { World } from '../world/world.ts';
 import { type Checker, isLog } from './checker.ts';
@@ -47,9 +47,13 @@ function isNews({ engine }: Daemon, bytes: Uint8Array): boolean {
   if (packet?.type !== 'status' || textOf(packet.message, 'src') !== peer.name) return false;
   if (packet.generation !== peer.generation || packet.sequence <= peer.lastStatusSequence) return false;
   if (wasGivenUp(engine, packet.sequence)) return false;
-  const { acceptedGeneration, acceptedLife, life } = packet.forPairbeat ?? {};
-  if (acceptedGeneration === 0) return isLife(life, peer.life);
-  return acceptedGeneration === transport.generation && isLife(life, peer.life) && isLife(acceptedLife, transport.life);
+  const { acceptedGeneration, acceptedIncarnationId: acceptedLife, incarnationId: life } = packet.forPairbeat ?? {};
+  if (acceptedGeneration === 0) return isLife(life, peer.incarnationId);
+  return (
+    acceptedGeneration === transport.generation &&
+    isLife(life, peer.incarnationId) &&
+    isLife(acceptedLife, transport.incarnationId)
+  );
 }
 
 /** A restored disk makes two lives of one generation. The release before does not say which it is, or means. */

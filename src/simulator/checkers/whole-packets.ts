@@ -1,10 +1,11 @@
 /** Reads datagrams for a checker, and joins parts without using the daemon's reassembly. */
-import { ByteBuilder } from '../../core/transport/bytes.ts';
-import { bytesOf, textOf } from '../../core/transport/message.ts';
-import { decodeNetstring } from '../../core/transport/netstring.ts';
-import { openPacket } from '../../core/transport/packet.ts';
-import { readHeader, type VerifiedPacket } from '../../core/transport/packet-header.ts';
-import { partType } from '../../core/transport/parts.ts';
+
+import { openPacket } from '../../core/transport/auth/packet.ts';
+import { ByteBuilder } from '../../core/transport/codec/bytes.ts';
+import { bytesOf, textOf } from '../../core/transport/codec/message.ts';
+import { decodeNetstring } from '../../core/transport/codec/netstring.ts';
+import { readHeader, type VerifiedPacket } from '../../core/transport/codec/packet-header.ts';
+import { partType } from '../../core/transport/reliability/parts.ts';
 import type { TransportState } from '../../core/transport/state.ts';
 
 const messagesMax = 1000;

@@ -2,7 +2,7 @@
  * A fast keyed stand-in for HMAC: it finds every flipped bit that the simulator makes, and costs a tenth. The real one
  * can be chosen (`--real-mac`); both give the same run, because nothing but "verifies or not" depends on it.
  */
-import type { Hashes } from '../../core/transport/mac.ts';
+import type { Hashes } from '../../core/transport/auth/mac.ts';
 
 export const standInHashes: Hashes = {
   hmac(method, secret, bytes) {

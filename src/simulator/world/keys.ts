@@ -1,6 +1,6 @@
 /** The keys of a pair as an administrator keeps them: in authkeys of each node, read again while the daemon runs. */
 import type { Authentication, AuthenticationKey } from '../../core/config/configuration.ts';
-import { judgeKeyChange } from '../../core/transport/key-change.ts';
+import { checkKeyChange } from '../../core/transport/auth/key-change.ts';
 import type { Machine } from './machine.ts';
 
 type Method = AuthenticationKey['method'];
@@ -33,7 +33,7 @@ export function withOnly(keys: Authentication, index: number): Authentication {
 export function changeKeys(machine: Machine, keys: Authentication): boolean {
   const { daemon, world } = machine;
   if (daemon === undefined || !daemon.runs) return false;
-  if (!judgeKeyChange(daemon.engine.transport, keys).ok) {
+  if (!checkKeyChange(daemon.engine.transport, keys).ok) {
     world.count('key change refused');
     return false;
   }

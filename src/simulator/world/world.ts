@@ -8,7 +8,7 @@ import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { CrmPlan, CrmQuestion } from '../../core/node/crm-plan.ts';
 import { encodeOwnership } from '../../core/node/holdings/state-letters.ts';
 import { stageOf } from '../../core/node/state.ts';
-import type { Hashes } from '../../core/transport/mac.ts';
+import type { Hashes } from '../../core/transport/auth/mac.ts';
 import type { Checker } from '../checkers/checker.ts';
 import { hasSecondOpinion } from '../checkers/second-opinion.ts';
 import { FaultCounts } from '../matrix.ts';

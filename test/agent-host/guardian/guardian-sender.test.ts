@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { createGuardianSender, type GuardianSender } from '../../../src/agent-host/guardian/guardian-sender.ts';
 import { type GroupKey, groupKey, nodeName } from '../../../src/core/base/types.ts';
-import { textOf } from '../../../src/core/transport/message.ts';
-import { openPacket } from '../../../src/core/transport/packet.ts';
+import { openPacket } from '../../../src/core/transport/auth/packet.ts';
+import { textOf } from '../../../src/core/transport/codec/message.ts';
 import { nodeHashes } from '../../../src/io/system/hashes.ts';
 import type { GuardianCredentials } from '../../../src/ports/agents.ts';
 import { linkA, ms, Pair } from '../../core/transport/harness.ts';

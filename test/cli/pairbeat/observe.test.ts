@@ -6,8 +6,8 @@ import type { PairbeatServices } from '../../../src/cli/pairbeat/session.ts';
 import { failure, success } from '../../../src/core/base/result.ts';
 import { linkId } from '../../../src/core/base/types.ts';
 import type { Authentication, Configuration } from '../../../src/core/config/configuration.ts';
-import { messageOf } from '../../../src/core/transport/message.ts';
-import { sealPacket } from '../../../src/core/transport/packet.ts';
+import { encodePacket } from '../../../src/core/transport/auth/packet.ts';
+import { messageOf } from '../../../src/core/transport/codec/message.ts';
 import { ms, Pair } from '../../core/transport/harness.ts';
 import { hashes, keys, readCaptures } from '../../core/transport/support.ts';
 import { noAgents } from '../fixtures.ts';
@@ -46,7 +46,7 @@ function packet({
     ts: Math.floor(atMs / 1000).toString(16),
     dt: (300).toString(16),
   };
-  const sealed = sealPacket(messageOf(type, fields), signedWith, hashes, 'netstring');
+  const sealed = encodePacket(messageOf(type, fields), signedWith, hashes, 'netstring');
   if (!sealed.ok) throw new Error(sealed.problem.code);
   const [source, destination] = device === 'eth0' ? ['192.168.1.6', '192.168.1.255'] : ['10.0.0.1', '10.0.0.2'];
   return { atUs: atMs * 1000, device, source, destination, bytes: sealed.value };

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { attributeMessage } from '../../../src/core/node/attribute-exchange.ts';
-import { messageOf } from '../../../src/core/transport/message.ts';
+import { messageOf } from '../../../src/core/transport/codec/message.ts';
 import { TwoNodes } from './two-nodes.ts';
 
 type Name = 'node1' | 'node2';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { attributeLimits, changeAttribute, readAttributes, wantAttribute } from '../../../src/core/node/attributes.ts';
 import type { PingNodeOptions } from '../../../src/core/node/ping/ping-nodes.ts';
 import type { ReachOptions } from '../../../src/core/node/ping/reach-state.ts';
-import { messageOf } from '../../../src/core/transport/message.ts';
+import { messageOf } from '../../../src/core/transport/codec/message.ts';
 import { LoneNode, ms } from './lone-node.ts';
 import { TwoNodes } from './two-nodes.ts';
 

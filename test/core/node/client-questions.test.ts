@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { messageOf } from '../../../src/core/transport/message.ts';
+import { messageOf } from '../../../src/core/transport/codec/message.ts';
 import { LoneNode } from './lone-node.ts';
 
 const ask = { verb: 'askClient', client: 'ipfail' } as const;

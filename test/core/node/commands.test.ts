@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeCommand } from '../../../src/core/node/events.ts';
-import { messageOf } from '../../../src/core/transport/message.ts';
+import { messageOf } from '../../../src/core/transport/codec/message.ts';
 import { wordsOf } from '../../../src/messages/catalogue.ts';
 import { answering, emptyHello, inventoryOf, LoneNode, vip } from './lone-node.ts';
 

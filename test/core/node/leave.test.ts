@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { messageOf } from '../../../src/core/transport/message.ts';
+import { messageOf } from '../../../src/core/transport/codec/message.ts';
 import { answering, LoneNode } from './lone-node.ts';
 
 const leaving = (answer?: LoneNode['answer']): LoneNode => {

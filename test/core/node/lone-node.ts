@@ -24,7 +24,7 @@ import { noReach } from '../../../src/core/node/ping/reach-state.ts';
 import type { NodeOptions } from '../../../src/core/node/settings.ts';
 import { createNode, type NodeState } from '../../../src/core/node/state.ts';
 import { nodeDeadline, stepNode } from '../../../src/core/node/step.ts';
-import { type Message, messageOf, textOf } from '../../../src/core/transport/message.ts';
+import { type Message, messageOf, textOf } from '../../../src/core/transport/codec/message.ts';
 
 export const ms = (milliseconds: number): number => milliseconds * 1000;
 export const node1 = nodeName('node1');

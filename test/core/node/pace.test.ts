@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { nonEmpty } from '../../../src/core/base/non-empty.ts';
 import { groupKey } from '../../../src/core/base/types.ts';
 import type { Operation } from '../../../src/core/node/agents.ts';
-import { textOf } from '../../../src/core/transport/message.ts';
+import { textOf } from '../../../src/core/transport/codec/message.ts';
 import { LoneNode, node1, resourceOf } from './lone-node.ts';
 import { TwoNodes } from './two-nodes.ts';
 

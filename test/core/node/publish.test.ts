@@ -3,7 +3,7 @@ import { nonEmpty } from '../../../src/core/base/non-empty.ts';
 import { changeOwner } from '../../../src/core/node/groups/group-state.ts';
 import { changeOwnership } from '../../../src/core/node/holdings/holding.ts';
 import { decodeReport } from '../../../src/core/node/holdings/report.ts';
-import { textOf } from '../../../src/core/transport/message.ts';
+import { textOf } from '../../../src/core/transport/codec/message.ts';
 import { answering, LoneNode, node1, node2, resourceOf, vip } from './lone-node.ts';
 
 const reportsOf = (node: LoneNode) => node.ofType('advertise').map(({ fields }) => decodeReport({ fields })!);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readScriptMessage, whyNotSaid } from '../../../src/core/node/script-messages.ts';
-import { type Message, messageOf } from '../../../src/core/transport/message.ts';
+import { type Message, messageOf } from '../../../src/core/transport/codec/message.ts';
 
 describe('what a script may put into the FIFO', () => {
   it.each<[Message, object]>([

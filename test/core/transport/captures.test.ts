@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { type Message, textOf } from '../../../src/core/transport/message.ts';
-import { type OpenedPacket, openPacket, type PacketFormat, sealPacket } from '../../../src/core/transport/packet.ts';
+import {
+  encodePacket,
+  type OpenedPacket,
+  openPacket,
+  type PacketFormat,
+} from '../../../src/core/transport/auth/packet.ts';
+import { type Message, textOf } from '../../../src/core/transport/codec/message.ts';
 import { hashes, keys, readCaptures } from './support.ts';
 
 const captures = readCaptures();
@@ -27,7 +32,7 @@ describe('packets of real Heartbeat nodes', () => {
       if (!opened.ok) continue;
       const { message, format } = opened.value;
       expect(textOf(message, 't')).toBeDefined();
-      const sealed = sealPacket(withoutAuth(message), keys(method), hashes, formatOf(format, message));
+      const sealed = encodePacket(withoutAuth(message), keys(method), hashes, formatOf(format, message));
       expect(sealed.ok && Buffer.from(sealed.value).equals(bytes)).toBe(true);
     }
   });

@@ -5,6 +5,8 @@
 
 import { type LinkId, linkId, nodeName } from '../../../src/core/base/types.ts';
 import type { NodeEvent } from '../../../src/core/node/events.ts';
+import { openPacket } from '../../../src/core/transport/auth/packet.ts';
+import { type Message, messageOf, textOf } from '../../../src/core/transport/codec/message.ts';
 import type { TransportEffect } from '../../../src/core/transport/effects.ts';
 import type { TransportEvent } from '../../../src/core/transport/events.ts';
 import {
@@ -14,8 +16,6 @@ import {
   type TransportState,
   transportDeadline,
 } from '../../../src/core/transport/machine.ts';
-import { type Message, messageOf, textOf } from '../../../src/core/transport/message.ts';
-import { openPacket } from '../../../src/core/transport/packet.ts';
 import { hashes, keys } from './support.ts';
 
 export const ms = (milliseconds: number) => milliseconds * 1000;

@@ -1,9 +1,9 @@
 /** Packets of strangers, and of a keyholder that has gone wrong: neither may move, break or bloat the transport. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { encodePacket } from '../../../src/core/transport/auth/packet.ts';
+import type { Field, Message } from '../../../src/core/transport/codec/message.ts';
 import { step, type TransportState, transportDeadline, transportView } from '../../../src/core/transport/machine.ts';
-import type { Field, Message } from '../../../src/core/transport/message.ts';
-import { sealPacket } from '../../../src/core/transport/packet.ts';
 import {
   agreeOnDeadtime,
   arrive,
@@ -147,7 +147,7 @@ const greeting: Message = {
 };
 
 function deliver(state: TransportState, said: Message, nowUs: number): void {
-  const sealed = sealPacket(said, keys('sha256'), hashes, 'netstring');
+  const sealed = encodePacket(said, keys('sha256'), hashes, 'netstring');
   if (!sealed.ok) throw new Error(sealed.problem.code);
   for (const link of [linkA, linkB]) {
     for (const effect of step(state, { type: 'datagram', nowUs, link, bytes: sealed.value, source: 'x' })) {

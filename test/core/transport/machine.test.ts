@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { nodeName } from '../../../src/core/base/types.ts';
+import { bytesOf, messageOf, textOf } from '../../../src/core/transport/codec/message.ts';
 import { createTransport, step, transportDeadline, transportView } from '../../../src/core/transport/machine.ts';
-import { bytesOf, messageOf, textOf } from '../../../src/core/transport/message.ts';
 import {
   linkA,
   linkB,

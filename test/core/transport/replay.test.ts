@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createRandom, randomBetween } from '../../../src/core/base/random.ts';
 import { nodeName } from '../../../src/core/base/types.ts';
+import { messageOf } from '../../../src/core/transport/codec/message.ts';
 import { createTransport, step, transportView } from '../../../src/core/transport/machine.ts';
-import { messageOf } from '../../../src/core/transport/message.ts';
 import {
   arrive,
   type Delivery,

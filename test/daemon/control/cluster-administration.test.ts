@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Problem } from '../../../src/core/base/result.ts';
 import type { NodeCommand } from '../../../src/core/node/events.ts';
-import { messageOf } from '../../../src/core/transport/message.ts';
+import { messageOf } from '../../../src/core/transport/codec/message.ts';
 import { createAdministration } from '../../../src/daemon/control/cluster-administration.ts';
 import { defaultWeightAndSite } from '../../../src/daemon/state/host-cache.ts';
 

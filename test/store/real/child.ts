@@ -9,7 +9,7 @@ import { parseArgs } from 'node:util';
 import type { StoreMessage } from '../../../src/core/cib/store/messages.ts';
 import type { Candidate } from '../../../src/core/cib/store/state.ts';
 import { fromMessage, toMessage } from '../../../src/core/cib/store/wire.ts';
-import type { Message } from '../../../src/core/transport/message.ts';
+import type { Message } from '../../../src/core/transport/codec/message.ts';
 import { openConfigurationStore } from '../../../src/io/files/configuration-store.ts';
 import { type FileOperations, realFileOperations } from '../../../src/io/files/file-operations.ts';
 import { createPlainFiles } from '../../../src/io/files/plain-files.ts';

@@ -11,7 +11,7 @@ import type { ConfiguredProtection } from '../../../core/config/messages/protect
 import { clusterAddressPartOf } from '../../../core/config/resources/cluster-address.ts';
 import { guardianMarginMs } from '../../../core/config/runtime/guardian-margin.ts';
 import { watchdogTimeoutSeconds } from '../../../core/config/runtime/watchdog.ts';
-import { isSealed } from '../../../core/transport/mac.ts';
+import { isEncryptionMethod } from '../../../core/transport/auth/mac.ts';
 
 export function summarize(configuration: Configuration, protection: ConfiguredProtection): string {
   const { nodes, localNode, timing, links, authentication } = configuration;
@@ -169,7 +169,7 @@ function signatureText({ authentication }: Configuration): string {
   const { sendIndex, keys } = authentication;
   const others = keys.filter((key) => key.index !== sendIndex).map((key) => key.index);
   const method = keys.find((key) => key.index === sendIndex)?.method ?? 'crc';
-  const encryptionNote = isSealed(method) ? ': packets are encrypted; only Pairbeat nodes can read them' : '';
+  const encryptionNote = isEncryptionMethod(method) ? ': packets are encrypted; only Pairbeat nodes can read them' : '';
   return `key ${sendIndex} (${method}${encryptionNote})${others.length === 0 ? '' : `; also accepted: key ${others.join(', ')}`}`;
 }
 

@@ -1,5 +1,5 @@
 /** Judges the links of a test, and says it: figures in a table, then in words what is wrong with which and what to do. */
-import { wireLimits } from '../../../core/transport/limits.ts';
+import { wireLimits } from '../../../core/transport/codec/limits.ts';
 import type { LinkTestLink, LinkTestReport } from '../../../protocol/link-test.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { type Cell, span, type Tone, table, wrap } from '../../common/text.ts';

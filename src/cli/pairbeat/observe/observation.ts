@@ -3,14 +3,14 @@
  * keys. Nothing here sends, and nothing is believed: without the key a packet is only described.
  */
 import type { Authentication, Configuration } from '../../../core/config/configuration.ts';
-import { hasMark } from '../../../core/transport/bytes.ts';
-import { classicStart, decodeClassic, findClassicSeal } from '../../../core/transport/classic.ts';
-import type { Hashes } from '../../../core/transport/mac.ts';
-import { type Message, textOf } from '../../../core/transport/message.ts';
-import { decodeNetstring, findNetstringSeal } from '../../../core/transport/netstring.ts';
-import { openPacket } from '../../../core/transport/packet.ts';
-import { findSealed, sealedStart } from '../../../core/transport/sealed.ts';
-import { isShortStatus } from '../../../core/transport/short-status.ts';
+import { encryptedStart, findEncrypted } from '../../../core/transport/auth/encryption.ts';
+import type { Hashes } from '../../../core/transport/auth/mac.ts';
+import { openPacket } from '../../../core/transport/auth/packet.ts';
+import { hasTextAt } from '../../../core/transport/codec/bytes.ts';
+import { classicStart, decodeClassic, findClassicSignature } from '../../../core/transport/codec/classic.ts';
+import { type Message, textOf } from '../../../core/transport/codec/message.ts';
+import { decodeNetstring, findNetstringSignature } from '../../../core/transport/codec/netstring.ts';
+import { isShortStatus } from '../../../core/transport/codec/short-status.ts';
 
 export interface ObservationPlan {
   readonly nodes: readonly string[];
@@ -139,12 +139,12 @@ function emptyTrack(node: string, link: string, source: string): Track {
 const methodByDigits: Readonly<Record<number, string>> = { 32: 'md5', 40: 'sha1', 64: 'sha256', 128: 'sha512' };
 
 function readUnverified(bytes: Uint8Array): { message: Message | undefined; key: string } | undefined {
-  if (hasMark(bytes, 0, sealedStart)) {
-    const sealed = findSealed(bytes);
+  if (hasTextAt(bytes, 0, encryptedStart)) {
+    const sealed = findEncrypted(bytes);
     return sealed.ok ? { message: undefined, key: `${sealed.value.keyIndex} sealed` } : undefined;
   }
-  const classic = hasMark(bytes, 0, classicStart);
-  const seal = classic ? findClassicSeal(bytes) : findNetstringSeal(bytes);
+  const classic = hasTextAt(bytes, 0, classicStart);
+  const seal = classic ? findClassicSignature(bytes) : findNetstringSignature(bytes);
   if (!seal.ok) return undefined;
   const decoded = 'coveredEnd' in seal.value ? decodeNetstring(bytes, seal.value.coveredEnd) : decodeClassic(bytes);
   if (!decoded.ok) return undefined;

@@ -1,5 +1,5 @@
 /** What a version file must be before it is written down, whoever sent it. */
-import { decodeText } from '../../transport/bytes.ts';
+import { decodeText } from '../../transport/codec/bytes.ts';
 import { documentBytesMax } from './parts.ts';
 import { readRootVersion } from './root-element.ts';
 import { versionText } from './version.ts';

@@ -7,7 +7,7 @@
  *     <cib ...> ... </cib>
  *     <!-- pairbeat {"version":"0.18.0","digest":"...","parent":"...","who":"root","when":"...", ...} 0f3a... -->
  */
-import { decodeText, hasMark } from '../../transport/bytes.ts';
+import { decodeText, hasTextAt } from '../../transport/codec/bytes.ts';
 import { parseVersion, type Version, versionText } from './version.ts';
 
 /** SHA-256 in lower-case hexadecimal; the core imports no hash. */
@@ -124,7 +124,7 @@ export function sanitizeText(text: string, length: number): string {
 
 function startOfTrailer(bytes: Uint8Array): number | undefined {
   for (let at = bytes.length - opening.length; at >= 0 && at > bytes.length - entryBytesMax; at--)
-    if (hasMark(bytes, at, opening)) return at;
+    if (hasTextAt(bytes, at, opening)) return at;
   return undefined;
 }
 

@@ -2,8 +2,8 @@
  * The store's messages as messages of the cluster: one type for each kind, its fields with the names of docs/internals/wire-protocol.md.
  * The transport has verified who sent them; still nothing is believed that is not of the expected form and size.
  */
-import { parseDecimalNumber } from '../../transport/bytes.ts';
-import { bytesOf, type Field, type Message, textOf } from '../../transport/message.ts';
+import { parseDecimalNumber } from '../../transport/codec/bytes.ts';
+import { bytesOf, type Field, type Message, textOf } from '../../transport/codec/message.ts';
 import { chainMax } from './ancestry.ts';
 import type { ChainLink, Head, Outcome, Purpose, StoreMessage } from './messages.ts';
 import { fileBytesMax, partBytes, partsOf } from './parts.ts';

@@ -7,7 +7,7 @@
 import type { Microseconds } from '../../base/types.ts';
 import type { NodeEffect } from '../../node/effects.ts';
 import type { NodeEvent } from '../../node/events.ts';
-import { type Field, type Message, textOf } from '../../transport/message.ts';
+import { type Field, type Message, textOf } from '../../transport/codec/message.ts';
 import type { QuietStep } from '../records.ts';
 
 type MessageEvent = Extract<NodeEvent, { type: 'message' }>;
@@ -78,7 +78,7 @@ function changesSince(before: MessageEvent | undefined, { message, ...event }: M
   for (let at = 0; at < fields.length; at++) {
     const field = fields[at]!;
     const former = formerFields[at]!;
-    // What the sender says again is the same object (transport/netstring.ts).
+    // What the sender says again is the same object (core/transport/codec/netstring.ts).
     if (field === former) continue;
     if (field.name !== former.name || field.opaqueType !== former.opaqueType) return undefined;
     if (typeof field.value !== 'string') {

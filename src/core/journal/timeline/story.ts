@@ -8,7 +8,7 @@ import { type Microseconds, usPerMs } from '../../base/types.ts';
 import type { HostHello, Operation, OperationResult } from '../../node/agents.ts';
 import type { NodeEffect } from '../../node/effects.ts';
 import type { NodeEvent } from '../../node/events.ts';
-import { textOf } from '../../transport/message.ts';
+import { textOf } from '../../transport/codec/message.ts';
 import { type LastStatus, noteStatus, unpackQuiet } from '../recording/quiet-steps.ts';
 import { isStep, type JournalRecord, type SegmentRecord, type StepRecord } from '../records.ts';
 import { type Episode, observe } from '../waterfall.ts';

@@ -1,7 +1,7 @@
 /** Failures are forgotten where they are counted: in crm mode, where nobody has to know on which node, that may be either. */
 
 import { crmResource } from '../../config/crm-configuration.ts';
-import { type Message, messageOf, textOf } from '../../transport/message.ts';
+import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
 import type { NodeCommand } from '../events.ts';
 import type { NodeState } from '../state.ts';
 

@@ -1,7 +1,7 @@
 /** Somebody sets a fail count: to see what would follow, or to tell the cluster what it has not seen. Counted where it is meant to be. */
 import type { Problem } from '../../base/result.ts';
 import { crmResource } from '../../config/crm-configuration.ts';
-import { type Message, messageOf, textOf } from '../../transport/message.ts';
+import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
 import type { NodeCommand } from '../events.ts';
 import { noSuchGroup } from '../groups/no-such-group.ts';
 import { failuresMax } from '../holdings/crm-word.ts';

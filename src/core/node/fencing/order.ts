@@ -3,7 +3,7 @@
  * request; only his word is the reason (S6). A node cannot put an end to itself, so an order about itself goes to the other one.
  */
 import type { Problem } from '../../base/result.ts';
-import { type Message, messageOf, textOf } from '../../transport/message.ts';
+import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
 import { answer } from '../manager.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { fencePhaseOf } from './fencing-state.ts';

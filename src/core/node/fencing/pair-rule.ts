@@ -8,7 +8,7 @@
  */
 
 import { type Microseconds, usPerSecond } from '../../base/types.ts';
-import { type Field, type Message, textOf } from '../../transport/message.ts';
+import { type Field, type Message, textOf } from '../../transport/codec/message.ts';
 import type { NodeState } from '../state.ts';
 import { needsProof } from '../state.ts';
 import { deviceHasLied, liars } from './devices.ts';

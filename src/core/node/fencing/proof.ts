@@ -9,7 +9,7 @@
  */
 
 import { advance } from '../../base/machine.ts';
-import { type Message, textOf } from '../../transport/message.ts';
+import { type Message, textOf } from '../../transport/codec/message.ts';
 import { hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { FenceProof } from '../evidence.ts';
 import { forgetStatements } from '../holdings/facts.ts';

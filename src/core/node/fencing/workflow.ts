@@ -8,7 +8,7 @@ import { assert } from '../../base/assert.ts';
 import { advance } from '../../base/machine.ts';
 import { arm } from '../../base/timers.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
-import { messageOf } from '../../transport/message.ts';
+import { messageOf } from '../../transport/codec/message.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import { livesUnbelieved } from '../holdings/facts.ts';

@@ -6,8 +6,8 @@
  * before it could read of the new one has never said what the former one consists of.
  */
 import type { GroupConfiguration } from '../../config/configuration.ts';
-import type { GuardianHold } from '../../transport/guardian-state.ts';
-import { anyGroup } from '../../transport/guardian-word.ts';
+import { anyGroup } from '../../transport/liveness/guardian-report.ts';
+import type { GuardianHold } from '../../transport/liveness/guardian-state.ts';
 import { statementOf } from '../holdings/facts.ts';
 import { isHeld } from '../holdings/letters.ts';
 import type { GroupStatement } from '../holdings/report-state.ts';

@@ -4,7 +4,7 @@ import type { StoredSnapshot } from '../../base/machine.ts';
 import { begin } from '../../base/machine.ts';
 import type { Microseconds, NodeName } from '../../base/types.ts';
 import type { GroupConfiguration, ResourceConfiguration, ResourceList } from '../../config/configuration.ts';
-import type { Message } from '../../transport/message.ts';
+import type { Message } from '../../transport/codec/message.ts';
 import type { Operation } from '../agents.ts';
 import { createHolding, type Holding, unpublished } from '../holdings/holding.ts';
 import type { FoundWord } from '../holdings/report-state.ts';

@@ -1,7 +1,7 @@
 /** Which groups a handover is about: those of a node, all, or some by name. */
 
 import type { Problem } from '../../base/result.ts';
-import { type Message, textOf } from '../../transport/message.ts';
+import { type Message, textOf } from '../../transport/codec/message.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { noSuchGroup } from '../groups/no-such-group.ts';
 import type { StandbyScope } from '../groups/vocabulary.ts';

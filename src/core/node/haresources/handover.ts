@@ -8,7 +8,7 @@ import { advance } from '../../base/machine.ts';
 import type { Problem } from '../../base/result.ts';
 import { arm, disarm } from '../../base/timers.ts';
 import { compareText, type NodeName, usPerMs, usPerSecond } from '../../base/types.ts';
-import { messageOf, textOf } from '../../transport/message.ts';
+import { messageOf, textOf } from '../../transport/codec/message.ts';
 import { tellGiving } from '../cluster-events.ts';
 import type { NodeEvent } from '../events.ts';
 import { groupNamed } from '../groups/group-named.ts';

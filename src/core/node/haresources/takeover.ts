@@ -5,7 +5,7 @@ import { setOf } from '../../base/derived.ts';
 import type { Problem } from '../../base/result.ts';
 import { arm, disarm } from '../../base/timers.ts';
 import { usPerSecond } from '../../base/types.ts';
-import { messageOf } from '../../transport/message.ts';
+import { messageOf } from '../../transport/codec/message.ts';
 import type { PendingTakeover } from '../groups/group-state.ts';
 import { sendToGroup } from '../groups/groups.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';

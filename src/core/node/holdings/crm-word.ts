@@ -4,8 +4,8 @@
  */
 
 import { nodeName } from '../../base/types.ts';
-import type { Field, Message } from '../../transport/message.ts';
-import { textOf, textOfFields } from '../../transport/message.ts';
+import type { Field, Message } from '../../transport/codec/message.ts';
+import { textOf, textOfFields } from '../../transport/codec/message.ts';
 import type { CrmFailure } from '../crm-plan.ts';
 import { decodeNotices, encodeNotices } from './notice-word.ts';
 import type { CrmWord } from './report-state.ts';

@@ -1,13 +1,13 @@
 /**
- * What the guardian of the peer's dead daemon has said (transport/guardian-word.ts). While it is still stopping, this node
+ * What the guardian of the peer's dead daemon has said (core/transport/liveness/guardian-report.ts). While it is still stopping, this node
  * waits, however long; what it does not name any more is stopped there for good and may be started here at once; a stop that
  * failed there is as sticky as any (S9). A word that is not repeated within the deadtime is void: then silence is all there is.
  */
 
 import { arm } from '../../base/timers.ts';
-import type { GuardianHold } from '../../transport/guardian-state.ts';
-import { type HoldState, stateOfHold } from '../../transport/guardian-state.ts';
-import { anyGroup, wordHoldsUntilUs } from '../../transport/guardian-word.ts';
+import { anyGroup, reportValidUntilUs } from '../../transport/liveness/guardian-report.ts';
+import type { GuardianHold } from '../../transport/liveness/guardian-state.ts';
+import { type HoldState, stateOfHold } from '../../transport/liveness/guardian-state.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import type { GuardianVerdict } from '../peer-state.ts';
@@ -24,7 +24,7 @@ export function guardianSaid(state: NodeState, event: Extract<NodeEvent, { type:
   if (!isExpected) return;
   const { generation, incarnation, certain, holds } = event;
   const before = peer.guardian;
-  const untilUs = wordHoldsUntilUs(nowUs, peer.deadtimeMs === 0 ? state.options.deadtimeMs : peer.deadtimeMs);
+  const untilUs = reportValidUntilUs(nowUs, peer.deadtimeMs === 0 ? state.options.deadtimeMs : peer.deadtimeMs);
   peer.guardian = { generation, incarnation, certain, holds, heardUs: nowUs, untilUs };
   arm(state.timers, 'guardian', untilUs);
   // A guardian that cannot rely on its inventory does not know what was left running.

@@ -1,6 +1,6 @@
 /** Notifications in the report: `pbcrn` calls, `pbcra` which of them are over, `pbcrt` what agents are told. */
-import type { Field, Message } from '../../transport/message.ts';
-import { textOf } from '../../transport/message.ts';
+import type { Field, Message } from '../../transport/codec/message.ts';
+import { textOf } from '../../transport/codec/message.ts';
 import { type CrmNotice, noticeKinds } from '../crm-plan.ts';
 import type { CrmCall, CrmWord } from './report-state.ts';
 

@@ -5,8 +5,8 @@
  */
 
 import type { Unfinished } from '../../base/types.ts';
-import type { Field, Message } from '../../transport/message.ts';
-import { textOf, textOfFields } from '../../transport/message.ts';
+import type { Field, Message } from '../../transport/codec/message.ts';
+import { textOf, textOfFields } from '../../transport/codec/message.ts';
 import { decodeCrmWord, encodeCrmWord } from './crm-word.ts';
 import type { OwnershipState } from './letters.ts';
 import type { GroupStatement, PingReport, Report, ReportStage, SaidResource } from './report-state.ts';

@@ -9,9 +9,9 @@
  */
 
 import { usPerSecond } from '../../base/types.ts';
-import { parseDecimalNumber } from '../../transport/bytes.ts';
-import { crcOf } from '../../transport/mac.ts';
-import { type Message, messageOf, textOf } from '../../transport/message.ts';
+import { crcOf } from '../../transport/auth/mac.ts';
+import { parseDecimalNumber } from '../../transport/codec/bytes.ts';
+import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
 import type { NodeEvent } from '../events.ts';
 import type { NodeState } from '../state.ts';
 import type { ConfigurationDifference, MeaningExchange } from './exchange-state.ts';

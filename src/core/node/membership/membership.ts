@@ -5,8 +5,8 @@
 
 import { arm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
-import { type Message, textOf } from '../../transport/message.ts';
-import { isShortStatus } from '../../transport/short-status.ts';
+import { type Message, textOf } from '../../transport/codec/message.ts';
+import { isShortStatus } from '../../transport/codec/short-status.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import { peerIsAnother } from '../fencing/order.ts';

@@ -1,7 +1,7 @@
 /**
  * A node that comes back with an older state directory than it had (restored, set back, or a copy of another machine) is
  * refused by its peer, and must not be taken for dead for that: it may run anything. Here is what follows on both sides; how
- * the two find out, and how the peer invites the other to a newer generation, is in transport/refused-life.ts.
+ * the two find out, and how the peer invites the other to a newer generation, is in core/transport/liveness/stale-incarnation.ts.
  */
 
 import type { Problem } from '../../base/result.ts';

@@ -4,7 +4,7 @@
  * it reaches more; a node that is told so gives its resources away after two keepalives.
  */
 
-import { type Message, messageOf, textOf } from '../../transport/message.ts';
+import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
 import type { NodeState } from '../state.ts';
 import { livePingNodes } from './ping-nodes.ts';
 

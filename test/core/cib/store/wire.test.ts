@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { StoreMessage } from '../../../../src/core/cib/store/messages.ts';
 import { partBytes } from '../../../../src/core/cib/store/parts.ts';
 import { fromMessage, toMessage } from '../../../../src/core/cib/store/wire.ts';
-import { encodeClassic } from '../../../../src/core/transport/classic.ts';
-import type { Message } from '../../../../src/core/transport/message.ts';
+import { encodeClassic } from '../../../../src/core/transport/codec/classic.ts';
+import type { Message } from '../../../../src/core/transport/codec/message.ts';
 
 const [one, two] = ['1'.repeat(64), '2'.repeat(64)];
 const version = { adminEpoch: 0, epoch: 18, numUpdates: 0 };

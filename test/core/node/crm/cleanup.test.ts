@@ -6,7 +6,7 @@ import { groupKey } from '../../../../src/core/base/types.ts';
 import type { CrmConfiguration } from '../../../../src/core/config/crm-configuration.ts';
 import type { OperationResult } from '../../../../src/core/node/agents.ts';
 import type { NodeCommand } from '../../../../src/core/node/events.ts';
-import { messageOf, textOf } from '../../../../src/core/transport/message.ts';
+import { messageOf, textOf } from '../../../../src/core/transport/codec/message.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { LoneNode, node1, nodeOptions, resourceOf } from '../lone-node.ts';
 import { Pair } from './pair.ts';

@@ -5,7 +5,7 @@ import { groupKey } from '../../../../src/core/base/types.ts';
 import { countFailure } from '../../../../src/core/node/crm/failures.ts';
 import { crm } from '../../../../src/core/node/crm/manager.ts';
 import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
-import { type GuardianHold, holdOf } from '../../../../src/core/transport/guardian-state.ts';
+import { type GuardianHold, holdOf } from '../../../../src/core/transport/liveness/guardian-state.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { type Name, other, Pair } from './pair.ts';
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import { wantAttribute } from '../../../../src/core/node/attributes.ts';
 import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
-import { holdOf } from '../../../../src/core/transport/guardian-state.ts';
+import { holdOf } from '../../../../src/core/transport/liveness/guardian-state.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { type Name, other, Pair } from './pair.ts';
 

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { factsFor } from '../../../../src/core/node/holdings/facts.ts';
 import { evidenceFor } from '../../../../src/core/node/holdings/gate.ts';
 import { decodeReport } from '../../../../src/core/node/holdings/report.ts';
-import { type Message, textOf } from '../../../../src/core/transport/message.ts';
+import { type Message, textOf } from '../../../../src/core/transport/codec/message.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import type { LoneNode } from '../lone-node.ts';
 import { Pair } from './pair.ts';

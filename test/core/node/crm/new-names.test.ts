@@ -3,8 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import type { InventoryEntry, Operation } from '../../../../src/core/node/agents.ts';
 import { encodeReport } from '../../../../src/core/node/holdings/report.ts';
-import { holdOf } from '../../../../src/core/transport/guardian-state.ts';
-import { messageOf } from '../../../../src/core/transport/message.ts';
+import { messageOf } from '../../../../src/core/transport/codec/message.ts';
+import { holdOf } from '../../../../src/core/transport/liveness/guardian-state.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { LoneNode } from '../lone-node.ts';
 import { type Name, other, Pair } from './pair.ts';

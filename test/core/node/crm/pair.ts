@@ -1,7 +1,7 @@
 /** Two nodes of crm mode that read each other's reports, with the real planner: what the tests of crm mode play. */
 import type { CrmConfiguration } from '../../../../src/core/config/crm-configuration.ts';
 import type { NodeOptions } from '../../../../src/core/node/settings.ts';
-import { messageOf } from '../../../../src/core/transport/message.ts';
+import { messageOf } from '../../../../src/core/transport/codec/message.ts';
 import { withResources } from '../../../../src/daemon/crm/crm-mode.ts';
 import { CallNames } from '../../../../src/planner/call-name.ts';
 import { PlanService } from '../../../../src/planner/plan-service.ts';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import type { CrmConfiguration } from '../../../../src/core/config/crm-configuration.ts';
-import { messageOf, textOf } from '../../../../src/core/transport/message.ts';
+import { messageOf, textOf } from '../../../../src/core/transport/codec/message.ts';
 import { LoneNode, node1, resourceOf } from '../lone-node.ts';
 
 const resources = ['db', 'web'].map((id) => ({

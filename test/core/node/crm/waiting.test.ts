@@ -1,6 +1,6 @@
 /** What ran on a node that is shut down: with `shutdown-lock` it waits there, else it moves. */
 import { describe, expect, it } from 'vitest';
-import { messageOf, textOf } from '../../../../src/core/transport/message.ts';
+import { messageOf, textOf } from '../../../../src/core/transport/codec/message.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { Pair } from './pair.ts';
 

@@ -4,7 +4,7 @@ import { fencePhaseOf } from '../../../../src/core/node/fencing/fencing-state.ts
 import { delayBeforeFirstAttemptMs } from '../../../../src/core/node/fencing/precedence.ts';
 import { isOfFencedIncarnation } from '../../../../src/core/node/fencing/proof.ts';
 import type { FenceOutcome, FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
-import { messageOf, textOf } from '../../../../src/core/transport/message.ts';
+import { messageOf, textOf } from '../../../../src/core/transport/codec/message.ts';
 import { answering, emptyHello, LoneNode, ms, node2, vip } from '../lone-node.ts';
 import { fencing } from './fenced-pair.ts';
 

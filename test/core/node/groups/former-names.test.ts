@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import { resourceId } from '../../../../src/core/node/groups/resource-lists.ts';
-import { holdOf } from '../../../../src/core/transport/guardian-state.ts';
+import { holdOf } from '../../../../src/core/transport/liveness/guardian-state.ts';
 import { LoneNode, node2, web } from '../lone-node.ts';
 
 /** The peer has the web server as part of a group that is called otherwise there, and could not stop it. */

@@ -7,7 +7,7 @@ import type { GroupConfiguration } from '../../../../src/core/config/configurati
 import { planChange } from '../../../../src/core/node/groups/change-plan.ts';
 import { saidLists } from '../../../../src/core/node/groups/claims.ts';
 import { digestOfLists, resourceId, saidOf } from '../../../../src/core/node/groups/resource-lists.ts';
-import { messageOf } from '../../../../src/core/transport/message.ts';
+import { messageOf } from '../../../../src/core/transport/codec/message.ts';
 import { inventoryOf, LoneNode, ms, node1, nodeOptions, resourceOf, vip, web } from '../lone-node.ts';
 
 const second = resourceOf('10.0.0.2');

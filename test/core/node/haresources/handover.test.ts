@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { textOf } from '../../../../src/core/transport/message.ts';
+import { textOf } from '../../../../src/core/transport/codec/message.ts';
 import { answering, eth0, LoneNode, ms, node2 } from '../lone-node.ts';
 
 const standby = { verb: 'standby', scope: 'all' } as const;

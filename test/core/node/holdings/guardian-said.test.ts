@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { GuardianHold } from '../../../../src/core/transport/guardian-state.ts';
-import { holdOf } from '../../../../src/core/transport/guardian-state.ts';
+import type { GuardianHold } from '../../../../src/core/transport/liveness/guardian-state.ts';
+import { holdOf } from '../../../../src/core/transport/liveness/guardian-state.ts';
 import { LoneNode } from '../lone-node.ts';
 
 /** The daemon of node1 has died, and its guardian says this of its groups. */

@@ -272,7 +272,7 @@ function dies(side: Side, rules: Rules): Side {
   return { ...side, life: 'dying', words: [...side.words, word] };
 }
 
-/** As transport/guardian-word.ts: of the incarnation that is believed, to this one, and never back from the last word. */
+/** As core/transport/liveness/guardian-report.ts: of the incarnation that is believed, to this one, and never back from the last word. */
 function hear(side: Side, word: Word, rules: Rules): Side {
   const isMeant = word.generation === side.peerGeneration && word.to === side.generation;
   if ((!isMeant && rules.believesEveryWord !== true) || side.heard === 'stopped') return side;

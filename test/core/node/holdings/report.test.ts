@@ -5,7 +5,7 @@ import { isSameCrmWord } from '../../../../src/core/node/holdings/crm-word.ts';
 import { ownershipStates } from '../../../../src/core/node/holdings/letters.ts';
 import { decodeReport, encodeReport, reportContent } from '../../../../src/core/node/holdings/report.ts';
 import type { PingReport, Report } from '../../../../src/core/node/holdings/report-state.ts';
-import type { Field } from '../../../../src/core/transport/message.ts';
+import type { Field } from '../../../../src/core/transport/codec/message.ts';
 
 const word = fc.stringMatching(/^[A-Za-z0-9_./:-]{1,20}$/);
 const owner = fc.stringMatching(/^[a-z0-9.-]{1,12}$/);

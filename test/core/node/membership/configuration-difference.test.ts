@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeEffect } from '../../../../src/core/node/effects.ts';
 import { differenceOf } from '../../../../src/core/node/membership/configuration-difference.ts';
-import { messageOf, textOf } from '../../../../src/core/transport/message.ts';
+import { messageOf, textOf } from '../../../../src/core/transport/codec/message.ts';
 import { LoneNode, ms } from '../lone-node.ts';
 import { TwoNodes } from '../two-nodes.ts';
 

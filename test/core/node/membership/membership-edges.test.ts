@@ -1,7 +1,7 @@
 /** Guards of membership that no story needed, each shown to matter by a wrong version of it that nothing else caught. */
 import { describe, expect, it } from 'vitest';
 import { encodeReport } from '../../../../src/core/node/holdings/report.ts';
-import { messageOf } from '../../../../src/core/transport/message.ts';
+import { messageOf } from '../../../../src/core/transport/codec/message.ts';
 import { LoneNode, node1, node2, uuids, vip, web } from '../lone-node.ts';
 
 const boot = (): LoneNode => new LoneNode().boot();

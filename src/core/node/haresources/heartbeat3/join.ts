@@ -6,7 +6,7 @@
 
 import { arm } from '../../../base/timers.ts';
 import { usPerMs, usPerSecond } from '../../../base/types.ts';
-import { messageOf } from '../../../transport/message.ts';
+import { messageOf } from '../../../transport/codec/message.ts';
 import { hasAlarm, raiseAlarm } from '../../alarms.ts';
 import { isHandingOver } from '../../groups/handover-phase.ts';
 import { declarationGraceMs } from '../../heartbeat3-state.ts';

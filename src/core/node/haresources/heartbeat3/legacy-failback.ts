@@ -6,7 +6,7 @@
 
 import { arm } from '../../../base/timers.ts';
 import { usPerSecond } from '../../../base/types.ts';
-import { messageOf, textOf } from '../../../transport/message.ts';
+import { messageOf, textOf } from '../../../transport/codec/message.ts';
 import { tellGiving } from '../../cluster-events.ts';
 import type { NodeEvent } from '../../events.ts';
 import { groupNamed } from '../../groups/group-named.ts';

@@ -3,7 +3,7 @@
  * It numbers all of its messages; where two of them disagree the higher number counts, whichever came first.
  */
 
-import { messageOf, textOf } from '../../../transport/message.ts';
+import { messageOf, textOf } from '../../../transport/codec/message.ts';
 import { endAlarm } from '../../alarms.ts';
 import type { NodeEvent } from '../../events.ts';
 import { type ClassFlags, noClass } from '../../heartbeat3-state.ts';

@@ -6,7 +6,7 @@
 
 import { arm } from '../../../base/timers.ts';
 import { usPerSecond } from '../../../base/types.ts';
-import { messageOf } from '../../../transport/message.ts';
+import { messageOf } from '../../../transport/codec/message.ts';
 import type { GroupState } from '../../groups/group-state.ts';
 import { isHandingOver } from '../../groups/handover-phase.ts';
 import { isClassic, type NodeState, stageOf } from '../../state.ts';

@@ -5,7 +5,7 @@
  * ends the waiting. Mostly that is the peer's own, which it runs already.
  */
 
-import { messageOf } from '../../../transport/message.ts';
+import { messageOf } from '../../../transport/codec/message.ts';
 import type { ResourceClass } from '../../heartbeat3-state.ts';
 import { isClassic, type NodeState, stageOf } from '../../state.ts';
 import { noteHanded } from './handover.ts';

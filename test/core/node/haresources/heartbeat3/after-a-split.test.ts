@@ -1,6 +1,6 @@
 /** Both nodes had declared the other dead, and hear each other again: a real Heartbeat restarts itself two seconds later. */
 import { describe, expect, it } from 'vitest';
-import { messageOf } from '../../../../../src/core/transport/message.ts';
+import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
 import { LoneNode, node1 } from '../../lone-node.ts';
 
 describe('a member that hears a real Heartbeat again', () => {

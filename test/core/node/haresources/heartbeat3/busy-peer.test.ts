@@ -1,6 +1,6 @@
 /** A real Heartbeat ignores handover requests while it is busy with a handover of its own. */
 import { describe, expect, it } from 'vitest';
-import { messageOf } from '../../../../../src/core/transport/message.ts';
+import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
 import { LoneNode, node2 } from '../../lone-node.ts';
 
 type Say = (type: string, fields?: Record<string, string>) => void;

@@ -1,6 +1,6 @@
 /** The seed has one group: beside a real Heartbeat the other node owns a class with nothing in it, and is counted all the same. */
 import { describe, expect, it } from 'vitest';
-import { messageOf, textOf } from '../../../../../src/core/transport/message.ts';
+import { messageOf, textOf } from '../../../../../src/core/transport/codec/message.ts';
 import { LoneNode, node2, vip } from '../../lone-node.ts';
 
 /** node2 owns nothing and joins a real node1 that holds all: the group, and the empty class of node2. */

@@ -1,6 +1,6 @@
 /** A real Heartbeat that gives may stop giving: it says so only by being stable again without having said `done`. */
 import { expect, it } from 'vitest';
-import { messageOf } from '../../../../../src/core/transport/message.ts';
+import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
 import { LoneNode, node2 } from '../../lone-node.ts';
 
 it('a handover that a real Heartbeat has given up is over, and the next one is answered', () => {

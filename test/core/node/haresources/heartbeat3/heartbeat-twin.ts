@@ -4,7 +4,7 @@
  * again that it had declared dead. Scripts take their time here as there; nothing ever fails.
  */
 import type { NodeEvent } from '../../../../../src/core/node/events.ts';
-import { type Message, messageOf, textOf } from '../../../../../src/core/transport/message.ts';
+import { type Message, messageOf, textOf } from '../../../../../src/core/transport/codec/message.ts';
 
 export type Hold = 'none' | 'local' | 'foreign' | 'all';
 export type Kind = 'local' | 'foreign';

@@ -15,9 +15,9 @@ import {
 } from '../../../../../src/core/engine.ts';
 import type { NodeCommand } from '../../../../../src/core/node/events.ts';
 import { createNode } from '../../../../../src/core/node/state.ts';
+import { encodePacket, openPacket } from '../../../../../src/core/transport/auth/packet.ts';
+import { type Message, textOf } from '../../../../../src/core/transport/codec/message.ts';
 import { createTransport, step, transportDeadline } from '../../../../../src/core/transport/machine.ts';
-import { type Message, textOf } from '../../../../../src/core/transport/message.ts';
-import { openPacket, sealPacket } from '../../../../../src/core/transport/packet.ts';
 import type { PersistedPeer } from '../../../../../src/core/transport/settings.ts';
 import type { TransportState } from '../../../../../src/core/transport/state.ts';
 import { linkA, optionsFor } from '../../../transport/harness.ts';
@@ -300,7 +300,7 @@ function withoutOurs(bytes: Uint8Array): Uint8Array {
   const opened = openPacket(bytes, keys('sha256'), hashes);
   if (!opened.ok) throw new Error(opened.problem.code);
   const fields = opened.value.message.fields.filter(({ name }) => !name.startsWith('pb'));
-  const sealed = sealPacket({ fields }, keys('sha256'), hashes, 'netstring');
+  const sealed = encodePacket({ fields }, keys('sha256'), hashes, 'netstring');
   if (!sealed.ok) throw new Error(sealed.problem.code);
   return sealed.value;
 }

@@ -1,6 +1,6 @@
 /** A node that comes back while a real Heartbeat is still starting its groups leaves them there until that is over. */
 import { expect, it } from 'vitest';
-import { messageOf } from '../../../../../src/core/transport/message.ts';
+import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
 import { LoneNode, node2 } from '../../lone-node.ts';
 
 function back(): { readonly node: LoneNode; readonly say: (type: string, fields?: Record<string, string>) => void } {

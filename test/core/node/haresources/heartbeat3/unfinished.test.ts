@@ -1,6 +1,6 @@
 /** A stop that fails during a handover to a real Heartbeat must not keep it from every later one. */
 import { expect, it } from 'vitest';
-import { messageOf } from '../../../../../src/core/transport/message.ts';
+import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
 import { answering, LoneNode, node2 } from '../../lone-node.ts';
 
 it('its waiting is ended by a `done` for a class of which nothing is held here', () => {

@@ -1,0 +1,45 @@
+/**
+ * The part of a link test that finds the largest packet that reaches the peer. It sends ordinary probes, padded to typical limits,
+ * under a link name of their own so that they do not count as losses. Every release that answers probes answers these.
+ */
+import type { SizeProbes } from './link-test-state.ts';
+
+/** UDP payloads. The last one needs IP fragments on Ethernet. */
+const sizes: readonly number[] = [548, 972, 1232, 1252, 1372, 1452, 1472, 4000];
+const attemptsMax = 20;
+/** Fewer unanswered probes than this prove nothing. */
+const attemptsMin = 4;
+
+export const sizeSuffix = '#size';
+
+export const createSizeProbes = (): SizeProbes => ({ sent: [], largestAnswered: 0 });
+
+/** Notes and returns the probes of one round: each size above the largest that was answered. */
+export function nextSizeProbes(probes: SizeProbes): { readonly number: number; readonly bytes: number }[] {
+  return sizes
+    .filter((bytes) => bytes > probes.largestAnswered && attemptsOf(probes, bytes) < attemptsMax)
+    .map((bytes) => ({ number: probes.sent.push(bytes) - 1, bytes }));
+}
+
+export function noteSizeEcho(probes: SizeProbes, number: number): void {
+  probes.largestAnswered = Math.max(probes.largestAnswered, probes.sent[number] ?? 0);
+}
+
+export interface SizeLimit {
+  /** The largest size that was answered; 0 if none was. */
+  readonly passesBytes: number;
+  /** The next size that was tried. Neither it nor any larger one was ever answered. */
+  readonly dropsBytes: number;
+}
+
+/** `undefined`: every size passes, or the link loses so many small probes that chance explains the missing answers. */
+export function sizeLimitOf(probes: SizeProbes, smallLoss: number): SizeLimit | undefined {
+  const dropsBytes = sizes.find((bytes) => bytes > probes.largestAnswered);
+  if (dropsBytes === undefined) return undefined;
+  const attempts = attemptsOf(probes, dropsBytes);
+  // The largest probe travels in three fragments, each of which may be lost.
+  const chance = (1 - (1 - smallLoss) ** (dropsBytes > 1472 ? 3 : 1)) ** attempts;
+  return attempts >= attemptsMin && chance < 1e-4 ? { passesBytes: probes.largestAnswered, dropsBytes } : undefined;
+}
+
+const attemptsOf = ({ sent }: SizeProbes, bytes: number): number => sent.filter((size) => size === bytes).length;

@@ -1,0 +1,226 @@
+/**
+ * The guardian speaks. When a daemon is gone its agent host stops what it ran, and says so in the daemon's place: what is
+ * still being stopped, what could not be stopped, and at last that nothing is left. It signs with the daemon's key at the
+ * moment of sending; this file gives it what it needs to (`voice`), puts the words together, and reads those of the peer.
+ *
+ *   NS_pbguard  pbinc: the incarnation that is over, pbnum: grows with every word, pbhold: `p:GROUP` still being stopped,
+ *               `f:GROUP` its stop failed, `p:*` anything may still run. What is not listed is stopped, and stays so.
+ *               pbunm: one character for each entry of pbhold, `y` for an unmanaged resource that is left running.
+ *
+ * A word speaks of one incarnation, by its random name, and ends it: nothing that comes from it later is believed. It is
+ * void once a newer one was heard of. Only who could have heard the daemon takes it at its word: to a node that was restarted
+ * since, it may be a recording, which can make it wait and permits nothing (S16).
+ */
+
+import type { Microseconds } from '../../base/types.ts';
+import { count, refuse } from '../accounts.ts';
+import { bytesFromHex, parseHexNumber } from '../codec/bytes.ts';
+import { type Field, type Message, textOf } from '../codec/message.ts';
+import type { VerifiedPacket } from '../codec/packet-header.ts';
+import { largeMessages, smallestLimit } from '../reliability/datagram-size.ts';
+import type { StepContext, TransportPeer, TransportState } from '../state.ts';
+import type { GuardianHold, GuardianIdentity } from './guardian-state.ts';
+import { declareSilent } from './silence.ts';
+
+export const guardianReportType = 'NS_pbguard';
+/** In `pbcaps`: reads these words. */
+export const guardianCapability = 'guardian';
+/** Asked for with every step. */
+const readsGuardian = /(?:^|,)guardian(?:,|$)/;
+
+export const anyGroup = '*';
+
+const noAddresses: readonly string[] = [];
+const holdsMax = 512;
+
+/** At the end of every step: the guardian knows at once when it has to speak otherwise. */
+export function updateGuardianIdentity(context: StepContext): void {
+  const { state } = context;
+  if (!state.started) return;
+  const { options, authentication, generation, peer } = state;
+  const peerReadsReports = peer?.accepted === true && readsGuardian.test(peer.capabilities);
+  const listening = peerReadsReports ? peer.generation : 0;
+  const addresses = options.detour === true && peerReadsReports ? peer.addresses : noAddresses;
+  const datagramBytes = peerReadsReports && largeMessages(state) === 'parts' ? smallestLimit(state) : undefined;
+  const said = state.guardianCredentials;
+  const isSame =
+    said?.options === options &&
+    said.authentication === authentication &&
+    said.generation === generation &&
+    said.listening === listening &&
+    said.datagramBytes === datagramBytes &&
+    said.addresses === addresses;
+  if (isSame) return;
+  state.guardianCredentials = { options, authentication, generation, listening, datagramBytes, addresses };
+  const voice: GuardianIdentity = {
+    node: options.localNode,
+    uuid: options.localUuid,
+    generation,
+    incarnation: state.incarnation,
+    keepaliveMs: options.timing.keepaliveMs,
+    addresses,
+    ...(datagramBytes === undefined ? {} : { datagramBytes }),
+    ...(peerReadsReports ? { listener: { node: peer.name, generation: listening } } : {}),
+  };
+  context.effects.push({ type: 'guardianVoice', voice });
+}
+
+/** `number`: higher than any before, also of a host before this one. */
+export function guardianReport(
+  voice: GuardianIdentity,
+  holds: readonly GuardianHold[],
+  { number, wallSeconds }: { readonly number: number; readonly wallSeconds: number },
+): Message {
+  return {
+    fields: [
+      { name: 't', value: guardianReportType },
+      { name: 'dest', value: voice.listener?.node ?? '' },
+      { name: 'pbver', value: '1' },
+      { name: 'pbto', value: (voice.listener?.generation ?? 0).toString(16) },
+      { name: 'pbinc', value: voice.incarnation },
+      { name: 'pbnum', value: number.toString(16) },
+      { name: 'pbhold', value: holds.map(({ letter, key }) => `${letter}:${key}`).join(' ') },
+      ...(holds.some(({ isUnmanaged }) => isUnmanaged)
+        ? [{ name: 'pbunm', value: holds.map(({ isUnmanaged }) => (isUnmanaged ? 'y' : '.')).join('') }]
+        : []),
+      { name: 'src', value: voice.node },
+      { name: 'srcuuid', value: bytesFromHex(voice.uuid) },
+      { name: 'hg', value: voice.generation.toString(16) },
+      { name: 'ts', value: Math.max(1, wallSeconds).toString(16) },
+      { name: 'ttl', value: '3' },
+    ],
+  };
+}
+
+/** Of a keepalive that is believed. */
+export function noteIncarnation(peer: TransportPeer, { message, uuid, generation }: VerifiedPacket): void {
+  const name = textOf(message, 'pbinc');
+  const { incarnation } = peer;
+  if (incarnation?.uuid === uuid && incarnation.generation === generation && incarnation.name === name) return;
+  peer.incarnation = { uuid, generation, name, lastReportNumber: undefined };
+}
+
+/** Its guardian has spoken: whatever else still comes from that incarnation is over, for good. */
+export function isEndedByGuardian(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
+  const { incarnation } = peer;
+  const isSameIncarnation = incarnation?.uuid === packet.uuid && incarnation.generation === packet.generation;
+  if (!isSameIncarnation || incarnation.lastReportNumber === undefined) return false;
+  refuse(context, 'stale-generation', packet.link);
+  return true;
+}
+
+/** Returns whether it was news. */
+export function receiveGuardianReport(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
+  const word = decodeGuardianReport(packet.message);
+  if (word === undefined) {
+    refuse(context, 'malformed', packet.link);
+    return false;
+  }
+  const known = context.state.persistedGenerations.get(packet.uuid) ?? 0;
+  const isPresent = packet.uuid === peer.uuid && packet.generation === peer.generation;
+  // A newer incarnation is there, or on its way to the disk: it speaks for itself.
+  const isPast = isPresent ? peer.pending !== undefined : packet.generation <= known || peer.heard === 'up';
+  if (isPast) {
+    refuse(context, 'stale-generation', packet.link);
+    return false;
+  }
+  const isForUs = packet.forPairbeat?.acceptedGeneration === context.state.generation;
+  const { incarnation } = peer;
+  const isIncarnation = incarnation?.uuid === packet.uuid && incarnation.generation === packet.generation;
+  if (!isPresent || !isForUs || !isIncarnation) return receiveUnconfirmed(context, peer, packet, word);
+  if (incarnation.name !== word.incarnation) {
+    refuse(context, 'stale-incarnation', packet.link);
+    return false;
+  }
+  // The same word comes on every link.
+  if (word.number <= (incarnation.lastReportNumber ?? 0)) {
+    count(context, 'duplicate');
+    return false;
+  }
+  peer.incarnation = { ...incarnation, lastReportNumber: word.number };
+  deliverReport(context, peer, packet, word, true);
+  // After its word: what may be started on the silence is asked with the word in mind.
+  if (peer.heard === 'up') declareSilent(context, peer);
+  return true;
+}
+
+interface GuardianReport {
+  readonly incarnation: string;
+  readonly number: number;
+  readonly holds: readonly GuardianHold[];
+  readonly unmanaged: readonly string[];
+}
+
+/** It may be a recording: each word counts once, and all that it can do is to keep us waiting. */
+function receiveUnconfirmed(
+  context: StepContext,
+  peer: TransportPeer,
+  packet: VerifiedPacket,
+  word: GuardianReport,
+): boolean {
+  const { accounts } = context.state;
+  const last = accounts.unconfirmedGuardianReport;
+  const isNew =
+    packet.generation > last.generation || (packet.generation === last.generation && word.number > last.number);
+  if (!isNew || word.holds.length === 0) {
+    refuse(context, 'unconfirmed', packet.link);
+    return false;
+  }
+  accounts.unconfirmedGuardianReport = { generation: packet.generation, number: word.number };
+  deliverReport(context, peer, packet, word, false);
+  return true;
+}
+
+function deliverReport(
+  context: StepContext,
+  peer: TransportPeer,
+  packet: VerifiedPacket,
+  word: GuardianReport,
+  certain: boolean,
+): void {
+  const { generation } = packet;
+  const { incarnation, number, holds, unmanaged } = word;
+  const { nowUs } = context;
+  const said = {
+    type: 'guardianSaid',
+    nowUs,
+    node: peer.name,
+    generation,
+    incarnation,
+    number,
+    certain,
+    holds,
+    ...(unmanaged.length === 0 ? {} : { unmanaged }),
+  } as const;
+  context.effects.push({ type: 'toNode', event: said });
+}
+
+function decodeGuardianReport(message: Message): GuardianReport | undefined {
+  const incarnation = textOf(message, 'pbinc');
+  const number = parseHexNumber(textOf(message, 'pbnum'));
+  const text = textOf(message, 'pbhold');
+  if (!incarnation || number === undefined || text === undefined) return undefined;
+  const entries = text === '' ? [] : text.split(' ');
+  const holds = entries.map((word) => ({ letter: word.slice(0, 1), key: word.slice(2), colon: word.slice(1, 2) }));
+  const isWellFormed = holds.every(
+    ({ letter, key, colon }) => (letter === 'p' || letter === 'f') && colon === ':' && key !== '',
+  );
+  if (!isWellFormed || holds.length > holdsMax) return undefined;
+  const unmanagedFlags = textOf(message, 'pbunm') ?? '';
+  return {
+    incarnation,
+    number,
+    holds: holds.flatMap(({ letter, key }, at) =>
+      unmanagedFlags[at] === 'y' ? [] : [{ letter: letter as 'p' | 'f', key }],
+    ),
+    unmanaged: holds.flatMap(({ key }, at) => (unmanagedFlags[at] === 'y' ? [key] : [])),
+  };
+}
+
+/** For keepalives. */
+export const incarnationField = (state: TransportState): Field => ({ name: 'pbinc', value: state.incarnation });
+
+/** A word that has not been repeated for so long is not the present state of anything. */
+export function reportValidUntilUs(heardUs: Microseconds, deadtimeMs: number): Microseconds {
+  return heardUs + deadtimeMs * 1000;
+}

@@ -1,0 +1,108 @@
+/**
+ * What a keepalive says: the fields in their order, but for number, generation and time, which `send.ts` stamps. One
+ * keepalive says what the one before it said nearly every time, so its head is kept as fields and as bytes, together
+ * with everything that it was made from, and made anew when one of these is another.
+ */
+
+import { encodeHead } from '../auth/packet.ts';
+import { ownKeyStatement } from '../auth/peer-keys.ts';
+import type { Field, Message } from '../codec/message.ts';
+import { netstringBytes } from '../codec/netstring.ts';
+import type { KeepaliveHead, PeerVisibility, TransportState } from '../state.ts';
+import { incarnationField } from './guardian-report.ts';
+import { refusalFields } from './stale-incarnation.ts';
+
+export function keepaliveHead(state: TransportState): KeepaliveHead {
+  const { advertised, options, generation } = state;
+  const keys = ownKeyStatement(state);
+  const incarnationIds = `${incarnationIdsOf(state)}${refusalFields(state).map(({ value }) => ` ${value}`)}`;
+  const from = {
+    advertised,
+    options,
+    accepted: acceptedGenerationOf(state),
+    seen: visibilityOf(state),
+    keys,
+    generation,
+    incarnationIds,
+  };
+  const known = state.keepaliveHead;
+  if (known !== undefined && hasSameInputs(known.from, from)) {
+    known.encoded ??= encodeHead(known.fields);
+    return known;
+  }
+  const fields = keepaliveFields(state, advertised.fields);
+  state.keepaliveHead = { fields, encoded: undefined, bytes: netstringBytes(fields), from };
+  return state.keepaliveHead;
+}
+
+/** `extra`: what the node wants to add. */
+export function keepaliveFields(state: TransportState, extra: readonly Field[]): Field[] {
+  const { status, deadtimeMs } = state.advertised;
+  return [
+    { name: 't', value: 'status' },
+    { name: 'st', value: status },
+    { name: 'dt', value: deadtimeMs.toString(16) },
+    { name: 'protocol', value: '1' },
+    ...withoutStamped(extra).filter(({ name }) => !statusNames.has(name)),
+    ...pairbeatFields(state),
+    { name: 'pbkeys', value: ownKeyStatement(state) },
+    incarnationField(state),
+    ...refusalFields(state),
+    ...senderFields(state),
+  ];
+}
+
+export function senderFields({ options, localUuid }: TransportState): Field[] {
+  return [
+    { name: 'src', value: options.localNode },
+    { name: 'srcuuid', value: localUuid },
+  ];
+}
+
+/** What a real Heartbeat ignores and another Pairbeat relies on: docs/internals/wire-protocol.md, "Fields that Pairbeat adds". */
+export function pairbeatFields(state: TransportState): Field[] {
+  const { capabilities } = state.options;
+  const fields: Field[] = [{ name: 'pbver', value: '1' }];
+  if (capabilities.length > 0) fields.push({ name: 'pbcaps', value: capabilities.join(',') });
+  fields.push(
+    { name: 'pbto', value: acceptedGenerationOf(state).toString(16) },
+    { name: 'pblife', value: incarnationIdsOf(state) },
+    { name: 'pbsees', value: visibilityOf(state) },
+  );
+  return fields;
+}
+
+/** Names that only the transport writes; a message of the node that brings one along loses it. */
+// biome-ignore format: one name a line would say no more
+const stampedNames: ReadonlySet<string> = new Set([
+  't', 'dest', 'destuuid', 'src', 'srcuuid', 'seq', 'hg', 'ts', 'ld', 'ttl', 'auth', 'pbver', 'pbcaps', 'pbto', 'pbsees', 'pbkeys',
+  'pbinc', 'pblife', 'pbold', 'pbread', 'pbshort',
+]);
+const statusNames: ReadonlySet<string> = new Set(['st', 'dt', 'protocol']);
+
+export function withoutStamped(fields: Message['fields']): Field[] {
+  return fields.filter(({ name }) => !stampedNames.has(name));
+}
+
+function hasSameInputs(left: KeepaliveHead['from'], right: KeepaliveHead['from']): boolean {
+  return (
+    left.advertised === right.advertised &&
+    left.options === right.options &&
+    left.accepted === right.accepted &&
+    left.seen === right.seen &&
+    left.keys === right.keys &&
+    left.generation === right.generation &&
+    left.incarnationIds === right.incarnationIds
+  );
+}
+
+/** One generation may be used twice: after a restored backup, or on a copied machine. */
+const incarnationIdsOf = ({ incarnationId: life, peer }: TransportState): string =>
+  `${life} ${(peer?.accepted && peer.incarnationId) || '0'}`;
+
+const acceptedGenerationOf = ({ peer }: TransportState): number => (peer?.accepted ? peer.generation : 0);
+
+function visibilityOf({ peer }: TransportState): PeerVisibility {
+  if (peer === undefined || peer.heard === 'never') return 'init';
+  return peer.heard === 'up' ? 'up' : 'dead';
+}

@@ -1,0 +1,57 @@
+/** Decides how large a datagram to the peer may be, and what happens to a message that is larger. */
+import { type LinkId, usPerMs } from '../../base/types.ts';
+import { wireLimits } from '../codec/limits.ts';
+import { detourLink } from '../detour-state.ts';
+import type { TransportState } from '../state.ts';
+import { partsCapability } from './parts.ts';
+
+/**
+ * `parts`: the peer reads them. `whole`: it does not, so IP has to fragment the message. `withheld`: the peer has not been heard
+ * yet, and a short status is enough to meet it. `both`: it is still not heard and this node may start resources now; a peer behind
+ * a one-way link needs the reports, whichever release it runs.
+ */
+export type LargeMessages = 'parts' | 'whole' | 'withheld' | 'both';
+
+export function largeMessages({ options, peer, nowUs, startedUs }: TransportState): LargeMessages {
+  if (peer === undefined || peer.readsParts === false || !options.capabilities.includes(partsCapability))
+    return 'whole';
+  if (options.links.every((link) => options.serialLinks?.includes(link))) return 'whole';
+  if (peer.readsParts === true) return 'parts';
+  return nowUs - startedUs < options.timing.initdeadMs * usPerMs ? 'withheld' : 'both';
+}
+
+/** The route of the detour is unknown, so it gets the smallest size of any link. */
+export function datagramLimit(state: TransportState, link: LinkId): number {
+  if (link === detourLink) return smallestLimit(state);
+  return state.paths.get(link)?.narrow === undefined ? wireLimits.datagramBytes : wireLimits.smallDatagramBytes;
+}
+
+export function smallestLimit({ paths }: TransportState): number {
+  for (const { narrow } of paths.values()) if (narrow !== undefined) return wireLimits.smallDatagramBytes;
+  return wireLimits.datagramBytes;
+}
+
+/** After this time without a complete status, a link is suspected of dropping large datagrams. */
+export function sizeSuspicionUs({ options, peer, ownDeadtime }: TransportState): number {
+  const { warntimeMs, keepaliveMs } = options.timing;
+  const halfMs = Math.min(peer?.deadtimeMs ?? ownDeadtime.deadtimeMs, ownDeadtime.deadtimeMs) / 2;
+  return Math.max(Math.min(warntimeMs, halfMs), 1.5 * keepaliveMs) * usPerMs;
+}
+
+/**
+ * Whether a short status precedes a status of this size. It does if the status takes several datagrams. It also does while the nodes
+ * do not hear each other, since the cause may be a path that carries only small datagrams.
+ */
+export function needsShortStatus(state: TransportState, statusBytes: number): boolean {
+  if (statusBytes <= wireLimits.smallDatagramBytes) return false;
+  return (statusBytes > smallestLimit(state) && largeMessages(state) !== 'whole') || mayNeedSmallDatagrams(state);
+}
+
+/** The nodes do not hear each other, so the peer may be unable to ask for small datagrams (path-probe.ts). */
+export function mayNeedSmallDatagrams(state: TransportState): boolean {
+  const { peer, nowUs, startedUs } = state;
+  if (peer === undefined || largeMessages(state) === 'whole') return false;
+  return peer.heard === 'never'
+    ? nowUs - startedUs >= sizeSuspicionUs(state)
+    : peer.heard === 'silent' || !peer.hearsUs;
+}

@@ -1,0 +1,69 @@
+/**
+ * Holds back what the node sends faster than the budget allows (send-rate.ts). Changes of the report merge into one status. Other
+ * messages wait in order, in a bounded queue. So two rules that answer each other without end cost a bounded share of the processor.
+ */
+import { type Microseconds, type NodeName, usPerSecond } from '../../base/types.ts';
+import { count, logLimited } from '../accounts.ts';
+import { type Message, textOf } from '../codec/message.ts';
+import { sendChangedStatus, sendMessage } from '../send.ts';
+import type { StepContext, TransportState } from '../state.ts';
+import { maySend, nextTokenUs } from './send-rate.ts';
+
+export const outboxMax = 256;
+/** The start of hundreds of resources may use up the budget for a few seconds; a longer time is reported. */
+const reportAfterUs = 30 * usPerSecond;
+
+export function postStatus(context: StepContext): void {
+  context.state.outbox.isStatusDue = true;
+  flushOutbox(context);
+}
+
+export function postMessage(context: StepContext, message: Message, dest: NodeName | undefined): void {
+  const { outbox, peer } = context.state;
+  if (outbox.messages.length < outboxMax)
+    outbox.messages.push({ message, dest, peerGeneration: peer?.generation ?? 0 });
+  else {
+    count(context, 'not-sent');
+    const fields = { messageType: textOf(message, 't') ?? '', reason: 'send-queue-full' };
+    logLimited(context, 'message-not-sent', 'error', 'message-not-sent', fields);
+  }
+  flushOutbox(context);
+}
+
+export function outboxDeadline({ outbox, sendBudget }: TransportState): Microseconds | undefined {
+  return outbox.isStatusDue || outbox.messages.length > 0 ? nextTokenUs(sendBudget, 'updates') : undefined;
+}
+
+/** The status goes first, but takes turns with waiting messages, so that neither starves the other. */
+export function flushOutbox(context: StepContext): void {
+  const { outbox } = context.state;
+  while (outbox.isStatusDue || outbox.messages.length > 0) {
+    if (!maySend(context, 'updates')) return noteDelay(context);
+    const isStatus = outbox.isStatusDue && (outbox.messages.length === 0 || !outbox.hasStatusOvertaken);
+    outbox.hasStatusOvertaken = isStatus && outbox.messages.length > 0;
+    if (isStatus) {
+      outbox.isStatusDue = false;
+      sendChangedStatus(context);
+    } else sendOldest(context);
+  }
+}
+
+/** A message for an incarnation of the peer that has ended meanwhile is dropped: it would be stamped for the new one. */
+function sendOldest(context: StepContext): void {
+  const { outbox, peer } = context.state;
+  const waiting = outbox.messages.shift();
+  if (waiting?.peerGeneration === (peer?.generation ?? 0)) sendMessage(context, waiting.message, waiting.dest);
+  else count(context, 'not-sent');
+}
+
+function noteDelay(context: StepContext): void {
+  const { state, nowUs } = context;
+  const { delayed, messages } = state.outbox;
+  const sinceUs = delayed !== undefined && nowUs - delayed.lastUs < usPerSecond ? delayed.sinceUs : nowUs;
+  state.outbox.delayed = { sinceUs, lastUs: nowUs };
+  count(context, 'send-delayed');
+  if (nowUs - sinceUs < reportAfterUs) return;
+  const messageType = messages[0] === undefined ? 'status' : (textOf(messages[0].message, 't') ?? '');
+  const seconds = Math.floor((nowUs - sinceUs) / usPerSecond);
+  logLimited(context, 'send-rate-limited', 'warning', 'send-rate-limited', { messageType, seconds });
+}

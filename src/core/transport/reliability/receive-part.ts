@@ -1,0 +1,33 @@
+/** Decides whether a part of the peer is worth storing, and stores it (reassembly.ts). */
+import { count, refuse } from '../accounts.ts';
+import { parseHexNumber } from '../codec/bytes.ts';
+import { textOf } from '../codec/message.ts';
+import type { VerifiedPacket } from '../codec/packet-header.ts';
+import { detourLink } from '../detour-state.ts';
+import type { StepContext, TransportPeer } from '../state.ts';
+import { addPart, type PartOutcome } from './reassembly.ts';
+
+export function receivePart(context: StepContext, peer: TransportPeer, part: VerifiedPacket): PartOutcome {
+  const { accounts, options } = context.state;
+  const outcome: PartOutcome = isOld(peer, part)
+    ? { kind: 'duplicate' }
+    : addPart(accounts.parts, part, options.hashes);
+  if (outcome.kind === 'duplicate') count(context, 'duplicate');
+  if (outcome.kind === 'malformed') refuse(context, 'malformed', part.link);
+  return outcome;
+}
+
+/** A part of a message that can have no effect counts against the sender's limit for useless packets (admission.ts). */
+export function isExpectedPart({ state }: StepContext, peer: TransportPeer, part: VerifiedPacket): boolean {
+  return part.generation === peer.generation && part.forPairbeat?.acceptedGeneration === state.generation;
+}
+
+/** Replayed parts must not push current ones out of the table. */
+function isOld(peer: TransportPeer, { uuid, generation, link, message }: VerifiedPacket): boolean {
+  if (uuid !== peer.uuid) return false;
+  if (generation !== peer.generation) return generation < peer.generation;
+  const sequence = parseHexNumber(textOf(message, 'seq'));
+  const peerLink = link === detourLink ? peer.detour : peer.links.get(link);
+  if (sequence === undefined || peerLink === undefined) return false;
+  return sequence <= peerLink.highestSequence && !peer.window.missing.has(sequence);
+}

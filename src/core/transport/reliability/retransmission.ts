@@ -1,0 +1,156 @@
+/**
+ * Both ends of retransmission, and acknowledgement. Nothing here decides about membership: these messages carry no
+ * number, so the worst that an old one does is to make us send a copy of something that the peer already has.
+ */
+import { type BackOff, pauseAfter } from '../../base/back-off.ts';
+import { randomBetween } from '../../base/random.ts';
+import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
+import { count } from '../accounts.ts';
+import { parseDecimalNumber } from '../codec/bytes.ts';
+import { type Field, type Message, textOf } from '../codec/message.ts';
+import { netstringBytes } from '../codec/netstring.ts';
+import type { VerifiedPacket } from '../codec/packet-header.ts';
+import { shortened } from '../codec/short-status.ts';
+import { sendControl, transmit } from '../send.ts';
+import {
+  historyLength,
+  type SentMessage,
+  type StepContext,
+  type TransportPeer,
+  type TransportState,
+} from '../state.ts';
+import { largeMessages, smallestLimit } from './datagram-size.ts';
+import { noteRetransmission } from './path-probe.ts';
+import { maySend, nextTokenUs } from './send-rate.ts';
+import type { MissingMessage } from './sequence-window.ts';
+
+const requestPauses: Readonly<Record<'pairbeat' | 'heartbeat', BackOff>> = {
+  pairbeat: { firstUs: 50 * usPerMs, longestUs: 400 * usPerMs, doublesEvery: 10 },
+  heartbeat: { firstUs: 250 * usPerMs, longestUs: 500 * usPerMs, doublesEvery: 10 },
+};
+/** Heartbeat resends a message at most this often; Pairbeat repeats its requests sooner, and lost answers with them. */
+const resendPauseUs = { pairbeat: 25 * usPerMs, heartbeat: 240 * usPerMs };
+/** Both take 7.5 seconds. On a link that loses 30 % each way, twenty requests in a row failed once for 10^6 messages. */
+const maximumRequests = { pairbeat: 40, heartbeat: 20 };
+const maximumPerRequest = 50;
+
+/** When a message found missing now is asked for: the other link may still bring it, so not at once. */
+export function firstRequestUs(context: StepContext, peer: TransportPeer): Microseconds {
+  const { random, options } = context.state;
+  const delayMs = peer.pairbeat
+    ? randomBetween(random, 5, 10)
+    : randomBetween(random, 50, Math.max(50, options.maxRexmitDelayMs));
+  return context.nowUs + delayMs * usPerMs;
+}
+
+export function nextRequestUs({ peer, sendBudget }: TransportState): Microseconds | undefined {
+  let earliest: Microseconds | undefined;
+  if (peer?.heard !== 'up') return undefined;
+  for (const { nextRequestUs: due } of peer.window.missing.values()) {
+    if (earliest === undefined || due < earliest) earliest = due;
+  }
+  return earliest === undefined ? undefined : Math.max(earliest, nextTokenUs(sendBudget, 'requests'));
+}
+
+/** Asks for what is due, neighbours in one request. What exceeds the budget stays due, and the longest overdue goes first. */
+export function requestMissing(context: StepContext, peer: TransportPeer): void {
+  if (peer.heard !== 'up') return;
+  const backOff = requestPauses[peer.pairbeat ? 'pairbeat' : 'heartbeat'];
+  for (const { first, missing } of dueRanges(context, peer).sort((left, right) => left.dueUs - right.dueUs)) {
+    if (!maySend(context, 'requests')) return;
+    for (const message of missing) message.nextRequestUs = context.nowUs + pauseAfter(++message.requests, backOff);
+    sendRequest(context, peer, first, first + missing.length - 1);
+  }
+}
+
+interface Range {
+  readonly first: number;
+  readonly dueUs: Microseconds;
+  readonly missing: MissingMessage[];
+}
+
+/** The window lists missing messages in ascending order. */
+function dueRanges(context: StepContext, peer: TransportPeer): Range[] {
+  const ranges: Range[] = [];
+  for (const [sequence, missing] of peer.window.missing) {
+    if (missing.nextRequestUs > context.nowUs) continue;
+    if (missing.requests >= maximumRequests[peer.pairbeat ? 'pairbeat' : 'heartbeat']) {
+      peer.window.missing.delete(sequence);
+      count(context, 'given-up');
+      continue;
+    }
+    const last = ranges.at(-1);
+    const isNeighbour = last !== undefined && last.first + last.missing.length === sequence;
+    if (isNeighbour && last.missing.length < maximumPerRequest) last.missing.push(missing);
+    else ranges.push({ first: sequence, dueUs: missing.nextRequestUs, missing: [missing] });
+  }
+  return ranges;
+}
+
+/** These two numbers are decimal, unlike all other counters on the wire (captures 15 and 17). */
+function sendRequest(context: StepContext, peer: TransportPeer, first: number, last: number): void {
+  count(context, 'retransmit-requests');
+  sendControl(context, 'NS_rexmit', peer.name, [
+    { name: 'firstseq', value: String(first) },
+    { name: 'lastseq', value: String(last) },
+  ]);
+}
+
+/** For a Pairbeat peer with frequent keepalives: each acknowledgement wakes it once more. */
+const acknowledgePauseUs = usPerSecond;
+
+/** About one message in ten, and only while nothing older is missing, as Heartbeat does. */
+export function acknowledge(context: StepContext, peer: TransportPeer, sequence: number): void {
+  if (sequence % 10 === context.state.acknowledgedDigit) peer.acknowledgementDue = true;
+  if (!peer.acknowledgementDue || peer.window.missing.size > 0) return;
+  if (peer.pairbeat && context.nowUs - peer.acknowledgedHereUs < acknowledgePauseUs) return;
+  peer.acknowledgementDue = false;
+  peer.acknowledgedHereUs = context.nowUs;
+  count(context, 'acknowledgements');
+  sendControl(context, 'NS_ackmsg', peer.name, [{ name: 'ackseq', value: peer.window.last.toString(16) }]);
+}
+
+/** Answers an `NS_rexmit` request from the history, within the limits per request, per message and per second. */
+export function resend(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): void {
+  const first = parseDecimalNumber(textOf(packet.message, 'firstseq'));
+  const last = parseDecimalNumber(textOf(packet.message, 'lastseq'));
+  if (first === undefined || last === undefined) return;
+  const pauseUs = resendPauseUs[peer.pairbeat ? 'pairbeat' : 'heartbeat'];
+  const from = Math.max(first, peer.acknowledged + 1);
+  const to = Math.min(last, first + maximumPerRequest - 1);
+  for (let sequence = from; sequence <= to; sequence++) {
+    const sent = context.state.history[sequence % historyLength];
+    if (sent?.sequence !== sequence || context.nowUs - (sent.resentUs ?? Number.NEGATIVE_INFINITY) < pauseUs) continue;
+    if (!maySend(context, 'retransmissions')) return;
+    sent.resentUs = context.nowUs;
+    sent.resends = (sent.resends ?? 0) + 1;
+    const message = peer.pairbeat ? shortenIfSuperseded(context, sent) : withNewestClaim(context, sent);
+    noteRetransmission(context, peer, message, sent.resends);
+    if (transmit(context, message)) count(context, 'retransmitted');
+  }
+}
+
+/** The peer ignores the report of a status that a newer one has replaced, so a short status fills the gap as well. */
+function shortenIfSuperseded({ state }: StepContext, { sequence, message }: SentMessage): Message {
+  if (textOf(message, 't') !== 'status' || largeMessages(state) !== 'parts') return message;
+  if (netstringBytes(message.fields) <= smallestLimit(state)) return message;
+  const isReplaced = state.history.some(
+    (sent) => sent !== undefined && sent.sequence > sequence && textOf(sent.message, 't') === 'status',
+  );
+  return isReplaced ? { fields: shortened(message.fields) } : message;
+}
+
+/**
+ * Heartbeat acts on messages in the order in which they arrive. An old statement of what we hold, repeated after a newer
+ * one has arrived, would be its last word about us; so the old number carries the newest statement.
+ */
+function withNewestClaim(context: StepContext, { sequence, message }: SentMessage): Message {
+  if (textOf(message, 't') !== 'resource') return message;
+  let newest: SentMessage = { sequence, message, resentUs: undefined };
+  for (const sent of context.state.history) {
+    if (sent !== undefined && sent.sequence > newest.sequence && textOf(sent.message, 't') === 'resource')
+      newest = sent;
+  }
+  const numbered = (field: Field): Field => (field.name === 'seq' ? { ...field, value: sequence.toString(16) } : field);
+  return { fields: newest.message.fields.map(numbered) };
+}

@@ -1,0 +1,96 @@
+import { describe, expect, it } from 'vitest';
+import { encodePacket } from '../../../../src/core/transport/auth/packet.ts';
+import { guardianCapability, guardianReport } from '../../../../src/core/transport/liveness/guardian-report.ts';
+import type { GuardianHold, GuardianIdentity } from '../../../../src/core/transport/liveness/guardian-state.ts';
+import { linkA, ms, Pair } from '../harness.ts';
+import { hashes, keys } from '../support.ts';
+
+/** A pair that understands guardians, after a while. */
+function talking(): Pair {
+  return new Pair({ capabilities: [guardianCapability] }).start('node1', 'node2').run(ms(500));
+}
+
+function voiceOf(pair: Pair, name: 'node1' | 'node2' = 'node1'): GuardianIdentity {
+  const voices = pair.members[name].effects.flatMap((effect) =>
+    effect.type === 'guardianVoice' ? [effect.voice] : [],
+  );
+  return voices.at(-1)!;
+}
+
+/** node1's guardian speaks; what node2 makes of it. */
+function says(pair: Pair, voice: GuardianIdentity, number: number, holds: readonly GuardianHold[] = []) {
+  const word = guardianReport(voice, holds, { number, wallSeconds: 1 });
+  const packet = encodePacket(word, keys('sha256'), hashes, 'netstring');
+  if (!packet.ok) throw new Error(packet.problem.code);
+  const effects = pair.arrive('node2', { from: 'node1', link: linkA, bytes: packet.value });
+  return effects.flatMap((effect) => (effect.type === 'toNode' ? [effect.event] : []));
+}
+
+const stopping: GuardianHold = { letter: 'p', key: 'db' };
+
+describe('the voice of the guardian', () => {
+  it('names its listener once that has said that it understands, and another incarnation after a rejoin', () => {
+    const pair = talking();
+    const before = voiceOf(pair);
+    expect(before.listener).toEqual({ node: 'node2', generation: 100 });
+    pair.give('node1', { type: 'rejoin', nowUs: pair.nowUs, generation: 101 });
+    expect(voiceOf(pair).incarnation).not.toBe(before.incarnation);
+    const silent = new Pair({ capabilities: [] }).start('node1', 'node2').run(ms(500));
+    expect(voiceOf(silent).listener).toBeUndefined();
+  });
+
+  it('limits the size of datagrams only for a listener that reads parts', () => {
+    const pair = new Pair({ capabilities: [guardianCapability, 'parts'] }).start('node1', 'node2').run(ms(500));
+    expect([voiceOf(pair).datagramBytes, voiceOf(talking()).datagramBytes]).toEqual([1232, undefined]);
+  });
+
+  it('is given anew with another key', () => {
+    const pair = talking();
+    const authentication = keys('sha512', 'another');
+    expect(pair.give('node1', { type: 'keysChanged', authentication }).map(({ type }) => type)).toEqual([
+      'guardianVoice',
+    ]);
+  });
+});
+
+describe('a word of the guardian', () => {
+  it('ends the incarnation that it names: the peer counts as silent at once, and is not read any more', () => {
+    const pair = talking();
+    const events = says(pair, voiceOf(pair), 1, [stopping]);
+    expect(events[0]).toMatchObject({ type: 'guardianSaid', certain: true, holds: [stopping] });
+    expect(events.at(-1)?.type).toBe('peerSilent');
+    const heard = pair.heard('node2', 'peerHeard').length;
+    pair.run(ms(1000));
+    expect(pair.heard('node2', 'peerHeard')).toHaveLength(heard);
+    expect(says(pair, voiceOf(pair), 2).map(({ type }) => type)).toEqual(['guardianSaid']);
+  });
+
+  it('counts once, and an older one not after a newer one', () => {
+    const pair = talking();
+    says(pair, voiceOf(pair), 5);
+    expect([says(pair, voiceOf(pair), 5), says(pair, voiceOf(pair), 4, [stopping])]).toEqual([[], []]);
+  });
+
+  it('is nothing about an incarnation of another name, even of the same generation', () => {
+    const pair = talking();
+    expect(says(pair, { ...voiceOf(pair), incarnation: 'f'.repeat(32) }, 1)).toEqual([]);
+  });
+
+  it('is void once a newer incarnation was accepted', () => {
+    const pair = talking();
+    const voice = voiceOf(pair);
+    pair.give('node1', { type: 'rejoin', nowUs: pair.nowUs, generation: 101 });
+    pair.run(ms(500));
+    expect(says(pair, voice, 1)).toEqual([]);
+  });
+
+  it('that was meant for an earlier life of its reader makes it wait, once each, and permits nothing', () => {
+    const pair = talking();
+    const voice = voiceOf(pair);
+    pair.pause('node1');
+    pair.give('node2', { type: 'rejoin', nowUs: pair.nowUs, generation: 101 });
+    expect(says(pair, voice, 1)).toEqual([]);
+    expect(says(pair, voice, 2, [stopping])).toMatchObject([{ type: 'guardianSaid', certain: false }]);
+    expect(says(pair, voice, 2, [stopping])).toEqual([]);
+  });
+});
