@@ -16,7 +16,7 @@ whole() {
 # Agents ask for the version before they ask for the name of the node.
 case "$name $*" in
   'pacemakerd -$' | 'pacemakerd --version')
-    printf 'Pacemaker 2.1.5\nThe commands of Pairbeat, with the words of that version\n'
+    printf 'Pacemaker 2.1.5\nProvided by Pairbeat, compatible with that version\n'
     exit 0 ;;
 esac
 

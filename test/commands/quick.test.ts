@@ -241,7 +241,7 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
   });
 
   it('tells the version that the whole program tells', async () => {
-    const words = `Pacemaker ${pacemakerVersion}\nThe commands of Pairbeat, with the words of that version\n`;
+    const words = `Pacemaker ${pacemakerVersion}\nProvided by Pairbeat, compatible with that version\n`;
     expect(await call('pacemakerd -$')).toBe(`${words}0`);
     expect(await call('pacemakerd --features')).toBe('whole pacemakerd.js\n99');
   });

@@ -52,6 +52,16 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   'resource-agents': ['src/core'],
 };
 
+/**
+ * Folders that may import more than the rest of their layer. They do the daemon's work without a running daemon (reading its
+ * configuration, testing links), or start it. The entry points load them lazily, so that short commands stay fast.
+ */
+const alsoAllowed: Readonly<Record<string, readonly string[]>> = {
+  'src/admin/local': ['src/daemon', 'src/io', 'src/ports'],
+  'src/cli/common/check': ['src/daemon'],
+  'src/cli/heartbeat/daemon': ['src/daemon', 'src/io'],
+};
+
 /** Packages the pure core may use besides its own files. */
 const corePackages: ReadonlySet<string> = new Set(['xstate', 'ajv', 'json-schema-to-ts']);
 
@@ -119,6 +129,7 @@ export function layeringViolations(imports: readonly Import[]): Violation[] {
     const target = roomOf(normalize(join(dirname(entry.file), entry.target)));
     if (target === room) return [];
     if (target !== undefined && allowed[room]?.includes(target)) return [];
+    if (target !== undefined && alsoAllowed[dirname(entry.file)]?.includes(target)) return [];
     return [{ ...entry, rule: `${room} may not import from ${target ?? 'there'}` }];
   });
 }

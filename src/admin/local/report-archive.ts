@@ -16,7 +16,6 @@ import {
 } from 'node:fs';
 import { arch, hostname, release, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runCheck } from '../../cli/common/check/check-command.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import { isSecretName } from '../../core/config/fencing/fence-device.ts';
@@ -31,6 +30,8 @@ export interface ReportOptions {
   readonly hours: number;
   /** The status as JSON, or why there is none. */
   readonly status: string;
+  /** The output of `pairbeat check`. */
+  readonly check: string;
   /** The archive of the other node. */
   readonly peer?: Buffer | undefined;
 }
@@ -50,6 +51,7 @@ export async function collectReport({
   directories,
   hours,
   status,
+  check,
   peer,
 }: ReportOptions): Promise<Result<ReportArchive>> {
   const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-report-'));
@@ -65,10 +67,6 @@ export async function collectReport({
       writeFileSync(join(inside, name), maskLikelySecrets(maskSecrets(text, secrets)));
       files.push(name);
     };
-    let check = '';
-    await runCheck({ directory: directories.haDir, asHeartbeat: false, json: false }, (text) => {
-      check += text;
-    });
     put('machine.txt', machineText());
     put('status.json', status);
     put('check.txt', check);

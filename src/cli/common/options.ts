@@ -1,108 +1,201 @@
 /**
- * Command lines as Pacemaker's tools read them: `-Qn name`, `-nname`, `--name=value`, and options whose value may be missing. Each
- * command has a table; help, completion and the man page are made from it too.
+ * The option parser of every command except `pairbeat`, which uses commander. A command describes its options in a table, from which its
+ * help, shell completion and reference page are also generated. The parser understands `-Qn name`, `-nname`, `--name=value` and `--`.
+ * `ParserRules` holds the differences between the programs that Pairbeat imitates (Heartbeat's tools, Pacemaker's tools and crmsh).
  */
 import { failure, type Result, success } from '../../core/base/result.ts';
 
 export interface OptionDefinition {
+  /** The name after `--`, and the key under which `ParsedOptions` knows the option. */
   readonly long: string;
-  /** Letters that mean the same. */
+  /** One or more letters that each select the option. */
   readonly short?: string;
-  /** Other long names, older ones mostly. */
+  /** Only the letter is accepted, as in Heartbeat's tools. `long` is then only the key. */
+  readonly isShortOnly?: true;
+  /** Other long names, mostly those of older Pacemaker versions. */
   readonly aliases?: readonly string[];
-  /** The word for its value in the help; absent: it has none. */
+  /** The placeholder for the value in the help. An option without it takes no value. */
   readonly value?: string;
-  /** It may stand alone: the next word is its value only when it is no option. */
+  /** The value may be omitted. The next word is then taken as the value only if it does not look like an option. */
   readonly valueIsOptional?: true;
+  /** A value that fails this check is a usage error. */
+  readonly check?: ValueCheck;
+  /** Every occurrence counts. For other options the last value wins, with a warning. */
+  readonly isRepeatable?: true;
+  /** Options with the same label exclude each other, for example the actions of a command. */
+  readonly exclusive?: string;
+  /** The option has an effect only together with one of these options, and gives a warning otherwise. */
+  readonly onlyWith?: readonly string[];
+  /** The option is accepted because the imitated program has it. It does nothing here, and gives a warning. */
+  readonly noEffect?: true;
   readonly help: string;
 }
 
 export type OptionTable = readonly OptionDefinition[];
 
+export interface ValueCheck {
+  /** Describes the valid values for the error message, for example "a whole number from 0 to 255". */
+  readonly expected: string;
+  accepts(value: string): boolean;
+}
+
+export interface ParserRules {
+  /** Options end at the first word that is not one, because the rest is another command line (`cl_respawn`, `crm`). */
+  readonly stopsAtFirstWord?: true;
+  /** `-1` is a word and not an option (`hb_setweight node1 -1`). */
+  readonly negativeNumbersAreWords?: true;
+  /** `-n=value` means `-n value`, as in Pacemaker's tools. Otherwise the `=` is part of the value. */
+  readonly equalsAfterLetter?: true;
+}
+
+export interface ParsedOption {
+  readonly long: string;
+  readonly value: string;
+}
+
 export interface ParsedOptions {
-  /** The last value of an option; '' for one without a value. */
+  /** Returns the last value of an option, '' if it has none, or undefined if the option is absent. */
   get(long: string): string | undefined;
+  /** Returns true if at least one of the options is present. */
   has(...longs: string[]): boolean;
   all(long: string): readonly string[];
-  /** Options in the order in which they stood. */
-  readonly order: readonly { readonly long: string; readonly value: string }[];
+  /** The options in the order of the command line. */
+  readonly order: readonly ParsedOption[];
+  /** The arguments that are neither options nor their values. */
   readonly words: readonly string[];
 }
 
-/** Problem code `usage`. */
-export function parseOptions(argv: readonly string[], optionTable: OptionTable): Result<ParsedOptions> {
-  const order: { long: string; value: string }[] = [];
+/** Parses a command line. It fails with the problem code `usage`, whose field `reason` is the text for the user. */
+export function parseOptions(
+  argv: readonly string[],
+  table: OptionTable,
+  rules: ParserRules = {},
+): Result<ParsedOptions> {
+  const order: ParsedOption[] = [];
   const words: string[] = [];
-  const rest = [...argv];
-  const take = (option: OptionDefinition, name: string, attached: string | undefined): Result<void> => {
-    if (option.value === undefined) {
-      if (attached !== undefined) return failure('usage', { reason: `Option ${name} takes no value` });
-      order.push({ long: option.long, value: '' });
-      return success(undefined);
-    }
-    const next = rest[0];
-    const isNextTaken = attached === undefined && (option.valueIsOptional !== true || isValue(next));
-    const value = isNextTaken ? rest.shift() : (attached ?? '');
-    if (value === undefined) return failure('usage', { reason: `Missing argument for ${name}` });
-    order.push({ long: option.long, value });
-    return success(undefined);
-  };
-  while (rest.length > 0) {
-    const word = rest.shift()!;
+  const remaining = [...argv];
+  for (let word = remaining.shift(); word !== undefined; word = remaining.shift()) {
     if (word === '--') {
-      words.push(...rest.splice(0));
-    } else if (word.startsWith('--')) {
-      const at = word.indexOf('=');
-      const long = word.slice(2, at < 0 ? undefined : at);
-      const option = optionTable.find((each) => each.long === long || each.aliases?.includes(long));
-      if (option === undefined) return failure('usage', { reason: `Unknown option --${long}` });
-      const taken = take(option, `--${long}`, at < 0 ? undefined : word.slice(at + 1));
-      if (!taken.ok) return taken;
-    } else if (word.startsWith('-') && word.length > 1) {
-      const taken = takeLetters(word.slice(1), optionTable, take);
-      if (!taken.ok) return taken;
-    } else words.push(word);
+      words.push(...remaining.splice(0));
+    } else if (!looksLikeOption(word) || (rules.negativeNumbersAreWords && /^-\d+$/.test(word))) {
+      words.push(word, ...(rules.stopsAtFirstWord ? remaining.splice(0) : []));
+    } else {
+      const parsed = word.startsWith('--')
+        ? parseLong(word, remaining, table)
+        : parseLetters(word, remaining, table, rules);
+      if (!parsed.ok) return parsed;
+      order.push(...parsed.value);
+    }
   }
-  return success(parsedOptionsOf(order, words));
+  const options = parsedOptionsOf(order, words);
+  const conflict = findConflict(table, options);
+  return conflict === undefined ? success(options) : usageProblem(conflict);
 }
 
-export function parsedOptionsOf(order: ParsedOptions['order'], words: readonly string[]): ParsedOptions {
+export function parsedOptionsOf(order: readonly ParsedOption[], words: readonly string[]): ParsedOptions {
   return {
     order,
     words,
-    get: (long) => order.findLast((each) => each.long === long)?.value,
-    has: (...longs) => order.some((each) => longs.includes(each.long)),
-    all: (long) => order.filter((each) => each.long === long).map(({ value }) => value),
+    get: (long) => order.findLast((option) => option.long === long)?.value,
+    has: (...longs) => order.some((option) => longs.includes(option.long)),
+    all: (long) => order.filter((option) => option.long === long).map(({ value }) => value),
   };
 }
 
-function takeLetters(
-  letters: string,
-  optionTable: OptionTable,
-  take: (option: OptionDefinition, name: string, attached: string | undefined) => Result<void>,
-): Result<void> {
-  for (let at = 0; at < letters.length; at++) {
-    const letter = letters.charAt(at);
-    const option = optionTable.find(({ short = '' }) => short.includes(letter));
-    if (option === undefined) return failure('usage', { reason: `Unknown option -${letter}` });
-    const attached = option.value === undefined || at + 1 === letters.length ? undefined : letters.slice(at + 1);
-    const taken = take(option, `-${letter}`, attached?.replace(/^=/, ''));
-    if (!taken.ok) return taken;
-    if (attached !== undefined) break;
-  }
-  return success(undefined);
+/** Returns a warning for each option or value on the command line that will have no effect. The caller prints them on standard error. */
+export function optionWarnings(table: OptionTable, options: ParsedOptions): string[] {
+  return table
+    .filter(({ long }) => options.has(long))
+    .flatMap((option) => {
+      const name = nameOf(option);
+      if (option.noEffect) return [`${name} has no effect in Pairbeat`];
+      const { onlyWith } = option;
+      if (onlyWith !== undefined && !options.has(...onlyWith)) {
+        const partners = table.filter(({ long }) => onlyWith.includes(long)).map(nameOf);
+        return [`${name} has no effect without ${partners.join(' or ')}`];
+      }
+      const hasSeveralValues = new Set(options.all(option.long)).size > 1;
+      return hasSeveralValues && !option.isRepeatable
+        ? [`${name} is given more than once; only the last value is used`]
+        : [];
+    });
 }
 
-const isValue = (word: string | undefined): boolean => word !== undefined && !/^-./.test(word);
+export const oneOf = (...values: readonly string[]): ValueCheck => ({
+  expected: `one of ${values.filter((value) => value !== '').join(', ')}`,
+  accepts: (value) => values.includes(value),
+});
 
-const column = 34;
+export const wholeNumberBetween = (minimum: number, maximum: number): ValueCheck => ({
+  expected: `a whole number from ${minimum} to ${maximum}`,
+  accepts: (value) => /^\d+$/.test(value) && Number(value) >= minimum && Number(value) <= maximum,
+});
 
-export function helpText(name: string, synopsis: string, summary: string, optionTable: OptionTable): string {
-  const rows = optionTable.map(({ short, long, value, valueIsOptional, help }) => {
-    const letter = short === undefined ? '    ' : `-${short.charAt(0)}, `;
-    const word = value === undefined ? '' : valueIsOptional ? `[=${value}]` : `=${value}`;
-    const names = `  ${letter}--${long}${word}`;
-    return names.length < column ? `${names.padEnd(column)}${help}` : `${names}\n${' '.repeat(column)}${help}`;
-  });
-  return `Usage:\n  ${name} ${synopsis}\n\n${summary}\n\nOptions:\n${rows.join('\n')}\n`;
+export const nonEmpty = (expected: string): ValueCheck => ({ expected, accepts: (value) => value !== '' });
+
+const usageProblem = (reason: string): Result<never> => failure('usage', { reason });
+const looksLikeOption = (word: string): boolean => word.startsWith('-') && word.length > 1;
+const nameOf = ({ long, short, isShortOnly }: OptionDefinition): string =>
+  isShortOnly ? `-${short?.charAt(0)}` : `--${long}`;
+
+/** Parses `--name` or `--name=value`. */
+function parseLong(word: string, remaining: string[], table: OptionTable): Result<ParsedOption[]> {
+  const [name = '', attached] = word.slice(2).split(/=(.*)/s, 2);
+  const option = table.find(
+    ({ long, aliases, isShortOnly }) => !isShortOnly && (long === name || aliases?.includes(name)),
+  );
+  if (option === undefined) return usageProblem(`Unknown option --${name}`);
+  const parsed = takeValue(option, `--${name}`, attached, remaining);
+  return parsed.ok ? success([parsed.value]) : parsed;
+}
+
+/** Parses `-abc`. The first letter that takes a value gets the rest of the word. */
+function parseLetters(
+  word: string,
+  remaining: string[],
+  table: OptionTable,
+  rules: ParserRules,
+): Result<ParsedOption[]> {
+  const found: ParsedOption[] = [];
+  for (let index = 1; index < word.length; index++) {
+    const letter = word.charAt(index);
+    const option = table.find(({ short = '' }) => short.includes(letter));
+    if (option === undefined) return usageProblem(`Unknown option -${letter}`);
+    let attached = option.value === undefined ? undefined : word.slice(index + 1) || undefined;
+    if (rules.equalsAfterLetter) attached = attached?.replace(/^=/, '');
+    const parsed = takeValue(option, `-${letter}`, attached, remaining);
+    if (!parsed.ok) return parsed;
+    found.push(parsed.value);
+    if (attached !== undefined) break;
+  }
+  return success(found);
+}
+
+/** Finds and checks the value of an option. If none is attached, it removes the next word from `remaining`. */
+function takeValue(
+  option: OptionDefinition,
+  typedName: string,
+  attached: string | undefined,
+  remaining: string[],
+): Result<ParsedOption> {
+  const { long, check } = option;
+  if (option.value === undefined)
+    return attached === undefined ? success({ long, value: '' }) : usageProblem(`Option ${typedName} takes no value`);
+  const [next] = remaining;
+  const isOmitted = attached === undefined && option.valueIsOptional && (next === undefined || looksLikeOption(next));
+  if (isOmitted) return success({ long, value: '' });
+  const value = attached ?? remaining.shift();
+  if (value === undefined) return usageProblem(`Missing argument for ${typedName}`);
+  if (check?.accepts(value) === false)
+    return usageProblem(`Option ${typedName} needs ${check.expected}, not "${value}"`);
+  return success({ long, value });
+}
+
+function findConflict(table: OptionTable, options: ParsedOptions): string | undefined {
+  const present = table.filter(({ long, exclusive }) => exclusive !== undefined && options.has(long));
+  for (const option of present) {
+    const other = present.find((candidate) => candidate !== option && candidate.exclusive === option.exclusive);
+    if (other !== undefined) return `Options ${nameOf(option)} and ${nameOf(other)} cannot be used together`;
+  }
+  return undefined;
 }

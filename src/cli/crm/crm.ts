@@ -19,7 +19,7 @@ import { Shell } from './shell.ts';
 
 export async function runCrm(argv: readonly string[], system: SystemAccess): Promise<number> {
   const { terminal, input } = system;
-  const read = readOptions(argv, terminal.environment);
+  const read = readOptions(argv, terminal.environment, (warning) => terminal.error(`crm: warning: ${warning}\n`));
   if ('complaint' in read) {
     terminal.error(`crm: ${read.complaint}\n${usage}`);
     return exitCodes.usage;

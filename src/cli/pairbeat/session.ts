@@ -49,6 +49,7 @@ export interface PairbeatServices {
     readonly directories: Directories;
     readonly hours: number;
     readonly status: string;
+    readonly check: string;
     readonly peer?: Buffer | undefined;
   }): Promise<Result<{ readonly bytes: Buffer; readonly files: readonly string[] }>>;
   /** For `unit`: the text for this installation. */

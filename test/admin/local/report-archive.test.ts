@@ -1,9 +1,11 @@
 /** A report for a ticket has what helps, and no secret, wherever it stands. */
+
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { collectReport } from '../../../src/admin/local/report-archive.ts';
+import { runCheck } from '../../../src/cli/common/check/check-command.ts';
 import { temporaryDirectory } from '../../cli/fake-daemon.ts';
 
 const secrets = ['0123456789abcdef-key', 'Sekret4711', 'env-Sekret'];
@@ -27,7 +29,12 @@ test.each([
   put('pairbeat.conf', `alert_webhook ${webhook}\n`);
   put('nodeinfo', 'a\n');
   if (more === '') writeFileSync(log, `a line with ${secrets[0]} in it\n`);
+  let check = '';
+  await runCheck({ directory: haDir, asHeartbeat: false, json: false }, (text) => {
+    check += text;
+  });
   const report = await collectReport({
+    check,
     directories: { haDir, stateDir, runDir, logDir: root },
     hours: 1,
     status: '{}',

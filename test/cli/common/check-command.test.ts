@@ -33,7 +33,7 @@ async function check(
   });
   return [text.replaceAll(directory, '/etc/ha.d').replaceAll(productFile('ha.d'), '/PACKAGE/ha.d'), code];
 }
-const golden = (name: string): string => join(import.meta.dirname, '../../daemon/golden', name);
+const golden = (name: string): string => join(import.meta.dirname, '../golden', name);
 
 const broken = {
   'ha.cf':

@@ -117,7 +117,7 @@ async function heartbeat(
 
 function golden(name: string, text: string): void {
   expectGolden(
-    join(import.meta.dirname, '../../daemon/golden', `${name}.txt`),
+    join(import.meta.dirname, '../golden', `${name}.txt`),
     text
       .replaceAll(runDir, '/run/heartbeat')
       .replaceAll(hostname().toLowerCase(), 'node1')

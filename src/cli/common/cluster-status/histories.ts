@@ -1,10 +1,10 @@
 /** What was done with each resource on each node, and what of it went wrong. */
+
 import type { Cib, RecordedOperation, ResourceHistory } from '../../../core/cib/model.ts';
 import type { ClusterState, Primitive } from '../../../core/scheduler/model.ts';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
 import { historyName } from '../../../core/scheduler/report/state-tables.ts';
-import { operationStatusNames, operationsInCallOrder } from '../../pacemaker/commands/resource-listing.ts';
-import { ctime, failcountsIn } from '../../pacemaker/crm-simulate/details.ts';
+import { ctime, failcountsIn, operationStatusNames, operationsInCallOrder } from '../pacemaker/operation-history.ts';
 
 export interface NodeHistory {
   readonly node: string;

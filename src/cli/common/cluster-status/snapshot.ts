@@ -5,8 +5,8 @@ import type { StatusView } from '../../../admin/status-view.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { infinity } from '../../../core/cib/values.ts';
 import type { ClusterState } from '../../../core/scheduler/model.ts';
-import { ctime } from '../../pacemaker/crm-simulate/details.ts';
 import { pacemakerVersion } from '../pacemaker/command.ts';
+import { ctime } from '../pacemaker/operation-history.ts';
 import { type Failure, failuresIn, historiesIn, type NodeHistory } from './histories.ts';
 
 export interface Snapshot {

@@ -2,7 +2,7 @@
 
 import { type NodeView, type PrimitiveView, primitivesIn, type ResourceView } from '../../../admin/status-view.ts';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
-import { ctime } from '../../pacemaker/crm-simulate/details.ts';
+import { ctime } from '../pacemaker/operation-history.ts';
 import { Outline } from '../pacemaker/outline.ts';
 import { headingLabels, nodeStateText, primitiveText, writeNodes, writeResource } from '../pacemaker/status-text.ts';
 import { failureText, type ShownOperation } from './histories.ts';

@@ -1,5 +1,6 @@
 /** What the commands of crm mode have in common: how they are called, answer and fail, as Pacemaker's do. */
-import { existsSync } from 'node:fs';
+
+import { existsSync, writeFileSync } from 'node:fs';
 import { openCib } from '../../../admin/open-cib.ts';
 import type { CibSource } from '../../../client/cib-source.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
@@ -8,10 +9,18 @@ import { writeXml } from '../../../core/cib/xml/write.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { directoriesFrom } from '../../../protocol/directories.ts';
 import { exitCodeOf, exitCodes } from '../../../protocol/exit-codes.ts';
-import { helpText, type OptionTable, type ParsedOptions, parseOptions } from '../options.ts';
+import {
+  type OptionTable,
+  oneOf,
+  optionWarnings,
+  type ParsedOptions,
+  parseOptions,
+  type ValueCheck,
+} from '../options.ts';
 import type { Terminal } from '../terminal.ts';
 import { element } from './element.ts';
 import { exitCodeText } from './exit-code-texts.ts';
+import { helpText } from './help.ts';
 
 /** Scripts compare it with the version from which on something is there. */
 export const pacemakerVersion = '2.1.5';
@@ -28,15 +37,26 @@ export interface CrmCommand {
   readonly reportsAs?: string;
   /** It prints XML by itself, frame and all. */
   readonly writesOwnOutput?: true;
+  /** Returns true if the command uses arguments that are not options. Without it, any such argument is a usage error. */
+  takesWords?(options: ParsedOptions): boolean;
   run(call: Call): Promise<number>;
 }
 
+/** The fields of an option that is accepted for compatibility and does nothing. */
+export const withoutEffect = { noEffect: true, help: 'accepted for compatibility; no effect' } as const;
+
+export const duration: ValueCheck = {
+  expected: 'a duration such as 5s or 500ms',
+  accepts: (value) => parseMilliseconds(value) !== undefined,
+};
+
+/** The options of every command. A command's own table overrides those with the same long name. */
 export const commonOptions: OptionTable = [
-  { long: 'output-as', value: 'FORMAT', help: 'text or xml' },
-  { long: 'output-to', value: 'FILE', help: 'there instead of standard output' },
-  { long: 'verbose', short: 'V', help: 'accepted; may be repeated' },
-  { long: 'version', short: '$', help: 'the version' },
-  { long: 'help', short: 'h?', aliases: ['help-all'], help: 'this text' },
+  { long: 'output-as', value: 'FORMAT', check: oneOf('text', 'xml', 'none'), help: 'output format: text, xml or none' },
+  { long: 'output-to', value: 'FILE', help: 'write the output to FILE instead of standard output' },
+  { long: 'verbose', short: 'V', ...withoutEffect },
+  { long: 'version', short: '$', help: 'print the version' },
+  { long: 'help', short: 'h?', aliases: ['help-all'], help: 'print this help' },
 ];
 
 const notRunning = 'daemon-not-running';
@@ -82,9 +102,14 @@ export class Call {
     else this.terminal.error(`${text}\n`);
   }
 
+  /** Prints a warning on standard error, also with XML output. It does not affect the exit code. */
+  warn(text: string): void {
+    this.terminal.error(`${this.name}: warning: ${text}\n`);
+  }
+
   /** `Error performing operation: ...`, the line by which scripts know a refusal. */
-  fail(code: number, words = exitCodeText(code)): number {
-    this.printError(`${this.name}: Error performing operation: ${words}`);
+  fail(code: number, reason = exitCodeText(code)): number {
+    this.printError(`${this.name}: Error performing operation: ${reason}`);
     return code;
   }
 
@@ -128,49 +153,84 @@ export class Call {
   }
 }
 
+/** Parses the command line, answers `--help` and `--version`, and otherwise runs the command. Returns the exit code. */
 export async function runCrmCommand(
   name: string,
   command: CrmCommand,
   argv: readonly string[],
   terminal: Terminal,
 ): Promise<number> {
-  const optionTable = [
-    ...command.optionTable,
-    ...commonOptions.filter(({ long }) => !command.optionTable.some(isNamed(long))),
-  ];
-  const options = parseOptions(argv, optionTable);
-  if (!options.ok) {
-    terminal.error(`${name}: ${options.problem.fields['reason']}\n`);
+  const ownNames = command.optionTable.map(({ long }) => long);
+  const optionTable = [...command.optionTable, ...commonOptions.filter(({ long }) => !ownNames.includes(long))];
+  const parsed = parseOptions(argv, optionTable, { equalsAfterLetter: true });
+  if (!parsed.ok) {
+    terminal.error(`${name}: ${parsed.problem.fields['reason']}\n`);
     return exitCodes.usage;
   }
-  if (options.value.has('help')) {
+  const options = parsed.value;
+  if (options.has('help')) {
     terminal.out(helpText(name, command.synopsis, command.summary, optionTable));
     return exitCodes.ok;
   }
-  if (options.value.has('version')) {
-    // Agents look for the number behind "Pacemaker".
-    terminal.out(`Pacemaker ${pacemakerVersion}\nThe commands of Pairbeat, with the words of that version\n`);
+  if (options.has('version')) {
+    // Resource agents parse the number after "Pacemaker". src/commands/quick.sh prints the same text.
+    terminal.out(`Pacemaker ${pacemakerVersion}\nProvided by Pairbeat, compatible with that version\n`);
     return exitCodes.ok;
   }
-  const call = new Call(command.reportsAs ?? name, argv, options.value, terminal, [name, ...argv].join(' '));
-  const code = await command.run(call);
-  return command.writesOwnOutput ? code : call.finish(code);
+  // An empty word is what a script passes for a quoted variable that is not set.
+  const surplus = options.words.find((word) => word !== '');
+  if (surplus !== undefined && command.takesWords?.(options) !== true) {
+    terminal.error(`${name}: Unexpected argument "${surplus}". See ${name} --help.\n`);
+    return exitCodes.usage;
+  }
+  for (const warning of optionWarnings(optionTable, options)) terminal.error(`${name}: warning: ${warning}\n`);
+
+  const callOn = (target: Terminal): Call =>
+    new Call(command.reportsAs ?? name, argv, options, target, [name, ...argv].join(' '));
+  if (command.writesOwnOutput) return command.run(callOn(terminal));
+  return withRedirectedOutput(name, options, terminal, async (target) => {
+    const call = callOn(target);
+    return call.finish(await command.run(call));
+  });
 }
 
-const isNamed =
-  (long: string) =>
-  (option: { readonly long: string }): boolean =>
-    option.long === long;
+/** Calls `run` with a terminal whose standard output follows `--output-to` and `--output-as=none`. */
+async function withRedirectedOutput(
+  name: string,
+  options: ParsedOptions,
+  terminal: Terminal,
+  run: (target: Terminal) => Promise<number>,
+): Promise<number> {
+  if (options.get('output-as') === 'none') return run({ ...terminal, out: () => undefined });
+  const file = options.get('output-to');
+  if (file === undefined || file === '-') return run(terminal);
+  // The file is first opened without truncating it: nothing is changed if it cannot be written, and it may be the command's input.
+  if (!writeOutputFile(name, terminal, () => writeFileSync(file, '', { flag: 'a' }))) return cannotCreateExitCode;
+  const parts: string[] = [];
+  const code = await run({ ...terminal, out: (text) => void parts.push(text) });
+  return writeOutputFile(name, terminal, () => writeFileSync(file, parts.join(''))) ? code : cannotCreateExitCode;
+}
+
+/** Pacemaker's CRM_EX_CANTCREAT. */
+export const cannotCreateExitCode = 73;
+
+/** Calls `write`. If that throws, it prints the reason and returns false. */
+export function writeOutputFile(name: string, terminal: Terminal, write: () => void): boolean {
+  try {
+    write();
+    return true;
+  } catch (error) {
+    terminal.error(`${name}: Cannot create output file: ${(error as Error).message}\n`);
+    return false;
+  }
+}
 
 /** A whole number of seconds, or with a unit; undefined: no time. */
 export function parseMilliseconds(text: string): number | undefined {
-  const match = /^(\d+(?:\.\d+)?)\s*(ms|msec|s|sec|m|min|h|hr)?$/.exec(text.trim());
+  const match = /^(\d+(?:\.\d+)?)\s*(ms|msec|s|sec|m|min|h|hr)?$/.exec(text.trim().toLowerCase());
   if (match === null) return undefined;
   const unit = { ms: 1, msec: 1, s: 1000, sec: 1000, m: 60_000, min: 60_000, h: 3_600_000, hr: 3_600_000 }[
     match[2] ?? 's'
   ];
   return Math.round(Number(match[1]) * (unit ?? 1000));
 }
-
-export const usageProblem = (reason: string): Result<never> => failure('usage', { reason });
-export { success };

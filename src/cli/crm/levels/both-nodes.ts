@@ -2,10 +2,11 @@
  * `cluster run`, `copy` and `diff`: the same on both nodes, over the ssh of whoever types it. A command is a program with its words: no
  * shell here reads it, and the one over there gets each word in quotation marks.
  */
+
 import { readFileSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { shellQuote } from '../../pairbeat/configuration/push.ts';
+import { shellQuote } from '../../common/shell-quote.ts';
 import { splitWords } from '../configure/tokenize.ts';
 import type { Call, Command } from '../context/command.ts';
 import { localNodeOf, nodesOfPair, runOverSsh } from './pair-nodes.ts';

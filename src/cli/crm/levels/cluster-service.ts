@@ -2,10 +2,11 @@
  * `crm cluster start`, `stop`, `restart`, `enable` and `disable` control the cluster service. Without arguments they act on
  * this node. They reach the peer over ssh when it is named, or with `--all`.
  */
+
 import { ask } from '../../../client/connection.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { pause } from '../../common/pause.ts';
-import { shellQuote } from '../../pairbeat/configuration/push.ts';
+import { shellQuote } from '../../common/shell-quote.ts';
 import type { Call, Command } from '../context/command.ts';
 import { localNodeOf, nodesOfPair, runOverSsh } from './pair-nodes.ts';
 

@@ -1,6 +1,6 @@
 /** `status`: what `crm_mon -1` shows, in the words of crmsh. */
+import { statusCommand } from '../../common/cluster-status/print-status.ts';
 import { runCrmCommand } from '../../common/pacemaker/command.ts';
-import { crmMon } from '../../pacemaker/crm-mon/crm-mon.ts';
 import type { Call } from '../context/command.ts';
 import { shadowPath } from '../context/shell-context.ts';
 import { pendingText } from './confirm.ts';
@@ -42,7 +42,7 @@ export async function status(call: Call): Promise<number> {
     ...(context.options.json ? ['--output-as=json'] : []),
   ];
   const system = Object.create(terminal, { environment: { value: environment } });
-  const code = await runCrmCommand('crm_mon', crmMon, argv, system);
+  const code = await runCrmCommand('crm_mon', statusCommand, argv, system);
   // Without a cluster nothing waits.
   if (code !== 0 || file !== undefined || context.options.json || words.some(isForPrograms)) return code;
   const snapshot = await context.read();

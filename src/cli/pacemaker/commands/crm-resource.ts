@@ -128,6 +128,7 @@ export const crmResource: CrmCommand = {
     ['Away from here, for an hour:', 'crm_resource -M -r web -u PT1H'],
   ],
   optionTable,
+  takesWords: (options) => options.has('digests'),
   async run(call) {
     const agents = await printAgentInformation(call);
     if (agents !== undefined) return agents;

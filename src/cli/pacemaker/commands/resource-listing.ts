@@ -7,10 +7,10 @@ import { writeXml } from '../../../core/cib/xml/write.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
+import { ctime, operationStatusNames, operationsInCallOrder } from '../../common/pacemaker/operation-history.ts';
 import { Outline } from '../../common/pacemaker/outline.ts';
 import { primitiveText, writeResource } from '../../common/pacemaker/status-text.ts';
 import { resourceElement as resourceXml } from '../../common/pacemaker/status-xml.ts';
-import { ctime } from '../crm-simulate/details.ts';
 import { resourceElement } from './resource-options.ts';
 
 export function listResources(call: Call, { view }: ClusterView): number {
@@ -97,11 +97,6 @@ export function listOperations(call: Call, { tree, view }: ClusterView, id: stri
   return exitCodes.ok;
 }
 
-export const operationsInCallOrder = ({ operations }: ResourceHistory): RecordedOperation[] =>
-  [...operations].sort((first, other) => callOf(first) - callOf(other));
-
-const callOf = ({ attributes }: RecordedOperation): number => Number(attributes['call-id'] ?? '0');
-
 function operationOf({ id, attributes }: RecordedOperation, history: ResourceHistory, node: string) {
   const changedS = Number(attributes['last-rc-change'] ?? '0');
   const agent = [history.class, history.provider, history.type].filter((part) => part !== undefined).join(':');
@@ -117,16 +112,6 @@ function operationOf({ id, attributes }: RecordedOperation, history: ResourceHis
     'exec-time': changedS > 0 ? (attributes['exec-time'] ?? '0') : undefined,
   };
 }
-
-export const operationStatusNames: Readonly<Record<number, string>> = {
-  [-1]: 'pending',
-  0: 'complete',
-  1: 'Cancelled',
-  2: 'Timed Out',
-  3: 'Not Supported',
-  4: 'Error',
-  6: 'Not installed',
-};
 
 function operationText(fields: ReturnType<typeof operationOf>, primitive: PrimitiveView | undefined): string {
   const head =

@@ -22,6 +22,7 @@ export const crmError: CrmCommand = {
     { long: 'name', short: 'n', help: 'with its name' },
     { long: 'list', short: 'l', help: 'all of them' },
   ],
+  takesWords: () => true,
   run({ options, terminal }) {
     const numbers = options.has('exit') ? exitCodeTexts : systemErrors();
     const codes = options.words.length === 0 || options.has('list') ? [...numbers.keys()] : options.words.map(Number);

@@ -57,6 +57,12 @@ export const stonithAdmin: CrmCommand = {
     { long: 'delay', short: 'y', value: 'TIME', help: 'wait so long first' },
     { long: 'cleanup', short: 'c', help: 'accepted' },
     { long: 'broadcast', short: 'b', help: 'accepted' },
+    {
+      long: 'verbose',
+      short: 'V',
+      onlyWith: ['history'],
+      help: 'with --history: also show failed and earlier attempts',
+    },
     { long: 'quiet', short: 'q', help: 'say less' },
   ],
   async run(call) {

@@ -3,37 +3,13 @@
 import type { StatusView } from '../../../admin/status-view.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { printScore } from '../../../core/cib/values.ts';
-import type { ClusterState, Decision, Node, Placement, Primitive, Resource } from '../../../core/scheduler/model.ts';
-import { historyName } from '../../../core/scheduler/report/state-tables.ts';
+import type { Decision, Node, Placement, Primitive, Resource } from '../../../core/scheduler/model.ts';
 import { element } from '../../common/pacemaker/element.ts';
+import { ctime, type FailcountLine } from '../../common/pacemaker/operation-history.ts';
 import type { Outline } from '../../common/pacemaker/outline.ts';
 import type { CrmSimulateOptions } from './options.ts';
 
 type Show = CrmSimulateOptions['show'];
-
-interface FailcountLine {
-  readonly node: string;
-  readonly resource: string;
-  readonly orphan: boolean;
-  readonly threshold: number;
-  readonly count: number;
-  readonly lastS: number;
-}
-
-/** Those that a node counts, in the order of nodes and configuration. */
-export function failcountsIn({ nodes, primitives }: ClusterState): FailcountLine[] {
-  return nodes.flatMap((node) => {
-    const seen = new Set<string>();
-    return primitives.flatMap((primitive) => {
-      const name = historyName(primitive);
-      const { shownCount: count = 0, lastFailureS: lastS = 0 } = primitive.failures.get(node) ?? {};
-      if (count === 0 || seen.has(name)) return [];
-      seen.add(name);
-      const { removed: orphan, options } = primitive;
-      return [{ node: node.name, resource: name, orphan, threshold: options.migrationThreshold, count, lastS }];
-    });
-  });
-}
 
 export function writeDetails(
   outline: Outline,
@@ -110,13 +86,6 @@ function failcountElement({ resource, orphan, threshold, count, lastS }: Failcou
     'fail-count': count,
     'last-failure': lastS > 0 ? ctime(lastS) : undefined,
   });
-}
-
-/** As C's `ctime` has it, in UTC: `Wed Nov 25 21:11:55 2026`. */
-export function ctime(epochS: number): string {
-  const [, day = '', date = '', month = '', year = '', time = ''] =
-    /^(\w+), (\d+) (\w+) (\d+) ([\d:]+)/.exec(new Date(epochS * 1000).toUTCString()) ?? [];
-  return `${day} ${month} ${String(Number(date)).padStart(2)} ${time} ${year}`;
 }
 
 export interface ScoreLine {

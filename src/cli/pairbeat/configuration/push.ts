@@ -5,6 +5,7 @@
  *
  * ssh is the administrator's own: host keys are checked as he has it set up, nothing is typed in for him.
  */
+
 import { spawn } from 'node:child_process';
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,6 +13,7 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import { withoutFenceSecrets } from '../../../core/config/parse/fence-line.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { sourceOf } from '../../../core/config/syntax/lexer.ts';
+import { shellQuote } from '../../common/shell-quote.ts';
 
 export const pushedFiles = ['ha.cf', 'haresources', 'authkeys', 'pairbeat.conf'] as const;
 type FileName = (typeof pushedFiles)[number];
@@ -157,9 +159,6 @@ function ssh(
     child.stdin.end(input);
   });
 }
-
-/** One word for the shell over there, whatever is in it. */
-export const shellQuote = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`;
 
 const lastLines = (text: string): string => text.trim().split('\n').slice(-3).join(' / ').slice(0, 400);
 

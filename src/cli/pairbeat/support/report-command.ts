@@ -33,7 +33,17 @@ export function addReport(program: Command, session: Session): void {
     const status = await ask(directories.runDir, 'status', {});
     const shown = JSON.stringify(status.ok ? status.value : status.problem, null, 2);
     const theirs = options.peer === undefined ? undefined : fetchFrom(options.peer, hours);
-    const report = await session.services.collectReport({ directories, hours, status: shown, peer: theirs?.archive });
+    let check = '';
+    await session.services.check({ directory: directories.haDir, asHeartbeat: false, json: false }, (text) => {
+      check += text;
+    });
+    const report = await session.services.collectReport({
+      directories,
+      hours,
+      status: shown,
+      check,
+      peer: theirs?.archive,
+    });
     if (!report.ok) return session.finish(fail(invocation, report.problem));
     const { bytes, files } = report.value;
     if (file === '-') {

@@ -1,0 +1,49 @@
+import type { RecordedOperation, ResourceHistory } from '../../../core/cib/model.ts';
+import type { ClusterState } from '../../../core/scheduler/model.ts';
+import { historyName } from '../../../core/scheduler/report/state-tables.ts';
+
+export interface FailcountLine {
+  readonly node: string;
+  readonly resource: string;
+  readonly orphan: boolean;
+  readonly threshold: number;
+  readonly count: number;
+  readonly lastS: number;
+}
+
+/** Those that a node counts, in the order of nodes and configuration. */
+export function failcountsIn({ nodes, primitives }: ClusterState): FailcountLine[] {
+  return nodes.flatMap((node) => {
+    const seen = new Set<string>();
+    return primitives.flatMap((primitive) => {
+      const name = historyName(primitive);
+      const { shownCount: count = 0, lastFailureS: lastS = 0 } = primitive.failures.get(node) ?? {};
+      if (count === 0 || seen.has(name)) return [];
+      seen.add(name);
+      const { removed: orphan, options } = primitive;
+      return [{ node: node.name, resource: name, orphan, threshold: options.migrationThreshold, count, lastS }];
+    });
+  });
+}
+
+/** As C's `ctime` has it, in UTC: `Wed Nov 25 21:11:55 2026`. */
+export function ctime(epochS: number): string {
+  const [, day = '', date = '', month = '', year = '', time = ''] =
+    /^(\w+), (\d+) (\w+) (\d+) ([\d:]+)/.exec(new Date(epochS * 1000).toUTCString()) ?? [];
+  return `${day} ${month} ${String(Number(date)).padStart(2)} ${time} ${year}`;
+}
+
+export const operationsInCallOrder = ({ operations }: ResourceHistory): RecordedOperation[] =>
+  [...operations].sort((first, other) => callOf(first) - callOf(other));
+
+const callOf = ({ attributes }: RecordedOperation): number => Number(attributes['call-id'] ?? '0');
+
+export const operationStatusNames: Readonly<Record<number, string>> = {
+  [-1]: 'pending',
+  0: 'complete',
+  1: 'Cancelled',
+  2: 'Timed Out',
+  3: 'Not Supported',
+  4: 'Error',
+  6: 'Not installed',
+};
