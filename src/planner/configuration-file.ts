@@ -5,7 +5,7 @@ import type { Cib } from '../core/cib/model.ts';
 import { hasCibErrors, validateCib } from '../core/cib/validate.ts';
 import { parseCib, printCib } from '../core/cib/xml.ts';
 import { readText } from '../core/config/syntax/decode-text.ts';
-import { groupsMax } from '../core/node/holdings/report.ts';
+import { groupsMax } from '../core/node/ownership/report.ts';
 import { describe } from '../messages/catalogue.ts';
 import { prepareConfiguration } from './prepare-configuration.ts';
 

@@ -1,15 +1,15 @@
 /** What the agents of a clone with notify=true are told: which of its instances are where, and what is about to happen to them. */
-import type { CrmNotice, CrmNotify } from '../core/node/crm-plan.ts';
+import type { CrmNotification, CrmNotify } from '../core/node/crm-plan.ts';
 import { type Action, type Clone, type Decision, type Primitive, promoted } from '../core/scheduler/model.ts';
 import { primitivesOf } from '../core/scheduler/resource-queries.ts';
 import { resourceKeyOf } from './resource-keys.ts';
 
 /** By the key of each instance, for all that a clone consists of. */
-export function notificationsOf({ cluster, transition }: Decision): Record<string, CrmNotice> {
+export function notificationsOf({ cluster, transition }: Decision): Record<string, CrmNotification> {
   const clones = cluster.resources.filter(
     (resource) => resource.kind === 'clone' && resource.notify,
   ) as readonly Clone[];
-  const notifications: Record<string, CrmNotice> = {};
+  const notifications: Record<string, CrmNotification> = {};
   for (const clone of clones) {
     const primitives = primitivesOf(clone);
     for (const key of new Set(primitives.map(resourceKeyOf)))
@@ -28,7 +28,7 @@ function notificationOf(
   transition: readonly Action[],
   nodes: readonly string[],
   hasRoles: boolean,
-): CrmNotice {
+): CrmNotification {
   const instancesWithTask = (task: Action['task']): string[] =>
     transition.flatMap((action) => {
       const instance = instances.find((candidate) => candidate === action.resource);

@@ -5,18 +5,18 @@
 import type { Attributes, NvSet } from '../core/cib/model.ts';
 
 /** What is missing under the present names. `called`: the former ones, by resource. */
-export function byPresentNames(
-  lasting: readonly NvSet[],
-  passing: Attributes,
-  called: Readonly<Record<string, string>>,
+export function attributesUnderCurrentNames(
+  permanent: readonly NvSet[],
+  transient: Attributes,
+  formerNames: Readonly<Record<string, string>>,
 ): Attributes {
-  const names = Object.entries(called);
+  const names = Object.entries(formerNames);
   if (names.length === 0) return {};
-  const pairs = lasting.flatMap((set) => set.pairs).map(({ name = '', value = '' }) => [name, value] as const);
-  const said = [...pairs, ...Object.entries(passing)];
+  const pairs = permanent.flatMap((set) => set.pairs).map(({ name = '', value = '' }) => [name, value] as const);
+  const attributes = [...pairs, ...Object.entries(transient)];
   return Object.fromEntries(
     names.flatMap(([present, former]) =>
-      said.flatMap(([name, value]) => {
+      attributes.flatMap(([name, value]) => {
         if (name.endsWith(`-${former}`)) return [[`${name.slice(0, -former.length)}${present}`, value]];
         return name.startsWith(`${former}-`) ? [[`${present}${name.slice(former.length)}`, value]] : [];
       }),

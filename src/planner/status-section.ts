@@ -7,12 +7,12 @@ import {
   type CrmNode,
   type CrmPresence,
   type CrmQuestion,
-  isComplaint,
+  isDegradedResult,
 } from '../core/node/crm-plan.ts';
 import { noCarrierAttribute } from '../core/scheduler/cluster-state/carrier.ts';
 import { formerNodeAttribute } from '../core/scheduler/cluster-state/nodes.ts';
 import { StatusEditor } from '../core/scheduler/simulation/status-editor.ts';
-import { byPresentNames } from './present-names.ts';
+import { attributesUnderCurrentNames } from './present-names.ts';
 import { isRole, roleKey } from './resource-keys.ts';
 
 export interface StatusOptions {
@@ -99,7 +99,7 @@ export function withStatus(configured: Cib, question: CrmQuestion, around: Statu
       // In their order: what came after a failure tells what has become of it.
       const runs = presence === 'running' || presence === 'outdated';
       const past = node.failures.filter(
-        (each) => each.resource === id && !isComplaint(each) && !(runs && isDeath(each, id)),
+        (each) => each.resource === id && !isDegradedResult(each) && !(runs && isDeath(each, id)),
       );
       const isMissing = past.some(isOfProbe);
       for (const failure of past) {
@@ -136,7 +136,7 @@ export function withStatus(configured: Cib, question: CrmQuestion, around: Statu
         record('monitor', dead.intervalMs, dead.exitCode, 0, { ...foundAt(dead.ageMs), ...reasonOf(dead.reason) });
       for (const complaint of runs ? node.failures : []) {
         const { resource, intervalMs, exitCode, ageMs, reason } = complaint;
-        if (!isComplaint(complaint) || instanceOf(resource) !== id) continue;
+        if (!isDegradedResult(complaint) || instanceOf(resource) !== id) continue;
         const said = { 'last-rc-change': secondOf(ageMs), ...reasonOf(reason) };
         record('monitor', intervalMs, exitCode, isRole(resource) ? runningPromoted : 0, said);
       }
@@ -206,7 +206,7 @@ function stateOf(
   const id = known?.id ?? node.name;
   const pairs = Object.entries({
     ...node.attributes,
-    ...byPresentNames(known?.attributes ?? [], node.attributes, called),
+    ...attributesUnderCurrentNames(known?.attributes ?? [], node.attributes, called),
     ...(node.state === 'leaving' ? { shutdown: String(nowS) } : {}),
     ...failureAttributes(node.failures, nowS),
     ...Object.fromEntries(Object.entries(node.noCarrier ?? {}).map(([key, how]) => [noCarrierAttribute(key), how])),
@@ -224,7 +224,7 @@ function stateOf(
 function failureAttributes(failures: readonly CrmFailure[], nowS: number): Record<string, string> {
   return Object.fromEntries(
     failures.flatMap((failure) => {
-      if (isOfProbe(failure) || isComplaint(failure)) return [];
+      if (isOfProbe(failure) || isDegradedResult(failure)) return [];
       const { resource, task, intervalMs, count, ageMs } = failure;
       const name = `${instanceOf(resource)}#${isRole(resource) ? ofRole[task] : task}_${intervalMs}`;
       return [

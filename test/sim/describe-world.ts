@@ -32,7 +32,7 @@ function describeMachine(world: World, machine: Machine): string[] {
     ...crmText(node),
     ...node.groups.map(
       (group) =>
-        `  ${group.configuration.key}@${group.configuration.owner}: ${ownershipOf(group)} ${group.snapshot.value}${group.marked ? ' marked' : ''}, in flight ${group.inFlight?.action ?? '-'}, ` +
+        `  ${group.configuration.key}@${group.configuration.owner}: ${ownershipOf(group)} ${group.snapshot.value}${group.takenUnfenced ? ' marked' : ''}, in flight ${group.inFlight?.action ?? '-'}, ` +
         `offered ${group.offeredAtVersion} withdrawn ${group.withdrawnAtVersion} of ${node.reportVersion}; peer says ${statementOf(node, group)?.ownership ?? 'nothing'}`,
     ),
   );
@@ -41,7 +41,7 @@ function describeMachine(world: World, machine: Machine): string[] {
 
 function crmText({ crm }: NodeState): string[] {
   if (crm === undefined) return [];
-  const { coordinator, asked, plan, settledBasis, failures, idle } = crm;
+  const { coordinator, pendingQuestion: asked, plan, settledBasis, failures, idle } = crm;
   const said = { coordinator, asked, plan, settledBasis, failures, idle };
   return [`  crm: ${JSON.stringify(said, (_, part: unknown) => (part instanceof Set ? [...part] : part))}`];
 }

@@ -37,13 +37,13 @@ export const ledger: readonly LedgerEntry[] = [
   {
     what: 'a service that the boot had started, and that ended before it was decided what becomes of it, stayed on the record of the agent host, which went on holding it (seed 233 with restored disks)',
     found: 'simulator',
-    test: 'test/core/node/groups/found.test.ts',
+    test: 'test/core/node/groups/probe.test.ts',
     named: 'is stopped as well: the guardian was told of it, and would go on holding it',
   },
   {
     what: 'both nodes found the same service running at boot, and both stopped it: the one that was to keep it took the other, which had decided first, for its holder',
     found: 'lab',
-    test: 'test/core/node/groups/found.test.ts',
+    test: 'test/core/node/groups/probe.test.ts',
     named: 'is kept by the owner whose peer was faster, and is letting go of it already',
   },
   {
@@ -61,7 +61,7 @@ export const ledger: readonly LedgerEntry[] = [
   {
     what: 'behind a one-way link, a node whose peer an operator had wrongly called off read no more of what that peer said, and both ran the address for as long as the link was bad (seed 20006772 of the long run)',
     found: 'simulator',
-    test: 'test/core/node/groups/split.test.ts',
+    test: 'test/core/node/groups/split-brain.test.ts',
     named: 'and holds us for off: what it says aloud since counts as well, what it said before to us does not',
   },
   {
@@ -434,7 +434,7 @@ export const ledger: readonly LedgerEntry[] = [
   {
     what: 'a renamed resource went on beside a node that did not hear and had started it under its former name',
     found: 'simulator',
-    test: 'test/core/node/crm/new-names.test.ts',
+    test: 'test/core/node/groups/renaming/rename-group.test.ts',
     named: 'renamed beside a node that was started again and does not hear it',
   },
   {

@@ -29,10 +29,10 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a resource starts here while the guardian there stops it under its former name',
-    file: 'src/core/node/groups/former-names.ts',
+    file: 'src/core/node/groups/renaming/former-names.ts',
     find: '...(state.formerGroups ?? []).filter(isFormer).map((former) => former.key),',
     replace: '',
-    test: 'test/core/node/crm/new-names.test.ts',
+    test: 'test/core/node/groups/renaming/rename-group.test.ts',
   },
   {
     name: 'other parameters restart a resource of the CIB under what stands on it',
@@ -43,17 +43,17 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'who keeps what both run by different names hangs on the names',
-    file: 'src/core/node/groups/split.ts',
-    find: 'return rival ?? claimByOtherName(state, group) ?? own;',
-    replace: 'return rival ?? own;',
-    test: 'test/core/node/crm/late-names.test.ts',
+    file: 'src/core/node/groups/split-brain.ts',
+    find: 'return exclusive ?? splitBrainOfSameResource(state, group) ?? own;',
+    replace: 'return exclusive ?? own;',
+    test: 'test/core/node/groups/renaming/late-commit.test.ts',
   },
   {
     name: 'a node that lives is fenced because of a plan alone',
-    file: 'src/core/node/crm/fence.ts',
-    find: 'if (!saysThatItFailed(state.peer.report)) return false;',
+    file: 'src/core/node/crm/fence-live-peer.ts',
+    find: 'if (!reportsFailure(state.peer.report)) return false;',
     replace: '',
-    test: 'test/core/node/crm/fence.test.ts',
+    test: 'test/core/node/crm/fence-live-peer.test.ts',
   },
   {
     name: 'the guardian stops a disk under the database that stands on it',
@@ -78,7 +78,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a group is started while the guardian of the dead daemon is still stopping it',
-    file: 'src/core/node/holdings/gate.ts',
+    file: 'src/core/node/ownership/gate.ts',
     find: "if (peer.guardian === 'stopping') return failure('start-refused-peer-still-stopping');",
     replace: '',
     scenario: 'guardian-acted',
@@ -120,21 +120,21 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'what the boot has started is kept beside a peer that holds it',
-    file: 'src/core/node/groups/found.ts',
-    find: "return isHeld(theirs.ownership) ? 'release' : 'keep';",
-    replace: "return 'keep';",
-    test: 'test/core/node/groups/found.test.ts',
+    file: 'src/core/node/groups/probe.ts',
+    find: "return isHeld(peerStatement.ownership) ? 'release' : 'tryKeep';",
+    replace: "return 'tryKeep';",
+    test: 'test/core/node/groups/probe.test.ts',
   },
   {
     name: 'a withdrawn offer needs no acknowledgement',
-    file: 'src/core/node/holdings/gate.ts',
+    file: 'src/core/node/ownership/gate.ts',
     find: 'if (peer.ack < facts.withdrawnAtVersion)',
     replace: 'if (false)',
   },
   {
     name: 'what a reload adds is started beside a silent peer that is not yet fenced',
-    file: 'src/core/node/groups/claims.ts',
-    find: 'if (isGone && needsProof(state) && state.fencing.proof === undefined && !hasLetGoOfAll(state)) return false;',
+    file: 'src/core/node/groups/reservations.ts',
+    find: 'if (isGone && needsProof(state) && state.fencing.proof === undefined && !guardianHasStoppedAll(state)) return false;',
     replace: '',
     test: 'test/core/node/groups/reconfigure.test.ts',
   },
@@ -147,7 +147,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'going back on an offer does not count as withdrawing it',
-    file: 'src/core/node/holdings/holding.ts',
+    file: 'src/core/node/ownership/ownership-record.ts',
     find: 'if (isOffered(before) && !isOffered(ownership))',
     replace: 'if (false)',
   },
@@ -166,19 +166,19 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the other node starts what its owner has merely not started',
-    file: 'src/core/node/holdings/gate.ts',
+    file: 'src/core/node/ownership/gate.ts',
     find: 'if (!isOwner && !isOffered(ownership))',
     replace: 'if (false)',
   },
   {
     name: 'a group that the peer is stopping counts as stopped',
-    file: 'src/core/node/holdings/letters.ts',
+    file: 'src/core/node/ownership/ownership-state.ts',
     find: "new Set(['starting', 'running', 'stopping', 'stopFailed', 'unknown', 'migrating', 'migrated'])",
     replace: "new Set(['starting', 'running', 'stopFailed', 'unknown', 'migrating', 'migrated'])",
   },
   {
     name: 'an operation lost with its host counts as done',
-    file: 'src/core/node/groups/groups.ts',
+    file: 'src/core/node/groups/group-driver.ts',
     find: "if (result.outcome === 'done') sendToGroup(",
     replace: "if (result.outcome === 'done' || result.outcome === 'unknown') sendToGroup(",
   },
@@ -190,7 +190,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a failed stop of the peer does not outlive its contact',
-    file: 'src/core/node/holdings/gate.ts',
+    file: 'src/core/node/ownership/gate.ts',
     find: 'if (!facts.peer.failedStop)',
     replace: 'if (true)',
     by: 'S9',
@@ -218,21 +218,21 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'both nodes yield after a split',
-    file: 'src/core/node/groups/split.ts',
-    find: 'if (group.marked !== theirs.marked)',
-    replace: 'if (true) return true;\n    if (group.marked !== theirs.marked)',
+    file: 'src/core/node/groups/split-brain.ts',
+    find: 'if (group.takenUnfenced !== peerStatement.takenUnfenced)',
+    replace: 'if (true) return true;\n    if (group.takenUnfenced !== peerStatement.takenUnfenced)',
   },
   {
     name: 'who took a group on silence does not say so',
-    file: 'src/core/node/groups/groups.ts',
-    find: "group.marked = evidence.kind === 'unprotected' || restsOnConfirmOff(state, evidence);",
-    replace: 'group.marked = false;',
+    file: 'src/core/node/groups/group-driver.ts',
+    find: "group.takenUnfenced = evidence.kind === 'unprotected' || isBasedOnManualConfirmation(state, evidence);",
+    replace: 'group.takenUnfenced = false;',
     by: 'split',
   },
   {
     name: 'nobody yields after a split',
-    file: 'src/core/node/groups/split.ts',
-    find: 'if (mustYield(state, group, theirs))',
+    file: 'src/core/node/groups/split-brain.ts',
+    find: 'if (mustYield(state, group, peerStatement))',
     replace: 'if (false)',
   },
   {
@@ -263,20 +263,20 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a peer that does not hear us is left alone',
-    file: 'src/core/node/groups/split.ts',
+    file: 'src/core/node/groups/split-brain.ts',
     find: 'return isLinkOneWay(state);',
     replace: 'return false;',
   },
   {
     name: 'a dispute counts as settled when the peer is not known to hold the group any more',
-    file: 'src/core/node/groups/split.ts',
+    file: 'src/core/node/groups/split-brain.ts',
     find: "if (state.peer.presence !== 'up' || !state.peer.fresh)",
     replace: 'if (false)',
     scenario: 'crash-and-return',
   },
   {
     name: 'marks end with the daemon',
-    file: 'src/core/node/groups/marks.ts',
+    file: 'src/core/node/groups/persisted-flags.ts',
     find: "group.ownership === 'running' && keys.includes(group.configuration.key)",
     replace: 'false',
     scenario: 'daemon-restart-in-a-split',
@@ -325,14 +325,14 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'what the peer runs in another group is started here as well',
     file: 'src/core/node/groups/reconfigure.ts',
-    find: 'return !isElsewhere(look.state, group, resource) && !goesElsewhere(look, group, resource) && isAnswered(look);',
+    find: 'return !isBlockedByPeer(context.state, group, resource) && !isStillInOtherGroup(context, group, resource) && areReservationsAcknowledged(context);',
     replace: 'return true;',
   },
   {
     name: 'a reload does not stop what is taken out',
     file: 'src/core/node/groups/change-plan.ts',
-    find: 'stops: indexes.filter((at) => goes(merged[at]!) || ',
-    replace: 'stops: indexes.filter((at) => ',
+    find: 'stops: indexes.filter((index) => isRemoved(merged[index]!) || ',
+    replace: 'stops: indexes.filter((index) => ',
   },
   {
     name: 'a longer deadtime counts before the peer has heard of it',
@@ -450,7 +450,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the lost result of a stop counts as a stop',
-    file: 'src/core/node/groups/groups.ts',
+    file: 'src/core/node/groups/group-driver.ts',
     find: "if (result.outcome === 'done') sendToGroup(",
     replace:
       "if (result.outcome === 'done' || (operation.action === 'stop' && result.outcome === 'unknown')) sendToGroup(",
@@ -458,22 +458,22 @@ export const mutants: readonly Mutant[] = [
   // What must outlive a daemon.
   {
     name: 'a failed stop ends with the daemon',
-    file: 'src/core/node/groups/groups.ts',
+    file: 'src/core/node/groups/group-driver.ts',
     find: "persist', recordId, name: 'failed-stops.json', content: JSON.stringify({ groups }) });",
     replace: "persist', recordId, name: 'failed-stops.json', content: JSON.stringify({ groups: [] }) });",
     test: 'test/core/node/commands.test.ts',
   },
   {
     name: 'a failed stop of the peer is forgotten with the daemon',
-    file: 'src/core/node/groups/marks.ts',
-    find: 'for (const group of state.groups) group.stuckAtPeer = keys.includes(group.configuration.key);',
+    file: 'src/core/node/groups/persisted-flags.ts',
+    find: 'for (const group of state.groups) group.stopFailedAtPeer = keys.includes(group.configuration.key);',
     replace: '',
     by: 'S9',
   },
   {
     name: 'the word of an operator about a silent peer outlives what the peer says itself',
     file: 'src/core/node/membership/membership.ts',
-    find: 'group.operatorWord = undefined;',
+    find: 'group.confirmedStoppedBy = undefined;',
     replace: '',
     test: 'test/core/node/commands.test.ts',
   },
@@ -509,16 +509,17 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'what restarts in place is started from the right',
     file: 'src/core/node/groups/change-plan.ts',
-    find: 'starts: indexes.filter((at) => comes(merged[at]!) || (!goes(merged[at]!) && restarts(at))),',
-    replace: 'starts: indexes.filter((at) => comes(merged[at]!) || (!goes(merged[at]!) && restarts(at))).reverse(),',
+    find: 'starts: indexes.filter((index) => isAdded(merged[index]!) || (!isRemoved(merged[index]!) && restarts(index))),',
+    replace:
+      'starts: indexes.filter((index) => isAdded(merged[index]!) || (!isRemoved(merged[index]!) && restarts(index))).reverse(),',
     test: 'test/core/node/groups/reconfigure.test.ts',
   },
   {
     name: 'a node that boots does not wait for the other',
-    file: 'src/core/node/holdings/gate.ts',
+    file: 'src/core/node/ownership/gate.ts',
     find: 'if (!peerSeen && !peer.initdeadPassed)',
     replace: 'if (false)',
-    test: 'test/core/node/holdings/gate.test.ts',
+    test: 'test/core/node/ownership/gate.test.ts',
   },
   {
     name: 'a silence that was over before it was told of counts',
@@ -530,10 +531,10 @@ export const mutants: readonly Mutant[] = [
   // Fencing.
   {
     name: 'a peer that could not be fenced is taken over from when its time is up',
-    file: 'src/core/node/holdings/gate.ts',
+    file: 'src/core/node/ownership/gate.ts',
     find: "if (peer.fencingRequired) return failure('start-refused-peer-not-fenced');",
     replace: '',
-    test: 'test/core/node/holdings/gate.test.ts',
+    test: 'test/core/node/ownership/gate.test.ts',
   },
   {
     name: 'an unknown result of a fence device counts as confirmed',
@@ -558,10 +559,10 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'the end of an older incarnation proves the end of the present one',
-    file: 'src/core/node/holdings/gate.ts',
+    file: 'src/core/node/ownership/gate.ts',
     find: "if (peer.presence === 'silent' && proof.peerGeneration !== peer.generation) return undefined;",
     replace: '',
-    test: 'test/core/node/holdings/gate.test.ts',
+    test: 'test/core/node/ownership/gate.test.ts',
   },
   {
     name: 'a proof outlives the return of the peer',
@@ -706,7 +707,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a part of a group is started although the group may run on the other node',
-    file: 'src/core/node/groups/groups.ts',
+    file: 'src/core/node/groups/group-driver.ts',
     find: "if (group.snapshot.value === 'filling' && mayRunAtPeer(state, group))",
     replace: 'if (false)',
     test: 'test/core/node/groups/monitor.test.ts',
@@ -769,7 +770,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a living node that is refused as old is taken over from',
-    file: 'src/core/node/holdings/facts.ts',
+    file: 'src/core/node/ownership/facts.ts',
     find: 'return peer.refusedUntilUs !== undefined && nowUs < peer.refusedUntilUs;',
     replace: 'return false && peer.refusedUntilUs !== undefined && nowUs < peer.refusedUntilUs;',
     test: 'test/core/node/membership/refused-life.test.ts',

@@ -5,10 +5,10 @@ import { runPlan } from './run-seed.ts';
 import { shrink } from './shrink.ts';
 import { drawPlan } from './swarm.ts';
 
-type Letters = typeof import('../../src/core/node/holdings/letters.ts');
+type Letters = typeof import('../../src/core/node/ownership/ownership-state.ts');
 
 /** What the peer is still stopping counts as stopped. */
-vi.mock('../../src/core/node/holdings/letters.ts', async (importOriginal) => {
+vi.mock('../../src/core/node/ownership/ownership-state.ts', async (importOriginal) => {
   const original = await importOriginal<Letters>();
   const isHeld: Letters['isHeld'] = (ownership) => ownership !== 'stopping' && original.isHeld(ownership);
   return { ...original, isHeld };

@@ -3,7 +3,7 @@
  * the daemon has begun; `--wait` stays until it is done and says how long it took.
  */
 import { ask } from '../../client/connection.ts';
-import type { StandbyScope } from '../../core/node/groups/vocabulary.ts';
+import type { StandbyScope } from '../../core/node/groups/command-types.ts';
 import { exitCodeOf } from '../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 import { readClassicOptions } from '../common/classic-options.ts';

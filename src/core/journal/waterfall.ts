@@ -14,8 +14,8 @@
  */
 
 import type { Microseconds } from '../base/types.ts';
-import { decodeOwnership } from '../node/holdings/state-letters.ts';
 import type { FailoverRecord } from '../node/milestones.ts';
+import { decodeOwnership } from '../node/ownership/state-letters.ts';
 import type { JournalRecord } from './records.ts';
 
 export interface FailoverReport {

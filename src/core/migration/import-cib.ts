@@ -12,7 +12,7 @@ import { noProofReason } from '../config/fencing/no-proof.ts';
 import type { FenceLine } from '../config/parse/fence-line.ts';
 import { addressTypes } from '../config/parse/resource.ts';
 import { clusterAddressType } from '../config/resources/cluster-address.ts';
-import { intervalOf } from '../node/groups/watch.ts';
+import { intervalOf } from '../node/groups/monitor-state.ts';
 import { emptyAttributeSets, toNvSets } from './attribute-sets.ts';
 import { importFenceLines } from './fence-devices.ts';
 import type { ImportNote } from './import-note.ts';

@@ -11,8 +11,8 @@
 import type { Field, Message } from '../transport/codec/message.ts';
 import { textOf } from '../transport/codec/message.ts';
 import type { NodeEvent } from './events.ts';
-import { askWhatIsDue, isWellAgain, monitorTimer } from './groups/checks.ts';
-import { checkResult } from './groups/monitor.ts';
+import { handleCheckResult } from './groups/monitor.ts';
+import { isRepeatedSuccess, monitorTimer, runDueChecks } from './groups/monitor-schedule.ts';
 import { managerOf } from './managers.ts';
 import { askPingNodes } from './ping/reach.ts';
 import type { Rest } from './state.ts';
@@ -44,8 +44,8 @@ export function changesNothing(state: NodeState, event: NodeEvent): boolean {
       if (!answersAgain(state, event.address)) return false;
       break;
     case 'operationResult':
-      if (!isWellAgain(state, event.result)) return false;
-      checkResult(state, event.result, managerOf(state));
+      if (!isRepeatedSuccess(state, event.result)) return false;
+      handleCheckResult(state, event.result, managerOf(state));
       isAsking = true;
       break;
     case 'timer':
@@ -54,7 +54,7 @@ export function changesNothing(state: NodeState, event: NodeEvent): boolean {
       return false;
   }
   askPingNodes(state);
-  if (isAsking) askWhatIsDue(state);
+  if (isAsking) runDueChecks(state);
   return true;
 }
 

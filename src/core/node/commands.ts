@@ -6,26 +6,26 @@ import { endAlarm } from './alarms.ts';
 import { askPeerToChange } from './attribute-exchange.ts';
 import { changeAttribute } from './attributes.ts';
 import { askClient } from './client-questions.ts';
-import { askPeerToForget, isMeantBy } from './crm/cleanup.ts';
+import { forwardCleanup, matchesResourceName } from './crm/cleanup.ts';
 import { isNotInstalled } from './crm/failures.ts';
 import { setFailures } from './crm/set-failures.ts';
-import { waitNoLonger } from './crm/waiting.ts';
+import { clearShutdownLocks } from './crm/shutdown-lock.ts';
 import { outdatePeer } from './dopd.ts';
 import type { NodeCommand, NodeEvent } from './events.ts';
 import { believeAgain } from './fencing/devices.ts';
 import { orderFencing } from './fencing/order.ts';
 import { confirmPeerOff } from './fencing/workflow.ts';
 import { endBackOff } from './groups/back-off.ts';
-import { tryLeftOutAgain } from './groups/change.ts';
-import { lookAtStuck, lookFor } from './groups/found.ts';
+import { clearLeftOut } from './groups/change.ts';
+import { persistFailedStops, sendToGroup } from './groups/group-driver.ts';
 import type { GroupState } from './groups/group-state.ts';
-import { persistSticky, sendToGroup } from './groups/groups.ts';
-import { forgetFailures, probeGroup } from './groups/monitor.ts';
+import { checkAllNow, clearMonitorFailures } from './groups/monitor.ts';
 import { noSuchGroup } from './groups/no-such-group.ts';
+import { probeAfterFailedStop, startProbe } from './groups/probe.ts';
 import { manage, unmanage } from './groups/unmanage.ts';
-import { statementOf } from './holdings/facts.ts';
-import { isHeld } from './holdings/letters.ts';
-import { answer, type Manager } from './manager.ts';
+import { type Manager, replyToCommand } from './manager.ts';
+import { peerStatementOf } from './ownership/facts.ts';
+import { isHeld } from './ownership/ownership-state.ts';
 import { whyNotSaid } from './script-messages.ts';
 import { type NodeState, stageOf } from './state.ts';
 
@@ -38,15 +38,15 @@ export function runCommand(state: NodeState, event: CommandEvent, manager: Manag
     case 'takeover':
       return manager.move(state, command, requestId);
     case 'cleanup':
-      if (command.looks === true) waitNoLonger(state, command.group);
-      if (askPeerToForget(state, command)) return answer(state, requestId, undefined);
+      if (command.looks === true) clearShutdownLocks(state, command.group);
+      if (forwardCleanup(state, command)) return replyToCommand(state, requestId, undefined);
       return cleanup(state, command, requestId, who, manager);
     case 'failures':
-      return answer(state, requestId, setFailures(state, command));
+      return replyToCommand(state, requestId, setFailures(state, command));
     case 'unmanage':
-      return answer(state, requestId, unmanage(state, command.group, { who, at: command.at }));
+      return replyToCommand(state, requestId, unmanage(state, command.group, { who, at: command.at }));
     case 'manage':
-      return answer(state, requestId, manage(state, command.group, who));
+      return replyToCommand(state, requestId, manage(state, command.group, who));
     case 'confirmOff':
       return confirmPeerOff(state, command, requestId, who);
     case 'fence':
@@ -72,33 +72,35 @@ export function cleanup(
   who: string,
   manager: Manager,
 ): void {
-  const groups = state.groups.filter((group) => key === undefined || isMeantBy(state, group.configuration.key, key));
+  const groups = state.groups.filter(
+    (group) => key === undefined || matchesResourceName(state, group.configuration.key, key),
+  );
   // A node without a configuration cannot tell which names exist, and may have failures from an earlier daemon.
   if (groups.length === 0 && key !== undefined && state.options.unmanaged !== true) {
-    answer(state, requestId, noSuchGroup(state, key));
+    replyToCommand(state, requestId, noSuchGroup(state, key));
     return;
   }
   let stuckThere: string | undefined;
   for (const group of groups) {
     const ownership = group.ownership;
-    forgetFailures(state, group);
+    clearMonitorFailures(state, group);
     for (const action of ['start', 'stop'] as const) endBackOff(state, group, action);
     const isMissing = isNotInstalled(state, group.key);
-    if (ownership === 'stopFailed' && canTell(state, group)) lookAtStuck(state, group);
+    if (ownership === 'stopFailed' && canTell(state, group)) probeAfterFailedStop(state, group);
     else if (ownership === 'startFailed' || ownership === 'stopFailed') sendToGroup(state, group, { type: 'cleanup' });
-    tryLeftOutAgain(state, group);
+    clearLeftOut(state, group);
     if (looks === true || isMissing) lookAtGroup(state, group);
-    if (ownership === 'stopped' && state.peer.presence === 'up' && group.stuckAtPeer)
+    if (ownership === 'stopped' && state.peer.presence === 'up' && group.stopFailedAtPeer)
       stuckThere = group.configuration.key;
-    if (state.peer.presence !== 'up' && group.stuckAtPeer) group.operatorWord = who;
+    if (state.peer.presence !== 'up' && group.stopFailedAtPeer) group.confirmedStoppedBy = who;
     for (const code of ['group-stop-failed', 'address-in-use', 'address-shared'])
       endAlarm(state, code, group.configuration.key);
   }
-  manager.forget(state, key);
+  manager.clearFailures(state, key);
   if (key === undefined) believeAgain(state);
   endAlarm(state, 'leave-refused');
   endAlarm(state, 'guardian-acted');
-  persistSticky(state);
+  persistFailedStops(state);
   state.effects.push({
     type: 'log',
     level: 'notice',
@@ -107,7 +109,7 @@ export function cleanup(
   // That node is there: only it can say whether the group has stopped.
   const problem = { code: 'cleanup-at-peer', fields: { group: stuckThere ?? '', peer: state.options.peer } };
   const isAsked = state.options.crm !== undefined;
-  answer(state, requestId, stuckThere === undefined || isAsked ? undefined : problem);
+  replyToCommand(state, requestId, stuckThere === undefined || isAsked ? undefined : problem);
 }
 
 /** In crm mode resources have agents whose monitor can be relied on; of a role, only its instance can tell. */
@@ -117,9 +119,9 @@ function canTell({ options }: NodeState, { configuration: { resources, roleOf } 
 
 /** What runs here is asked whether it does, and what does not, as at the start of a node: somebody may have been at it by hand. */
 function lookAtGroup(state: NodeState, group: GroupState): void {
-  if (group.ownership === 'running') probeGroup(state, group);
-  else if (group.ownership === 'stopped' && !isHeld(statementOf(state, group)?.ownership ?? 'stopped'))
-    lookFor(state, group, []);
+  if (group.ownership === 'running') checkAllNow(state, group);
+  else if (group.ownership === 'stopped' && !isHeld(peerStatementOf(state, group)?.ownership ?? 'stopped'))
+    startProbe(state, group, []);
 }
 
 /** Each node writes its own attributes. */
@@ -131,7 +133,7 @@ function changeOn(
   const { self, peer } = state.options;
   if (node === undefined || node === self) {
     const changed = changeAttribute(state, wish);
-    return answer(state, requestId, changed.ok ? undefined : changed.problem);
+    return replyToCommand(state, requestId, changed.ok ? undefined : changed.problem);
   }
   const problem: Problem | undefined =
     node !== peer
@@ -140,20 +142,20 @@ function changeOn(
         ? { code: 'attribute-node-not-there', fields: { node, name: wish.name } }
         : undefined;
   if (problem === undefined) askPeerToChange(state, wish);
-  answer(state, requestId, problem);
+  replyToCommand(state, requestId, problem);
 }
 
 function acknowledgeSplit(state: NodeState, requestId: number): void {
   state.split = undefined;
   const recordId = state.nextRecordId++;
   state.effects.push({ type: 'persist', recordId, name: 'split.json', content: JSON.stringify({ groups: [] }) });
-  answer(state, requestId, undefined);
+  replyToCommand(state, requestId, undefined);
 }
 
 function say(state: NodeState, message: Message, requestId: number): void {
   const problem = stageOf(state) === 'left' ? notAMember(state) : whyNotSaid(message);
   if (problem === undefined) state.effects.push({ type: 'send', message });
-  answer(state, requestId, problem);
+  replyToCommand(state, requestId, problem);
 }
 
 const notAMember = (state: NodeState): Problem => ({ code: 'not-a-member', fields: { stage: stageOf(state) } });

@@ -8,10 +8,10 @@ import type { Problem } from '../base/result.ts';
 import { crmResource, instanceOf } from '../config/crm-configuration.ts';
 import type { GroupState } from './groups/group-state.ts';
 import { runsUnconfirmed } from './groups/maintenance.ts';
-import { servesAs } from './groups/other-first-word.ts';
-import { statementOf } from './holdings/facts.ts';
-import { isHeld } from './holdings/letters.ts';
-import { mayRunUnmanagedAtPeer } from './holdings/unmanaged-at-peer.ts';
+import { runningUnderName } from './groups/renaming/haresources-line.ts';
+import { peerStatementOf } from './ownership/facts.ts';
+import { isHeld } from './ownership/ownership-state.ts';
+import { mayRunUnmanagedAtPeer } from './ownership/unmanaged-at-peer.ts';
 import { isClassic, type NodeState, stageOf } from './state.ts';
 
 /** `down`: at least one group serves nobody, as far as this node knows. `degraded`: everything serves, and something is wrong. */
@@ -44,7 +44,7 @@ function troubleWith(state: NodeState, group: GroupState): Trouble | undefined {
     problem: { code, fields: { group: key, ...fields } },
   });
   const ownership = group.ownership;
-  const statement = state.peer.presence === 'up' && state.peer.fresh ? statementOf(state, group) : undefined;
+  const statement = state.peer.presence === 'up' && state.peer.fresh ? peerStatementOf(state, group) : undefined;
   if (ownership === 'running' || runsUnconfirmed(state, group)) return troubleHere(state, group, say);
   // A real Heartbeat says what it holds by class, and nothing of a start or a stop.
   if (statement?.ownership === 'running')
@@ -61,7 +61,7 @@ function troubleWith(state: NodeState, group: GroupState): Trouble | undefined {
       attempts: group.snapshot.context.attempts,
       attemptsMax: group.snapshot.context.stopRetryMax,
     });
-  if (group.found?.wasUnmanaged === true && group.found.running.length > 0 && state.peer.presence !== 'up')
+  if (group.probe?.wasUnmanaged === true && group.probe.running.length > 0 && state.peer.presence !== 'up')
     return say('degraded', 'condition-found-waiting', { node: self, peer });
   if (isHeld(ownership))
     return say('down', `condition-${ownership === 'starting' ? 'starting' : 'stopping'}`, { node: self });
@@ -69,7 +69,7 @@ function troubleWith(state: NodeState, group: GroupState): Trouble | undefined {
     return say('down', `condition-${statement.ownership === 'starting' ? 'starting' : 'stopping'}`, { node: peer });
   if (mayRunUnmanagedAtPeer(state, group)) return say('degraded', 'condition-left-running', { peer });
   if (crmResource(state.options.crm, key)?.isSwitchedOff === true) return undefined;
-  const former = servesAs(state, group);
+  const former = runningUnderName(state, group);
   if (former !== undefined) return say('degraded', 'condition-other-name', { former });
   const why = whyIdle(state, key) ?? (ownership === 'startFailed' || state.crm !== undefined ? reason : '');
   const beside = why === '' ? { node: self, other: peer } : { toCleanUp: key };
@@ -92,7 +92,7 @@ function troubleHere(state: NodeState, group: GroupState, say: Say): Trouble | u
   if (state.alarms.has(`address-unreachable ${group.configuration.key}`))
     return say('down', 'condition-unreachable', { node });
   const dead = group.monitor.watches.find(
-    ({ said, proven, unreliable }) => proven && !unreliable && (said === 'stopped' || said === 'failed'),
+    ({ lastResult: said, proven, unreliable }) => proven && !unreliable && (said === 'stopped' || said === 'failed'),
   );
   if (dead !== undefined && group.unmanaged === undefined)
     return say('down', 'condition-resource-dead', { node, resource: dead.written });

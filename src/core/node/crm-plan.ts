@@ -31,7 +31,7 @@ export interface CrmFailure {
 }
 
 /** It runs, and its agent calls it degraded (OCF API 1.1): told to people, and no reason to do anything. */
-export const isComplaint = ({ task, exitCode, count }: Pick<CrmFailure, 'task' | 'exitCode' | 'count'>): boolean =>
+export const isDegradedResult = ({ task, exitCode, count }: Pick<CrmFailure, 'task' | 'exitCode' | 'count'>): boolean =>
   task === 'monitor' && count === 0 && (exitCode === 190 || exitCode === 191);
 
 export interface CrmNode {
@@ -69,7 +69,7 @@ export interface CrmQuestion {
 }
 
 /** What happens to the instances of a clone, in the words of the variables that agents read. */
-export const noticeKinds = [
+export const notificationKinds = [
   'start',
   'stop',
   'promote',
@@ -82,7 +82,7 @@ export const noticeKinds = [
 ] as const;
 
 /** Each as `db:0@node1`; without a node where it runs nowhere, without an instance for a node alone. */
-export type CrmNotice = Readonly<Partial<Record<(typeof noticeKinds)[number], readonly string[]>>>;
+export type CrmNotification = Readonly<Partial<Record<(typeof notificationKinds)[number], readonly string[]>>>;
 
 export interface CrmNotify {
   readonly type: 'pre' | 'post';
@@ -111,7 +111,7 @@ export interface CrmPlan {
   /** Nodes that are to be fenced, lost or not. */
   readonly fence?: readonly string[];
   /** Of clones with notify=true, by instance. */
-  readonly notices?: Readonly<Record<string, CrmNotice>>;
+  readonly notices?: Readonly<Record<string, CrmNotification>>;
   /** What does not run although it should, and why, in the words of the policy. */
   readonly idle: readonly { readonly resource: string; readonly why: string }[];
   /** When time alone will change the answer. */

@@ -15,8 +15,8 @@ import type { FenceProof } from './evidence.ts';
 import type { FencingRule } from './fencing/fencing-word.ts';
 import type { PeerContact, Predecessor } from './fencing/predecessor-state.ts';
 import type { FenceAction, FenceOutcome, FencePower } from './fencing/settings.ts';
-import type { StandbyScope, UnmanagedGroup } from './groups/vocabulary.ts';
-import type { UnmanagedAtPeer } from './holdings/report-state.ts';
+import type { StandbyScope, UnmanagedGroup } from './groups/command-types.ts';
+import type { UnmanagedAtPeer } from './ownership/report-state.ts';
 import type { NodeSettings } from './settings.ts';
 
 export type NodeEvent =

@@ -1,7 +1,7 @@
-/** What a start of a resource rests on: the vocabulary of the ownership gate (holdings/gate.ts), the journal and `status`. */
+/** What a start of a resource rests on: the vocabulary of the ownership gate (core/node/ownership/gate.ts), the journal and `status`. */
 import type { Microseconds } from '../base/types.ts';
 import type { FenceAction } from './fencing/settings.ts';
-import type { StateLetter } from './holdings/state-letters.ts';
+import type { StateLetter } from './ownership/state-letters.ts';
 
 /**
  * Why a start is permissible. Logged, shown by `status`, kept in the journal, checked by the simulator.

@@ -9,7 +9,7 @@ import type { AddressConflict, HostHello, InventoryEntry, OperationResult } from
 import { endAlarm, raiseAlarm } from './alarms.ts';
 import { adoptAttributes } from './attributes.ts';
 import { adoptFailures } from './crm/failures.ts';
-import { callResult } from './crm/notices.ts';
+import { handleNotifyResult } from './crm/notifications.ts';
 import type { NodeEvent } from './events.ts';
 import { probeFenceDevices } from './fencing/devices.ts';
 import { adoptRule } from './fencing/pair-rule.ts';
@@ -18,37 +18,37 @@ import { adoptProof } from './fencing/proof.ts';
 import { standDownFencing } from './fencing/workflow.ts';
 import { armPeriodicAnnounce, releaseAddresses } from './groups/addresses.ts';
 import { endBackOff } from './groups/back-off.ts';
-import { askAgain, forgetFound, foundResult, lookFor } from './groups/found.ts';
+import { adoptInventory, handleGroupResult, sendToGroup } from './groups/group-driver.ts';
 import { type GroupState, isListSettled } from './groups/group-state.ts';
-import { adoptInventory, groupResult, sendToGroup } from './groups/groups.ts';
-import { findLeftovers } from './groups/leftovers.ts';
+import { addLeftoverResources } from './groups/leftovers.ts';
 import { isUnmanaged, staysRunning, wasLeftRunning } from './groups/maintenance.ts';
-import { adoptMarks, adoptStuck } from './groups/marks.ts';
-import { checkResult } from './groups/monitor.ts';
-import { underPresentNames } from './groups/new-names.ts';
-import { parametersResult } from './groups/new-parameters.ts';
-import { adoptOrder } from './groups/removed.ts';
+import { handleCheckResult } from './groups/monitor.ts';
+import { adoptStopFailedAtPeer, adoptTakenUnfenced } from './groups/persisted-flags.ts';
+import { endProbe, handleProbeResult, repeatProbes, startProbe } from './groups/probe.ts';
+import { handleReloadResult } from './groups/reload-parameters.ts';
+import { adoptStopOrder } from './groups/removed.ts';
+import { resolveInventory } from './groups/renaming/rename-group.ts';
 import { reprobe } from './groups/reprobe.ts';
 import { adoptUnmanaged } from './groups/unmanage.ts';
-import { forgetStatements } from './holdings/facts.ts';
-import { isHeld } from './holdings/letters.ts';
-import { adoptUnmanagedAtPeer } from './holdings/unmanaged-at-peer.ts';
 import type { Manager } from './manager.ts';
 import { sendToLife, waitForPeer } from './membership/life.ts';
 import { renewed } from './membership/refused-life.ts';
+import { forgetPeerReports } from './ownership/facts.ts';
+import { isHeld } from './ownership/ownership-state.ts';
+import { adoptUnmanagedAtPeer } from './ownership/unmanaged-at-peer.ts';
 import { type NodeState, stageOf } from './state.ts';
 
 type EventOf<Type extends NodeEvent['type']> = Extract<NodeEvent, { type: Type }>;
 
 export function boot(state: NodeState, booted: EventOf<'boot'>): void {
-  const { inventory, nameNow, renamed } = underPresentNames(state, booted.hello.inventory);
+  const { inventory, resolveName: nameNow, renamed } = resolveInventory(state, booted.hello.inventory);
   const event = { ...booted, hello: { ...booted.hello, inventory } };
   state.generation = event.generation;
   state.bootUs = event.nowUs;
   state.hostReady = true;
   waitForPeer(state, state.options.initdeadMs);
-  findLeftovers(state, event.hello.inventory);
-  adoptOrder(state, event.hello.lettingGo);
+  addLeftoverResources(state, event.hello.inventory);
+  adoptStopOrder(state, event.hello.lettingGo);
   state.firstStart = isFirstStart(state, event);
   // Somebody works on it, and it is that which it was: nothing is asked or done.
   const byHand = new Set<string>((event.unmanaged ?? []).map(({ group }) => nameNow(group)));
@@ -59,10 +59,10 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
     const isSticky = event.stickyStopFailures.includes(group.configuration.key);
     if (event.hello.inventoryLost === true && group.ownership === 'stopped') lostTrackOf(state, group, isSticky);
     else if (!isSticky && isLeftRunning(state, group, event.hello, byHand))
-      lookFor(state, group, entriesOf(group, event.hello), true);
+      startProbe(state, group, entriesOf(group, event.hello), true);
     else if (!isSticky && (isOpen(state, group, event.hello) || isDoubtful(group))) {
       if (renamed.has(group.key)) group.isNew = false;
-      lookFor(state, group, entriesOf(group, event.hello));
+      startProbe(state, group, entriesOf(group, event.hello));
     } else if (!wasGuarded(state, event.hello)) letGo(state, group);
     if (isSticky) sendToGroup(state, group, { type: 'sticky' });
     if (group.ownership === 'running') {
@@ -70,7 +70,7 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
       state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-adopted', fields } });
     }
   }
-  adoptMarks(state, event.takenOnSilence?.map(nameNow) ?? []);
+  adoptTakenUnfenced(state, event.takenOnSilence?.map(nameNow) ?? []);
   // Agents set promotion scores when they start a resource, and an unmanaged one is not started again.
   if (
     event.hello.adopted ||
@@ -79,7 +79,7 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
     adoptAttributes(state, event.attributes ?? []);
   adoptUnmanagedAtPeer(state, event.unmanagedAtPeer);
   adoptFailures(state, event.crmFailures ?? [], event.hello.adopted);
-  adoptStuck(state, event.stuckAtPeer ?? []);
+  adoptStopFailedAtPeer(state, event.stuckAtPeer ?? []);
   adoptUnmanaged(state, event.unmanaged ?? [], nameNow);
   adoptProof(state, event.fencedPeer, wasGuarded(state, event.hello));
   adoptRule(state, event.fencingRule);
@@ -90,7 +90,7 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   if (splitGroups.length > 0) state.split = { sinceUs: event.nowUs, healedUs: event.nowUs, groups: splitGroups };
   releaseAddresses(
     state,
-    state.groups.filter((group) => group.ownership === 'unknown' && group.found === undefined),
+    state.groups.filter((group) => group.ownership === 'unknown' && group.probe === undefined),
   );
   armPeriodicAnnounce(state);
 }
@@ -156,7 +156,7 @@ const entriesOf = (
 function lostTrackOf(state: NodeState, group: GroupState, isSticky: boolean): void {
   if (isSticky || !isUnmanaged(state, group)) return mayRun(state, group, 'its record is damaged');
   const { key, resources } = group.configuration;
-  lookFor(
+  startProbe(
     state,
     group,
     resources.map((resource, index) => ({ group: key, index, resource, state: 'unknown' })),
@@ -176,10 +176,15 @@ function mayRun(state: NodeState, group: NodeState['groups'][number], outcome: s
 export function operationResult(state: NodeState, result: OperationResult, manager: Manager): void {
   const probed = state.probes.get(result.id);
   if (probed !== undefined) manager.probed(state, probed, result);
-  if (foundResult(state, result) || checkResult(state, result, manager) || callResult(state, result)) return;
-  if (parametersResult(state, result)) return;
-  const operation = groupResult(state, result);
-  if (operation !== undefined) manager.result(state, operation, result);
+  if (
+    handleProbeResult(state, result) ||
+    handleCheckResult(state, result, manager) ||
+    handleNotifyResult(state, result)
+  )
+    return;
+  if (handleReloadResult(state, result)) return;
+  const operation = handleGroupResult(state, result);
+  if (operation !== undefined) manager.operationFinished(state, operation, result);
 }
 
 /** Operations in flight have already been answered `unknown`; what ran goes on running, the next host knows it. */
@@ -197,11 +202,11 @@ export function hostReady(state: NodeState, hello: HostHello): void {
   for (const group of state.groups) endBackOff(state, group, 'stop');
   if (hello.guardianActed) {
     pause(state, undefined, hello.inventory);
-    return askAgain(state);
+    return repeatProbes(state);
   }
-  const { inventory } = underPresentNames(state, hello.inventory);
-  for (const group of state.groups) if (group.found === undefined) reconcile(state, group, inventory);
-  askAgain(state);
+  const { inventory } = resolveInventory(state, hello.inventory);
+  for (const group of state.groups) if (group.probe === undefined) reconcile(state, group, inventory);
+  repeatProbes(state);
 }
 
 /** This node was silent for longer than its deadtime: the peer may own everything by now. */
@@ -232,7 +237,7 @@ export function addressConflict(state: NodeState, conflict: AddressConflict): vo
  */
 export function settlePaused(state: NodeState): void {
   if (!state.rejoinDue || state.rejoinAsked || stageOf(state) === 'left') return;
-  const isStopping = ({ ownership, found }: GroupState): boolean =>
+  const isStopping = ({ ownership, probe: found }: GroupState): boolean =>
     isHeld(ownership) && ownership !== 'stopFailed' && found === undefined;
   if (state.groups.some(isStopping)) return;
   state.rejoinAsked = true;
@@ -244,7 +249,7 @@ export function rejoined(state: NodeState, generation: number): void {
   state.generation = generation;
   state.rejoinAsked = false;
   state.rejoinDue = false;
-  forgetStatements(state);
+  forgetPeerReports(state);
   sendToLife(state, { type: 'rejoined' });
   waitForPeer(state, 2 * state.options.deadtimeMs);
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'rejoined', fields: { generation } } });
@@ -286,7 +291,7 @@ function standDown(state: NodeState, message: Problem, inventory: readonly Inven
   const again = state.rejoinDue;
   const stays = (group: GroupState): boolean => staysRunning(state, group) && !isStoppedByGuardian(group, inventory);
   const [staying, others] = [state.groups.filter(stays), state.groups.filter((group) => !stays(group))];
-  for (const group of others) forgetFound(state, group);
+  for (const group of others) endProbe(state, group);
   for (const group of staying) reprobe(state, group);
   state.rejoinDue = true;
   // Told twice (by the clock and by the guardian), what is being stopped already goes on being stopped.
@@ -294,7 +299,7 @@ function standDown(state: NodeState, message: Problem, inventory: readonly Inven
   releaseAddresses(state, sleepers);
   state.effects.push({ type: 'log', level: 'critical', message });
   sendToLife(state, { type: 'paused' });
-  forgetStatements(state);
+  forgetPeerReports(state);
   standDownFencing(state);
   // Also a peer that had left: it may have come back while this node stood still.
   state.peer.presence = 'never';

@@ -63,7 +63,7 @@ export function settleLeaving(state: NodeState, manager: Manager): void {
 
 /** An open probe is waited for: the resource may turn out not to run here. */
 const isLeftRunning = (state: NodeState, group: GroupState): boolean =>
-  staysRunning(state, group) && (group.found === undefined || group.found.told);
+  staysRunning(state, group) && (group.probe === undefined || group.probe.isReported);
 
 export function linger(state: NodeState, name: string, manager: Manager): void {
   if (!isClassic(state)) sayShutdone(state, manager);

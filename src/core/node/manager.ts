@@ -7,7 +7,7 @@ import type { Problem } from '../base/result.ts';
 import type { Operation, OperationResult } from './agents.ts';
 import type { NodeCommand } from './events.ts';
 import type { GroupState } from './groups/group-state.ts';
-import type { CrmWord } from './holdings/report-state.ts';
+import type { CrmReport } from './ownership/report-state.ts';
 import type { NodeState } from './state.ts';
 
 export interface Manager {
@@ -16,16 +16,21 @@ export interface Manager {
   /** For each group in every round, before `settle`: what does not run here may be started. */
   readonly settleGroup: (state: NodeState, group: GroupState) => void;
   /** Whatever one of its rules decides and another one goes by: a change of it means another round. */
-  readonly outline: (state: NodeState) => string;
+  readonly decisionSummary: (state: NodeState) => string;
   /** An operation of a group has ended; the group has drawn its consequences. */
-  readonly result: (state: NodeState, operation: Operation, result: OperationResult) => void;
+  readonly operationFinished: (state: NodeState, operation: Operation, result: OperationResult) => void;
   /** The agent of a resource that nobody has started was asked whether it runs. */
   readonly probed: (state: NodeState, key: string, result: OperationResult) => void;
   /**
    * A resource that should run does not, by the monitor with this interval. True: what follows is up to the manager, and nothing
    * is started again in its place.
    */
-  readonly takesFailure: (state: NodeState, group: GroupState, intervalMs: number, said: FailureFields) => boolean;
+  readonly handleMonitorFailure: (
+    state: NodeState,
+    group: GroupState,
+    intervalMs: number,
+    fields: FailureFields,
+  ) => boolean;
   /** The monitor with this interval has found it running. */
   readonly seenRunning: (state: NodeState, group: GroupState, intervalMs: number) => void;
   /** A monitor that does not answer in time has failed; otherwise it has said nothing. */
@@ -35,9 +40,9 @@ export interface Manager {
   /** An operator wants groups moved. */
   readonly move: (state: NodeState, command: MoveCommand, requestId: number) => void;
   /** An operator says that the reason of failures is gone; of one group, or of all. */
-  readonly forget: (state: NodeState, key: string | undefined) => void;
+  readonly clearFailures: (state: NodeState, key: string | undefined) => void;
   /** What the report says besides. */
-  readonly word: (state: NodeState) => CrmWord | undefined;
+  readonly crmReport: (state: NodeState) => CrmReport | undefined;
 }
 
 /** What its status said, as the log tells it. */
@@ -45,7 +50,7 @@ export type FailureFields = Readonly<Record<string, string | number>>;
 
 export type MoveCommand = Extract<NodeCommand, { verb: 'standby' | 'takeover' }>;
 
-export function answer(state: NodeState, requestId: number, problem: Problem | undefined): void {
+export function replyToCommand(state: NodeState, requestId: number, problem: Problem | undefined): void {
   if (problem === undefined) state.effects.push({ type: 'reply', requestId, ok: true, final: true });
   else state.effects.push({ type: 'reply', requestId, ok: false, problem, final: true });
 }

@@ -2,7 +2,7 @@
  * Two parts of `NodeState` that remember the node's last output: what it has published to the peer and to hooks, and what it has
  * written to disk. The end of each step compares the present state with them, and sends or writes only what has changed.
  */
-import type { Report } from './holdings/report-state.ts';
+import type { Report } from './ownership/report-state.ts';
 
 export interface LastPublished {
   /** The ownership report, without its version and acknowledgement. */

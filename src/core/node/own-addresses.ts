@@ -43,7 +43,7 @@ function addressesIn(text: string): string[] {
 
 type Lists = readonly (readonly ResourceConfiguration[])[];
 
-const listsOf = ({ configuration, wanted, going }: GroupState): Lists => [
+const listsOf = ({ configuration, wanted, beingRemoved: going }: GroupState): Lists => [
   configuration.resources,
   wanted?.resources ?? none,
   going,
@@ -52,7 +52,7 @@ const listsOf = ({ configuration, wanted, going }: GroupState): Lists => [
 /** Nothing is made anew for an answer that is nearly always yes. */
 function isMadeFrom(lists: Lists, groups: readonly GroupState[]): boolean {
   let at = 0;
-  for (const { configuration, wanted, going } of groups) {
+  for (const { configuration, wanted, beingRemoved: going } of groups) {
     if (lists[at++] !== configuration.resources) return false;
     if (lists[at++] !== (wanted?.resources ?? none) || lists[at++] !== going) return false;
   }

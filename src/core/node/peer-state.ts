@@ -2,7 +2,7 @@ import type { Microseconds } from '../base/types.ts';
 import type { GuardianHold } from '../transport/liveness/guardian-state.ts';
 import type { ClassicPeer } from './heartbeat3-state.ts';
 import { createClassicPeer } from './heartbeat3-state.ts';
-import type { Report } from './holdings/report-state.ts';
+import type { Report } from './ownership/report-state.ts';
 export interface GuardianStatement {
   readonly generation: number;
   readonly incarnation: string;

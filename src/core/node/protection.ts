@@ -8,7 +8,7 @@ import { fencePhaseOf } from './fencing/fencing-state.ts';
 import type { FencingWord, PeerFencingWord } from './fencing/fencing-word.ts';
 import { ownWord } from './fencing/pair-rule.ts';
 import { hasPowerAgain } from './fencing/power.ts';
-import { statementOf } from './holdings/facts.ts';
+import { peerStatementOf } from './ownership/facts.ts';
 import { type NodeState, needsProof, stageOf } from './state.ts';
 
 export interface ProtectionView {
@@ -51,7 +51,7 @@ function findGroupIn(
   for (const group of state.groups) {
     const { key } = group.configuration;
     if (group.ownership === ownership) return { group: key, node: self };
-    const said = statementOf(state, group)?.ownership ?? (group.stuckAtPeer ? 'stopFailed' : undefined);
+    const said = peerStatementOf(state, group)?.ownership ?? (group.stopFailedAtPeer ? 'stopFailed' : undefined);
     if (said === ownership) return { group: key, node: peer };
   }
   return undefined;
@@ -104,7 +104,7 @@ function alone(state: NodeState, cannot: Cannot): ProtectionView {
   if (proof !== undefined) return cannot('protection-peer-fenced');
   const taken = peer.presence === 'silent' ? tookOver(state) : undefined;
   if (taken !== undefined) return taken;
-  const stuck = state.groups.find((group) => group.stuckAtPeer);
+  const stuck = state.groups.find((group) => group.stopFailedAtPeer);
   if (stuck !== undefined && !needsProof(state))
     return cannot('protection-stuck-at-peer', { group: stuck.configuration.key });
   if (hasAlarm(state, 'waiting-for-peer')) return cannot('protection-waiting-for-peer');
@@ -124,7 +124,7 @@ function alone(state: NodeState, cannot: Cannot): ProtectionView {
 
 /** What runs here was started on silence alone: say that first, it is what an administrator must know. */
 function tookOver(state: NodeState): ProtectionView | undefined {
-  const taken = state.groups.filter((group) => group.marked);
+  const taken = state.groups.filter((group) => group.takenUnfenced);
   if (taken.length === 0) return undefined;
   const groups = taken.map((group) => group.configuration.key).join(' ');
   return {

@@ -10,25 +10,25 @@ import { attributeFields, attributesChanged, attributeText } from './attributes.
 import { fencingFields, fencingWordText } from './fencing/pair-rule.ts';
 import { fencedGeneration } from './fencing/proof.ts';
 import { isAddress } from './groups/addresses.ts';
-import { saidLists } from './groups/claims.ts';
-import { foundWord } from './groups/found.ts';
 import type { GroupState } from './groups/group-state.ts';
 import { staysRunning } from './groups/maintenance.ts';
+import { probeResultOf } from './groups/probe.ts';
+import { reportedLists } from './groups/reservations.ts';
 import { claimOf, heldClass } from './haresources/claim.ts';
-import { isSameCrmWord } from './holdings/crm-word.ts';
-import { unpublished } from './holdings/holding.ts';
-import { isInTransition } from './holdings/letters.ts';
-import { encodeReport, reportContent } from './holdings/report.ts';
-import type { CrmWord, GroupStatement, Report } from './holdings/report-state.ts';
 import type { Manager } from './manager.ts';
 import { digestDigits } from './membership/configuration-difference.ts';
 import { addressesToTell } from './own-addresses.ts';
+import { isSameCrmReport } from './ownership/crm-report.ts';
+import { unpublished } from './ownership/ownership-record.ts';
+import { isInTransition } from './ownership/ownership-state.ts';
+import { encodeReport, reportContent } from './ownership/report.ts';
+import type { CrmReport, GroupStatement, Report } from './ownership/report-state.ts';
 import { servedHere } from './ping/carrier-view.ts';
 import { reachReport } from './ping/reach.ts';
 import { isClassic, type NodeState, stageOf } from './state.ts';
 
 export function publish(state: NodeState, manager: Manager): void {
-  const word = manager.word(state);
+  const word = manager.crmReport(state);
   const ack = state.peer.report?.version ?? 0;
   const status = wireStatus(state);
   const before = state.published.report;
@@ -52,12 +52,12 @@ export function publish(state: NodeState, manager: Manager): void {
 
 /** The report as it is now, for a message that must not be read without it. */
 export function presentReport(state: NodeState, manager: Manager): Field[] {
-  takeReport(state, manager.word(state));
+  takeReport(state, manager.crmReport(state));
   return encodeReport(state.published.report!, { version: state.reportVersion, ack: state.peer.report?.version ?? 0 });
 }
 
 /** The report is put together anew; true: it says something else than the last one. */
-function takeReport(state: NodeState, word: CrmWord | undefined): boolean {
+function takeReport(state: NodeState, word: CrmReport | undefined): boolean {
   const report = buildReport(state, word);
   const content = reportContent(report);
   state.published.report = report;
@@ -68,30 +68,34 @@ function takeReport(state: NodeState, word: CrmWord | undefined): boolean {
 }
 
 /** An offer that came and went in one step was never said. To say that again and again would keep both nodes talking for ever. */
-const isUnsaid = ({ offeredAtVersion, claimedAtVersion, withdrawnAtVersion }: GroupState): boolean =>
-  offeredAtVersion !== unpublished && (claimedAtVersion === unpublished || withdrawnAtVersion === unpublished);
+const isUnsaid = ({ offeredAtVersion, heldAtVersion, withdrawnAtVersion }: GroupState): boolean =>
+  offeredAtVersion !== unpublished && (heldAtVersion === unpublished || withdrawnAtVersion === unpublished);
 
 /**
  * Whether the report last said is what `buildReport` would give now: every part of it is looked at, so that nobody has
  * to tell when it has changed. Asked for in every step, and nearly always so.
  */
-function isStillTrue(state: NodeState, word: CrmWord | undefined): boolean {
+function isStillTrue(state: NodeState, word: CrmReport | undefined): boolean {
   const { groups } = state;
   const said = state.published.report;
   if (said === undefined || said.ackGeneration !== state.peer.generation || said.stage !== stageOf(state)) return false;
   if (said.groups.length !== groups.length || !isSameReach(said.pings, reachReport(state))) return false;
   if ((said.fenced ?? 0) !== fencedGeneration(state)) return false;
-  const { digest, lists } = saidLists(state);
+  const { digest, lists } = reportedLists(state);
   if (digest !== said.lists) return false;
-  if (!isSameCrmWord(said.crm, word)) return false;
+  if (!isSameCrmReport(said.crm, word)) return false;
   for (let at = 0; at < groups.length; at++) {
-    const { configuration, marked, unmanaged } = groups[at]!;
+    const { configuration, takenUnfenced, unmanaged } = groups[at]!;
     const statement = said.groups[at]!;
     if (statement.key !== configuration.key || statement.owner !== configuration.owner) return false;
-    if (statement.ownership !== groups[at]!.ownership || statement.marked !== marked || isUnsaid(groups[at]!))
+    if (
+      statement.ownership !== groups[at]!.ownership ||
+      statement.takenUnfenced !== takenUnfenced ||
+      isUnsaid(groups[at]!)
+    )
       return false;
     if (statement.served !== servedHere(state, groups[at]!)) return false;
-    if (statement.found !== foundWord(groups[at]!)) return false;
+    if (statement.probeResult !== probeResultOf(groups[at]!)) return false;
     if ((statement.staysRunning === true) !== staysRunning(state, groups[at]!)) return false;
     if ((statement.unmanaged === true) !== (unmanaged !== undefined) || statement.resources !== lists?.[at])
       return false;
@@ -162,9 +166,9 @@ export function resourceClass(state: NodeState): 'local' | 'foreign' | 'all' | '
   return heldClass(state);
 }
 
-function buildReport(state: NodeState, word: CrmWord | undefined): Report {
+function buildReport(state: NodeState, word: CrmReport | undefined): Report {
   const pings = reachReport(state);
-  const { digest, lists } = saidLists(state);
+  const { digest, lists } = reportedLists(state);
   const fenced = fencedGeneration(state);
   return {
     ...(pings === undefined ? {} : { pings }),
@@ -180,19 +184,19 @@ function buildReport(state: NodeState, word: CrmWord | undefined): Report {
 }
 
 function statementFor(state: NodeState, group: GroupState, resources: GroupStatement['resources']): GroupStatement {
-  const { configuration, ownership, marked } = group;
+  const { configuration, ownership, takenUnfenced } = group;
   const statement: Unfinished<GroupStatement> = {
     key: configuration.key,
     ownership,
-    marked,
+    takenUnfenced,
     owner: configuration.owner,
   };
   const served = servedHere(state, group);
-  const found = foundWord(group);
+  const found = probeResultOf(group);
   if (group.unmanaged !== undefined) statement.unmanaged = true;
   if (staysRunning(state, group)) statement.staysRunning = true;
   if (served !== undefined) statement.served = served;
-  if (found !== undefined) statement.found = found;
+  if (found !== undefined) statement.probeResult = found;
   if (resources !== undefined) statement.resources = resources;
   return statement;
 }
@@ -207,7 +211,7 @@ function takeNewVersion(state: NodeState, content: string, lists: string | undef
   }
   for (const group of state.groups) {
     if (group.offeredAtVersion === unpublished) group.offeredAtVersion = state.reportVersion;
-    if (group.claimedAtVersion === unpublished) group.claimedAtVersion = state.reportVersion;
+    if (group.heldAtVersion === unpublished) group.heldAtVersion = state.reportVersion;
     if (group.withdrawnAtVersion === unpublished) group.withdrawnAtVersion = state.reportVersion;
   }
 }

@@ -3,7 +3,7 @@
  * from serving: so a node that starts alone, where fencing is configured, has no quorum before it has seen the other one or
  * knows it to be off (`wait_for_all`). Without `two_node` one vote of two is no majority. Derived anew for every question.
  */
-import { isHeld } from './holdings/letters.ts';
+import { isHeld } from './ownership/ownership-state.ts';
 import { type NodeState, needsProof } from './state.ts';
 
 export interface QuorumView {

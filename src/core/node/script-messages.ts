@@ -9,7 +9,7 @@ import { type Message, textOf } from '../transport/codec/message.ts';
 import { isAttributeName } from './attributes.ts';
 import type { AttributeWish } from './attributes-state.ts';
 import type { NodeCommand } from './events.ts';
-import type { StandbyScope } from './groups/vocabulary.ts';
+import type { StandbyScope } from './groups/command-types.ts';
 import { askedGroups } from './haresources/handover-scope.ts';
 
 export type ScriptWish =

@@ -13,6 +13,7 @@ import { type CrmState, createCrm } from './crm/crm-state.ts';
 import { createDopd, type DopdState } from './dopd-state.ts';
 import type { NodeEffect } from './effects.ts';
 import { createFencing, type FencingState } from './fencing/fencing-state.ts';
+import type { StandbyRequest } from './groups/command-types.ts';
 import {
   createGroup,
   type FormerGroup,
@@ -20,13 +21,12 @@ import {
   type Handover,
   type PendingTakeover,
 } from './groups/group-state.ts';
-import type { StandbyRequest } from './groups/vocabulary.ts';
 import { handoverMachine } from './haresources/handover-machine.ts';
-import type { Holding } from './holdings/holding.ts';
-import type { ReportStage } from './holdings/report-state.ts';
 import { createMeaningExchange, type MeaningExchange } from './membership/exchange-state.ts';
 import { lifeMachine } from './membership/life-machine.ts';
 import { type LastPersisted, type LastPublished, nothingPersisted, nothingPublished } from './output-state.ts';
+import type { OwnershipRecord } from './ownership/ownership-record.ts';
+import type { ReportStage } from './ownership/report-state.ts';
 import { type PeerState, unknownPeer } from './peer-state.ts';
 import { type CarrierState, createCarrier } from './ping/carrier-state.ts';
 import { createReach, type ReachState } from './ping/reach-state.ts';
@@ -75,7 +75,7 @@ export interface NodeState {
   readonly persisted: LastPersisted;
   /** Of the last configurations: groups that had the same resource, by its short word (groups/resource-lists.ts). */
   twins?: readonly ReadonlyMap<string, ReadonlySet<string>>[];
-  /** Groups that the configuration has ceased to name; the peer may still go by it (groups/former-names.ts). */
+  /** Groups that the configuration has ceased to name; the peer may still go by it (core/node/groups/renaming/former-names.ts). */
   formerGroups?: readonly FormerGroup[];
   /** In which order an earlier daemon let go; holds until there is a configuration (groups/removed.ts). */
   formerOrder?: StopOrderTable;
@@ -157,7 +157,7 @@ export const stageOf = (state: NodeState): ReportStage => state.membership.value
 export const waitsUntilUs = ({ waitingSinceUs, waitMs }: NodeState): Microseconds =>
   waitingSinceUs + Math.round(waitMs * usPerMs);
 
-export function isOwnerOf(state: NodeState, holding: Pick<Holding, 'owner'>): boolean {
+export function isOwnerOf(state: NodeState, holding: Pick<OwnershipRecord, 'owner'>): boolean {
   return holding.owner === state.options.self;
 }
 

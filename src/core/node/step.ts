@@ -17,11 +17,11 @@ import { readAttributes, settleAttributes } from './attributes.ts';
 import { clientMessage } from './client-questions.ts';
 import { tellLink, tellMessage, tellOwnMessages, tellStatusChanges } from './cluster-events.ts';
 import { cleanup, runCommand } from './commands.ts';
-import { wishToForget } from './crm/cleanup.ts';
+import { readCleanupRequest } from './crm/cleanup.ts';
 import { finishCleanups, recordFailures } from './crm/failures.ts';
-import { planned, plannerLost } from './crm/manager.ts';
-import { wishToCount } from './crm/set-failures.ts';
-import { waitNoLonger } from './crm/waiting.ts';
+import { handlePlan, handlePlannerLost } from './crm/manager.ts';
+import { handleFailCountRequest } from './crm/set-failures.ts';
+import { clearShutdownLocks } from './crm/shutdown-lock.ts';
 import { dopdHostLost, dopdMessage, outdateDone, settleDopd } from './dopd.ts';
 import type { NodeEffect } from './effects.ts';
 import type { NodeEvent } from './events.ts';
@@ -31,25 +31,23 @@ import { keepRule, readFencingWord, recordRule } from './fencing/pair-rule.ts';
 import { recordContact } from './fencing/predecessor.ts';
 import { heardFencedPeer, isOfFencedIncarnation, recordProof, saysThatWeAreFenced } from './fencing/proof.ts';
 import { fenceRecordWritten, fenceResult, settleFencing } from './fencing/workflow.ts';
-import { announce, armPeriodicAnnounce } from './groups/addresses.ts';
-import { noteStuckByOtherNames, withOurNames } from './groups/former-names.ts';
-import { groupNamed } from './groups/group-named.ts';
-import { sendToGroup } from './groups/groups.ts';
-import { recordMarks, writeRecordsAgain } from './groups/marks.ts';
-import { lookAgain, settleMonitoring } from './groups/monitor.ts';
+import { announceAddresses, armPeriodicAnnounce } from './groups/addresses.ts';
+import type { StandbyScope } from './groups/command-types.ts';
+import { findGroup } from './groups/find-group.ts';
+import { sendToGroup } from './groups/group-driver.ts';
+import { checkResourceNow, settleMonitoring } from './groups/monitor.ts';
+import { persistGroupFlags, writeRecordsAgain } from './groups/persisted-flags.ts';
 import { reconfigure, settleResources } from './groups/reconfigure.ts';
+import { resolveFailedStops, resolveGuardianHolds } from './groups/renaming/former-names.ts';
 import { reprobeManagedAgain } from './groups/reprobe.ts';
-import { announceAnew, peerGone, settleGroups } from './groups/settle.ts';
-import { renewClaims, settleDisputes } from './groups/split.ts';
+import { announceAfterReconnect, handlePeerGone, settleGroups } from './groups/settle.ts';
+import { republishHolds, settleDisputes } from './groups/split-brain.ts';
 import { recordUnmanaged, settleUnmanaged } from './groups/unmanage.ts';
-import type { StandbyScope } from './groups/vocabulary.ts';
 import { askStandby, handoverMessage, handoverTimer } from './haresources/handover.ts';
 import { askedGroups } from './haresources/handover-scope.ts';
 import { settleClassicPeer } from './haresources/heartbeat3/join.ts';
 import { readClassicMessage } from './haresources/heartbeat3/messages.ts';
 import { settleClassicSplit } from './haresources/heartbeat3/split.ts';
-import { guardianSaid, settleGuardian } from './holdings/guardian-said.ts';
-import { recordUnmanagedAtPeer } from './holdings/unmanaged-at-peer.ts';
 import {
   addressConflict,
   boot,
@@ -78,6 +76,8 @@ import {
 import { refusedHere, refusedPeer, settleRefusal } from './membership/refused-life.ts';
 import { noteNodeList } from './node-list-messages.ts';
 import { noteOwnAddresses } from './own-addresses.ts';
+import { handleGuardianReport, settleGuardian } from './ownership/peer-guardian.ts';
+import { recordUnmanagedAtPeer } from './ownership/unmanaged-at-peer.ts';
 import { goingOn, goOnWithin, mayWaitUs } from './pace.ts';
 import { networkChanged } from './ping/carrier-view.ts';
 import { ipfailMessage, sayIpfailCount } from './ping/ipfail-messages.ts';
@@ -119,7 +119,7 @@ export function stepInFull(state: NodeState, event: NodeEvent): NodeEffect[] {
   tellAttributes(state);
   sayIpfailCount(state);
   publish(state, manager);
-  recordMarks(state);
+  persistGroupFlags(state);
   recordUnmanaged(state);
   recordUnmanagedAtPeer(state);
   recordFailures(state);
@@ -152,19 +152,19 @@ function take(state: NodeState, event: NodeEvent, manager: Manager): void {
       if (isOfFencedIncarnation(state, event.generation, event.uuid)) return heardFencedPeer(state);
       peerHeard(state, event);
       if (!event.returning) return;
-      renewClaims(state);
-      return announceAnew(state);
+      republishHolds(state);
+      return announceAfterReconnect(state);
     case 'peerSilent':
-      if (peerSilent(state, event)) peerGone(state);
+      if (peerSilent(state, event)) handlePeerGone(state);
       return;
     case 'message': {
       const { report } = state.peer;
       message(state, event);
-      if (state.peer.report !== report) noteStuckByOtherNames(state);
+      if (state.peer.report !== report) resolveFailedStops(state);
       return;
     }
     case 'guardianSaid':
-      return guardianSaid(state, { ...event, holds: withOurNames(state, event.holds) });
+      return handleGuardianReport(state, { ...event, holds: resolveGuardianHolds(state, event.holds) });
     case 'peerDoesNotHearUs':
       return peerDoesNotHearUs(state);
     case 'ownPause':
@@ -201,9 +201,9 @@ function take(state: NodeState, event: NodeEvent, manager: Manager): void {
     case 'pingAnswer':
       return pingNodeAnswered(state, event);
     case 'planned':
-      return planned(state, event.plan);
+      return handlePlan(state, event.plan);
     case 'plannerLost':
-      return plannerLost(state);
+      return handlePlannerLost(state);
     case 'network':
       networkChanged(state, event.outlook);
       return lookForAddresses(state, event.outlook);
@@ -253,8 +253,8 @@ function settle(state: NodeState, manager: Manager): void {
 /** What one rule decides and another goes by. */
 function outlineOf(state: NodeState, manager: Manager): string {
   let states = '';
-  for (const { ownership, found } of state.groups) states += found === undefined ? ownership : `${ownership}?`;
-  return `${states} ${stageOf(state)} ${manager.outline(state)}`;
+  for (const { ownership, probe: found } of state.groups) states += found === undefined ? ownership : `${ownership}?`;
+  return `${states} ${stageOf(state)} ${manager.decisionSummary(state)}`;
 }
 
 function message(state: NodeState, event: Extract<NodeEvent, { type: 'message' }>): void {
@@ -263,10 +263,10 @@ function message(state: NodeState, event: Extract<NodeEvent, { type: 'message' }
   if (!peerMessage(state, event)) return;
   if (isClassic(state)) readClassicMessage(state, event);
   if (configurationMessage(state, event) || attributeMessage(state, event)) return;
-  if (wishToBeFenced(state, event.message) || wishToCount(state, event.message)) return;
-  const wish = wishToForget(state, event.message);
+  if (wishToBeFenced(state, event.message) || handleFailCountRequest(state, event.message)) return;
+  const wish = readCleanupRequest(state, event.message);
   if (wish !== undefined) {
-    if (wish.looks === true) waitNoLonger(state, wish.group);
+    if (wish.looks === true) clearShutdownLocks(state, wish.group);
     return wish.node === undefined ? cleanup(state, wish, 0, state.options.peer, managerOf(state)) : undefined;
   }
   tellMessage(state, event.message, event.from);
@@ -278,7 +278,7 @@ function message(state: NodeState, event: Extract<NodeEvent, { type: 'message' }
   }
   clientMessage(state, event);
   if (type === 'addnode' || type === 'delnode') noteNodeList(state, event.message);
-  if (type === 'shutdone' && peerLeft(state, event.message)) peerGone(state);
+  if (type === 'shutdone' && peerLeft(state, event.message)) handlePeerGone(state);
   ipfailMessage(state, event.message);
   dopdMessage(state, event.message);
   if (type !== 'status') return;
@@ -295,7 +295,7 @@ function timer(state: NodeState): void {
   for (const name of takeDue(state.timers, state.nowUs)) {
     if (name.startsWith('handover')) handoverTimer(state, name);
     else if (name === 'announce') {
-      announce(state, state.groups);
+      announceAddresses(state, state.groups);
       armPeriodicAnnounce(state);
     } else if (name === 'fence devices') {
       probeFenceDevices(state);
@@ -304,7 +304,7 @@ function timer(state: NodeState): void {
     } else if (name.startsWith('linger')) {
       linger(state, name, managerOf(state));
     } else if (name.startsWith('retry ')) {
-      const group = groupNamed(state, name.slice('retry '.length));
+      const group = findGroup(state, name.slice('retry '.length));
       if (group !== undefined) sendToGroup(state, group, { type: 'retry' });
     }
     // `wait`, `guardian`, `found`, `fencing`, `takeover limit`, `monitor`, `ipfail`, `carrier`, `attribute ...`, `tell attributes`, `go on`: their
@@ -314,8 +314,8 @@ function timer(state: NodeState): void {
 
 function lookForAddresses(state: NodeState, { groups }: NetworkOutlook): void {
   for (const { key, missing } of groups) {
-    const group = groupNamed(state, key);
-    if (group !== undefined) for (const at of missing) lookAgain(state, group, at);
+    const group = findGroup(state, key);
+    if (group !== undefined) for (const at of missing) checkResourceNow(state, group, at);
   }
 }
 

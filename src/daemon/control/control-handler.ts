@@ -3,7 +3,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Problem, Result } from '../../core/base/result.ts';
 import { failure, success } from '../../core/base/result.ts';
-import type { StandbyScope } from '../../core/node/groups/vocabulary.ts';
+import type { StandbyScope } from '../../core/node/groups/command-types.ts';
 import type { FenceProbeReport } from '../../protocol/fence-probe.ts';
 import type { LinkTestReport } from '../../protocol/link-test.ts';
 import type {

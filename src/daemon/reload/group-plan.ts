@@ -3,22 +3,22 @@
 import type { GroupConfiguration, ResourceConfiguration } from '../../core/config/configuration.ts';
 import type { Engine } from '../../core/engine.ts';
 import { planChange } from '../../core/node/groups/change-plan.ts';
-import { resourcesInForce } from '../../core/node/groups/group-state.ts';
-import { goesOnMeanwhile } from '../../core/node/groups/other-first-word.ts';
-import { isHeld } from '../../core/node/holdings/letters.ts';
+import { activeResources } from '../../core/node/groups/group-state.ts';
+import { runsUntilPeerReloads } from '../../core/node/groups/renaming/haresources-line.ts';
+import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import type { GroupPlanReport } from '../../protocol/schemas.ts';
 
 export function groupPlan({ node }: Engine, wanted: readonly GroupConfiguration[]): GroupPlanReport[] {
   const plans: GroupPlanReport[] = [];
   for (const group of node.groups) {
     const { key } = group.configuration;
-    const resources = resourcesInForce(group);
+    const resources = activeResources(group);
     const next = wanted.find((candidate) => candidate.key === key);
     const runs = isHeld(group.ownership);
     const plan = next === undefined ? undefined : planChange(resources, next.resources);
     if (next === undefined) {
       // Read again while nobody is there, it changes at once.
-      if (node.peer.presence === 'up' && goesOnMeanwhile(node, group, wanted))
+      if (node.peer.presence === 'up' && runsUntilPeerReloads(node, group, wanted))
         plans.push({ ...empty(key, true), change: 'removed', goesOn: true });
       else if (runs || group.wanted !== undefined)
         plans.push({ ...empty(key, runs), change: 'removed', stops: runs ? resources.map(written).reverse() : [] });

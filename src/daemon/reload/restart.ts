@@ -9,7 +9,7 @@ import type { Configuration } from '../../core/config/configuration.ts';
 import { guardianMarginMs } from '../../core/config/runtime/guardian-margin.ts';
 import type { Engine } from '../../core/engine.ts';
 import { isHandingOver } from '../../core/node/groups/handover-phase.ts';
-import { isInTransition } from '../../core/node/holdings/letters.ts';
+import { isInTransition } from '../../core/node/ownership/ownership-state.ts';
 import { stageOf } from '../../core/node/state.ts';
 
 export interface RestartParts {

@@ -2,8 +2,8 @@
 
 import { usPerMs } from '../../core/base/types.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
-import type { Watch } from '../../core/node/groups/watch.ts';
-import { statementOf } from '../../core/node/holdings/facts.ts';
+import type { Watch } from '../../core/node/groups/monitor-state.ts';
+import { peerStatementOf } from '../../core/node/ownership/facts.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import type { GroupReport, MonitoringReport } from '../../protocol/status.ts';
 
@@ -15,7 +15,7 @@ export function monitoringReport(node: NodeState, group: GroupState, nowUs: numb
   const resources = watches.map((watch, index) => ({
     resource: group.configuration.resources[index]!.written,
     status: statusOf(watch),
-    ...(watch.said === undefined ? {} : { ageMs: Math.round((nowUs - watch.saidUs) / usPerMs) }),
+    ...(watch.lastResult === undefined ? {} : { ageMs: Math.round((nowUs - watch.lastResultUs) / usPerMs) }),
   }));
   return { monitoring: { failures: recent.length, failuresMax, restarts, resources } };
 }
@@ -24,9 +24,9 @@ export function unmanagedReport(node: NodeState, group: GroupState): Pick<GroupR
   const { self, peer } = node.options;
   if (group.unmanaged !== undefined) return { unmanaged: { node: self, ...group.unmanaged } };
   const current = node.peer.presence === 'up' && node.peer.fresh;
-  return current && statementOf(node, group)?.unmanaged === true ? { unmanaged: { node: peer } } : {};
+  return current && peerStatementOf(node, group)?.unmanaged === true ? { unmanaged: { node: peer } } : {};
 }
 
 function statusOf(watch: Watch): MonitoringReport['resources'][number]['status'] {
-  return watch.unreliable ? 'unreliable' : (watch.said ?? 'unasked');
+  return watch.unreliable ? 'unreliable' : (watch.lastResult ?? 'unasked');
 }

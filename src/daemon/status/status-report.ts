@@ -8,9 +8,9 @@ import { ownStatus, peerStatus } from '../../core/node/cluster-events.ts';
 import { whyIdle } from '../../core/node/condition.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
 import { runsUnconfirmed } from '../../core/node/groups/maintenance.ts';
-import { statementOf } from '../../core/node/holdings/facts.ts';
-import type { OwnershipState } from '../../core/node/holdings/letters.ts';
-import { unmanagedAtPeer } from '../../core/node/holdings/unmanaged-at-peer.ts';
+import { peerStatementOf } from '../../core/node/ownership/facts.ts';
+import type { OwnershipState } from '../../core/node/ownership/ownership-state.ts';
+import { unmanagedAtPeer } from '../../core/node/ownership/unmanaged-at-peer.ts';
 import { peerReach, reachReport } from '../../core/node/ping/reach.ts';
 import { protectionOf } from '../../core/node/protection.ts';
 import { resourceClass } from '../../core/node/publish.ts';
@@ -159,7 +159,7 @@ function nonDefaultWeightAndSite({ weight, site }: WeightAndSite): Partial<Weigh
 }
 
 function groupReport(node: NodeState, group: GroupState, nowUs: number): GroupReport {
-  const statement = statementOf(node, group);
+  const statement = peerStatementOf(node, group);
   const current = node.peer.presence === 'up' && node.peer.fresh;
   const theirs =
     node.peer.presence === 'left' && !unmanagedAtPeer(node).includes(group.key)

@@ -5,7 +5,7 @@
 
 import { usPerMs } from '../../core/base/types.ts';
 import { isHandingOver } from '../../core/node/groups/handover-phase.ts';
-import { isHeld, isInTransition } from '../../core/node/holdings/letters.ts';
+import { isHeld, isInTransition } from '../../core/node/ownership/ownership-state.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import type { Setup } from '../world/setup.ts';
 import { ownershipOf, statementOf } from '../world/versions.ts';

@@ -1,7 +1,7 @@
 /** Counts the states that a run should reach now and then (sometimes.ts). Objects to nothing. */
 
 import type { Problem } from '../../core/base/result.ts';
-import { isHeld } from '../../core/node/holdings/letters.ts';
+import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import { betterReach } from '../../core/node/ping/reach.ts';
 import type { Sometimes } from '../sometimes.ts';
 import type { Machine } from '../world/machine.ts';

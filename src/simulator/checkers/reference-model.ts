@@ -15,10 +15,10 @@
 import { usPerMs } from '../../core/base/types.ts';
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { StartEvidence } from '../../core/node/evidence.ts';
-import { effectiveOwner } from '../../core/node/holdings/gate.ts';
-import { isHeld, isOffered } from '../../core/node/holdings/letters.ts';
-import { decodeReport } from '../../core/node/holdings/report.ts';
-import type { Report } from '../../core/node/holdings/report-state.ts';
+import { effectiveOwner } from '../../core/node/ownership/gate.ts';
+import { isHeld, isOffered } from '../../core/node/ownership/ownership-state.ts';
+import { decodeReport } from '../../core/node/ownership/report.ts';
+import type { Report } from '../../core/node/ownership/report-state.ts';
 import { textOf } from '../../core/transport/codec/message.ts';
 import type { VerifiedPacket } from '../../core/transport/codec/packet-header.ts';
 import { guardianReportType } from '../../core/transport/liveness/guardian-report.ts';

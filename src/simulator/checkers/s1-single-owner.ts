@@ -85,7 +85,7 @@ function clearTags(world: World): void {
       const group = machine.daemon?.engine.node.groups.find(
         (candidate) => candidate.configuration.key === instance.group,
       );
-      if (group !== undefined && ownershipOf(group) === 'running' && !group.marked) instance.unprotected = false;
+      if (group !== undefined && ownershipOf(group) === 'running' && !group.takenUnfenced) instance.unprotected = false;
     }
   }
 }

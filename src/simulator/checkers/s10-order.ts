@@ -20,10 +20,10 @@ export function createOrder(): Checker {
       const { resources } = state.configuration;
       const place = resources.findIndex(({ written }) => written === resource.written);
       if (place < 0) return;
-      const before = resources.slice(0, place).filter((each) => !state.going.includes(each));
+      const before = resources.slice(0, place).filter((each) => !state.beingRemoved.includes(each));
       if (action === 'start') startsInTurn(world, daemon, group, before, resource.written);
       // While it is changed in place, an address comes and goes by itself.
-      else if (state.going.length === 0 && state.configuration === state.wanted)
+      else if (state.beingRemoved.length === 0 && state.configuration === state.wanted)
         stopsInTurn(world, daemon, group, resources.slice(place + 1), resource.written);
     },
   };

@@ -6,7 +6,7 @@
 import { usPerMs } from '../../core/base/types.ts';
 import type { EngineEffect } from '../../core/engine.ts';
 import type { StartEvidence } from '../../core/node/evidence.ts';
-import { decodeOwnership } from '../../core/node/holdings/state-letters.ts';
+import { decodeOwnership } from '../../core/node/ownership/state-letters.ts';
 import { isShared } from '../world/clones.ts';
 import type { Daemon } from '../world/daemon.ts';
 import { isUnprotected } from '../world/started-instance.ts';

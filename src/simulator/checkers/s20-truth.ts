@@ -36,7 +36,7 @@ export function createTruth(): Checker {
       for (const group of node.groups) {
         const { key } = group.configuration;
         // What is on its way here its guardian knows before it has come.
-        if (ownershipOf(group) !== 'stopped' || group.inFlight !== undefined || group.isComing === true) continue;
+        if (ownershipOf(group) !== 'stopped' || group.inFlight !== undefined || group.isArriving === true) continue;
         const held = [...machine.host.inventory.values()].filter((entry) => entry.group === key);
         const running = held.find(
           ({ state, resource }) => state === 'running' && machine.host?.isAt(resource.written) !== true,

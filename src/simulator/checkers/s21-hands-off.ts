@@ -6,7 +6,7 @@
 
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { EngineEvent } from '../../core/engine.ts';
-import { isHeld } from '../../core/node/holdings/letters.ts';
+import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import { stageOf } from '../../core/node/state.ts';
 import type { Daemon } from '../world/daemon.ts';
 import { type Checker, isLog } from './checker.ts';

@@ -3,7 +3,7 @@
  * is fenced automatically in maintenance mode. The one exception is a resource that the peer holds too (S1).
  */
 import { crmResource } from '../../core/config/crm-configuration.ts';
-import { isHeld } from '../../core/node/holdings/letters.ts';
+import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import { isShared } from '../world/clones.ts';
 import type { Machine } from '../world/machine.ts';
 import type { Checker } from './checker.ts';

@@ -53,7 +53,7 @@ function saysStopFailed(node: NodeState, key: string): boolean {
 }
 
 function isMarked(node: NodeState, key: string): boolean {
-  return node.groups.some(({ configuration, marked }) => configuration.key === key && marked);
+  return node.groups.some(({ configuration, takenUnfenced }) => configuration.key === key && takenUnfenced);
 }
 
 /** A daemon that died right after the start had not yet written down that it was on silence. */

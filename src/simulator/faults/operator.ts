@@ -1,5 +1,5 @@
 /** What people do while the pair runs: ask for groups, clean up, work by hand, edit the files. */
-import type { StandbyScope } from '../../core/node/groups/vocabulary.ts';
+import type { StandbyScope } from '../../core/node/groups/command-types.ts';
 import { Draw } from '../world/draw.ts';
 import { changedFiles } from '../world/files.ts';
 import type { Machine } from '../world/machine.ts';
@@ -42,7 +42,8 @@ function carryOut(world: World, machine: Machine, { verb, scope = 'all', group, 
   if (verb === 'standby' || verb === 'takeover') machine.daemon?.command({ verb, scope });
   else if (verb === 'acknowledgeSplit') machine.daemon?.command({ verb });
   else {
-    const waits = ({ daemon }: Machine) => daemon?.engine.node.groups.some(({ stuckAtPeer }) => stuckAtPeer) === true;
+    const waits = ({ daemon }: Machine) =>
+      daemon?.engine.node.groups.some(({ stopFailedAtPeer: stuckAtPeer }) => stuckAtPeer) === true;
     const where = whereNeeded === true ? (world.machines.find(waits) ?? machine) : machine;
     const { groups } = world.files;
     cleanUp(world, where, group === undefined ? undefined : groups[group % groups.length]!.key);

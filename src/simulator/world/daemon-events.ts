@@ -61,7 +61,7 @@ export function wouldBeALie({ machine, engine }: Daemon, group: string | undefin
   // His word counts only while the peer is not there to speak for itself.
   if (engine.node.peer.presence === 'up') return false;
   return engine.node.groups.some(
-    ({ configuration: { key }, stuckAtPeer }) =>
+    ({ configuration: { key }, stopFailedAtPeer: stuckAtPeer }) =>
       stuckAtPeer && (group === undefined || group === key) && world.truth.ofGroup(other.index, key).length > 0,
   );
 }

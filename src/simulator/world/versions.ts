@@ -7,9 +7,9 @@ import { type Engine, engineDeadline, stepEngine, stepTimers } from '../../core/
 import type { NodeCommand } from '../../core/node/events.ts';
 import { ownershipOfMachineState } from '../../core/node/groups/group-machine.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
-import type { OwnershipState } from '../../core/node/holdings/letters.ts';
-import type { GroupStatement } from '../../core/node/holdings/report-state.ts';
-import { decodeOwnership } from '../../core/node/holdings/state-letters.ts';
+import type { OwnershipState } from '../../core/node/ownership/ownership-state.ts';
+import type { GroupStatement } from '../../core/node/ownership/report-state.ts';
+import { decodeOwnership } from '../../core/node/ownership/state-letters.ts';
 import { createNode, type NodeState } from '../../core/node/state.ts';
 import { createTransport } from '../../core/transport/state.ts';
 

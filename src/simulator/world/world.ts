@@ -6,7 +6,7 @@
 import { assert } from '../../core/base/assert.ts';
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { CrmPlan, CrmQuestion } from '../../core/node/crm-plan.ts';
-import { encodeOwnership } from '../../core/node/holdings/state-letters.ts';
+import { encodeOwnership } from '../../core/node/ownership/state-letters.ts';
 import { stageOf } from '../../core/node/state.ts';
 import type { Hashes } from '../../core/transport/auth/mac.ts';
 import type { Checker } from '../checkers/checker.ts';
@@ -265,7 +265,7 @@ export class World {
         this.trace(machine, 'exit', () => `${effect.code}${effect.keepHost ? ' keeping the host' : ''}`);
       else if (effect.type === 'persist') this.trace(machine, 'do', () => `persist ${effect.name} ${effect.content}`);
     }
-    const states = `${stageOf(engine.node)} ${engine.node.groups.map((group) => encodeOwnership(ownershipOf(group)) + (group.marked ? '*' : '')).join(' ')}`;
+    const states = `${stageOf(engine.node)} ${engine.node.groups.map((group) => encodeOwnership(ownershipOf(group)) + (group.takenUnfenced ? '*' : '')).join(' ')}`;
     if (states !== daemon.tracedStates) {
       daemon.tracedStates = states;
       this.trace(machine, 'is', () => states);

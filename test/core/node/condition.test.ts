@@ -20,10 +20,10 @@ describe('the condition', () => {
 
   it.each(['node1', 'node2'] as const)('is not "down" on %s while a group serves under its former name', (self) => {
     const node = LoneNode.settled({}, self);
-    const ids = (resources: typeof vip.resources) => resources.map((one) => ({ id: resourceId(one), claimed: false }));
+    const ids = (resources: typeof vip.resources) => resources.map((one) => ({ id: resourceId(one), reserved: false }));
     const there = (ownership: 'running' | 'stopped') =>
       [vip, web].map(({ key, owner, resources }) => ({
-        ...{ key, owner, marked: false, resources: ids(resources) },
+        ...{ key, owner, takenUnfenced: false, resources: ids(resources) },
         ownership: key === 'web' ? (self === 'node1' ? ('running' as const) : ('stopped' as const)) : ownership,
       }));
     const says = () =>

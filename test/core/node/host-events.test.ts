@@ -108,7 +108,7 @@ describe('boot', () => {
   it('remembers what was taken on silence, of what it adopts', () => {
     const node = new LoneNode();
     node.boot(guarded(node), { takenOnSilence: ['vip', 'web', 'gone'] });
-    expect(node.state.groups.map(({ marked }) => marked)).toEqual([true, false]);
+    expect(node.state.groups.map(({ takenUnfenced }) => takenUnfenced)).toEqual([true, false]);
     expect(node.persisted('taken-on-silence.json')).toEqual(['{"groups":["vip"]}']);
   });
 });

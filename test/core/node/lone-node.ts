@@ -16,10 +16,10 @@ import type { AttributeWish } from '../../../src/core/node/attributes-state.ts';
 import type { OwnFailure } from '../../../src/core/node/crm/crm-state.ts';
 import type { NodeEffect } from '../../../src/core/node/effects.ts';
 import type { NodeCommand, NodeEvent } from '../../../src/core/node/events.ts';
-import type { UnmanagedGroup } from '../../../src/core/node/groups/vocabulary.ts';
-import type { OwnershipState } from '../../../src/core/node/holdings/letters.ts';
-import { encodeReport } from '../../../src/core/node/holdings/report.ts';
-import type { GroupStatement, Report } from '../../../src/core/node/holdings/report-state.ts';
+import type { UnmanagedGroup } from '../../../src/core/node/groups/command-types.ts';
+import type { OwnershipState } from '../../../src/core/node/ownership/ownership-state.ts';
+import { encodeReport } from '../../../src/core/node/ownership/report.ts';
+import type { GroupStatement, Report } from '../../../src/core/node/ownership/report-state.ts';
 import { noReach } from '../../../src/core/node/ping/reach-state.ts';
 import type { NodeOptions } from '../../../src/core/node/settings.ts';
 import { createNode, type NodeState } from '../../../src/core/node/state.ts';
@@ -189,7 +189,7 @@ export class LoneNode {
     const groups: GroupStatement[] = this.state.groups.map(({ configuration: { key, owner } }) => ({
       key,
       ownership: this.peerSays[key] ?? 'stopped',
-      marked: marks[key] ?? false,
+      takenUnfenced: marks[key] ?? false,
       ...(this.peerUnmanaged.has(key) ? { unmanaged: true } : {}),
       owner,
     }));

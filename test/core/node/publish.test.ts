@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { nonEmpty } from '../../../src/core/base/non-empty.ts';
 import { changeOwner } from '../../../src/core/node/groups/group-state.ts';
-import { changeOwnership } from '../../../src/core/node/holdings/holding.ts';
-import { decodeReport } from '../../../src/core/node/holdings/report.ts';
+import { changeOwnership } from '../../../src/core/node/ownership/ownership-record.ts';
+import { decodeReport } from '../../../src/core/node/ownership/report.ts';
 import { textOf } from '../../../src/core/transport/codec/message.ts';
 import { answering, LoneNode, node1, node2, resourceOf, vip } from './lone-node.ts';
 
@@ -62,8 +62,8 @@ describe('what is said of this node', () => {
     expect(decodeReport({ fields })).toMatchObject({
       stage: 'member',
       groups: [
-        { key: 'vip', ownership: 'running', marked: false, owner: 'node1' },
-        { key: 'web', ownership: 'running', marked: true, owner: 'node2' },
+        { key: 'vip', ownership: 'running', takenUnfenced: false, owner: 'node1' },
+        { key: 'web', ownership: 'running', takenUnfenced: true, owner: 'node2' },
       ],
     });
     expect([deadtimeMs, status, textOf({ fields }, 'pbdig')]).toEqual([300, 'active', '0123456789abcdef']);

@@ -6,11 +6,11 @@ import { instrument } from './instrument.ts';
 import { root } from './root.ts';
 
 const files = [
-  'src/core/node/holdings/gate.ts',
+  'src/core/node/ownership/gate.ts',
   'src/core/node/membership/membership.ts',
   'src/core/node/host-events.ts',
-  'src/core/node/holdings/facts.ts',
-  'src/core/node/groups/split.ts',
+  'src/core/node/ownership/facts.ts',
+  'src/core/node/groups/split-brain.ts',
 ];
 const folders = ['src/core/node/fencing'];
 

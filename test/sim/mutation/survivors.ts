@@ -15,7 +15,7 @@ export interface Judgement {
 
 export const survivors: readonly Judgement[] = [
   {
-    mutant: 'src/core/node/holdings/gate.ts effectiveOwner: ownerByUs < ownerByPeer => ownerByUs <= ownerByPeer',
+    mutant: 'src/core/node/ownership/gate.ts effectiveOwner: ownerByUs < ownerByPeer => ownerByUs <= ownerByPeer',
     judgement: 'equivalent',
     why: 'Where both are the same name it does not matter which of the two is returned.',
   },
@@ -95,35 +95,36 @@ export const survivors: readonly Judgement[] = [
     why: 'A group whose stop has failed stays as it is when it becomes suspect.',
   },
   {
-    mutant: 'src/core/node/groups/split.ts settleDisputes: losing.length > 0 => true',
+    mutant: 'src/core/node/groups/split-brain.ts settleDisputes: yielding.length > 0 => true',
     judgement: 'equivalent',
     why: 'Nothing is done for no groups.',
   },
   {
-    mutant: 'src/core/node/groups/split.ts settleDisputes: losing.length > 0 => losing.length >= 0',
+    mutant: 'src/core/node/groups/split-brain.ts settleDisputes: yielding.length > 0 => yielding.length >= 0',
     judgement: 'equivalent',
     why: 'Nothing is done for no groups.',
   },
   {
     mutant:
-      'src/core/node/groups/split.ts mustYield: compareText(state.options.uuid, state.peer.uuid) > 0 => compareText(state.options.uuid, state.peer.uuid) >= 0',
+      'src/core/node/groups/split-brain.ts mustYield: compareText(state.options.uuid, state.peer.uuid) > 0 => compareText(state.options.uuid, state.peer.uuid) >= 0',
     judgement: 'equivalent',
     why: 'Two nodes never have the same uuid: a packet with ours is an alarm, no peer (S17).',
   },
   {
     mutant:
-      "src/core/node/groups/split.ts claimedUnheard: peer.presence !== 'up' || peer.fresh || peer.deafSinceUs === undefined => peer.presence !== 'up' || peer.fresh",
+      "src/core/node/groups/split-brain.ts isHeldBehindOneWayLink: peer.presence !== 'up' || peer.fresh || peer.deafSinceUs === undefined => peer.presence !== 'up' || peer.fresh",
     judgement: 'equivalent',
     why: 'Without a beginning no time has passed that could be long enough.',
   },
   {
-    mutant: "src/core/node/groups/split.ts claimedUnheard: peer.presence !== 'up' || peer.fresh => peer.fresh",
+    mutant:
+      "src/core/node/groups/split-brain.ts isHeldBehindOneWayLink: peer.presence !== 'up' || peer.fresh => peer.fresh",
     judgement: 'equivalent',
     why: 'A peer that is not there is not known to be deaf: its silence and an own pause both forget that.',
   },
   {
     mutant:
-      "src/core/node/groups/split.ts claimedUnheard: ours !== 'starting' && ours !== 'running' => ours !== 'running'",
+      "src/core/node/groups/split-brain.ts isHeldBehindOneWayLink: ownState !== 'starting' && ownState !== 'running' => ownState !== 'running'",
     judgement: 'harmless',
     why: 'It gives way when the start has ended, instead of in the middle of it.',
   },
@@ -223,7 +224,7 @@ export const survivors: readonly Judgement[] = [
   },
   {
     mutant:
-      "src/core/node/holdings/facts.ts factsFor: stageOf(state) === 'member' && state.hostReady && !isPromised => stageOf(state) === 'member' && state.hostReady",
+      "src/core/node/ownership/facts.ts factsFor: stageOf(state) === 'member' && state.hostReady && !isPromised => stageOf(state) === 'member' && state.hostReady",
     judgement: 'open',
     why: 'Only beside a real Heartbeat. No unit test notices; whether the performances of test/peers do has not been tried.',
   },

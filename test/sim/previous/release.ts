@@ -17,8 +17,29 @@ function withPresentNames<Node extends { readonly peer: object }>(node: Node): N
   return node;
 }
 
+const groupRenames = formerNames.filter(({ in: path, property }) => path === 'groups.*' && property === undefined);
+const aliasedGroups = new WeakSet<object>();
+
+/** Wraps a step function so that the checkers can read each group under the present names, including groups that a reload adds. */
+function withPresentGroupNames<Args extends [{ node: { groups: object[] } }, ...unknown[]], Result>(
+  step: (...args: Args) => Result,
+): (...args: Args) => Result {
+  return (...args) => {
+    const result = step(...args);
+    for (const group of args[0].node.groups) {
+      if (aliasedGroups.has(group)) continue;
+      aliasedGroups.add(group);
+      for (const { from, to } of groupRenames)
+        Object.defineProperty(group, to, { get: () => Reflect.get(group, from) });
+    }
+    return result;
+  };
+}
+
 export const previousCore = {
   ...previous,
+  stepEngine: withPresentGroupNames(previous.stepEngine),
+  stepTimers: withPresentGroupNames(previous.stepTimers),
   // For who looks on: it has never fenced anybody.
   createNode: (options: NodeOptions, generation: number) =>
     withPresentNames({ ...previous.createNode(options, generation), fencing: createFencing() }),

@@ -10,7 +10,6 @@ import type { GroupState } from '../../node/groups/group-state.ts';
 import type { NodeSettings } from '../../node/settings.ts';
 import { createNode, type NodeState } from '../../node/state.ts';
 import { digestOf } from './digest.ts';
-import { replaceLetters } from './former-letters.ts';
 import { formerNames } from './former-names.ts';
 import { dumpGraph, restoreGraph } from './graph.ts';
 import { applyRenames, revertRenames } from './renaming.ts';
@@ -28,7 +27,6 @@ export function restoreNode(plain: unknown): NodeState {
   const fresh = createNode(held.options, held.generation);
   const state = { ...fresh, ...held, groups: held.groups.map(withHolding).flatMap(withResources) };
   for (const part of parts) Object.assign(state, { [part]: { ...fresh[part], ...held[part] } });
-  replaceLetters(state);
   return held.crm === undefined ? state : { ...state, crm: { ...createCrm(), ...held.crm } };
 }
 

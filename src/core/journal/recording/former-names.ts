@@ -30,4 +30,77 @@ export const formerNames: readonly Rename[] = [
   { in: '', from: 'marksRecorded', to: 'persisted.takenUnfenced' },
   { in: '', from: 'stuckRecorded', to: 'persisted.stopFailedAtPeer' },
   { in: '', from: 'unmanagedRecorded', to: 'persisted.unmanaged' },
+  { in: 'groups.*', from: 'marked', to: 'takenUnfenced' },
+  { in: 'groups.*', from: 'operatorWord', to: 'confirmedStoppedBy' },
+  { in: 'groups.*', from: 'stuckAtPeer', to: 'stopFailedAtPeer' },
+  { in: 'groups.*', from: 'isAway', to: 'isSentToPeer' },
+  { in: 'groups.*', from: 'claimedAtVersion', to: 'heldAtVersion' },
+  { in: 'groups.*', from: 'goesOn', to: 'awaitsPeerReload' },
+  { in: 'groups.*', from: 'told', to: 'notifyVariables' },
+  { in: 'groups.*', from: 'isLeftAlone', to: 'isMonitorSuspended' },
+  { in: 'groups.*', from: 'lettingGoOf', to: 'releasedProbeResult' },
+  { in: 'groups.*', from: 'found', to: 'probe' },
+  { in: 'groups.*', from: 'isComing', to: 'isArriving' },
+  { in: 'groups.*', from: 'going', to: 'beingRemoved' },
+  { in: 'groups.*', from: 'downBehind', to: 'stoppedDependents' },
+  ...probeResultRenames('groups.*', 'releasedProbeResult'),
+  { in: 'groups.*.probe', from: 'asked', to: 'pending' },
+  { in: 'groups.*.probe', from: 'told', to: 'isReported' },
+  { in: 'groups.*.probe', from: 'keeps', to: 'keepsHere' },
+  { in: 'groups.*.probe', from: 'isStuck', to: 'followsFailedStop' },
+  { in: 'groups.*.probe', from: 'lookAgainUs', to: 'nextProbeUs' },
+  { in: 'groups.*.probe.pending.*', from: 'again', to: 'isRetry' },
+  { in: 'groups.*.monitor.watches.*', from: 'said', to: 'lastResult' },
+  { in: 'groups.*.monitor.watches.*', from: 'saidUs', to: 'lastResultUs' },
+  { in: 'groups.*.monitor.watches.*', from: 'askedUs', to: 'checkedUs' },
+  { in: 'groups.*.monitor.watches.*', from: 'answers', to: 'resultCount' },
+  { in: 'groups.*.monitor.watches.*', from: 'turns', to: 'lastRunUs' },
+  { in: 'groups.*.monitor', from: 'asking', to: 'recheck' },
+  { in: 'groups.*.monitor.recheck', from: 'of', to: 'indexes' },
+  { in: 'crm', from: 'givenUp', to: 'abortedPlan' },
+  { in: 'crm', from: 'owed', to: 'plansToNotify' },
+  { in: 'crm', from: 'judgedLife', to: 'fenceListGeneration' },
+  { in: 'crm', from: 'leftAlone', to: 'suspendedMonitors' },
+  { in: 'crm', from: 'callsOf', to: 'callsGeneration' },
+  { in: 'crm', from: 'heardUs', to: 'peerFailureSeenUs' },
+  { in: 'crm', from: 'waiting', to: 'shutdownLocks' },
+  { in: 'crm', from: 'asked', to: 'pendingQuestion' },
+  ...reportRenames('peer.report'),
+  ...reportRenames('peer.overheard'),
+  ...reportRenames('published.report'),
 ];
+
+/** Returns the lines for a decoded report, which used to hold the letters of the wire format. Like a released line, it must never change. */
+function reportRenames(report: string): Rename[] {
+  const statements = `${report}.groups.*`;
+  const states = {
+    '-': 'stopped',
+    o: 'offered',
+    x: 'startFailed',
+    s: 'starting',
+    r: 'running',
+    p: 'stopping',
+    f: 'stopFailed',
+    u: 'unknown',
+    m: 'migrating',
+    a: 'migrated',
+  };
+  return [
+    { in: statements, from: 'letter', to: 'ownership' },
+    ...Object.entries(states).map(([from, to]) => ({ in: statements, property: 'ownership', from, to })),
+    { in: statements, from: 'marked', to: 'takenUnfenced' },
+    { in: statements, from: 'found', to: 'probeResult' },
+    ...probeResultRenames(statements, 'probeResult'),
+    { in: `${statements}.resources.*`, from: 'claimed', to: 'reserved' },
+    { in: `${report}.crm`, from: 'isFit', to: 'canCoordinate' },
+    { in: `${report}.crm`, from: 'leftAlone', to: 'suspendedMonitors' },
+    { in: `${report}.crm`, from: 'called', to: 'formerNames' },
+    { in: `${report}.crm`, from: 'wantsToEnd', to: 'requestsFencing' },
+  ];
+}
+
+/** Returns the lines that turn the letter of a probe result into its name. Like a released line, it must never change. */
+function probeResultRenames(path: string, property: string): Rename[] {
+  const results = { '?': 'probing', a: 'address', s: 'service', '-': 'nothing' };
+  return Object.entries(results).map(([from, to]) => ({ in: path, property, from, to }));
+}

@@ -8,7 +8,7 @@ import type { Microseconds } from '../../base/types.ts';
 import { usPerMs, usPerSecond } from '../../base/types.ts';
 import type { NodeEffect } from '../../node/effects.ts';
 import type { NodeEvent } from '../../node/events.ts';
-import { encodeOwnership } from '../../node/holdings/state-letters.ts';
+import { encodeOwnership } from '../../node/ownership/state-letters.ts';
 import type { NodeState } from '../../node/state.ts';
 import type { JournalRecord, QuietStep } from '../records.ts';
 import { digestOfNode, dumpNode } from './checkpoint.ts';
@@ -157,7 +157,9 @@ const decisive: ReadonlySet<NodeEffect['type']> = new Set([
 
 /** What a node would say of itself, short: any decision shows here or in the effects. */
 export function sayingOf(state: NodeState): string {
-  const letters = state.groups.map((group) => encodeOwnership(group.ownership) + (group.marked ? '*' : '')).join('');
+  const letters = state.groups
+    .map((group) => encodeOwnership(group.ownership) + (group.takenUnfenced ? '*' : ''))
+    .join('');
   const { presence, fresh } = state.peer;
   return `${state.membership.value} ${letters} ${state.handoverPhase.value} ${presence} ${fresh} ${state.reportVersion}`;
 }

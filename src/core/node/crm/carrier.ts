@@ -9,9 +9,9 @@ import { arm, disarm } from '../../base/timers.ts';
 import type { Microseconds, NodeName } from '../../base/types.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { CrmNode } from '../crm-plan.ts';
-import { groupNamed } from '../groups/group-named.ts';
+import { findGroup } from '../groups/find-group.ts';
 import type { GroupState } from '../groups/group-state.ts';
-import { statementOf } from '../holdings/facts.ts';
+import { peerStatementOf } from '../ownership/facts.ts';
 import { lostForUs } from '../ping/carrier-state.ts';
 import { outlookFor, servedHere } from '../ping/carrier-view.ts';
 import { cableHoldsUs } from '../ping/delays.ts';
@@ -40,8 +40,8 @@ export function settleCarriers(state: NodeState, crm: CrmState): void {
     return state.nowUs >= sinceUs + forUs;
   };
   for (const { key } of state.carrier.outlook?.groups ?? []) {
-    const group = groupNamed(state, key);
-    const carrier = group && follow(state, group, before[key], hasLasted);
+    const group = findGroup(state, key);
+    const carrier = group && updateAddressCarrier(state, group, before[key], hasLasted);
     if (carrier !== undefined) carriers[key] = carrier;
   }
   const keys = new Set([...Object.keys(before), ...Object.keys(carriers)]);
@@ -62,25 +62,25 @@ export function noCarrierAt({ carriers = {} }: CrmState, node: NodeName): Pick<C
 }
 
 /** Returns `undefined` if both nodes have had a carrier for this address for long enough. */
-function follow(
+function updateAddressCarrier(
   state: NodeState,
   group: GroupState,
   before: AddressCarrier | undefined,
   hasLasted: HasLasted,
 ): AddressCarrier | undefined {
   const { self, peer } = state.options;
-  const statement = state.peer.presence === 'up' ? statementOf(state, group) : undefined;
+  const statement = state.peer.presence === 'up' ? peerStatementOf(state, group) : undefined;
   const servedAtSelf = servedHere(state, group);
   if (before === undefined && servedAtSelf !== false && statement?.served !== false) return undefined;
-  const here = changed(before?.here, servedAtSelf, state.nowUs);
-  const there = changed(before?.there, statement?.served, state.nowUs);
+  const here = updateCarrier(before?.here, servedAtSelf, state.nowUs);
+  const there = updateCarrier(before?.there, statement?.served, state.nowUs);
   const own: Side = { node: self, carrier: here, runs: group.ownership === 'running' };
   const other: Side = { node: peer, carrier: there, runs: statement?.ownership === 'running' };
   const isAvoided = ({ node, carrier }: Side): boolean =>
     before?.avoids === node && carrier !== undefined && !(carrier.isUp && hasLasted(carrier, cableHoldsUs(state)));
-  const avoided = isToAvoid(own, other, hasLasted)
+  const avoided = shouldAvoid(own, other, hasLasted)
     ? own
-    : isToAvoid(other, own, hasLasted)
+    : shouldAvoid(other, own, hasLasted)
       ? other
       : [own, other].find(isAvoided);
   if (avoided === undefined && here?.isUp !== false && there?.isUp !== false) return undefined;
@@ -88,13 +88,17 @@ function follow(
   return { here, there, avoids: avoided?.node, lostOn: lost.map(({ node }) => node) };
 }
 
-function changed(before: Carrier | undefined, isUp: boolean | undefined, nowUs: Microseconds): Carrier | undefined {
+function updateCarrier(
+  before: Carrier | undefined,
+  isUp: boolean | undefined,
+  nowUs: Microseconds,
+): Carrier | undefined {
   if (isUp === undefined) return undefined;
   return before?.isUp === isUp ? before : { isUp, sinceUs: nowUs };
 }
 
 /** An address that runs on `side` leaves only when both states have lasted. One that does not run there is kept away at once. */
-function isToAvoid(side: Side, other: Side, hasLasted: HasLasted): boolean {
+function shouldAvoid(side: Side, other: Side, hasLasted: HasLasted): boolean {
   if (side.carrier?.isUp !== false) return false;
   if (!side.runs) return other.runs || other.carrier?.isUp === true;
   return other.carrier?.isUp === true && hasLasted(side.carrier, lostForUs) && hasLasted(other.carrier, lostForUs);
@@ -109,7 +113,7 @@ function settleUnreachable(
 ): void {
   const code = 'address-unreachable';
   const here = carrier?.here;
-  if (here?.isUp !== false || groupNamed(state, key)?.ownership !== 'running') return endAlarm(state, code, key);
+  if (here?.isUp !== false || findGroup(state, key)?.ownership !== 'running') return endAlarm(state, code, key);
   // A move gets as long again to begin, and it begins with the stops of the dependent resources.
   if (!hasLasted(here, 2 * lostForUs) || hasAlarm(state, code, key)) return;
   if (carrier?.avoids === state.options.self && state.groups.some(({ ownership }) => ownership === 'stopping')) return;

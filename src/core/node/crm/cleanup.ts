@@ -10,7 +10,7 @@ const messageType = 'pbcleanup';
 type Cleanup = Extract<NodeCommand, { verb: 'cleanup' }>;
 
 /** True: this was for the other node alone. */
-export function askPeerToForget(state: NodeState, { group, node, looks }: Cleanup): boolean {
+export function forwardCleanup(state: NodeState, { group, node, looks }: Cleanup): boolean {
   const { self, peer, crm } = state.options;
   const isForUs = node === self;
   // What waits for this node to come back the other one remembers, too.
@@ -28,7 +28,7 @@ export function askPeerToForget(state: NodeState, { group, node, looks }: Cleanu
 }
 
 /** `undefined`: another message. `node`: what is counted here is none of its business. */
-export function wishToForget(
+export function readCleanupRequest(
   { crm }: NodeState,
   message: Message,
 ): Pick<Cleanup, 'group' | 'looks' | 'node'> | undefined {
@@ -45,9 +45,9 @@ export function wishToForget(
  * Whether `key` is what somebody means by `wanted`: the resource itself, its role, or the group or clone that it belongs to. What
  * could not be stopped before it was renamed has its former name here, which nobody finds in the configuration any more.
  */
-export function isMeantBy({ options, formerGroups }: NodeState, key: string, wanted: string): boolean {
+export function matchesResourceName({ options, formerGroups }: NodeState, key: string, requestedName: string): boolean {
   const name = formerGroups?.find((former) => former.key === key)?.name ?? key;
-  if (key === wanted || name === wanted) return true;
+  if (key === requestedName || name === requestedName) return true;
   const resource = crmResource(options.crm, name);
-  return resource?.roleOf === wanted || resource?.within?.includes(wanted) === true;
+  return resource?.roleOf === requestedName || resource?.within?.includes(requestedName) === true;
 }

@@ -5,7 +5,7 @@
  */
 import type { Microseconds, NodeName } from '../../base/types.ts';
 import type { CrmFailure, CrmPlan } from '../crm-plan.ts';
-import type { UnmanagedAtPeer } from '../holdings/report-state.ts';
+import type { UnmanagedAtPeer } from '../ownership/report-state.ts';
 
 /** What has failed here, and still counts. */
 export interface OwnFailure extends Omit<CrmFailure, 'ageMs'> {
@@ -25,7 +25,7 @@ export interface RunningPlan extends CrmPlan {
 }
 
 /** It ran on this node when that was shut down. */
-export interface Waiting {
+export interface ShutdownLock {
   readonly resource: string;
   readonly node: NodeName;
   readonly sinceUs: Microseconds;
@@ -50,14 +50,14 @@ export interface CrmState {
   coordinator: NodeName | undefined;
   nextQuestionId: number;
   /** The question that the planner has not answered. */
-  asked: { readonly id: number; readonly basis: string; readonly situation: string } | undefined;
+  pendingQuestion: { readonly id: number; readonly basis: string; readonly situation: string } | undefined;
   /** So many questions in a row had no answer. */
   unanswered: number;
   plan: RunningPlan | undefined;
-  /** Given up before its end. What was done of it has to be told all the same (owed-notices.ts). */
-  givenUp?: RunningPlan | undefined;
+  /** Given up before its end. What was done of it has to be told all the same (pending-notifications.ts). */
+  abortedPlan?: RunningPlan | undefined;
   /** Plans that are over, but for notifications that the other node has not delivered yet. */
-  owed?: readonly RunningPlan[] | undefined;
+  plansToNotify?: readonly RunningPlan[] | undefined;
   /** Answered, and there was nothing (more) to do: not asked again before something changes. */
   settledBasis: string;
   /** Time alone may change the answer. */
@@ -66,13 +66,13 @@ export interface CrmState {
   /** Whom the last answer wants fenced. */
   fence: readonly string[];
   /** The incarnation of the peer that it was said of. */
-  judgedLife: number;
-  /** Of the last plan, until the next answer (left-alone.ts). */
-  leftAlone?: readonly { readonly instance: string; readonly node: string }[];
+  fenceListGeneration: number;
+  /** Of the last plan, until the next answer (suspended-monitors.ts). */
+  suspendedMonitors?: readonly { readonly instance: string; readonly node: string }[];
   /** Notifications by the id of their call, with the operation that is under way; none: it is over. */
   readonly calls: Map<string, { readonly operation: number; readonly words: string } | undefined>;
   /** The incarnation of the coordinator that has counted them. */
-  callsOf: number;
+  callsGeneration: number;
   /** The peer goes by another configuration since. */
   differsSinceUs?: Microseconds | undefined;
   failures: readonly OwnFailure[];
@@ -81,9 +81,9 @@ export interface CrmState {
   /** As last written down, as text. */
   failuresRecorded: string;
   /** When each failure of the peer was first heard of, by its text. */
-  readonly heardUs: Map<string, Microseconds>;
-  /** For a node to come back (waiting.ts). */
-  waiting?: readonly Waiting[] | undefined;
+  readonly peerFailureSeenUs: Map<string, Microseconds>;
+  /** For a node to come back (shutdown-lock.ts). */
+  shutdownLocks?: readonly ShutdownLock[] | undefined;
   unmanagedAtPeer?: UnmanagedAtPeer | undefined;
   /** As last written, as text. Absent as long as there was nothing to write. */
   unmanagedAtPeerRecorded?: string;
@@ -97,18 +97,18 @@ export function createCrm(): CrmState {
   return {
     coordinator: undefined,
     nextQuestionId: 1,
-    asked: undefined,
+    pendingQuestion: undefined,
     unanswered: 0,
     plan: undefined,
     settledBasis: '',
     recheckAtUs: undefined,
     idle: [],
     fence: [],
-    judgedLife: 0,
+    fenceListGeneration: 0,
     calls: new Map(),
-    callsOf: 0,
+    callsGeneration: 0,
     failures: [],
     failuresRecorded: noFailures,
-    heardUs: new Map(),
+    peerFailureSeenUs: new Map(),
   };
 }

@@ -5,11 +5,11 @@ import { usPerMs } from '../../base/types.ts';
 import { crmResource } from '../../config/crm-configuration.ts';
 import { notInstalled, type Operation, type OperationResult } from '../agents.ts';
 import type { CrmFailure } from '../crm-plan.ts';
-import { groupNamed } from '../groups/group-named.ts';
-import { failuresMax, failureText } from '../holdings/crm-word.ts';
-import { isHeld } from '../holdings/letters.ts';
+import { findGroup } from '../groups/find-group.ts';
+import { failuresMax, failureText } from '../ownership/crm-report.ts';
+import { isHeld } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
-import { isMeantBy } from './cleanup.ts';
+import { matchesResourceName } from './cleanup.ts';
 import { type CrmState, noFailures, type OwnFailure } from './crm-state.ts';
 
 const infinity = 1_000_000;
@@ -48,26 +48,26 @@ export function countFailure(
 export function noteProbe(state: NodeState, crm: CrmState, resource: string, result: OperationResult): void {
   const definition = crmResource(state.options.crm, resource);
   if (definition === undefined || definition.roleOf !== undefined) return;
-  const others = crm.failures.filter((failure) => failure.resource !== resource || !isMissing(failure));
+  const others = crm.failures.filter((failure) => failure.resource !== resource || !isNotInstalledResult(failure));
   const { exitCode, reason } = result;
   const { call } = definition;
-  const said = { resource, task: 'monitor', intervalMs: 0, count: 0, lastUs: state.nowUs, call } as const;
+  const reported = { resource, task: 'monitor', intervalMs: 0, count: 0, lastUs: state.nowUs, call } as const;
   if (exitCode === notInstalled)
-    crm.failures = [...others, { ...said, exitCode, ...(reason ? { reason } : {}) }].slice(-failuresMax);
+    crm.failures = [...others, { ...reported, exitCode, ...(reason ? { reason } : {}) }].slice(-failuresMax);
   else if (others.length < crm.failures.length) crm.failures = others;
 }
 
-const isMissing = ({ task, intervalMs, exitCode, count }: OwnFailure): boolean =>
+const isNotInstalledResult = ({ task, intervalMs, exitCode, count }: OwnFailure): boolean =>
   task === 'monitor' && intervalMs === 0 && exitCode === notInstalled && count === 0;
 
 export const isNotInstalled = ({ crm }: NodeState, key: string): boolean =>
-  crm?.failures.some((failure) => failure.resource === key && isMissing(failure)) === true;
+  crm?.failures.some((failure) => failure.resource === key && isNotInstalledResult(failure)) === true;
 
 /**
  * It has been started anew, or its monitor with this interval finds that it runs after all: what was found dead is no reason any
  * more, but still counts.
  */
-export function startedAnew(crm: CrmState, resource: string, intervalMs?: number): void {
+export function markRecovered(crm: CrmState, resource: string, intervalMs?: number): void {
   const isOver = (failure: OwnFailure): boolean =>
     failure.isPresent === true &&
     failure.resource === resource &&
@@ -100,19 +100,19 @@ export function adoptFailures({ crm }: NodeState, recorded: readonly OwnFailure[
 
 /** What is older than the configuration lets it count goes by itself, unless the resource is still here, and dead. */
 export function dropExpired({ options, nowUs, timers, groups }: NodeState, crm: CrmState): void {
-  const isOfAnother = ({ resource, call }: OwnFailure): boolean => {
+  const isObsolete = ({ resource, call }: OwnFailure): boolean => {
     const definition = crmResource(options.crm, resource);
     // Whoever is configured by that name later begins anew.
     if (definition === undefined && options.crm !== undefined)
-      return !isHeld(groupNamed({ groups }, resource)?.ownership ?? 'stopped');
+      return !isHeld(findGroup({ groups }, resource)?.ownership ?? 'stopped');
     return call !== undefined && definition?.call !== call;
   };
-  if (crm.failures.some(isOfAnother)) crm.failures = crm.failures.filter((failure) => !isOfAnother(failure));
+  if (crm.failures.some(isObsolete)) crm.failures = crm.failures.filter((failure) => !isObsolete(failure));
   const expiries = crm.failures.map(({ resource, isPresent, lastUs }) => {
-    const after = options.crm?.resources.find(({ id }) => id === resource)?.failureTimeoutMs;
+    const timeoutMs = options.crm?.resources.find(({ id }) => id === resource)?.failureTimeoutMs;
     const isDead =
       isPresent === true && groups.some(({ key, ownership }) => key === resource && ownership === 'running');
-    return after === undefined || isDead ? Number.POSITIVE_INFINITY : lastUs + after * usPerMs;
+    return timeoutMs === undefined || isDead ? Number.POSITIVE_INFINITY : lastUs + timeoutMs * usPerMs;
   });
   if (expiries.some((atUs) => atUs <= nowUs))
     crm.failures = crm.failures.filter((_, index) => expiries[index]! > nowUs);
@@ -122,11 +122,12 @@ export function dropExpired({ options, nowUs, timers, groups }: NodeState, crm: 
 }
 
 /** Of one resource with all that belongs to it, or of all. */
-export function forgetCrmFailures(state: NodeState, resource?: string): void {
+export function clearCrmFailures(state: NodeState, resource?: string): void {
   const { crm } = state;
   if (crm === undefined) return;
-  const isLeft = ({ resource: key }: OwnFailure): boolean => resource !== undefined && !isMeantBy(state, key, resource);
-  crm.failures = crm.failures.filter(isLeft);
+  const isKept = ({ resource: key }: OwnFailure): boolean =>
+    resource !== undefined && !matchesResourceName(state, key, resource);
+  crm.failures = crm.failures.filter(isKept);
   if (resource !== undefined && state.options.crm === undefined)
     crm.deferredCleanups = [...new Set([...(crm.deferredCleanups ?? []), resource])].slice(-failuresMax);
 }
@@ -135,48 +136,52 @@ export function forgetCrmFailures(state: NodeState, resource?: string): void {
 export function finishCleanups(state: NodeState): void {
   const { crm } = state;
   if (crm?.deferredCleanups === undefined || state.options.crm === undefined) return;
-  for (const resource of crm.deferredCleanups) forgetCrmFailures(state, resource);
+  for (const resource of crm.deferredCleanups) clearCrmFailures(state, resource);
   crm.deferredCleanups = undefined;
 }
 
 /** Of what runs, and is degraded by the word of its agent: no failure that counts, but tools show it. */
-export function complaints({ groups }: NodeState): OwnFailure[] {
+export function degradedResults({ groups }: NodeState): OwnFailure[] {
   const found: OwnFailure[] = [];
   for (const { key, monitor } of groups)
     for (const { degraded } of monitor.watches) {
       if (degraded === undefined) continue;
       const { sinceUs, intervalMs, exitCode, reason } = degraded;
-      const said = { resource: key, task: 'monitor', intervalMs, exitCode, count: 0, lastUs: sinceUs } as const;
-      found.push(reason === '' ? said : { ...said, reason });
+      const reported = { resource: key, task: 'monitor', intervalMs, exitCode, count: 0, lastUs: sinceUs } as const;
+      found.push(reason === '' ? reported : { ...reported, reason });
     }
   return found;
 }
 
 export function ownFailures(state: NodeState, crm: CrmState): CrmFailure[] {
   const { nowUs } = state;
-  return [...crm.failures, ...complaints(state)].map(({ lastUs, call: _, ...failure }) => ({
+  return [...crm.failures, ...degradedResults(state)].map(({ lastUs, call: _, ...failure }) => ({
     ...failure,
     ageMs: Math.floor((nowUs - lastUs) / usPerMs),
   }));
 }
 
 /** In every step: how old a failure of the peer is counts from when it was heard of, and not from when somebody asks. */
-export function hearFailures(state: NodeState, crm: CrmState, said: readonly Omit<CrmFailure, 'ageMs'>[] = []): void {
-  if (said.length > 0 || crm.heardUs.size > 0) peerFailures(state, crm, said);
+export function trackPeerFailures(
+  state: NodeState,
+  crm: CrmState,
+  reported: readonly Omit<CrmFailure, 'ageMs'>[] = [],
+): void {
+  if (reported.length > 0 || crm.peerFailureSeenUs.size > 0) peerFailures(state, crm, reported);
 }
 
 /** The peer tells no times: machines do not share a clock. Each failure is as old as this node knows of it. */
 export function peerFailures(
   { nowUs }: NodeState,
   crm: CrmState,
-  said: readonly Omit<CrmFailure, 'ageMs'>[],
+  reported: readonly Omit<CrmFailure, 'ageMs'>[],
 ): CrmFailure[] {
-  const texts = new Set(said.map(failureText));
-  for (const text of crm.heardUs.keys()) if (!texts.has(text)) crm.heardUs.delete(text);
-  return said.map((failure) => {
+  const texts = new Set(reported.map(failureText));
+  for (const text of crm.peerFailureSeenUs.keys()) if (!texts.has(text)) crm.peerFailureSeenUs.delete(text);
+  return reported.map((failure) => {
     const text = failureText(failure);
-    const sinceUs = crm.heardUs.get(text) ?? nowUs;
-    crm.heardUs.set(text, sinceUs);
+    const sinceUs = crm.peerFailureSeenUs.get(text) ?? nowUs;
+    crm.peerFailureSeenUs.set(text, sinceUs);
     return { ...failure, ageMs: Math.floor((nowUs - sinceUs) / usPerMs) };
   });
 }

@@ -1,20 +1,21 @@
 /** A node that leaves in crm mode: the other one moves everything away by its plan. Without it, one after the other from the end. */
 
 import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
-import { stopGroup } from '../groups/groups.ts';
+import { stopGroup } from '../groups/group-driver.ts';
 import { isUnmanaged, staysRunning } from '../groups/maintenance.ts';
-import { digestDigits } from '../holdings/crm-word.ts';
-import { isHeld, type OwnershipState } from '../holdings/letters.ts';
+import { digestDigits } from '../ownership/crm-report.ts';
+import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
-import { peerWord } from './coordinator.ts';
+import { peerCrmReport } from './coordinator.ts';
 import type { CrmState } from './crm-state.ts';
 import { basisOf, questionFor } from './question.ts';
 
-export function letGoInOrder(state: NodeState): void {
-  const theirs = peerWord(state);
-  const isPlanned = theirs?.isFit === true && theirs.configuration === state.options.crm?.digest.slice(0, digestDigits);
+export function stopInOrderOnLeave(state: NodeState): void {
+  const peerReport = peerCrmReport(state);
+  const isPlanned =
+    peerReport?.canCoordinate === true && peerReport.configuration === state.options.crm?.digest.slice(0, digestDigits);
   // An older release orders unmanaged resources stopped, and waits for that before it orders the rest.
-  if (isPlanned && !theirs.stops.some((key) => isUnmanaged(state, { key }))) return;
+  if (isPlanned && !peerReport.stops.some((key) => isUnmanaged(state, { key }))) return;
   const held = state.groups.filter((group) => isYetToStop(group) && !staysRunning(state, group)).toReversed();
   const [next] = inStopOrder(new Set(held.map(({ key }) => key)), state.options.crm?.lettingGo);
   const group = held.find(({ key }) => key === next);
@@ -25,7 +26,7 @@ export function letGoInOrder(state: NodeState): void {
  * Lists what the leaving peer is to stop now although the scheduler would leave it there, each chain from its end (S10). The peer
  * keeps only the unmanaged resources that its report marks; an older release marks none.
  */
-export function leftRunning(state: NodeState, crm: CrmState): string[] {
+export function stopsForLeavingPeer(state: NodeState, crm: CrmState): string[] {
   const { report, presence } = state.peer;
   if (presence !== 'up' || report?.stage !== 'leaving' || crm.plan !== undefined) return [];
   if (crm.settledBasis !== basisOf(questionFor(state, crm))) return [];

@@ -4,11 +4,11 @@
  */
 
 import type { CrmTask } from '../crm-plan.ts';
-import { groupNamed } from '../groups/group-named.ts';
-import { statementOf } from '../holdings/facts.ts';
-import { guardianVerdict, isGuardianAtWork } from '../holdings/guardian-said.ts';
-import { isHeld } from '../holdings/letters.ts';
-import { unmanagedAtPeer } from '../holdings/unmanaged-at-peer.ts';
+import { findGroup } from '../groups/find-group.ts';
+import { peerStatementOf } from '../ownership/facts.ts';
+import { isHeld } from '../ownership/ownership-state.ts';
+import { guardianVerdict, isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
+import { unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import type { NodeState } from '../state.ts';
 
 /** A start still needs the evidence of the ownership gate afterwards. */
@@ -16,7 +16,7 @@ export function waitsForLostPeer(state: NodeState, { afterFencing, afterLostStop
   if (afterFencing !== true) return false;
   if (afterLostStops === undefined || !isPlanAwareOfAllStops(state)) return true;
   return !afterLostStops.every((key) => {
-    const group = groupNamed(state, key);
+    const group = findGroup(state, key);
     // The guardian does not list an unmanaged resource that it leaves running.
     return group !== undefined && !unmanagedAtPeer(state).includes(key) && guardianVerdict(state, group) === 'stopped';
   });
@@ -28,9 +28,9 @@ export function waitsForLostPeer(state: NodeState, { afterFencing, afterLostStop
  */
 function isPlanAwareOfAllStops(state: NodeState): boolean {
   const { guardian, presence } = state.peer;
-  if (presence !== 'silent' || guardian?.certain !== true || !isGuardianAtWork(state)) return false;
+  if (presence !== 'silent' || guardian?.certain !== true || !isGuardianStoppingAll(state)) return false;
   return guardian.holds.every(({ key }) => {
-    const group = groupNamed(state, key);
-    return group?.wanted !== undefined && isHeld(statementOf(state, group)?.ownership ?? 'stopped');
+    const group = findGroup(state, key);
+    return group?.wanted !== undefined && isHeld(peerStatementOf(state, group)?.ownership ?? 'stopped');
   });
 }

@@ -1,19 +1,19 @@
 /** The situation as the planner is asked about it. */
 
-import { type CrmNode, type CrmPresence, type CrmQuestion, isComplaint } from '../crm-plan.ts';
-import { formerNamesHere } from '../groups/called.ts';
+import { type CrmNode, type CrmPresence, type CrmQuestion, isDegradedResult } from '../crm-plan.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { runsUnconfirmed } from '../groups/maintenance.ts';
-import { isTakingIn, needsRestart } from '../groups/new-parameters.ts';
-import { claimAtPeer } from '../groups/split.ts';
-import { statementOf } from '../holdings/facts.ts';
-import { guardianVerdict, hasLetGoOfAll } from '../holdings/guardian-said.ts';
-import type { OwnershipState } from '../holdings/letters.ts';
-import { isUnmanagedOnPeer, mayRunUnmanagedAtPeer, unmanagedAtPeer } from '../holdings/unmanaged-at-peer.ts';
+import { isReloading, needsRestart } from '../groups/reload-parameters.ts';
+import { formerAgentNames } from '../groups/renaming/agent-names.ts';
+import { competingPeerStatement } from '../groups/split-brain.ts';
+import { peerStatementOf } from '../ownership/facts.ts';
+import type { OwnershipState } from '../ownership/ownership-state.ts';
+import { guardianHasStoppedAll, guardianVerdict } from '../ownership/peer-guardian.ts';
+import { isUnmanagedOnPeer, mayRunUnmanagedAtPeer, unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { quorumOf } from '../quorum.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
 import { noCarrierAt } from './carrier.ts';
-import { peerWord } from './coordinator.ts';
+import { peerCrmReport } from './coordinator.ts';
 import type { CrmState } from './crm-state.ts';
 import { ownFailures, peerFailures } from './failures.ts';
 
@@ -46,7 +46,7 @@ export function situationNow(state: NodeState): CrmQuestion | undefined {
   // To look must change nothing that a step goes by.
   if (crm === undefined) return undefined;
   const { coordinator } = crm;
-  const question = questionFor(state, { ...crm, heardUs: new Map(crm.heardUs) });
+  const question = questionFor(state, { ...crm, peerFailureSeenUs: new Map(crm.peerFailureSeenUs) });
   const nodes = question.nodes.map((node) => ({ ...node, underWay: underWayOn(state, node.name) }));
   return {
     id: 0,
@@ -56,7 +56,7 @@ export function situationNow(state: NodeState): CrmQuestion | undefined {
   };
 }
 
-const ways: Readonly<Partial<Record<OwnershipState, 'start' | 'stop' | 'look'>>> = {
+const actionsByState: Readonly<Partial<Record<OwnershipState, 'start' | 'stop' | 'look'>>> = {
   starting: 'start',
   stopping: 'stop',
   unknown: 'look',
@@ -66,8 +66,8 @@ function underWayOn(state: NodeState, name: string): NonNullable<CrmNode['underW
   return Object.fromEntries(
     state.groups.flatMap((group) => {
       const ownership = name === state.options.self ? ownState(state, group) : peerOwnership(state, group);
-      const way = ownership === undefined ? undefined : ways[ownership];
-      return way === undefined ? [] : [[group.key, way]];
+      const action = ownership === undefined ? undefined : actionsByState[ownership];
+      return action === undefined ? [] : [[group.key, action]];
     }),
   );
 }
@@ -80,7 +80,7 @@ export function isQuiet(state: NodeState): boolean {
   return state.groups.every(
     (group) =>
       !isBusy(ownState(state, group)) &&
-      !isTakingIn(group) &&
+      !isReloading(group) &&
       !isBusy(peerOwnership(state, group)) &&
       !isInDispute(state, group),
   );
@@ -89,8 +89,8 @@ export function isQuiet(state: NodeState): boolean {
 /** Both run it after a split, and one of them is about to yield: a plan would stop it on both. */
 function isInDispute(state: NodeState, group: GroupState): boolean {
   if (group.disputedSinceUs === undefined) return false;
-  const theirs = claimAtPeer(state, group)?.ownership;
-  return theirs === 'running' || theirs === 'starting';
+  const peerState = competingPeerStatement(state, group)?.ownership;
+  return peerState === 'running' || peerState === 'starting';
 }
 
 /** As text: two questions with the same have the same answer, unless time changes it. */
@@ -107,7 +107,7 @@ export function situationOf({ nodes, ...rest }: Omit<CrmQuestion, 'id'>): string
 }
 
 function withoutAges({ failures, awaited, ...node }: CrmNode): object {
-  const counted = failures.filter((failure) => !isComplaint(failure));
+  const counted = failures.filter((failure) => !isDegradedResult(failure));
   return {
     ...node,
     failures: counted.map(({ ageMs: _, ...failure }) => failure),
@@ -118,17 +118,17 @@ function withoutAges({ failures, awaited, ...node }: CrmNode): object {
 const ownState = (state: NodeState, group: GroupState): OwnershipState =>
   runsUnconfirmed(state, group) ? 'running' : group.ownership;
 
-const nothing: CrmNode['resources'] = {};
+const noResources: CrmNode['resources'] = {};
 
 function ownNode(state: NodeState, crm: CrmState, withResources: boolean): CrmNode {
   return {
     name: state.options.self,
     state: stageOf(state) === 'leaving' ? 'leaving' : 'member',
-    resources: withResources ? resourcesHere(state) : nothing,
+    resources: withResources ? resourcesHere(state) : noResources,
     failures: ownFailures(state, crm),
     attributes: Object.fromEntries(state.attributes.own),
-    ...calledOtherwise(formerNamesHere(state)),
-    ...byHand(
+    ...formerNamesField(formerAgentNames(state)),
+    ...unmanagedField(
       stageOf(state),
       state.groups.filter(({ unmanaged }) => unmanaged !== undefined),
     ),
@@ -145,26 +145,32 @@ const resourcesHere = (state: NodeState): CrmNode['resources'] =>
     ]),
   );
 
-const calledOtherwise = (called: CrmNode['called']): Pick<CrmNode, 'called'> =>
-  called === undefined ? {} : { called };
+const formerNamesField = (formerNames: CrmNode['called']): Pick<CrmNode, 'called'> =>
+  formerNames === undefined ? {} : { called: formerNames };
 
 /** Work by hand ends when its node leaves: the plan stops that in its turn, like everything else there. */
-const byHand = (stage: string | undefined, groups: readonly { readonly key: string }[]): Pick<CrmNode, 'unmanaged'> =>
+const unmanagedField = (
+  stage: string | undefined,
+  groups: readonly { readonly key: string }[],
+): Pick<CrmNode, 'unmanaged'> =>
   groups.length === 0 || stage === 'leaving' ? {} : { unmanaged: groups.map(({ key }) => key) };
 
 function peerNode(state: NodeState, crm: CrmState, withResources: boolean): CrmNode {
-  const word = peerWord(state);
-  const isThere = state.peer.presence === 'up';
+  const peerReport = peerCrmReport(state);
+  const isPeerUp = state.peer.presence === 'up';
   return {
     name: state.options.peer,
     state: presenceOfPeer(state),
-    resources: withResources ? resourcesAtPeer(state) : nothing,
-    failures: word === undefined ? [] : peerFailures(state, crm, word.failures),
-    attributes: isThere ? Object.fromEntries(state.attributes.peer) : {},
-    ...calledOtherwise(isThere ? word?.called : undefined),
-    ...(isThere
-      ? byHand(state.peer.report?.stage, state.peer.report?.groups.filter(({ unmanaged }) => unmanaged === true) ?? [])
-      : byHand(
+    resources: withResources ? resourcesAtPeer(state) : noResources,
+    failures: peerReport === undefined ? [] : peerFailures(state, crm, peerReport.failures),
+    attributes: isPeerUp ? Object.fromEntries(state.attributes.peer) : {},
+    ...formerNamesField(isPeerUp ? peerReport?.formerNames : undefined),
+    ...(isPeerUp
+      ? unmanagedField(
+          state.peer.report?.stage,
+          state.peer.report?.groups.filter(({ unmanaged }) => unmanaged === true) ?? [],
+        )
+      : unmanagedField(
           undefined,
           state.groups.filter((group) => mayRunUnmanagedAtPeer(state, group)),
         )),
@@ -173,19 +179,19 @@ function peerNode(state: NodeState, crm: CrmState, withResources: boolean): CrmN
   };
 }
 
-function awaitedAt({ nowUs }: NodeState, { waiting = [] }: CrmState, name: string): Pick<CrmNode, 'awaited'> {
-  const there = waiting.filter(({ node }) => node === name);
-  if (there.length === 0) return {};
+function awaitedAt({ nowUs }: NodeState, { shutdownLocks = [] }: CrmState, name: string): Pick<CrmNode, 'awaited'> {
+  const locks = shutdownLocks.filter(({ node }) => node === name);
+  if (locks.length === 0) return {};
   return {
-    awaited: Object.fromEntries(there.map(({ resource, sinceUs }) => [resource, Math.round((nowUs - sinceUs) / 1000)])),
+    awaited: Object.fromEntries(locks.map(({ resource, sinceUs }) => [resource, Math.round((nowUs - sinceUs) / 1000)])),
   };
 }
 
 const resourcesAtPeer = (state: NodeState): CrmNode['resources'] =>
   Object.fromEntries(
     state.groups.flatMap((group) => {
-      const said = presenceAtPeer(state, group);
-      return said === undefined ? [] : [[group.configuration.key, said]];
+      const presence = presenceAtPeer(state, group);
+      return presence === undefined ? [] : [[group.configuration.key, presence]];
     }),
   );
 
@@ -199,19 +205,20 @@ function presenceOfPeer(state: NodeState): CrmNode['state'] {
   if (peer.presence === 'left') return 'gone';
   if (peer.presence === 'never') return 'never';
   // Without fencing there is nothing better to know than its silence.
-  return needsProof(state) && !hasLetGoOfAll(state) ? 'lost' : 'gone';
+  return needsProof(state) && !guardianHasStoppedAll(state) ? 'lost' : 'gone';
 }
 
 /** Of a lost node its last word counts: it may still run all of that, but for what its guardian has stopped. */
 function presenceAtPeer(state: NodeState, group: NodeState['groups'][number]): CrmPresence | undefined {
-  if (group.stuckAtPeer) return 'stop-failed';
+  if (group.stopFailedAtPeer) return 'stop-failed';
   if (isLeftRunningAtPeer(state, group)) return 'running';
   const mayRun = state.peer.presence === 'silent' && guardianVerdict(state, group) !== 'stopped';
-  const ownership = mayRun && needsProof(state) ? statementOf(state, group)?.ownership : peerOwnership(state, group);
+  const ownership =
+    mayRun && needsProof(state) ? peerStatementOf(state, group)?.ownership : peerOwnership(state, group);
   if (ownership === undefined) return undefined;
-  if (ownership === 'running' && peerWord(state)?.outdated?.includes(group.key) === true) return 'outdated';
-  const said = presences[ownership];
-  return said === 'changing' && state.peer.presence === 'silent' ? 'running' : said;
+  if (ownership === 'running' && peerCrmReport(state)?.outdated?.includes(group.key) === true) return 'outdated';
+  const presence = presences[ownership];
+  return presence === 'changing' && state.peer.presence === 'silent' ? 'running' : presence;
 }
 
 /**
@@ -219,12 +226,12 @@ function presenceAtPeer(state: NodeState, group: NodeState['groups'][number]): C
  * while that is unmanaged or promoted, and all else that the peer left running is passed to it as unmanaged (planner/unmanaged.ts).
  */
 function isLeftRunningAtPeer(state: NodeState, { key, isShared }: GroupState): boolean {
-  const left = unmanagedAtPeer(state);
-  if (state.peer.presence === 'up' || !left.includes(key)) return false;
+  const leftRunning = unmanagedAtPeer(state);
+  if (state.peer.presence === 'up' || !leftRunning.includes(key)) return false;
   if (!isShared || isUnmanagedOnPeer(state, key)) return true;
   return state.groups.some((role) => role.configuration.roleOf === key && mayRunUnmanagedAtPeer(state, role));
 }
 
 function peerOwnership(state: NodeState, group: NodeState['groups'][number]): OwnershipState | undefined {
-  return state.peer.presence === 'up' ? statementOf(state, group)?.ownership : undefined;
+  return state.peer.presence === 'up' ? peerStatementOf(state, group)?.ownership : undefined;
 }

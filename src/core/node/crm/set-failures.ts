@@ -4,9 +4,9 @@ import { crmResource } from '../../config/crm-configuration.ts';
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
 import type { NodeCommand } from '../events.ts';
 import { noSuchGroup } from '../groups/no-such-group.ts';
-import { failuresMax } from '../holdings/crm-word.ts';
+import { failuresMax } from '../ownership/crm-report.ts';
 import type { NodeState } from '../state.ts';
-import { isMeantBy } from './cleanup.ts';
+import { matchesResourceName } from './cleanup.ts';
 import type { OwnFailure } from './crm-state.ts';
 
 const messageType = 'pbfailures';
@@ -21,7 +21,7 @@ export function setFailures(
   const { self, peer, crm } = state.options;
   if (crm === undefined || keysOf(state, resource).length === 0) return noSuchGroup(state, resource);
   if (node === undefined || node === self) {
-    countAs(state, resource, count);
+    setFailCount(state, resource, count);
     return undefined;
   }
   if (node !== peer) return { code: 'node-unknown', fields: { node, nodes: `${self} ${peer}` } };
@@ -32,21 +32,22 @@ export function setFailures(
 }
 
 /** True: the message was the peer's wish to have failures counted here. */
-export function wishToCount(state: NodeState, message: Message): boolean {
+export function handleFailCountRequest(state: NodeState, message: Message): boolean {
   if (textOf(message, 't') !== messageType) return false;
   const [resource, count] = [textOf(message, 'resource'), textOf(message, 'count')];
-  if (resource !== undefined && count !== undefined && /^\d{1,7}$/.test(count)) countAs(state, resource, Number(count));
+  if (resource !== undefined && count !== undefined && /^\d{1,7}$/.test(count))
+    setFailCount(state, resource, Number(count));
   return true;
 }
 
 /** Not by a name that the configuration has given up. */
 const keysOf = (state: NodeState, resource: string): string[] =>
   (state.options.crm?.resources ?? []).flatMap(({ id, roleOf }) =>
-    roleOf === undefined && isMeantBy(state, id, resource) ? [id] : [],
+    roleOf === undefined && matchesResourceName(state, id, resource) ? [id] : [],
   );
 
 /** Among those of the monitor. */
-function countAs(state: NodeState, resource: string, count: number): void {
+function setFailCount(state: NodeState, resource: string, count: number): void {
   const { crm, nowUs, options } = state;
   if (crm === undefined) return;
   const keys = keysOf(state, resource);

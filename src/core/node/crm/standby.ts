@@ -1,11 +1,11 @@
 /** `hb_standby` and `hb_takeover` in crm mode: the node attribute that the policy goes by. It ends with this life of the node. */
 import type { Problem } from '../../base/result.ts';
 import { wantAttribute } from '../attributes.ts';
-import type { StandbyScope } from '../groups/vocabulary.ts';
+import type { StandbyScope } from '../groups/command-types.ts';
 import type { NodeState } from '../state.ts';
 
 /** The problem, if it cannot be: only a whole node can be in standby. Whatever it is to take back ends that. */
-export function beInStandby(
+export function setStandby(
   state: NodeState,
   { scope, groups }: { readonly scope: StandbyScope; readonly groups?: readonly string[] },
   standby: boolean,

@@ -1,7 +1,7 @@
 /** Decides when maintenance keeps this node from fencing a lost peer by itself. An administrator's order is always carried out. */
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
-import { hasLetGoOfAll } from '../holdings/guardian-said.ts';
-import { managedAgainAtPeer, unmanagedAtPeer } from '../holdings/unmanaged-at-peer.ts';
+import { guardianHasStoppedAll } from '../ownership/peer-guardian.ts';
+import { managedAgainAtPeer, unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import type { NodeState } from '../state.ts';
 
 /**
@@ -10,7 +10,9 @@ import type { NodeState } from '../state.ts';
  */
 export function hasLeftResourcesRunning(state: NodeState): boolean {
   const { presence } = state.peer;
-  return unmanagedAtPeer(state).length > 0 && (presence === 'left' || (presence !== 'up' && hasLetGoOfAll(state)));
+  return (
+    unmanagedAtPeer(state).length > 0 && (presence === 'left' || (presence !== 'up' && guardianHasStoppedAll(state)))
+  );
 }
 
 /**

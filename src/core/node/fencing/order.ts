@@ -4,7 +4,7 @@
  */
 import type { Problem } from '../../base/result.ts';
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
-import { answer } from '../manager.ts';
+import { replyToCommand } from '../manager.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { fencePhaseOf } from './fencing-state.ts';
 import { believedDevices } from './power.ts';
@@ -76,7 +76,7 @@ export function wishToBeFenced(state: NodeState, message: Message): boolean {
     const { wishId } = state.fencing;
     state.fencing.wishId = undefined;
     const problem = { code: 'fence-order-failed', fields: { node: state.options.self, detail: why } };
-    if (wishId !== undefined) answer(state, wishId, problem);
+    if (wishId !== undefined) replyToCommand(state, wishId, problem);
     return true;
   }
   const action = textOf(message, 'action') === 'off' ? 'off' : 'reset';
@@ -98,7 +98,7 @@ function askPeer(state: NodeState, action: FenceAction, requestId: number | unde
 
 /** To whoever waits here, or else to the peer, whose own wish it was. */
 function say(state: NodeState, requestId: number | undefined, problem: Problem | undefined): void {
-  if (requestId !== undefined) return answer(state, requestId, problem);
+  if (requestId !== undefined) return replyToCommand(state, requestId, problem);
   if (problem === undefined) return;
   log(state, problem.code, problem.fields);
   const why = String(problem.fields['detail'] || problem.code).replace(/[^ -~]+/g, ' ');

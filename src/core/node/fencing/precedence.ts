@@ -6,7 +6,7 @@
  */
 
 import { compareText } from '../../base/types.ts';
-import { isHeld } from '../holdings/letters.ts';
+import { isHeld } from '../ownership/ownership-state.ts';
 import { isClassic, isOwnerOf, type NodeState } from '../state.ts';
 
 /** 0: at once. */

@@ -12,8 +12,8 @@ import { advance } from '../../base/machine.ts';
 import { type Message, textOf } from '../../transport/codec/message.ts';
 import { hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { FenceProof } from '../evidence.ts';
-import { forgetStatements } from '../holdings/facts.ts';
-import { noteUnmanaged } from '../holdings/unmanaged-at-peer.ts';
+import { forgetPeerReports } from '../ownership/facts.ts';
+import { noteUnmanaged } from '../ownership/unmanaged-at-peer.ts';
 import type { NodeState } from '../state.ts';
 import { noProof } from './fencing-state.ts';
 import { fenceRequestMachine } from './request-machine.ts';
@@ -32,9 +32,9 @@ export function takeProof(state: NodeState, proof: FenceProof): void {
 export function useProof(state: NodeState, proof: FenceProof): void {
   state.fencing.proof = proof;
   state.fencing.unrecorded = undefined;
-  forgetStatements(state);
+  forgetPeerReports(state);
   // S9: what it could not stop has ended as well.
-  for (const group of state.groups) group.stuckAtPeer = false;
+  for (const group of state.groups) group.stopFailedAtPeer = false;
   noteUnmanaged(state, []);
 }
 

@@ -11,8 +11,8 @@ import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import { messageOf } from '../../transport/codec/message.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
-import { livesUnbelieved } from '../holdings/facts.ts';
-import { isGuardianAtWork } from '../holdings/guardian-said.ts';
+import { livesUnbelieved } from '../ownership/facts.ts';
+import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
 import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { callBack, settleCalledBack } from './called-back.ts';
 import { noteHealth } from './devices.ts';
@@ -133,7 +133,7 @@ export function fenceRecordWritten(state: NodeState, recordId: number): void {
  */
 function isPeerGone(state: NodeState): boolean {
   if (hasLeftResourcesRunning(state) && !livesUnbelieved(state)) return true;
-  if (isGuardianAtWork(state) || livesUnbelieved(state)) return false;
+  if (isGuardianStoppingAll(state) || livesUnbelieved(state)) return false;
   return stageOf(state) !== 'paused' && (state.peer.presence === 'silent' || state.peer.presence === 'never');
 }
 

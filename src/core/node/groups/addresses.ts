@@ -8,15 +8,15 @@ import { usPerMs } from '../../base/types.ts';
 import type { ResourceConfiguration } from '../../config/configuration.ts';
 import { addressTypes } from '../../config/parse/resource.ts';
 import { clusterAddressType } from '../../config/resources/cluster-address.ts';
-import { isHeld } from '../holdings/letters.ts';
+import { isHeld } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
+import { operationFor } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
-import { operationFor } from './groups.ts';
 
-const releasedFirst: ReadonlySet<string> = new Set([...addressTypes, clusterAddressType]);
+const addressAgentTypes: ReadonlySet<string> = new Set([...addressTypes, clusterAddressType]);
 
 export const isAddress = (resource: ResourceConfiguration): boolean =>
-  resource.kind === 'script' && releasedFirst.has(resource.type);
+  resource.kind === 'script' && addressAgentTypes.has(resource.type);
 
 export const addressIndexes = (group: GroupState): number[] =>
   group.configuration.resources.flatMap((resource, index) => (isAddress(resource) ? [index] : []));
@@ -30,7 +30,7 @@ export function releaseAddresses(state: NodeState, groups: readonly GroupState[]
 }
 
 /** Tells the network again where the addresses of these groups live: neighbours may hold the other node's answer. */
-export function announce(state: NodeState, groups: readonly GroupState[]): void {
+export function announceAddresses(state: NodeState, groups: readonly GroupState[]): void {
   for (const group of groups) {
     if (group.ownership !== 'running') continue;
     for (const index of addressIndexes(group)) {

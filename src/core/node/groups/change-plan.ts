@@ -19,34 +19,39 @@ export interface ChangePlan extends Omit<GroupChange, 'size'> {
 }
 
 /** `undefined`: nothing is to be stopped or started. */
-export function planChange(present: readonly ResourceConfiguration[], wanted: ResourceList): ChangePlan | undefined {
-  const goes = (resource: ResourceConfiguration): boolean => !has(wanted, resource);
-  const comes = (resource: ResourceConfiguration): boolean => !has(present, resource);
-  if (!present.some(goes) && !wanted.some(comes)) return undefined;
-  const merged = mergeLists(present, wanted);
-  const unsettled = merged.findIndex((resource) => !isAddress(resource) && (goes(resource) || comes(resource)));
-  const restarts = (at: number): boolean => unsettled >= 0 && at > unsettled && !isAddress(merged[at]!);
-  const indexes = merged.map((_, at) => at);
+export function planChange(current: readonly ResourceConfiguration[], wanted: ResourceList): ChangePlan | undefined {
+  const isRemoved = (resource: ResourceConfiguration): boolean => !includesResource(wanted, resource);
+  const isAdded = (resource: ResourceConfiguration): boolean => !includesResource(current, resource);
+  if (!current.some(isRemoved) && !wanted.some(isAdded)) return undefined;
+  const merged = mergeLists(current, wanted);
+  const firstChangedService = merged.findIndex(
+    (resource) => !isAddress(resource) && (isRemoved(resource) || isAdded(resource)),
+  );
+  const restarts = (index: number): boolean =>
+    firstChangedService >= 0 && index > firstChangedService && !isAddress(merged[index]!);
+  const indexes = merged.map((_, index) => index);
   return {
     merged,
-    stops: indexes.filter((at) => goes(merged[at]!) || (!comes(merged[at]!) && restarts(at))).reverse(),
-    starts: indexes.filter((at) => comes(merged[at]!) || (!goes(merged[at]!) && restarts(at))),
-    optional: indexes.filter((at) => comes(merged[at]!)),
+    stops: indexes
+      .filter((index) => isRemoved(merged[index]!) || (!isAdded(merged[index]!) && restarts(index)))
+      .reverse(),
+    starts: indexes.filter((index) => isAdded(merged[index]!) || (!isRemoved(merged[index]!) && restarts(index))),
+    optional: indexes.filter((index) => isAdded(merged[index]!)),
   };
 }
 
 /** The wanted order; what goes stays behind the neighbour that it had. What both have is what runs already. */
-function mergeLists(present: readonly ResourceConfiguration[], wanted: ResourceList): ResourceList {
+function mergeLists(current: readonly ResourceConfiguration[], wanted: ResourceList): ResourceList {
   const merged: [ResourceConfiguration, ...ResourceConfiguration[]] = [
-    ...mapNonEmpty(wanted, (resource) => present.find((other) => sameResource(other, resource)) ?? resource),
+    ...mapNonEmpty(wanted, (resource) => current.find((other) => sameResource(other, resource)) ?? resource),
   ];
-  for (const [at, resource] of present.entries()) {
-    if (has(wanted, resource)) continue;
-    const neighbour = at === 0 ? -1 : merged.indexOf(present[at - 1]!);
+  for (const [index, resource] of current.entries()) {
+    if (includesResource(wanted, resource)) continue;
+    const neighbour = index === 0 ? -1 : merged.indexOf(current[index - 1]!);
     merged.splice(neighbour + 1, 0, resource);
   }
   return merged;
 }
 
-const has = (list: readonly ResourceConfiguration[], resource: ResourceConfiguration): boolean =>
+const includesResource = (list: readonly ResourceConfiguration[], resource: ResourceConfiguration): boolean =>
   list.some((other) => sameResource(other, resource));

@@ -10,14 +10,14 @@ import type { ResourceConfiguration, ResourceList } from '../../config/configura
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeState } from '../state.ts';
 import type { GroupState } from './group-state.ts';
-import { followResources } from './watch.ts';
+import { syncWatches } from './monitor-state.ts';
 
 /** The change is over: only the resources that run stay in the list. Returns false if none runs; the list is then kept. */
-export function changeDone(state: NodeState, group: GroupState): boolean {
+export function finishChange(state: NodeState, group: GroupState): boolean {
   const stays = (resource: ResourceConfiguration): boolean =>
-    !group.leftOut.includes(resource.written) && !group.going.includes(resource);
+    !group.leftOut.includes(resource.written) && !group.beingRemoved.includes(resource);
   const running = group.configuration.resources.filter(stays);
-  group.going = [];
+  group.beingRemoved = [];
   if (!isNonEmpty(running)) return false;
   setResources(group, running);
   if (group.leftOut.length === 0) group.lastFailure = undefined;
@@ -27,21 +27,21 @@ export function changeDone(state: NodeState, group: GroupState): boolean {
 }
 
 /** `behind`: what was to be started after it. Some of that may have run before, and been stopped for the change. */
-export function leaveOut(state: NodeState, group: GroupState, at: number, behind: readonly number[]): void {
+export function leaveOut(state: NodeState, group: GroupState, at: number, laterStarts: readonly number[]): void {
   const { configuration, snapshot } = group;
   const nameOf = (index: number): string => configuration.resources[index]?.written ?? '';
   const written = nameOf(at);
-  const ranBefore = behind.filter((index) => !snapshot.context.optional.includes(index));
-  group.leftOut = [...group.leftOut, written, ...behind.map(nameOf)];
-  group.downBehind = ranBefore.length > 0 ? ranBefore.map(nameOf) : undefined;
+  const ranBefore = laterStarts.filter((index) => !snapshot.context.optional.includes(index));
+  group.leftOut = [...group.leftOut, written, ...laterStarts.map(nameOf)];
+  group.stoppedDependents = ranBefore.length > 0 ? ranBefore.map(nameOf) : undefined;
   const problem = {
     code: 'resource-left-out',
     fields: {
       group: configuration.key,
       resource: written,
       reason: group.lastFailure ?? '',
-      behind: behind.map(nameOf).join(' '),
-      down: group.downBehind?.join(' ') ?? '',
+      behind: laterStarts.map(nameOf).join(' '),
+      down: group.stoppedDependents?.join(' ') ?? '',
     },
   };
   raiseAlarm(state, problem, `${group.configuration.key} ${written}`);
@@ -49,26 +49,28 @@ export function leaveOut(state: NodeState, group: GroupState, at: number, behind
 }
 
 /** After a reload, or when an operator says that the reason is gone. */
-export function tryLeftOutAgain(state: NodeState, group: GroupState): void {
+export function clearLeftOut(state: NodeState, group: GroupState): void {
   for (const written of group.leftOut) endAlarm(state, 'resource-left-out', `${group.configuration.key} ${written}`);
   group.leftOut = [];
-  group.downBehind = undefined;
+  group.stoppedDependents = undefined;
 }
 
 /** Only where no operation of the group is on its way. */
 export function setResources(group: GroupState, resources: ResourceList): void {
   group.configuration = { ...group.configuration, resources };
-  followResources(group.monitor, resources);
+  syncWatches(group.monitor, resources);
   const { value, context } = group.snapshot;
   group.snapshot = { value, context: { ...context, size: resources.length } };
 }
 
-/** Its agent is called by that name from now on (called.ts). */
-export function takeName(group: GroupState, name: string): void {
+/** Its agent is called by that name from now on (agent-names.ts). */
+export function setAgentName(group: GroupState, name: string): void {
   const { resources } = group.configuration;
-  const isOther = ({ kind, written }: ResourceConfiguration): boolean => kind === 'call' && written !== name;
-  if (!resources.some(isOther)) return;
-  const named = mapNonEmpty(resources, (resource) => (isOther(resource) ? { ...resource, written: name } : resource));
+  const hasOtherName = ({ kind, written }: ResourceConfiguration): boolean => kind === 'call' && written !== name;
+  if (!resources.some(hasOtherName)) return;
+  const named = mapNonEmpty(resources, (resource) =>
+    hasOtherName(resource) ? { ...resource, written: name } : resource,
+  );
   if (group.wanted?.resources === resources) group.wanted = { ...group.wanted, resources: named };
   setResources(group, named);
 }

@@ -7,7 +7,7 @@
  * all stops, from the right, then all starts, from the left; it counts as held throughout, and is otherwise as one that starts.
  */
 import { assign, setup } from 'xstate';
-import type { OwnershipState } from '../holdings/letters.ts';
+import type { OwnershipState } from '../ownership/ownership-state.ts';
 
 /** What a group becomes once everything in it is stopped. */
 export type AfterStop = 'stopped' | 'offered' | 'failed';
@@ -89,7 +89,7 @@ export const ownershipOfMachineState: Readonly<Record<string, OwnershipState>> =
   arriving: 'starting',
 };
 
-const begun = setup({
+const machineSetup = setup({
   types: { context: {} as GroupContext, events: {} as GroupEvent, input: {} as { size: number; stopRetryMax: number } },
   actions: {
     runStart: (_, _params: { at: number }) => {},
@@ -133,7 +133,7 @@ const rewindFound = assign<GroupContext, GroupEvent, undefined, GroupEvent, neve
   wasFound: true,
 });
 /** What stands to the right of the present resource may run as well. */
-const fromWhatRuns = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>({
+const fromLastPossiblyRunning = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>({
   at: ({ context }) => (context.wasFound === true ? context.size - 1 : context.at),
 });
 const fromEnd = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>({
@@ -155,10 +155,10 @@ const rememberAfter = assign<GroupContext, GroupEvent, undefined, GroupEvent, ne
   after: ({ event, context }) => (event.type === 'stop' ? event.after : context.after),
 });
 
-const takeStops = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>(({ event, context }) =>
+const beginStops = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>(({ event, context }) =>
   event.type === 'change' ? { ...partsOf(event), at: event.stops[0] ?? context.at } : {},
 );
-const takeStarts = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>(({ event, context }) =>
+const beginStarts = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>(({ event, context }) =>
   event.type === 'change' ? { ...partsOf(event), at: event.starts[0] ?? context.at } : {},
 );
 const nextStop = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>(({ context }) => ({
@@ -185,7 +185,7 @@ function partsOf({ size, stops, starts, optional }: GroupChange): GroupChange & 
   return { size, stops, starts, optional, attempts: 0 };
 }
 
-export const groupMachine = begun.createMachine({
+export const groupMachine = machineSetup.createMachine({
   id: 'group',
   context: ({ input }) => ({
     size: input.size,
@@ -218,7 +218,7 @@ export const groupMachine = begun.createMachine({
           { guard: 'isLast', target: 'running', actions: 'started' },
           { target: 'starting', actions: [next, runStart] },
         ],
-        failed: { target: 'stopping', actions: ['startFailed', thenFail, fromWhatRuns, runStop] },
+        failed: { target: 'stopping', actions: ['startFailed', thenFail, fromLastPossiblyRunning, runStop] },
         lost: { target: 'unknown' },
         stop: { target: 'cancelling', actions: rememberAfter },
         suspect: 'unknown',
@@ -227,8 +227,8 @@ export const groupMachine = begun.createMachine({
     /** A stop was asked for while a start is in flight: its answer first, then back from there. */
     cancelling: {
       on: {
-        done: { target: 'stopping', actions: [clearAttempts, fromWhatRuns, runStop] },
-        failed: { target: 'stopping', actions: [clearAttempts, fromWhatRuns, runStop] },
+        done: { target: 'stopping', actions: [clearAttempts, fromLastPossiblyRunning, runStop] },
+        failed: { target: 'stopping', actions: [clearAttempts, fromLastPossiblyRunning, runStop] },
         lost: 'unknown',
         stop: { target: 'cancelling', actions: rememberAfter },
         suspect: 'unknown',
@@ -238,8 +238,8 @@ export const groupMachine = begun.createMachine({
       on: {
         stop: { target: 'stopping', actions: [fromEnd, rememberAfter, runStop] },
         change: [
-          { guard: 'stopsSomething', target: 'trimming', actions: [takeStops, runStop] },
-          { guard: 'startsSomething', target: 'filling', actions: [takeStarts, runStart] },
+          { guard: 'stopsSomething', target: 'trimming', actions: [beginStops, runStop] },
+          { guard: 'startsSomething', target: 'filling', actions: [beginStarts, runStart] },
         ],
         suspect: 'unknown',
         look: 'found',

@@ -6,35 +6,35 @@ import type { Microseconds, NodeName } from '../../base/types.ts';
 import type { GroupConfiguration, ResourceConfiguration, ResourceList } from '../../config/configuration.ts';
 import type { Message } from '../../transport/codec/message.ts';
 import type { Operation } from '../agents.ts';
-import { createHolding, type Holding, unpublished } from '../holdings/holding.ts';
-import type { FoundWord } from '../holdings/report-state.ts';
+import { createOwnershipRecord, type OwnershipRecord, unpublished } from '../ownership/ownership-record.ts';
+import type { ProbeResult } from '../ownership/report-state.ts';
+import type { StandbyScope, Unmanaged } from './command-types.ts';
 import type { GroupContext } from './group-machine.ts';
 import { groupMachine } from './group-machine.ts';
-import type { StandbyScope, Unmanaged } from './vocabulary.ts';
-import type { Monitor } from './watch.ts';
-import { createMonitor } from './watch.ts';
+import type { Monitor } from './monitor-state.ts';
+import { createMonitor } from './monitor-state.ts';
 
-export interface Found {
+export interface Probe {
   /** Status calls in flight. */
-  asked: readonly { readonly id: number; readonly index: number; readonly again: boolean }[];
+  pending: readonly { readonly id: number; readonly index: number; readonly isRetry: boolean }[];
   /** Resources that run here, by index. */
   running: readonly number[];
   /** Started by an earlier daemon, and their status has never told the truth: "stopped" means nothing. */
   readonly unproven: readonly number[];
   readonly sinceUs: Microseconds;
   /** The administrator has been told, and the guardian. */
-  told: boolean;
+  isReported: boolean;
   /** The host has it on record, and would go on holding it. */
   recorded: boolean;
   /** Both nodes found it, and this one keeps it. */
-  keeps: boolean;
+  keepsHere: boolean;
   /** Another machine answers for its address. */
   conflict: boolean;
   /** Its stop had failed: only an agent that says that nothing runs ends the matter. */
-  readonly isStuck?: true;
+  readonly followsFailedStop?: true;
   /** The resource was unmanaged when the probe began. It is taken as it is found, even if maintenance ends meanwhile. */
   readonly wasUnmanaged?: true;
-  lookAgainUs: Microseconds;
+  nextProbeUs: Microseconds;
 }
 
 export type RetriedAction = 'start' | 'stop';
@@ -45,7 +45,7 @@ export interface FailedAttempts {
   readonly untilUs: Microseconds;
 }
 
-export interface GroupState extends Holding {
+export interface GroupState extends OwnershipRecord {
   /** In force: what is started and stopped as this group. While a part of it changes, also what is on its way out. */
   configuration: GroupConfiguration;
   /**
@@ -55,14 +55,14 @@ export interface GroupState extends Holding {
   isPending: boolean;
   /** What haresources says now; `undefined` once it does not name the group any more. */
   wanted: GroupConfiguration | undefined;
-  /** No line has this name any more, and it goes on until the other node has read that too (other-first-word.ts). */
-  goesOn?: boolean | undefined;
+  /** No line has this name any more, and it goes on until the other node has read that too (haresources-line.ts). */
+  awaitsPeerReload?: boolean | undefined;
   /** Resources (as written) that were to be added and did not start: not tried again before a reload or a cleanup. */
   leftOut: readonly string[];
   /** Of these, what ran before: stopped for the change, and not started again behind a resource that did not start. */
-  downBehind?: readonly string[] | undefined;
+  stoppedDependents?: readonly string[] | undefined;
   /** What the present change stops for good. */
-  going: readonly ResourceConfiguration[];
+  beingRemoved: readonly ResourceConfiguration[];
   snapshot: StoredSnapshot<GroupContext>;
   /** The one operation of this group whose answer counts. */
   inFlight: Operation | undefined;
@@ -79,18 +79,18 @@ export interface GroupState extends Holding {
   /** Crm mode: not here when the daemon began, and not looked for since. */
   isNew?: boolean | undefined;
   /** The peer is sending it over: it may run here without having been started here. */
-  isComing?: boolean | undefined;
+  isArriving?: boolean | undefined;
   /** What agents are told of the other instances of its clone. */
-  told?: Readonly<Record<string, string>> | undefined;
+  notifyVariables?: Readonly<Record<string, string>> | undefined;
   readonly monitor: Monitor;
   /** Crm mode: offered to its agent while it runs. `operation`: it has not answered yet. */
   newParameters?: { readonly resources: ResourceList; readonly operation?: number } | undefined;
   /** Not asked for its status: a plan is about to take its role, or to stop it. */
-  isLeftAlone?: boolean | undefined;
+  isMonitorSuspended?: boolean | undefined;
   /** It is open whether any of it ran when the daemon started, and what becomes of that. */
-  found: Found | undefined;
+  probe: Probe | undefined;
   /** Of what was found and is being let go of: said to a peer that may have found the same. */
-  lettingGoOf?: FoundWord | undefined;
+  releasedProbeResult?: ProbeResult | undefined;
   /** Somebody works on its services: hands off. Only while it runs here. */
   unmanaged: Unmanaged | undefined;
 }
@@ -132,16 +132,16 @@ export interface PendingTakeover {
  * those that few will need: V8 finds a field three times as fast then. An object that begins with a spread has a layout of its own.
  */
 export function createGroup(configuration: GroupConfiguration, stopRetryMax: number): GroupState {
-  const holding = createHolding(configuration.key, configuration.owner);
-  holding.isShared = configuration.isShared === true;
+  const record = createOwnershipRecord(configuration.key, configuration.owner);
+  record.isShared = configuration.isShared === true;
   const size = configuration.resources.length;
   const snapshot: StoredSnapshot<GroupContext> = begin(groupMachine, { size, stopRetryMax });
-  return Object.assign(holding, {
+  return Object.assign(record, {
     configuration,
     isPending: false,
     wanted: configuration,
     leftOut: [],
-    going: [],
+    beingRemoved: [],
     snapshot,
     inFlight: undefined,
     decidedUs: 0,
@@ -149,25 +149,25 @@ export function createGroup(configuration: GroupConfiguration, stopRetryMax: num
     lastFailure: undefined,
     backOff: undefined,
     monitor: createMonitor(configuration),
-    found: undefined,
+    probe: undefined,
     unmanaged: undefined,
-    goesOn: undefined,
-    downBehind: undefined,
+    awaitsPeerReload: undefined,
+    stoppedDependents: undefined,
     inFlightSinceUs: undefined,
     ranUntilUs: undefined,
     isNew: undefined,
-    isComing: undefined,
-    told: undefined,
+    isArriving: undefined,
+    notifyVariables: undefined,
     newParameters: undefined,
-    isLeftAlone: undefined,
-    lettingGoOf: undefined,
+    isMonitorSuspended: undefined,
+    releasedProbeResult: undefined,
   });
 }
 
 const noResources: readonly ResourceConfiguration[] = [];
 
 /** The resources that this node reports as belonging to the group. */
-export const resourcesInForce = ({ isPending, configuration }: GroupState): readonly ResourceConfiguration[] =>
+export const activeResources = ({ isPending, configuration }: GroupState): readonly ResourceConfiguration[] =>
   isPending ? noResources : configuration.resources;
 
 /** The configured list of resources is in force as a whole. */

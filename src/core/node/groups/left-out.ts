@@ -5,12 +5,12 @@
  * the part that runs serves, and the alarm says what does not.
  */
 
-import { statementOf } from '../holdings/facts.ts';
+import { peerStatementOf } from '../ownership/facts.ts';
 import { type NodeState, stageOf } from '../state.ts';
-import { tryLeftOutAgain } from './change.ts';
+import { clearLeftOut } from './change.ts';
+import { stopGroup } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
-import { stopGroup } from './groups.ts';
-import { isGiving, isHandingOver } from './handover-phase.ts';
+import { isGivingAway, isHandingOver } from './handover-phase.ts';
 import { peerCanTake } from './monitor.ts';
 import { resourceId } from './resource-lists.ts';
 
@@ -21,22 +21,22 @@ export function settleLeftOut(state: NodeState, group: GroupState): void {
   if (
     ownership === 'stopped' &&
     state.peer.fresh &&
-    statementOf(state, group)?.ownership === 'running' &&
-    namesAll(state, group)
+    peerStatementOf(state, group)?.ownership === 'running' &&
+    peerListsAllResources(state, group)
   )
-    return tryLeftOutAgain(state, group);
-  if (ownership !== 'running' || group.downBehind === undefined || group.unmanaged !== undefined) return;
-  if (stageOf(state) !== 'member' || isHandingOver(state) || isGiving(state, group)) return;
-  if (!peerCanTake(state, group) || !namesAll(state, group)) return;
-  const fields = { group: group.configuration.key, down: group.downBehind.join(' '), peer: state.options.peer };
+    return clearLeftOut(state, group);
+  if (ownership !== 'running' || group.stoppedDependents === undefined || group.unmanaged !== undefined) return;
+  if (stageOf(state) !== 'member' || isHandingOver(state) || isGivingAway(state, group)) return;
+  if (!peerCanTake(state, group) || !peerListsAllResources(state, group)) return;
+  const fields = { group: group.configuration.key, down: group.stoppedDependents.join(' '), peer: state.options.peer };
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'group-offered-incomplete', fields } });
-  group.downBehind = undefined;
+  group.stoppedDependents = undefined;
   stopGroup(state, group, 'offered');
 }
 
 /** The peer has read the same haresources: with an older one it would start what is down here without what it needs. */
-function namesAll(state: NodeState, group: GroupState): boolean {
-  const said = statementOf(state, group)?.resources;
-  if (said === undefined || group.wanted === undefined) return false;
-  return group.wanted.resources.every((resource) => said.some(({ id }) => id === resourceId(resource)));
+function peerListsAllResources(state: NodeState, group: GroupState): boolean {
+  const reported = peerStatementOf(state, group)?.resources;
+  if (reported === undefined || group.wanted === undefined) return false;
+  return group.wanted.resources.every((resource) => reported.some(({ id }) => id === resourceId(resource)));
 }

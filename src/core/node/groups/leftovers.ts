@@ -5,7 +5,7 @@ import { instanceOf } from '../../config/crm-configuration.ts';
 import type { InventoryEntry } from '../agents.ts';
 import type { NodeState } from '../state.ts';
 import { sameResource, setResources } from './change.ts';
-import { groupNamed } from './group-named.ts';
+import { findGroup } from './find-group.ts';
 import { createGroup, type GroupState } from './group-state.ts';
 import { wasLeftRunning } from './maintenance.ts';
 import { resourceId } from './resource-lists.ts';
@@ -15,9 +15,9 @@ import { resourceId } from './resource-lists.ts';
  * group of which only a part runs, and nothing is in doubt, consists of that part: the rest is added to it in its order,
  * as by a reload, and what runs is not interrupted.
  */
-export function findLeftovers(state: NodeState, inventory: readonly InventoryEntry[]): void {
+export function addLeftoverResources(state: NodeState, inventory: readonly InventoryEntry[]): void {
   for (const entry of inventory.toSorted((left, right) => left.index - right.index)) {
-    let group = groupNamed(state, entry.group);
+    let group = findGroup(state, entry.group);
     if (group === undefined) {
       const instance = instanceOf(entry.group);
       const configuration = {
@@ -35,34 +35,34 @@ export function findLeftovers(state: NodeState, inventory: readonly InventoryEnt
     // In the spelling that the host knows it by.
     if (at < 0) setResources(group, [...resources, entry.resource]);
     else if (resources[at]?.written !== entry.resource.written) {
-      const spelled = mapNonEmpty(resources, (resource, index) => (index === at ? entry.resource : resource));
-      setResources(group, spelled);
-      // Started under a former name (new-names.ts): nothing is left to be settled.
+      const respelled = mapNonEmpty(resources, (resource, index) => (index === at ? entry.resource : resource));
+      setResources(group, respelled);
+      // Started under a former name (rename-group.ts): nothing is left to be settled.
       if (entry.resource.kind === 'call' && group.wanted?.resources === resources)
-        group.wanted = { ...group.wanted, resources: spelled };
+        group.wanted = { ...group.wanted, resources: respelled };
     }
   }
-  for (const group of state.groups) takePart(state, group, inventory);
-  if (state.crm === undefined) for (const group of state.groups) waitForOthers(state, group, inventory);
+  for (const group of state.groups) narrowToRunningPart(state, group, inventory);
+  if (state.crm === undefined) for (const group of state.groups) waitForFormerGroup(state, group, inventory);
 }
 
 /** What runs as part of another group, which is to lose it, is neither looked for nor started before that has let go: as by a reload. */
-function waitForOthers(state: NodeState, group: GroupState, inventory: readonly InventoryEntry[]): void {
+function waitForFormerGroup(state: NodeState, group: GroupState, inventory: readonly InventoryEntry[]): void {
   if (group.wanted === undefined || inventory.some((entry) => entry.group === group.key)) return;
   const own = new Set(group.wanted.resources.map(resourceId));
-  const isLosing = ({ group: key, resource }: InventoryEntry): boolean => {
-    const staying = groupNamed(state, key)?.wanted?.resources ?? [];
+  const isMovingHere = ({ group: key, resource }: InventoryEntry): boolean => {
+    const staying = findGroup(state, key)?.wanted?.resources ?? [];
     return own.has(resourceId(resource)) && !staying.some((other) => resourceId(other) === resourceId(resource));
   };
-  if (inventory.some(isLosing)) group.isPending = true;
+  if (inventory.some(isMovingHere)) group.isPending = true;
 }
 
-function takePart(state: NodeState, group: GroupState, inventory: readonly InventoryEntry[]): void {
+function narrowToRunningPart(state: NodeState, group: GroupState, inventory: readonly InventoryEntry[]): void {
   const entries = inventory.filter((entry) => entry.group === group.configuration.key);
   const isInDoubt = entries.some((entry) => entry.state !== 'running' || entry.found);
   // An unmanaged resource keeps the parameters of its start, whatever the configuration says by now.
   if (entries.length === 0 || (isInDoubt && !wasLeftRunning(state, group, entries))) return;
   const { resources } = group.configuration;
-  const runs = resources.filter((resource) => entries.some((entry) => sameResource(entry.resource, resource)));
-  if (isNonEmpty(runs) && runs.length < resources.length) setResources(group, runs);
+  const running = resources.filter((resource) => entries.some((entry) => sameResource(entry.resource, resource)));
+  if (isNonEmpty(running) && running.length < resources.length) setResources(group, running);
 }

@@ -1,7 +1,7 @@
 /**
  * Tells which resources the cluster configuration leaves unmanaged: maintenance mode, node maintenance, `maintenance=true` or
  * `is-managed=false`. Such a resource keeps running when its daemon stops, crashes or stalls (S21), so the peer must not conclude
- * from any of these that it has stopped (holdings/unmanaged-at-peer.ts).
+ * from any of these that it has stopped (core/node/ownership/unmanaged-at-peer.ts).
  */
 import { isUnmanagedIn } from '../../config/crm-configuration.ts';
 import type { InventoryEntry } from '../agents.ts';
@@ -25,7 +25,7 @@ export function wasLeftRunning(state: NodeState, group: GroupState, entries: rea
 
 /** The resource runs here or is being probed, and neither this daemon nor its guardian will stop it. */
 export function staysRunning(state: NodeState, group: GroupState): boolean {
-  return (group.ownership === 'running' || group.found !== undefined) && isUnmanaged(state, group);
+  return (group.ownership === 'running' || group.probe !== undefined) && isUnmanaged(state, group);
 }
 
 /**
@@ -33,7 +33,7 @@ export function staysRunning(state: NodeState, group: GroupState): boolean {
  * resource because it was deleted. For status and the scheduler it runs here.
  */
 export function runsUnconfirmed(state: NodeState, group: GroupState): boolean {
-  const { found } = group;
-  if (found?.told !== true || found.running.length === 0 || !isUnmanaged(state, group)) return false;
+  const { probe } = group;
+  if (probe?.isReported !== true || probe.running.length === 0 || !isUnmanaged(state, group)) return false;
   return state.peer.presence !== 'up' || group.wanted === undefined;
 }

@@ -20,59 +20,59 @@ import { arm, disarm } from '../../base/timers.ts';
 import { compareText } from '../../base/types.ts';
 import type { GroupConfiguration, ResourceConfiguration } from '../../config/configuration.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
-import { mayRunAtPeer } from '../holdings/facts.ts';
-import { unpublished } from '../holdings/holding.ts';
-import { isHeld, type OwnershipState } from '../holdings/letters.ts';
 import { ownMeaningChanged } from '../membership/configuration-difference.ts';
+import { mayRunAtPeer } from '../ownership/facts.ts';
+import { unpublished } from '../ownership/ownership-record.ts';
+import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import { changePingNodes } from '../ping/reach.ts';
 import type { NodeSettings } from '../settings.ts';
 import { type NodeState, stageOf, waitsUntilUs } from '../state.ts';
 import { armPeriodicAnnounce, isAddress } from './addresses.ts';
 import { isBackingOff } from './back-off.ts';
-import { isNameTaken } from './called.ts';
-import { isOutdated, setResources, tryLeftOutAgain } from './change.ts';
+import { clearLeftOut, isOutdated, setResources } from './change.ts';
 import { type ChangePlan, planChange } from './change-plan.ts';
+import { changeGroup, stopGroup } from './group-driver.ts';
 import {
-  claimsOf,
-  goesElsewhere,
-  inForce,
-  isAnswered,
-  isElsewhere,
-  type Look,
-  lookAround,
-  peerElsewhere,
-} from './claims.ts';
-import { heedFormerNames, noteFormerNames } from './former-names.ts';
-import { lookOnce } from './found.ts';
-import {
+  activeResources,
   changeOwner,
   changeSharing,
   createGroup,
   type GroupState,
   isListSettled,
-  resourcesInForce,
 } from './group-state.ts';
-import { changeGroup, stopGroup } from './groups.ts';
 import { isHandingOver, isInHandover } from './handover-phase.ts';
 import { settleLeftOut } from './left-out.ts';
 import { isUnmanaged } from './maintenance.ts';
-import { nameStuck } from './marks.ts';
 import { mayRunHere } from './migration.ts';
-import { isFoundRunning } from './monitor.ts';
-import { offerParameters } from './new-parameters.ts';
+import { confirmRunning } from './monitor.ts';
+import { applyDeferredFailedStops } from './persisted-flags.ts';
+import { probeIfNew } from './probe.ts';
+import { reloadParameters } from './reload-parameters.ts';
 import { settleRemoved, withFormerOrder } from './removed.ts';
-import { noteTwins } from './resource-lists.ts';
+import { isAgentNameInUse } from './renaming/agent-names.ts';
+import { applyFormerNames, recordFormerNames } from './renaming/former-names.ts';
+import {
+  areReservationsAcknowledged,
+  createListContext,
+  findActive,
+  isBlockedByPeer,
+  isStillInOtherGroup,
+  type ListContext,
+  otherGroupAtPeer,
+  reservationsOf,
+} from './reservations.ts';
+import { recordIdenticalResources } from './resource-lists.ts';
 
 export function reconfigure(state: NodeState, settings: NodeSettings): void {
   const before = state.options;
   const formerOrder = before.crm === undefined ? state.formerOrder : before.crm.lettingGo;
   const crm = settings.crm === undefined ? {} : { crm: withFormerOrder(state, settings.crm, formerOrder) };
   state.options = { ...before, ...settings, ...crm };
-  noteTwins(state, before.groups);
-  noteTwins(state, settings.groups);
-  noteFormerNames(state, before.groups, settings.groups);
-  takeGroups(state, settings.groups);
-  heedFormerNames(state, before.groups);
+  recordIdenticalResources(state, before.groups);
+  recordIdenticalResources(state, settings.groups);
+  recordFormerNames(state, before.groups, settings.groups);
+  applyGroups(state, settings.groups);
+  applyFormerNames(state, before.groups);
   for (const group of state.groups) {
     const { value, context } = group.snapshot;
     group.snapshot = { value, context: { ...context, stopRetryMax: settings.stopRetryMax } };
@@ -97,48 +97,53 @@ export function settleResources(state: NodeState): void {
   // Without a configuration nothing says that what runs is to stop.
   if ((stage !== 'member' && stage !== 'joining') || state.options.unmanaged === true) return;
   settleRemoved(state);
-  let look: Look | undefined;
-  const differs = disagrees(state);
+  let context: ListContext | undefined;
+  const differs = listsDifferFromPeer(state);
   for (const group of state.groups) {
     const { ownership, leftOut, wanted } = group;
     if (wanted === undefined) continue;
-    const before = resourcesInForce(group);
+    const before = activeResources(group);
     if (!isListSettled(group) || differs) {
-      look ??= lookAround(state);
-      settleList(look, group, wanted);
+      context ??= createListContext(state);
+      settleList(context, group, wanted);
     }
     settleLeftOut(state, group);
-    if (group.leftOut !== leftOut || !saysTheSame(group, ownership, before)) look = undefined;
+    if (group.leftOut !== leftOut || !isContextStillValid(group, ownership, before)) context = undefined;
   }
   // What is offered under its former name is there until the other node has read the offer.
   const isOnOffer = ({ ownership }: GroupState): boolean => ownership === 'offered' && state.crm === undefined;
   const stays = (group: GroupState): boolean =>
-    group.wanted !== undefined || mayRunHere(group) || isOnOffer(group) || group.stuckAtPeer || group.isAway === true;
-  if (!state.groups.every(stays)) state.groups = state.groups.filter((group) => stays(group) || forget(state, group));
+    group.wanted !== undefined ||
+    mayRunHere(group) ||
+    isOnOffer(group) ||
+    group.stopFailedAtPeer ||
+    group.isSentToPeer === true;
+  if (!state.groups.every(stays))
+    state.groups = state.groups.filter((group) => stays(group) || dropGroup(state, group));
 }
 
 /**
  * What was claimed may have come into force since, and be looked for: neither the other node nor another group here learns anything
  * from that.
  */
-function saysTheSame(
+function isContextStillValid(
   group: GroupState,
   ownershipBefore: OwnershipState,
   before: readonly ResourceConfiguration[],
 ): boolean {
-  if (resourcesInForce(group) === before && group.ownership === ownershipBefore) return true;
+  if (activeResources(group) === before && group.ownership === ownershipBefore) return true;
   if (isHeld(ownershipBefore) || !isListSettled(group)) return false;
-  return before.every((resource) => inForce(group, resource) !== undefined);
+  return before.every((resource) => findActive(group, resource) !== undefined);
 }
 
 /** The group may start if it waits for no claimed resource, and no earlier failure delays the start. */
 export function isReadyToStart(state: NodeState, group: GroupState): boolean {
-  if (group.wanted === undefined || group.isPending || isNameTaken(state, group)) return false;
-  if (!isListSettled(group) && claimsOf(lookAround(state), group).length > 0) return false;
+  if (group.wanted === undefined || group.isPending || isAgentNameInUse(state, group)) return false;
+  if (!isListSettled(group) && reservationsOf(createListContext(state), group).length > 0) return false;
   return !isBackingOff(state, group, 'start');
 }
 
-function takeGroups(state: NodeState, configured: readonly GroupConfiguration[]): void {
+function applyGroups(state: NodeState, configured: readonly GroupConfiguration[]): void {
   const byKey = new Map(configured.map((configuration) => [configuration.key, configuration]));
   const places = new Map(configured.map(({ key }, at) => [key, at]));
   const place = ({ configuration: { key } }: GroupState): number => places.get(key) ?? configured.length;
@@ -146,8 +151,8 @@ function takeGroups(state: NodeState, configured: readonly GroupConfiguration[])
   for (const group of state.groups) {
     const wanted = byKey.get(group.configuration.key);
     group.wanted = wanted;
-    group.goesOn = false;
-    tryLeftOutAgain(state, group);
+    group.awaitsPeerReload = false;
+    clearLeftOut(state, group);
     if (wanted !== undefined) {
       changeOwner(group, wanted.owner);
       changeSharing(group, wanted.isShared === true);
@@ -165,68 +170,69 @@ function takeGroups(state: NodeState, configured: readonly GroupConfiguration[])
     state.groups.push(group);
   }
   state.groups.sort((left, right) => place(left) - place(right));
-  nameStuck(state);
+  applyDeferredFailedStops(state);
 }
 
 /** Nothing of it runs here, and nobody needs to know of it any more. */
-function forget(state: NodeState, group: GroupState): false {
+function dropGroup(state: NodeState, group: GroupState): false {
   disarm(state.timers, `retry ${group.configuration.key}`);
   for (const name of [...state.alarms.keys()])
     if (name.split(' ')[1] === group.configuration.key) state.alarms.delete(name);
   return false;
 }
 
-function settleList(look: Look, group: GroupState, wanted: GroupConfiguration): void {
-  const { state } = look;
+function settleList(context: ListContext, group: GroupState, wanted: GroupConfiguration): void {
+  const { state } = context;
   // When it may stop, and what stops before it, is for the planner to say.
   if (state.crm !== undefined && mayRunHere(group) && isOutdated(group)) {
     const isManaged = group.unmanaged === undefined && !isUnmanaged(state, group);
-    if (group.ownership === 'running' && isManaged) offerParameters(state, group, wanted);
+    if (group.ownership === 'running' && isManaged) reloadParameters(state, group, wanted);
     return;
   }
   // The target of a migration keeps the list with which the resource is arriving.
-  if (group.isComing === true && !isHeld(group.ownership)) return;
-  const permitted = inOrder(look, group, wanted);
-  for (const resource of wanted.resources) sayElsewhere(state, group, resource);
+  if (group.isArriving === true && !isHeld(group.ownership)) return;
+  const permitted = permittedResources(context, group, wanted);
+  for (const resource of wanted.resources) updateElsewhereAlarm(state, group, resource);
   const ownership = group.ownership;
   const complete =
-    permitted.length === wanted.resources.length && permitted.every((one, at) => one === wanted.resources[at]);
+    permitted.length === wanted.resources.length &&
+    permitted.every((resource, at) => resource === wanted.resources[at]);
   const resources = complete ? wanted.resources : permitted;
   if (!isHeld(ownership)) {
     group.isPending = !isNonEmpty(resources);
     if (!isNonEmpty(resources)) return;
-    if (!equal(group.configuration.resources, resources)) setResources(group, resources);
+    if (!hasSameItems(group.configuration.resources, resources)) setResources(group, resources);
     else if (complete) group.configuration = { ...group.configuration, resources };
-    if (complete) lookOnce(state, group);
+    if (complete) probeIfNew(state, group);
     return;
   }
   // Somebody works on it with his own hands.
   if (ownership !== 'running' || group.inFlight !== undefined || group.unmanaged !== undefined) return;
-  if (!isNonEmpty(resources)) return giveUpAll(state, group);
+  if (!isNonEmpty(resources)) return stopWholeGroup(state, group);
   const plan = planChange(group.configuration.resources, resources);
   if (plan === undefined) {
-    const reordered = !equal(group.configuration.resources, resources);
+    const reordered = !hasSameItems(group.configuration.resources, resources);
     setResources(group, resources);
     // All of it is in force already, in other words perhaps: nothing is left to be settled.
     if (resources.length === wanted.resources.length) group.wanted = { ...wanted, resources };
-    if (reordered) regroup(state, group);
+    if (reordered) sendListToHost(state, group);
     return;
   }
   if (plan.starts.length > 0 && (stageOf(state) !== 'member' || mayRunAtPeer(state, group))) return;
   if (isHandingOver(state) && isInHandover(state, group.key)) return;
   if (!state.hostReady) return;
   const { merged, ...change } = plan;
-  if (change.starts.length > 0 && !isFoundRunning(state, group, staysBefore(group, plan))) return;
-  sayChange(state, group, merged, change.stops.length, change.starts.length);
+  if (change.starts.length > 0 && !confirmRunning(state, group, runningBeforeFirstStart(group, plan))) return;
+  logChange(state, group, merged, change.stops.length, change.starts.length);
   changeGroup(state, group, change, merged);
-  regroup(state, group);
+  sendListToHost(state, group);
 }
 
 /** No resource of a running group may stay in it: the group stops as a whole, and is pending afterwards. */
-function giveUpAll(state: NodeState, group: GroupState): void {
+function stopWholeGroup(state: NodeState, group: GroupState): void {
   if (!state.hostReady || (isHandingOver(state) && isInHandover(state, group.key))) return;
   const { resources } = group.configuration;
-  sayChange(state, group, resources, resources.length, 0);
+  logChange(state, group, resources, resources.length, 0);
   stopGroup(state, group, 'stopped');
 }
 
@@ -234,75 +240,83 @@ function giveUpAll(state: NodeState, group: GroupState): void {
  * What the group is to consist of now. S10: behind a resource that may not be started here nothing is started, and no
  * service goes on that would have to be started again because that resource goes. What runs already goes on.
  */
-function inOrder(look: Look, group: GroupState, wanted: GroupConfiguration): ResourceConfiguration[] {
+function permittedResources(
+  context: ListContext,
+  group: GroupState,
+  wanted: GroupConfiguration,
+): ResourceConfiguration[] {
   const permitted: ResourceConfiguration[] = [];
-  let missing = false;
-  let serviceGoes = false;
+  let hasGap = false;
+  let isServiceRemoved = false;
   for (const resource of wanted.resources) {
-    const runs = isInForce(group, resource);
-    const goesOn = runs && (isAddress(resource) || !serviceGoes);
-    if (isPermitted(look, group, resource) && (!missing || goesOn))
-      permitted.push((runs ? inForce(group, resource) : undefined) ?? resource);
+    const runs = isActiveAndHeld(group, resource);
+    const keepsRunning = runs && (isAddress(resource) || !isServiceRemoved);
+    if (isPermitted(context, group, resource) && (!hasGap || keepsRunning))
+      permitted.push((runs ? findActive(group, resource) : undefined) ?? resource);
     else {
-      missing = true;
-      serviceGoes ||= runs && !isAddress(resource);
+      hasGap = true;
+      isServiceRemoved ||= runs && !isAddress(resource);
     }
   }
   return permitted;
 }
 
 /** What goes on running to the left of the first start, as indexes in the list that is in force. */
-function staysBefore({ configuration }: GroupState, { merged, starts, stops }: ChangePlan): number[] {
+function runningBeforeFirstStart({ configuration }: GroupState, { merged, starts, stops }: ChangePlan): number[] {
   const [firstStart = 0] = starts;
   const before = merged.filter((_, at) => at < firstStart && !stops.includes(at));
   return before.map((resource) => configuration.resources.indexOf(resource)).filter((at) => at >= 0);
 }
 
-function isPermitted(look: Look, group: GroupState, resource: ResourceConfiguration): boolean {
+function isPermitted(context: ListContext, group: GroupState, resource: ResourceConfiguration): boolean {
   if (group.leftOut.includes(resource.written)) return false;
-  if (isInForce(group, resource)) return !mustGiveUp(look.state, group, resource);
-  if (isNameTaken(look.state, group)) return false;
-  return !isElsewhere(look.state, group, resource) && !goesElsewhere(look, group, resource) && isAnswered(look);
+  if (isActiveAndHeld(group, resource)) return !mustYieldResource(context.state, group, resource);
+  if (isAgentNameInUse(context.state, group)) return false;
+  return (
+    !isBlockedByPeer(context.state, group, resource) &&
+    !isStillInOtherGroup(context, group, resource) &&
+    areReservationsAcknowledged(context)
+  );
 }
 
 /** While the group is not held the lists of both nodes are compared anew: what it consists of is only a wish. */
-function isInForce(group: GroupState, resource: ResourceConfiguration): boolean {
-  return isHeld(group.ownership) && inForce(group, resource) !== undefined;
+function isActiveAndHeld(group: GroupState, resource: ResourceConfiguration): boolean {
+  return isHeld(group.ownership) && findActive(group, resource) !== undefined;
 }
 
 /**
  * Both run it, in different groups: only after a time in which they did not hear each other. In crm mode that is the same thing with two
  * names, and settled like any other split.
  */
-function mustGiveUp(state: NodeState, group: GroupState, resource: ResourceConfiguration): boolean {
+function mustYieldResource(state: NodeState, group: GroupState, resource: ResourceConfiguration): boolean {
   if (!state.peer.fresh || state.crm !== undefined) return false;
-  const there = peerElsewhere(state, group, resource);
+  const otherGroup = otherGroupAtPeer(state, group, resource);
   if (
-    there === undefined ||
-    there.claimed ||
-    !['starting', 'running', 'unknown', 'stopFailed'].includes(there.ownership)
+    otherGroup === undefined ||
+    otherGroup.reserved ||
+    !['starting', 'running', 'unknown', 'stopFailed'].includes(otherGroup.ownership)
   )
     return false;
-  return compareText(there.key, group.configuration.key) < 0;
+  return compareText(otherGroup.key, group.configuration.key) < 0;
 }
 
 /** The peer's lists and ours are not the same: then they are looked at again and again. */
-function disagrees({ peer, published }: NodeState): boolean {
+function listsDifferFromPeer({ peer, published }: NodeState): boolean {
   return peer.presence === 'up' && peer.report?.lists !== undefined && peer.report.lists !== published.listsDigest;
 }
 
-function sayElsewhere(state: NodeState, group: GroupState, resource: ResourceConfiguration): void {
+function updateElsewhereAlarm(state: NodeState, group: GroupState, resource: ResourceConfiguration): void {
   const subject = `${group.configuration.key} ${resource.written}`;
-  const there = isInForce(group, resource) ? undefined : peerElsewhere(state, group, resource);
-  if (there === undefined) return endAlarm(state, 'resource-elsewhere', subject);
+  const otherGroup = isActiveAndHeld(group, resource) ? undefined : otherGroupAtPeer(state, group, resource);
+  if (otherGroup === undefined) return endAlarm(state, 'resource-elsewhere', subject);
   if (state.alarms.has(`resource-elsewhere ${subject}`)) return;
   const { peer } = state.options;
-  const fields = { group: group.configuration.key, resource: resource.written, peer, other: there.key };
+  const fields = { group: group.configuration.key, resource: resource.written, peer, other: otherGroup.key };
   raiseAlarm(state, { code: 'resource-elsewhere', fields }, subject);
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'resource-elsewhere', fields } });
 }
 
-function sayChange(
+function logChange(
   state: NodeState,
   group: GroupState,
   merged: readonly ResourceConfiguration[],
@@ -313,10 +327,10 @@ function sayChange(
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-changing', fields } });
 }
 
-function regroup(state: NodeState, { configuration: { key, resources } }: GroupState): void {
+function sendListToHost(state: NodeState, { configuration: { key, resources } }: GroupState): void {
   state.effects.push({ type: 'regroup', group: key, resources });
 }
 
-function equal<Item>(left: readonly Item[], right: readonly Item[]): boolean {
+function hasSameItems<Item>(left: readonly Item[], right: readonly Item[]): boolean {
   return left.length === right.length && left.every((item, at) => item === right[at]);
 }

@@ -4,22 +4,22 @@
  */
 import type { CrmConfiguration } from '../../config/crm-configuration.ts';
 import { type StopOrderTable, withRemovedResources } from '../../config/resources/stop-order.ts';
-import { isHeld } from '../holdings/letters.ts';
+import { isHeld } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
 import type { GroupState } from './group-state.ts';
-import { hasSuccessor, takeNewNames } from './new-names.ts';
-import { goesOnMeanwhile } from './other-first-word.ts';
+import { runsUntilPeerReloads } from './renaming/haresources-line.ts';
+import { applyRenames, isBeingRenamed } from './renaming/rename-group.ts';
 import { stopRoleFirst } from './roles.ts';
-import { waitingAmong } from './stop-turns.ts';
+import { waitingAmong } from './stop-order.ts';
 
 export function settleRemoved(state: NodeState): void {
   if (state.groups.every(({ wanted }) => wanted !== undefined)) return;
-  takeNewNames(state);
+  applyRenames(state);
   if (state.options.crm?.keepsRemoved === true) return;
   const removed = state.groups.filter((group) => {
     if (group.wanted !== undefined) return false;
-    group.goesOn = goesOnMeanwhile(state, group, state.options.groups);
-    return !group.goesOn;
+    group.awaitsPeerReload = runsUntilPeerReloads(state, group, state.options.groups);
+    return !group.awaitsPeerReload;
   });
   const waiting = waitingAmong(removed.filter(canStop), state.options.crm, removedAtPeer(state));
   for (const group of removed) if (!waiting.has(group.key)) stopRemoved(state, group);
@@ -31,9 +31,9 @@ const canStop = ({ ownership, unmanaged }: GroupState): boolean =>
 /** It has not read that they are gone, or is stopping them. */
 function removedAtPeer({ peer, groups, options }: NodeState): string[] {
   if (options.crm === undefined || peer.presence !== 'up' || !peer.fresh) return [];
-  const isNamed = new Set<string>(groups.flatMap(({ key, wanted }) => (wanted === undefined ? [] : [key])));
+  const configuredKeys = new Set<string>(groups.flatMap(({ key, wanted }) => (wanted === undefined ? [] : [key])));
   return (peer.report?.groups ?? []).flatMap(({ key, ownership, unmanaged }) =>
-    isHeld(ownership) && ownership !== 'stopFailed' && unmanaged !== true && !isNamed.has(key) ? [key] : [],
+    isHeld(ownership) && ownership !== 'stopFailed' && unmanaged !== true && !configuredKeys.has(key) ? [key] : [],
   );
 }
 
@@ -41,16 +41,16 @@ function stopRemoved(state: NodeState, group: GroupState): void {
   const ownership = group.ownership;
   if ((ownership !== 'running' && ownership !== 'starting') || group.unmanaged !== undefined) return;
   // Once all of it runs, and there is a host to tell, it goes on under its new name.
-  if (hasSuccessor(state, group)) return;
+  if (isBeingRenamed(state, group)) return;
   // What was sent here while it ran is refused until the other node has read that.
-  stopRoleFirst(state, group, group.isComing === true ? 'failed' : 'stopped');
+  stopRoleFirst(state, group, group.isArriving === true ? 'failed' : 'stopped');
   if (group.ownership === ownership) return;
   const fields = { group: group.configuration.key };
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-removed', fields } });
 }
 
 /** A daemon before this one may have been killed while it stopped something, and its host knows in which order. */
-export function adoptOrder(state: NodeState, former: StopOrderTable | undefined): void {
+export function adoptStopOrder(state: NodeState, former: StopOrderTable | undefined): void {
   if (former === undefined) return;
   state.formerOrder = former;
   const { crm } = state.options;

@@ -1,18 +1,18 @@
 /**
  * Probes unmanaged resources again, because the administrator may have stopped, started or moved them by hand. While a probe is
- * open the resource counts as held (`u`); found.ts decides what follows, and calls no agent action except the probe.
+ * open the resource counts as held (`u`); probe.ts decides what follows, and calls no agent action except the probe.
  */
 import { type CrmConfiguration, isUnmanagedIn } from '../../config/crm-configuration.ts';
-import { statementOf } from '../holdings/facts.ts';
+import { peerStatementOf } from '../ownership/facts.ts';
 import type { NodeState } from '../state.ts';
-import { lookFor } from './found.ts';
 import type { GroupState } from './group-state.ts';
 import { isUnmanaged } from './maintenance.ts';
-import { probeGroup } from './monitor.ts';
+import { checkAllNow } from './monitor.ts';
+import { startProbe } from './probe.ts';
 
 export function reprobe(state: NodeState, group: GroupState): void {
   const { ownership, configuration, monitor } = group;
-  if (group.found !== undefined || (ownership !== 'running' && ownership !== 'stopped')) return;
+  if (group.probe !== undefined || (ownership !== 'running' && ownership !== 'stopped')) return;
   const entries = (ownership === 'running' ? configuration.resources : []).map((resource, index) => ({
     group: configuration.key,
     index,
@@ -20,7 +20,7 @@ export function reprobe(state: NodeState, group: GroupState): void {
     state: 'running' as const,
     statusSeenRunning: monitor.watches[index]?.proven === true,
   }));
-  lookFor(state, group, entries, true);
+  startProbe(state, group, entries, true);
 }
 
 /** Called after a new configuration: each resource that it manages again is probed before the scheduler may act on it. */
@@ -30,7 +30,7 @@ export function reprobeManagedAgain(state: NodeState, before: CrmConfiguration |
     if (group.wanted === undefined || group.unmanaged !== undefined) continue;
     if (!isUnmanagedIn(before, group.key) || isUnmanaged(state, group)) continue;
     // Without the peer the gate might not give the resource back, so only its monitor is asked.
-    if (group.ownership === 'running' && state.peer.presence !== 'up') probeGroup(state, group);
+    if (group.ownership === 'running' && state.peer.presence !== 'up') checkAllNow(state, group);
     else reprobe(state, group);
   }
 }
@@ -38,7 +38,8 @@ export function reprobeManagedAgain(state: NodeState, before: CrmConfiguration |
 /** The peer has found a resource that is unmanaged and not monitored here. It may have been moved there by hand. */
 export function reprobeFoundByPeer(state: NodeState, group: GroupState): void {
   if (group.ownership !== 'running' || group.isShared || state.peer.presence !== 'up' || !state.peer.fresh) return;
-  const theirs = statementOf(state, group);
-  const isFound = theirs?.ownership === 'unknown' && (theirs.found === 'address' || theirs.found === 'service');
+  const theirs = peerStatementOf(state, group);
+  const isFound =
+    theirs?.ownership === 'unknown' && (theirs.probeResult === 'address' || theirs.probeResult === 'service');
   if (isFound && state.hostReady && isUnmanaged(state, group)) reprobe(state, group);
 }

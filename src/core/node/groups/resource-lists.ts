@@ -8,11 +8,11 @@
  */
 
 import type { GroupConfiguration, ResourceConfiguration } from '../../config/configuration.ts';
-import type { OwnershipState } from '../holdings/letters.ts';
-import type { Report, SaidResource } from '../holdings/report-state.ts';
+import type { OwnershipState } from '../ownership/ownership-state.ts';
+import type { Report, ReportedResource } from '../ownership/report-state.ts';
 import type { NodeState } from '../state.ts';
 import { isAddress } from './addresses.ts';
-import { groupNamed } from './group-named.ts';
+import { findGroup } from './find-group.ts';
 
 /** Eight hexadecimal digits. What answers for one address is one thing, whatever its mask or device. */
 export function resourceId(resource: ResourceConfiguration): string {
@@ -20,7 +20,11 @@ export function resourceId(resource: ResourceConfiguration): string {
   if (known !== undefined) return known;
   const text = isAddress(resource)
     ? `address ${(resource.args[0] ?? '').split('/')[0]}`
-    : [resource.kind, resource.type, ...(resource.kind === 'call' ? nameless(resource) : resource.args)].join(':');
+    : [
+        resource.kind,
+        resource.type,
+        ...(resource.kind === 'call' ? argumentsWithoutName(resource) : resource.args),
+      ].join(':');
   const id = fingerprint(text, 0x811c9dc5);
   ids.set(resource, id);
   return id;
@@ -31,34 +35,34 @@ export const isSameButForName = (left: ResourceConfiguration, right: ResourceCon
 
 /** Nothing but names differs, and there is something. */
 export const isSameList = (left: readonly ResourceConfiguration[], right: readonly ResourceConfiguration[]): boolean =>
-  left.length > 0 && left.length === right.length && left.every((one, at) => isSameButForName(one, right[at]!));
+  left.length > 0 && left.length === right.length && left.every((first, at) => isSameButForName(first, right[at]!));
 
 const textOfCall = (resource: ResourceConfiguration): string =>
-  JSON.stringify(resource.kind === 'call' ? nameless(resource) : resource.args);
+  JSON.stringify(resource.kind === 'call' ? argumentsWithoutName(resource) : resource.args);
 
 /** In crm mode one with another name and the same parameters is the same thing. */
-const nameless = ({ args: [call = '', ...others] }: ResourceConfiguration): string[] => [
+const argumentsWithoutName = ({ args: [call = '', ...others] }: ResourceConfiguration): string[] => [
   call.replace(/\..*$/, ''),
   ...others,
 ];
 
 /** What this node says of a group. */
-export function saidOf(
-  inForce: readonly ResourceConfiguration[],
-  claims: readonly ResourceConfiguration[],
-): readonly SaidResource[] {
+export function toReportedResources(
+  active: readonly ResourceConfiguration[],
+  reservations: readonly ResourceConfiguration[],
+): readonly ReportedResource[] {
   return [
-    ...inForce.map((resource) => ({ id: resourceId(resource), claimed: false })),
-    ...claims.map((resource) => ({ id: resourceId(resource), claimed: true })),
+    ...active.map((resource) => ({ id: resourceId(resource), reserved: false })),
+    ...reservations.map((resource) => ({ id: resourceId(resource), reserved: true })),
   ];
 }
 
 /** Equal on two nodes that have the same groups of the same resources, claimed or in force. */
-export function digestOfLists(groups: readonly { key: string; said: readonly SaidResource[] }[]): string {
+export function digestOfLists(groups: readonly { key: string; resources: readonly ReportedResource[] }[]): string {
   const text = groups
     .map(
-      ({ key, said }) =>
-        `${key} ${said
+      ({ key, resources }) =>
+        `${key} ${resources
           .map(({ id }) => id)
           .sort()
           .join(' ')}`,
@@ -74,18 +78,19 @@ export function placesAtPeer(state: NodeState, key: string, id: string): readonl
   const places = report === undefined ? undefined : placesIn(report).get(id);
   if (places === undefined) return nowhere;
   return places.filter(
-    ({ key: theirs }) => theirs !== key && !wantedBoth(state, theirs, id) && !areTwins(state, id, key, theirs),
+    ({ key: peerKey }) =>
+      peerKey !== key && !isConfiguredIn(state, peerKey, id) && !areIdenticalResources(state, id, key, peerKey),
   );
 }
 
-export const elsewhereAtPeer = (state: NodeState, key: string, id: string): Place | undefined =>
+export const firstPlaceAtPeer = (state: NodeState, key: string, id: string): Place | undefined =>
   placesAtPeer(state, key, id)[0];
 
 const nowhere: readonly Place[] = [];
 
 interface Place {
   readonly key: string;
-  readonly claimed: boolean;
+  readonly reserved: boolean;
   readonly ownership: OwnershipState;
 }
 
@@ -95,10 +100,10 @@ function placesIn(report: Report): ReadonlyMap<string, readonly Place[]> {
   if (known !== undefined) return known;
   const places = new Map<string, Place[]>();
   for (const { key, ownership, resources = [] } of report.groups) {
-    for (const { id, claimed } of resources) {
-      const there = places.get(id) ?? [];
-      if (there.at(-1)?.key !== key) there.push({ key, claimed, ownership });
-      places.set(id, there);
+    for (const { id, reserved } of resources) {
+      const groups = places.get(id) ?? [];
+      if (groups.at(-1)?.key !== key) groups.push({ key, reserved, ownership });
+      places.set(id, groups);
     }
   }
   placesOf.set(report, places);
@@ -111,26 +116,30 @@ const placesOf = new WeakMap<Report, ReadonlyMap<string, readonly Place[]>>();
  * Notes which groups have the same resource by this configuration. If a later one changes it in one of them, it has not moved to the
  * other, although nothing but the name tells the two apart.
  */
-export function noteTwins(state: NodeState, configured: readonly GroupConfiguration[]): void {
+export function recordIdenticalResources(state: NodeState, configured: readonly GroupConfiguration[]): void {
   const holders = new Map<string, Set<string>>();
   for (const { key, resources } of configured)
     for (const id of resources.map(resourceId)) holders.set(id, (holders.get(id) ?? new Set()).add(key));
   for (const [id, { size }] of holders) if (size < 2) holders.delete(id);
   if (holders.size === 0) return;
   // What is not managed goes on with former parameters through any number of commits that are about something else.
-  const others = (state.twins ?? []).filter((known) => textOfTwins(known) !== textOfTwins(holders));
+  const others = (state.twins ?? []).filter((known) => textOfHolders(known) !== textOfHolders(holders));
   state.twins = [...others, holders].slice(-configurationsKept);
 }
 
-const textOfTwins = (holders: ReadonlyMap<string, ReadonlySet<string>>): string =>
+const textOfHolders = (holders: ReadonlyMap<string, ReadonlySet<string>>): string =>
   JSON.stringify([...holders].map(([id, keys]) => [id, ...keys]));
 
-export const areTwins = ({ twins = [] }: NodeState, id: string, one: string, other: string): boolean =>
-  twins.some((holders) => holders.get(id)?.has(one) === true && holders.get(id)?.has(other) === true);
+export const areIdenticalResources = (
+  { twins: history = [] }: NodeState,
+  id: string,
+  first: string,
+  other: string,
+): boolean => history.some((holders) => holders.get(id)?.has(first) === true && holders.get(id)?.has(other) === true);
 
 /** Our haresources has it in that group too: two groups with the same service are the administrator's wish. */
-function wantedBoth(state: NodeState, key: string, id: string): boolean {
-  const group = groupNamed(state, key);
+function isConfiguredIn(state: NodeState, key: string, id: string): boolean {
+  const group = findGroup(state, key);
   return group?.wanted?.resources.some((resource) => resourceId(resource) === id) === true;
 }
 

@@ -4,17 +4,17 @@
  * the role is taken up while the instance runs, and given up before it stops.
  */
 
-import { isHeld } from '../holdings/letters.ts';
+import { isHeld } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
 import { isBackingOff } from './back-off.ts';
+import { findGroup } from './find-group.ts';
+import { sendToGroup, stopGroup } from './group-driver.ts';
 import type { AfterStop } from './group-machine.ts';
-import { groupNamed } from './group-named.ts';
 import type { GroupState } from './group-state.ts';
-import { sendToGroup, stopGroup } from './groups.ts';
 import { isUnmanaged } from './maintenance.ts';
-import { intervalOf } from './watch.ts';
+import { intervalOf } from './monitor-state.ts';
 
-export const heldRole = ({ groups }: NodeState, { key }: GroupState): GroupState | undefined =>
+export const findHeldRole = ({ groups }: NodeState, { key }: GroupState): GroupState | undefined =>
   groups.find(
     ({ configuration, ownership }) => configuration.roleOf === key && isHeld(ownership) && ownership !== 'stopFailed',
   );
@@ -24,7 +24,7 @@ export const heldRole = ({ groups }: NodeState, { key }: GroupState): GroupState
  * cannot be demoted is stopped as it is.
  */
 export function stopRoleFirst(state: NodeState, group: GroupState, after: AfterStop): void {
-  const role = heldRole(state, group);
+  const role = findHeldRole(state, group);
   if (role === undefined) stopGroup(state, group, after);
   else if (role.ownership === 'running') stopGroup(state, role, 'stopped');
 }
@@ -38,22 +38,22 @@ export function hasItsInstance({ groups }: NodeState, { configuration: { roleOf 
 }
 
 /** As it should be, or degraded. */
-const running: readonly (number | undefined)[] = [0, 190];
-const runningPromoted: readonly (number | undefined)[] = [8, 191];
+const runningCodes: readonly (number | undefined)[] = [0, 190];
+const promotedCodes: readonly (number | undefined)[] = [8, 191];
 
 /**
  * What the status of an instance tells of its role. A managed one that was promoted by hand is demoted. Returns the role that it
  * should have and does not, where nobody asks for that by itself.
  */
-export function roleBeside(
+export function checkRoleFromExitCode(
   state: NodeState,
   { key, configuration }: GroupState,
   exitCode: number | undefined,
 ): GroupState | undefined {
-  if (configuration.roleOf !== undefined || ![...running, ...runningPromoted].includes(exitCode)) return undefined;
+  if (configuration.roleOf !== undefined || ![...runningCodes, ...promotedCodes].includes(exitCode)) return undefined;
   const role = state.groups.find((group) => group.configuration.roleOf === key);
   if (role === undefined) return undefined;
-  if (runningPromoted.includes(exitCode)) {
+  if (promotedCodes.includes(exitCode)) {
     if (!isHeld(role.ownership) && !isUnmanaged(state, role)) sendToGroup(state, role, { type: 'suspect' });
     return undefined;
   }
@@ -66,7 +66,7 @@ export function settleRole(state: NodeState, group: GroupState): void {
   const { roleOf } = group.configuration;
   if (roleOf === undefined || group.ownership !== 'stopFailed' || group.inFlight !== undefined || !state.hostReady)
     return;
-  const instance = groupNamed(state, roleOf);
+  const instance = findGroup(state, roleOf);
   if (instance !== undefined && isHeld(instance.ownership)) return;
   if (!isBackingOff(state, group, 'stop')) sendToGroup(state, group, { type: 'cleanup' });
 }

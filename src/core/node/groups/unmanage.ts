@@ -6,26 +6,26 @@
  */
 
 import type { Problem } from '../../base/result.ts';
-import { statementOf } from '../holdings/facts.ts';
-import { isHeld } from '../holdings/letters.ts';
+import { peerStatementOf } from '../ownership/facts.ts';
+import { isHeld } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
-import { groupNamed } from './group-named.ts';
+import type { Unmanaged, UnmanagedGroup } from './command-types.ts';
+import { findGroup } from './find-group.ts';
 import type { GroupState } from './group-state.ts';
 import { isHandingOver, isInHandover } from './handover-phase.ts';
-import { probeGroup } from './monitor.ts';
+import { checkAllNow } from './monitor.ts';
 import { noSuchGroup } from './no-such-group.ts';
-import type { Unmanaged, UnmanagedGroup } from './vocabulary.ts';
 
 /** The problem that the request ends with, if any. */
 export function unmanage(state: NodeState, key: string, by: Unmanaged): Problem | undefined {
-  const group = groupNamed(state, key);
+  const group = findGroup(state, key);
   if (group === undefined) return noSuchGroup(state, key);
   const ownership = group.ownership;
   const fields = { group: key, peer: state.options.peer };
   if (ownership !== 'running') {
     if (isHeld(ownership)) return { code: 'transition-in-progress', fields };
-    const there = isHeld(statementOf(state, group)?.ownership ?? 'stopped');
-    return { code: there ? 'unmanage-at-peer' : 'unmanage-not-running', fields };
+    const isAtPeer = isHeld(peerStatementOf(state, group)?.ownership ?? 'stopped');
+    return { code: isAtPeer ? 'unmanage-at-peer' : 'unmanage-not-running', fields };
   }
   // The peer has been asked to take it, and may agree at any moment.
   if (isHandingOver(state) && isInHandover(state, key)) return { code: 'transition-in-progress', fields };
@@ -37,16 +37,16 @@ export function unmanage(state: NodeState, key: string, by: Unmanaged): Problem 
 }
 
 export function manage(state: NodeState, key: string, who: string): Problem | undefined {
-  const group = groupNamed(state, key);
+  const group = findGroup(state, key);
   if (group === undefined) return noSuchGroup(state, key);
   if (group.unmanaged === undefined) {
-    const there = statementOf(state, group)?.unmanaged === true;
-    return { code: there ? 'manage-at-peer' : 'not-unmanaged', fields: { group: key, peer: state.options.peer } };
+    const isAtPeer = peerStatementOf(state, group)?.unmanaged === true;
+    return { code: isAtPeer ? 'manage-at-peer' : 'not-unmanaged', fields: { group: key, peer: state.options.peer } };
   }
   for (const part of serviceOf(state, group)) {
     if (part.unmanaged === undefined) continue;
     part.unmanaged = undefined;
-    probeGroup(state, part);
+    checkAllNow(state, part);
   }
   log(state, 'group-managed', { group: key, who });
   return undefined;
@@ -64,10 +64,10 @@ function serviceOf({ groups }: NodeState, group: GroupState): GroupState[] {
 export function adoptUnmanaged(
   state: NodeState,
   entries: readonly UnmanagedGroup[],
-  nameNow: (key: string) => string,
+  resolveName: (key: string) => string,
 ): void {
   for (const { group: key, who, at } of entries) {
-    const group = groupNamed(state, nameNow(key));
+    const group = findGroup(state, resolveName(key));
     if (group?.ownership !== 'running') continue;
     for (const part of serviceOf(state, group)) if (part.ownership === 'running') part.unmanaged = { who, at };
   }

@@ -9,7 +9,7 @@ import { type Microseconds, usPerSecond } from '../../base/types.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';
-import { statementOf } from '../holdings/facts.ts';
+import { peerStatementOf } from '../ownership/facts.ts';
 import { lostForUs } from '../ping/carrier-state.ts';
 import { outlookFor, servedHere } from '../ping/carrier-view.ts';
 import { settleCutOff } from '../ping/cut-off.ts';
@@ -40,7 +40,7 @@ function noteTimes(state: NodeState): void {
   const isHeard = isReady(state);
   for (const group of state.groups) {
     note(lostSinceUs, keyOf(group), servedHere(state, group) === false, state.nowUs);
-    note(servedThereSinceUs, keyOf(group), isHeard && statementOf(state, group)?.served === true, state.nowUs);
+    note(servedThereSinceUs, keyOf(group), isHeard && peerStatementOf(state, group)?.served === true, state.nowUs);
   }
 }
 

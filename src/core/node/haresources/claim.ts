@@ -4,11 +4,11 @@
  * held while a class is being given away, and more where a start failed: the class is still this node's to give.
  */
 
+import type { StandbyScope } from '../groups/command-types.ts';
 import type { GroupState } from '../groups/group-state.ts';
-import { isGiving, isHandingOver } from '../groups/handover-phase.ts';
-import type { StandbyScope } from '../groups/vocabulary.ts';
+import { isGivingAway, isHandingOver } from '../groups/handover-phase.ts';
 import type { ResourceClass } from '../heartbeat3-state.ts';
-import { isHeld, isInTransition } from '../holdings/letters.ts';
+import { isHeld, isInTransition } from '../ownership/ownership-state.ts';
 import { isClassic, type NodeState, stageOf } from '../state.ts';
 import { classesInScope, classOf } from './heartbeat3/peer.ts';
 import { isBecomingStable, isTakingOver } from './heartbeat3/takeover-under-way.ts';
@@ -73,9 +73,9 @@ function isGivingClass(state: NodeState, resourceClass: ResourceClass): boolean 
 function countsAsHeld(state: NodeState, group: NodeState['groups'][number]): boolean {
   const ownership = group.ownership;
   // Nobody knows yet whether any of it runs here.
-  if (group.found !== undefined && !group.found.told) return false;
+  if (group.probe !== undefined && !group.probe.isReported) return false;
   if (!isClassic(state)) return isHeld(ownership);
-  if (isGiving(state, group)) return false;
+  if (isGivingAway(state, group)) return false;
   if (isHeld(ownership)) return true;
   const { held, handed } = state.peer.classic;
   const own = classOf(state, group);

@@ -4,7 +4,7 @@
 
 import { setOf } from '../../base/derived.ts';
 import { arm } from '../../base/timers.ts';
-import { statementOf } from '../holdings/facts.ts';
+import { peerStatementOf } from '../ownership/facts.ts';
 import { cableHoldsUs, homewardUs } from '../ping/delays.ts';
 import { livePingNodes } from '../ping/ping-nodes.ts';
 import { peerReach } from '../ping/reach.ts';
@@ -37,7 +37,7 @@ export function noteFetched(state: NodeState, keys: readonly string[]): void {
   const theirs = peerReach(state);
   const isLess = state.options.reach.ipfail && theirs !== undefined && theirs < livePingNodes(state.reach.nodes);
   const given = state.groups.filter((group) => setOf(keys).has(group.key));
-  const isOutOfReach = given.some((group) => statementOf(state, group)?.served === false);
+  const isOutOfReach = given.some((group) => peerStatementOf(state, group)?.served === false);
   if (isLess) state.reach.fetched = true;
   if (isOutOfReach) state.carrier.fetched = true;
   if (isLess || isOutOfReach) state.peer.failbackDue = true;
@@ -47,9 +47,9 @@ export function noteFetched(state: NodeState, keys: readonly string[]): void {
 function carrierLetsHome(state: NodeState): boolean {
   const { carrier } = state;
   const theirs = state.groups.filter((group) => group.ownership === 'running' && !isOwnerOf(state, group));
-  if (theirs.some((group) => statementOf(state, group)?.served === false)) return false;
+  if (theirs.some((group) => peerStatementOf(state, group)?.served === false)) return false;
   if (!carrier.fetched) return true;
-  const saying = theirs.filter((group) => statementOf(state, group)?.served === true);
+  const saying = theirs.filter((group) => peerStatementOf(state, group)?.served === true);
   const since = saying.map((group) => carrier.servedThereSinceUs.get(group.configuration.key) ?? state.nowUs);
   const dueUs = Math.max(0, ...since) + cableHoldsUs(state);
   if (state.nowUs >= dueUs) return true;
@@ -61,7 +61,7 @@ function carrierLetsHome(state: NodeState): boolean {
 function isStillStoppedThere(state: NodeState): boolean {
   if (isClassic(state)) return false;
   return state.groups.some((group) => {
-    const there = group.ownership === 'running' ? statementOf(state, group)?.ownership : undefined;
+    const there = group.ownership === 'running' ? peerStatementOf(state, group)?.ownership : undefined;
     return there === 'unknown' || there === 'stopping';
   });
 }

@@ -2,9 +2,9 @@
 
 import type { Problem } from '../../base/result.ts';
 import { type Message, textOf } from '../../transport/codec/message.ts';
+import type { StandbyScope } from '../groups/command-types.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { noSuchGroup } from '../groups/no-such-group.ts';
-import type { StandbyScope } from '../groups/vocabulary.ts';
 import { isOwnerOf, type NodeState } from '../state.ts';
 
 /** Groups of the scope, seen from this node; of these only the ones named, where any are. */

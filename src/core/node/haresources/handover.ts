@@ -11,13 +11,13 @@ import { compareText, type NodeName, usPerMs, usPerSecond } from '../../base/typ
 import { messageOf, textOf } from '../../transport/codec/message.ts';
 import { tellGiving } from '../cluster-events.ts';
 import type { NodeEvent } from '../events.ts';
-import { groupNamed } from '../groups/group-named.ts';
+import type { StandbyScope } from '../groups/command-types.ts';
+import { findGroup } from '../groups/find-group.ts';
+import { stopGroup } from '../groups/group-driver.ts';
 import type { GroupState, Handover } from '../groups/group-state.ts';
-import { stopGroup } from '../groups/groups.ts';
 import { isHandingOver, isInHandover } from '../groups/handover-phase.ts';
-import type { StandbyScope } from '../groups/vocabulary.ts';
-import { statementOf } from '../holdings/facts.ts';
-import { isInTransition, isOffered, type OwnershipState } from '../holdings/letters.ts';
+import { peerStatementOf } from '../ownership/facts.ts';
+import { isInTransition, isOffered, type OwnershipState } from '../ownership/ownership-state.ts';
 import { isStepFull } from '../pace.ts';
 import { isClassic, type NodeState, stageOf } from '../state.ts';
 import { holdsEmptyClass } from './claim.ts';
@@ -139,7 +139,7 @@ function givableGroups(state: NodeState, scope: StandbyScope, only?: readonly st
 
 /** A group that its haresources does not name it would never start, and we might not be allowed to again. */
 function peerCanRun(state: NodeState, group: GroupState): boolean {
-  const theirs = statementOf(state, group);
+  const theirs = peerStatementOf(state, group);
   return theirs === undefined ? state.peer.product !== 'pairbeat' : theirs.ownership !== 'startFailed';
 }
 
@@ -155,10 +155,10 @@ function cannotHandOver(state: NodeState, scope: StandbyScope, only?: readonly s
   if (held.length === 0) return { code: 'nothing-to-give', fields };
   if (held.every(({ unmanaged }) => unmanaged !== undefined)) return { code: 'only-unmanaged', fields };
   // Given now, it would run nowhere until the peer has its answer.
-  if (held.some((group) => statementOf(state, group)?.ownership === 'unknown'))
+  if (held.some((group) => peerStatementOf(state, group)?.ownership === 'unknown'))
     return { code: 'peer-not-ready', fields };
   if (givableGroups(state, scope, only).length > 0) return undefined;
-  const isNamed = held.some((group) => statementOf(state, group) !== undefined);
+  const isNamed = held.some((group) => peerStatementOf(state, group) !== undefined);
   if (isNamed) return { code: 'peer-cannot-run', fields };
   return { code: 'peer-does-not-name', fields: { ...fields, groups: held.map(({ key }) => key).join(' ') } };
 }
@@ -213,7 +213,7 @@ function stopToGive(state: NodeState, keys: readonly string[]): void {
   // With nothing on its way the peer would take the handover for given up.
   const mayWait = (): boolean => isStepFull(state) && state.groups.some(({ ownership }) => ownership === 'stopping');
   for (; at < keys.length && !mayWait(); at++) {
-    const group = groupNamed(state, keys[at]);
+    const group = findGroup(state, keys[at]);
     if (group?.ownership !== 'running') continue;
     tellGiving(state, group.key);
     stopGroup(state, group, 'offered');
@@ -248,7 +248,7 @@ function settleHanding(state: NodeState, groups: readonly GroupState[]): void {
   if (isClassic(state)) return settleClassicHanding(state, groups);
   // Start-failed here: it has come back already, and did not start here either.
   if (groups.some((group) => group.ownership === 'offered')) return;
-  const states = groups.map((group) => statementOf(state, group)?.ownership ?? 'stopped');
+  const states = groups.map((group) => peerStatementOf(state, group)?.ownership ?? 'stopped');
   if (states.some((ownership) => ownership === 'starting')) return;
   const failed = groups.find((_, index) => states[index] !== 'running');
   if (failed === undefined) finish(state, { type: 'taken' }, undefined);
@@ -286,7 +286,7 @@ function settleTaking(state: NodeState, groups: readonly GroupState[]): void {
     return;
   }
   if (isClassic(state)) return settleClassicTaking(state, handover, groups);
-  const states = groups.map((group) => statementOf(state, group)?.ownership ?? 'stopped');
+  const states = groups.map((group) => peerStatementOf(state, group)?.ownership ?? 'stopped');
   if (!handover.moving && states.some((ownership) => ownership !== 'running')) {
     handover.moving = true;
     arm(state.timers, 'handover limit', state.nowUs + handingGiveUpUs);
@@ -304,7 +304,7 @@ function settleClassicTaking(state: NodeState, handover: Handover, groups: reado
     arm(state.timers, 'handover limit', state.nowUs + handingGiveUpUs);
   }
   const underWay = groups.some(
-    (group) => isInTransition(group.ownership) || isOffered(statementOf(state, group)?.ownership ?? 'stopped'),
+    (group) => isInTransition(group.ownership) || isOffered(peerStatementOf(state, group)?.ownership ?? 'stopped'),
   );
   const { peer } = state.options;
   if (!handover.moving || !isStable || underWay) {

@@ -1,13 +1,13 @@
 /** The haresources manager: each group has an owner, runs there when it can, and goes from node to node by a handover. */
 
+import { sendToGroup, startGroup, stopGroup } from '../groups/group-driver.ts';
 import type { GroupState } from '../groups/group-state.ts';
-import { sendToGroup, startGroup, stopGroup } from '../groups/groups.ts';
-import { isGiving, isHandingOver } from '../groups/handover-phase.ts';
+import { isGivingAway, isHandingOver } from '../groups/handover-phase.ts';
 import { isReadyToStart } from '../groups/reconfigure.ts';
-import { factsFor, statementOf } from '../holdings/facts.ts';
-import { evidenceFor } from '../holdings/gate.ts';
-import { isOffered } from '../holdings/letters.ts';
 import type { Manager } from '../manager.ts';
+import { factsFor, peerStatementOf } from '../ownership/facts.ts';
+import { evidenceFor } from '../ownership/gate.ts';
+import { isOffered } from '../ownership/ownership-state.ts';
 import { isStepFull } from '../pace.ts';
 import { isTooCutOffFor } from '../ping/carrier-view.ts';
 import { isClassic, type NodeState, stageOf } from '../state.ts';
@@ -37,10 +37,10 @@ export const haresources: Manager = {
     if (!evidence.ok || isTooCutOffFor(state, evidence.value)) return;
     if (isNowOrNever(state, group) || !isStepFull(state)) startGroup(state, group, evidence.value);
   },
-  outline: (state) => String(isHandingOver(state)),
-  result: () => {},
+  decisionSummary: (state) => String(isHandingOver(state)),
+  operationFinished: () => {},
   probed: () => undefined,
-  takesFailure: () => false,
+  handleMonitorFailure: () => false,
   seenRunning: () => {},
   isTimeoutFailure: false,
   /** Each group is offered to the peer the moment it is stopped, so that its outage is its own stop and start and nothing else. */
@@ -56,18 +56,18 @@ export const haresources: Manager = {
     if (verb === 'standby') askStandby(state, scope, 'standby', requestId, groups);
     else askTakeover(state, scope, requestId, groups);
   },
-  forget: () => {},
-  word: () => undefined,
+  clearFailures: () => {},
+  crmReport: () => undefined,
 };
 
 /** An offer ends when it has been read, an operator's word with the next report, and a real Heartbeat counts by classes. */
 function isNowOrNever(state: NodeState, group: GroupState): boolean {
-  if (isClassic(state) || group.operatorWord !== undefined) return true;
-  return state.peer.presence === 'up' && isOffered(statementOf(state, group)?.ownership ?? 'stopped');
+  if (isClassic(state) || group.confirmedStoppedBy !== undefined) return true;
+  return state.peer.presence === 'up' && isOffered(peerStatementOf(state, group)?.ownership ?? 'stopped');
 }
 
 /** What is on its way to a real Heartbeat is not started again here while it is: its permission is our `done`. */
-const isPromised = (state: NodeState, group: GroupState): boolean => isClassic(state) && isGiving(state, group);
+const isPromised = (state: NodeState, group: GroupState): boolean => isClassic(state) && isGivingAway(state, group);
 
 /** An offer ends when the peer has read it: it runs the group now, or it did not want it. */
 function settleOffer(state: NodeState, group: GroupState): void {

@@ -6,12 +6,12 @@ import type { Problem } from '../../base/result.ts';
 import { arm, disarm } from '../../base/timers.ts';
 import { usPerSecond } from '../../base/types.ts';
 import { messageOf } from '../../transport/codec/message.ts';
+import type { StandbyScope } from '../groups/command-types.ts';
+import { sendToGroup } from '../groups/group-driver.ts';
 import type { PendingTakeover } from '../groups/group-state.ts';
-import { sendToGroup } from '../groups/groups.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';
-import type { StandbyScope } from '../groups/vocabulary.ts';
-import { statementOf } from '../holdings/facts.ts';
-import { answer } from '../manager.ts';
+import { replyToCommand } from '../manager.ts';
+import { peerStatementOf } from '../ownership/facts.ts';
 import { isClassic, type NodeState, stageOf } from '../state.ts';
 import { cannotNarrow, groupsInScope } from './handover-scope.ts';
 export const takeoverLimitUs = 3600 * usPerSecond;
@@ -26,7 +26,7 @@ export function settleTakeoverRequest(state: NodeState): void {
   if (pending === undefined) return;
   const { peer } = state.options;
   const groups = state.groups.filter((group) => setOf(pending.keys).has(group.key));
-  const stuck = groups.find((group) => statementOf(state, group)?.ownership === 'stopFailed');
+  const stuck = groups.find((group) => peerStatementOf(state, group)?.ownership === 'stopFailed');
   if (groups.every((group) => group.ownership === 'running')) answerTakeover(state, undefined);
   else if (groups.some((group) => group.ownership === 'startFailed'))
     answerTakeover(state, { code: 'group-start-failed', fields: { group: pending.keys.join(' '), reason: '' } });
@@ -57,11 +57,13 @@ export function askTakeover(
   const fields = { peer: state.options.peer, scope: only?.join(' ') ?? scope };
   const narrow = cannotNarrow(state, scope, only);
   if (narrow !== undefined) {
-    answer(state, requestId, narrow);
+    replyToCommand(state, requestId, narrow);
     return;
   }
-  const there = groupsInScope(state, scope, only).filter((group) => statementOf(state, group)?.ownership === 'running');
-  const wanted = there.filter((group) => statementOf(state, group)?.unmanaged !== true);
+  const there = groupsInScope(state, scope, only).filter(
+    (group) => peerStatementOf(state, group)?.ownership === 'running',
+  );
+  const wanted = there.filter((group) => peerStatementOf(state, group)?.unmanaged !== true);
   const code =
     stageOf(state) !== 'member'
       ? 'not-a-member'
@@ -77,7 +79,7 @@ export function askTakeover(
                 : 'nothing-to-take'
               : undefined;
   if (code !== undefined) {
-    answer(state, requestId, { code, fields });
+    replyToCommand(state, requestId, { code, fields });
     return;
   }
   const keys = wanted.map((group) => group.configuration.key);
@@ -95,5 +97,5 @@ export function answerTakeover(state: NodeState, problem: Problem | undefined): 
   state.pendingTakeover = undefined;
   disarm(state.timers, 'takeover limit');
   disarm(state.timers, 'takeover again');
-  answer(state, pendingTakeover.requestId, problem);
+  replyToCommand(state, pendingTakeover.requestId, problem);
 }

@@ -11,10 +11,10 @@ import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import { peerIsAnother } from '../fencing/order.ts';
 import { standDownFencing } from '../fencing/workflow.ts';
-import { forgetStatements, statementOf } from '../holdings/facts.ts';
-import { decodeReport } from '../holdings/report.ts';
-import type { Report } from '../holdings/report-state.ts';
-import { noteUnmanagedIn, unmanagedAtPeer } from '../holdings/unmanaged-at-peer.ts';
+import { forgetPeerReports, peerStatementOf } from '../ownership/facts.ts';
+import { decodeReport } from '../ownership/report.ts';
+import type { Report } from '../ownership/report-state.ts';
+import { noteUnmanagedIn, unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { isClassic, type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { followDifference } from './configuration-difference.ts';
 import { readHearing } from './deafness.ts';
@@ -27,7 +27,7 @@ export function peerHeard(state: NodeState, event: EventOf<'peerHeard'>): void {
   const { peer } = state;
   peer.linkViewVersion = Math.max(peer.linkViewVersion, event.linkViewVersion);
   peer.lastHeardUs = event.nowUs;
-  if (event.generation !== peer.generation || event.uuid !== peer.uuid) forgetStatements(state);
+  if (event.generation !== peer.generation || event.uuid !== peer.uuid) forgetPeerReports(state);
   // What it said before the silence may no longer hold.
   peer.fresh = false;
   peer.classic = { ...peer.classic, knowsUsSince: undefined, nodesAskedUs: undefined, firstAskedUs: undefined };
@@ -212,7 +212,7 @@ function configurationsAgree(state: NodeState): void {
 function readProduct(state: NodeState, product: 'heartbeat' | 'pairbeat'): void {
   if (state.peer.product === product) return;
   state.peer.product = product;
-  forgetStatements(state);
+  forgetPeerReports(state);
   if (product === 'pairbeat') return;
   const fields = { peer: state.options.peer };
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'peer-is-heartbeat', fields } });
@@ -242,9 +242,9 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
   peer.report = report;
   for (const group of ranBefore) if (!runsAtPeer(state, group)) group.ranUntilUs = state.nowUs;
   for (const group of state.groups) {
-    group.stuckAtPeer = statementOf(state, group)?.ownership === 'stopFailed';
+    group.stopFailedAtPeer = peerStatementOf(state, group)?.ownership === 'stopFailed';
     // What an operator said of the silent peer does not outlive the peer's own word.
-    group.operatorWord = undefined;
+    group.confirmedStoppedBy = undefined;
   }
   peer.reportUs = state.nowUs;
   peer.fresh = true;
@@ -257,4 +257,4 @@ function beginsToLeave(last: Report | undefined, { stage }: Report): boolean {
 }
 
 const runsAtPeer = (state: NodeState, group: NodeState['groups'][number]): boolean =>
-  statementOf(state, group)?.ownership === 'running';
+  peerStatementOf(state, group)?.ownership === 'running';

@@ -10,8 +10,8 @@ import { usPerMs } from '../../base/types.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import { standDownFencing } from '../fencing/workflow.ts';
-import { forgetStatements, livesUnbelieved } from '../holdings/facts.ts';
-import { isInTransition } from '../holdings/letters.ts';
+import { forgetPeerReports, livesUnbelieved } from '../ownership/facts.ts';
+import { isInTransition } from '../ownership/ownership-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { sendToLife, waitForPeer } from './life.ts';
 
@@ -62,7 +62,7 @@ function takeInvitation(state: NodeState, generation: number): void {
   const stage = stageOf(state);
   if (state.rejoinAsked || state.rejoinDue || (stage !== 'joining' && stage !== 'member')) return;
   // What was found running may be waiting for the peer's word, which it only gets this way.
-  if (state.groups.some(({ ownership, found }) => isInTransition(ownership) && found === undefined)) return;
+  if (state.groups.some(({ ownership, probe: found }) => isInTransition(ownership) && found === undefined)) return;
   state.rejoinAsked = true;
   state.renewing = true;
   state.effects.push({ type: 'rejoin', atLeast: generation });
@@ -73,7 +73,7 @@ export function renewed(state: NodeState, generation: number): void {
   state.generation = generation;
   state.rejoinAsked = false;
   state.renewing = false;
-  forgetStatements(state);
+  forgetPeerReports(state);
   standDownFencing(state);
   endRefusal(state);
   state.peer.presence = 'never';

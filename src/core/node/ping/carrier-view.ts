@@ -4,7 +4,7 @@ import { byKey, derived } from '../../base/derived.ts';
 import { usPerMs } from '../../base/types.ts';
 import type { GroupOutlook, NetworkOutlook } from '../../network/outlook.ts';
 import type { StartEvidence } from '../evidence.ts';
-import type { Holding } from '../holdings/holding.ts';
+import type { OwnershipRecord } from '../ownership/ownership-record.ts';
 import type { NodeState } from '../state.ts';
 
 export function networkChanged(state: NodeState, outlook: NetworkOutlook): void {
@@ -14,7 +14,7 @@ export function networkChanged(state: NodeState, outlook: NetworkOutlook): void 
 }
 
 /** For the report: could clients reach the group here? `undefined`: it has no address, or nobody knows. */
-export function servedHere(state: NodeState, { key }: Pick<Holding, 'key'>): boolean | undefined {
+export function servedHere(state: NodeState, { key }: Pick<OwnershipRecord, 'key'>): boolean | undefined {
   const cable = outlookFor(state, key)?.cable;
   return cable === undefined || cable === 'unknown' ? undefined : cable !== 'lost';
 }
@@ -23,7 +23,7 @@ export function servedHere(state: NodeState, { key }: Pick<Holding, 'key'>): boo
 export const isCutOff = ({ carrier }: NodeState): boolean => (carrier.outlook?.cutOff.length ?? 0) > 0;
 
 /** The address is configured nowhere on this machine, by what the kernel said last. */
-export function isMissing(state: NodeState, { key }: Pick<Holding, 'key'>, index: number): boolean {
+export function isMissing(state: NodeState, { key }: Pick<OwnershipRecord, 'key'>, index: number): boolean {
   return outlookFor(state, key)?.missing.includes(index) === true;
 }
 

@@ -4,8 +4,8 @@
  * messages of its own (ipfail-messages.ts).
  */
 import type { NodeEvent } from '../events.ts';
-import { unpublished } from '../holdings/holding.ts';
-import type { PingReport } from '../holdings/report-state.ts';
+import { unpublished } from '../ownership/ownership-record.ts';
+import type { PingReport } from '../ownership/report-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { tellPingChange } from './ping-events.ts';
 import {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { linkId } from '../../../../src/core/base/types.ts';
 import { keepaliveBytes } from '../../../../src/core/config/check/serial-speed.ts';
 import { isIPv6Address, printIPv6, readIPv6 } from '../../../../src/core/config/syntax/ipv6.ts';
-import { encodeReport } from '../../../../src/core/node/holdings/report.ts';
+import { encodeReport } from '../../../../src/core/node/ownership/report.ts';
 import { step } from '../../../../src/core/transport/machine.ts';
 import { ms, started } from '../../transport/harness.ts';
 import { parse, parseAdded, spots } from '../parsing.ts';
@@ -144,7 +144,7 @@ describe('serial lines', () => {
       ack: 9_999_999,
       ackGeneration: 0xffffffff,
       stage: 'member',
-      groups: groups.map(({ key, owner }) => ({ key, owner, ownership: 'running', marked: true })),
+      groups: groups.map(({ key, owner }) => ({ key, owner, ownership: 'running', takenUnfenced: true })),
     });
     const fields = [...report, { name: 'pbdig', value: 'f'.repeat(16) }];
     const effects = step(state, {

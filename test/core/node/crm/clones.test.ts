@@ -147,7 +147,7 @@ describe('a database that ends with its demotion', () => {
     const node = pair.nodes.node1;
     node.answer = ({ action }) => (action === 'status' ? 'running' : action === 'notify' ? 'hold' : 'done');
     score(pair, 'node1', '-1').rounds(4);
-    expect(node.state.groups.find(({ key }) => key === 'db')?.isLeftAlone).toBe(true);
+    expect(node.state.groups.find(({ key }) => key === 'db')?.isMonitorSuspended).toBe(true);
     pair.reload('node2', cibOf(clone + dummy('more')));
     for (const operation of node.held) node.result(operation, 'done');
     node.forget();

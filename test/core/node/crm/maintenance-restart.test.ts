@@ -4,8 +4,8 @@ import type { HostHello, InventoryEntry } from '../../../../src/core/node/agents
 import { troublesOf } from '../../../../src/core/node/condition.ts';
 import { isQuiet } from '../../../../src/core/node/crm/question.ts';
 import { sameResource } from '../../../../src/core/node/groups/change.ts';
-import { factsFor } from '../../../../src/core/node/holdings/facts.ts';
-import { evidenceFor } from '../../../../src/core/node/holdings/gate.ts';
+import { factsFor } from '../../../../src/core/node/ownership/facts.ts';
+import { evidenceFor } from '../../../../src/core/node/ownership/gate.ts';
 import type { NodeOptions } from '../../../../src/core/node/settings.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { emptyHello, inventoryOf, LoneNode } from '../lone-node.ts';

@@ -1,8 +1,8 @@
 /** Maintenance beside an older release, after a change of names, and what the planner derives from the configuration. */
 import { expect, it } from 'vitest';
-import { factsFor } from '../../../../src/core/node/holdings/facts.ts';
-import { evidenceFor } from '../../../../src/core/node/holdings/gate.ts';
-import { decodeReport } from '../../../../src/core/node/holdings/report.ts';
+import { factsFor } from '../../../../src/core/node/ownership/facts.ts';
+import { evidenceFor } from '../../../../src/core/node/ownership/gate.ts';
+import { decodeReport } from '../../../../src/core/node/ownership/report.ts';
 import { type Message, textOf } from '../../../../src/core/transport/codec/message.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import type { LoneNode } from '../lone-node.ts';

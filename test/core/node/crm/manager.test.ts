@@ -4,7 +4,7 @@ import { groupKey } from '../../../../src/core/base/types.ts';
 import type { CrmConfiguration } from '../../../../src/core/config/crm-configuration.ts';
 import { situationNow } from '../../../../src/core/node/crm/question.ts';
 import type { CrmPlan, CrmQuestion, CrmTask } from '../../../../src/core/node/crm-plan.ts';
-import type { CrmWord } from '../../../../src/core/node/holdings/report-state.ts';
+import type { CrmReport } from '../../../../src/core/node/ownership/report-state.ts';
 import { inventoryOf, LoneNode, ms, node1, nodeOptions, resourceOf } from '../lone-node.ts';
 
 const digest = '0123456789abcdef';
@@ -20,10 +20,10 @@ const groups = ['a', 'b'].map((id, index) => ({
   owner: node1,
   resources: nonEmpty([resourceOf(id)]),
 }));
-const word = (coordinator: typeof node1, more: Partial<CrmWord> = {}): { readonly crm: CrmWord } => ({
+const word = (coordinator: typeof node1, more: Partial<CrmReport> = {}): { readonly crm: CrmReport } => ({
   crm: {
     coordinator,
-    isFit: true,
+    canCoordinate: true,
     configuration: digest,
     stops: [],
     starts: [],
@@ -228,7 +228,7 @@ describe('without a configuration', () => {
     const node = new LoneNode({ groups: [], unmanaged: true }).boot({}, { stuckAtPeer: ['a'] }).pass(1000);
     expect(node.ofType('persist').filter(({ name }) => name === 'stuck-at-peer.json')).toEqual([]);
     node.give({ type: 'reconfigure', settings: nodeOptions('node1', { groups, crm, unmanaged: false }) });
-    expect(node.state.groups.map(({ stuckAtPeer }) => stuckAtPeer)).toEqual([true, false]);
+    expect(node.state.groups.map(({ stopFailedAtPeer: stuckAtPeer }) => stuckAtPeer)).toEqual([true, false]);
   });
 
   it('lets go of everything when it leaves', () => {

@@ -53,7 +53,7 @@ describe('a resource with allow-migrate', () => {
       pair.rounds(1);
       if (seen > 0 || !actions(pair, home).includes('migrate_to')) continue;
       seen++;
-      expect(target?.isComing === true || target?.ownership === 'running').toBe(true);
+      expect(target?.isArriving === true || target?.ownership === 'running').toBe(true);
     }
     expect(seen).toBe(1);
   });

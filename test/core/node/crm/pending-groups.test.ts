@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { dumpNode, restoreNode } from '../../../../src/core/journal/recording/checkpoint.ts';
 import { wantAttribute } from '../../../../src/core/node/attributes.ts';
 import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
-import { groupNamed } from '../../../../src/core/node/groups/group-named.ts';
+import { findGroup } from '../../../../src/core/node/groups/find-group.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { type Name, other, Pair } from './pair.ts';
 
@@ -38,33 +38,33 @@ function waitingForFencing(primary: Name, next: string) {
 describe.each(['node1', 'node2'] as const)('while the promoted node %s is being fenced after a commit', (primary) => {
   it('the monitor result of the unpromoted instance changes nothing', () => {
     const survivor = waitingForFencing(primary, database + dummy('web'));
-    expect(groupNamed(survivor.state, role)?.isPending).toBe(true);
+    expect(findGroup(survivor.state, role)?.isPending).toBe(true);
     survivor.result(survivor.held[0]!, 'running', { exitCode: 0 });
     expect(survivor.changes).toEqual([]);
-    expect(groupNamed(survivor.state, 'db')?.ownership).toBe('running');
+    expect(findGroup(survivor.state, 'db')?.ownership).toBe('running');
   });
 
   it('an instance that reports the Promoted role is demoted, and the role stays pending', () => {
     const survivor = waitingForFencing(primary, database + dummy('web'));
     survivor.result(survivor.held[0]!, 'running', { exitCode: 8 });
     expect(survivor.changes).toEqual([`stop ${role}#0`]);
-    expect(groupNamed(survivor.state, role)).toMatchObject({ ownership: 'stopped', isPending: true });
+    expect(findGroup(survivor.state, role)).toMatchObject({ ownership: 'stopped', isPending: true });
   });
 });
 
 it('restores a group that an earlier release recorded with an empty list as pending', () => {
   const { state } = waitingForFencing('node1', database + dummy('web'));
-  const web = groupNamed(state, 'web')!;
+  const web = findGroup(state, 'web')!;
   Object.assign(web, { configuration: { ...web.configuration, resources: [] } });
   web.monitor.watches = [];
   for (const group of state.groups) Reflect.deleteProperty(group, 'isPending');
   const restored = restoreNode(dumpNode(state));
-  expect(groupNamed(restored, 'web')).toMatchObject({
+  expect(findGroup(restored, 'web')).toMatchObject({
     isPending: true,
     configuration: { resources: [{ written: 'web' }] },
     monitor: { watches: [{ written: 'web' }] },
   });
-  expect(groupNamed(restored, 'db')?.isPending).toBe(false);
+  expect(findGroup(restored, 'db')?.isPending).toBe(false);
 });
 
 it('a migrating resource arrives although only the source has read a commit that brings its twin', () => {

@@ -1,6 +1,6 @@
 /** A part of a group that runs is stopped and started; the rest is not touched. */
 import { describe, expect, it } from 'vitest';
-import { changeGroup } from '../../../../src/core/node/groups/groups.ts';
+import { changeGroup } from '../../../../src/core/node/groups/group-driver.ts';
 import { answering, LoneNode, resourceOf, vip } from '../lone-node.ts';
 
 const [address, apache] = vip.resources as [(typeof vip.resources)[0], (typeof vip.resources)[0]];
@@ -55,7 +55,7 @@ describe('a change of what runs', () => {
     expect(node.operations).toEqual(['stop vip#3', 'start vip#1', 'stop vip#1']);
     expect(group.configuration.resources).toEqual([address]);
     expect(group.leftOut).toEqual(['store', 'db', 'apache']);
-    expect(group.downBehind).toEqual(['apache']);
+    expect(group.stoppedDependents).toEqual(['apache']);
     expect(
       node.ofType('log').find(({ message }) => message.code === 'resource-left-out')?.message.fields,
     ).toMatchObject({ resource: 'store', behind: 'db apache', down: 'apache' });

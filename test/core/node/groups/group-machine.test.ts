@@ -9,7 +9,7 @@ import {
   groupMachine,
   ownershipOfMachineState,
 } from '../../../../src/core/node/groups/group-machine.ts';
-import { isHeld } from '../../../../src/core/node/holdings/letters.ts';
+import { isHeld } from '../../../../src/core/node/ownership/ownership-state.ts';
 
 const stopRetryMax = 3;
 

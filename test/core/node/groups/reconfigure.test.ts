@@ -5,8 +5,8 @@ import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import type { GroupConfiguration } from '../../../../src/core/config/configuration.ts';
 import { planChange } from '../../../../src/core/node/groups/change-plan.ts';
-import { saidLists } from '../../../../src/core/node/groups/claims.ts';
-import { digestOfLists, resourceId, saidOf } from '../../../../src/core/node/groups/resource-lists.ts';
+import { reportedLists } from '../../../../src/core/node/groups/reservations.ts';
+import { digestOfLists, resourceId, toReportedResources } from '../../../../src/core/node/groups/resource-lists.ts';
 import { messageOf } from '../../../../src/core/transport/codec/message.ts';
 import { inventoryOf, LoneNode, ms, node1, nodeOptions, resourceOf, vip, web } from '../lone-node.ts';
 
@@ -21,11 +21,11 @@ function reread(node: LoneNode, groups: readonly GroupConfiguration[]): LoneNode
 
 /** What a peer says of its lists: of the groups of the node under test, in their order. */
 function saying(node: LoneNode, groups: readonly GroupConfiguration[], ack = node.state.reportVersion): LoneNode {
-  const said = groups.map((group) => ({ key: group.key, said: saidOf(group.resources, []) }));
-  const statements = said.map(({ key, said: resources }) => ({
+  const said = groups.map((group) => ({ key: group.key, resources: toReportedResources(group.resources, []) }));
+  const statements = said.map(({ key, resources }) => ({
     key,
     ownership: key === 'web' || key === 'early' ? ('running' as const) : ('stopped' as const),
-    marked: false,
+    takenUnfenced: false,
     owner: groups.find((group) => group.key === key)!.owner,
     resources,
   }));
@@ -74,7 +74,7 @@ it('is not started on the strength of lists that the same change has made differ
   const node = LoneNode.settled({ groups: [before, vip] });
   // The peer runs it in its group, and says only that its lists are those that ours are for a moment of the change.
   const lists = digestOfLists(
-    [before, withSecond].map((group) => ({ key: group.key, said: saidOf(group.resources, []) })),
+    [before, withSecond].map((group) => ({ key: group.key, resources: toReportedResources(group.resources, []) })),
   );
   const { peer } = node.forget().state;
   peer.report = { ...peer.report!, lists };
@@ -89,8 +89,8 @@ it('what is not in force is told of resource by resource, also where both nodes 
   reread(node, [withSecond, web]);
   saying(node, [vip, both]);
   const { peer } = node.state;
-  peer.report = { ...peer.report!, lists: saidLists(node.state).digest };
-  expect(saidLists(node.state).lists).toBeDefined();
+  peer.report = { ...peer.report!, lists: reportedLists(node.state).digest };
+  expect(reportedLists(node.state).lists).toBeDefined();
 });
 
 describe('what stands behind a resource that may not be started here', () => {
@@ -293,8 +293,8 @@ it('a group does not wait for a resource that another group could not let go of:
 
 describe('another owner of a group', () => {
   const ours: GroupConfiguration = { ...web, owner: node1 };
-  const free = { key: web.key, ownership: 'stopped', marked: false, owner: web.owner } as const;
-  const rest = { key: vip.key, ownership: 'stopped', marked: false, owner: vip.owner } as const;
+  const free = { key: web.key, ownership: 'stopped', takenUnfenced: false, owner: web.owner } as const;
+  const rest = { key: vip.key, ownership: 'stopped', takenUnfenced: false, owner: vip.owner } as const;
 
   it('may have been started by the peer, on what this node said before: it must have read the change first', () => {
     const node = LoneNode.settled().says({ web: 'stopped' });

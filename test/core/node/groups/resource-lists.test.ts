@@ -1,7 +1,11 @@
 import { expect, it } from 'vitest';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import type { GroupConfiguration } from '../../../../src/core/config/configuration.ts';
-import { areTwins, noteTwins, resourceId } from '../../../../src/core/node/groups/resource-lists.ts';
+import {
+  areIdenticalResources,
+  recordIdenticalResources,
+  resourceId,
+} from '../../../../src/core/node/groups/resource-lists.ts';
 import { LoneNode, node1, resourceOf } from '../lone-node.ts';
 
 const configured = (resources: Readonly<Record<string, string>>): GroupConfiguration[] =>
@@ -14,8 +18,8 @@ const configured = (resources: Readonly<Record<string, string>>): GroupConfigura
 
 it('knows twins of long ago, though commits about something else have come since', () => {
   const { state } = new LoneNode();
-  noteTwins(state, configured({ web: 'dummy', cron: 'dummy', batch: 'dummy' }));
+  recordIdenticalResources(state, configured({ web: 'dummy', cron: 'dummy', batch: 'dummy' }));
   for (let commit = 0; commit < 50; commit++)
-    noteTwins(state, configured({ web: 'dummy', cron: 'other', batch: 'dummy' }));
-  expect(areTwins(state, resourceId(resourceOf('dummy')), 'web', 'cron')).toBe(true);
+    recordIdenticalResources(state, configured({ web: 'dummy', cron: 'other', batch: 'dummy' }));
+  expect(areIdenticalResources(state, resourceId(resourceOf('dummy')), 'web', 'cron')).toBe(true);
 });

@@ -1,6 +1,6 @@
 /** Guards of membership that no story needed, each shown to matter by a wrong version of it that nothing else caught. */
 import { describe, expect, it } from 'vitest';
-import { encodeReport } from '../../../../src/core/node/holdings/report.ts';
+import { encodeReport } from '../../../../src/core/node/ownership/report.ts';
 import { messageOf } from '../../../../src/core/transport/codec/message.ts';
 import { LoneNode, node1, node2, uuids, vip, web } from '../lone-node.ts';
 
@@ -32,7 +32,7 @@ describe('what a peer has said', () => {
   it('aloud, to an earlier life of ours, is kept in the order of its versions', () => {
     const node = boot().heard();
     const aloud = (version: number): LoneNode => {
-      const groups = [{ key: 'vip', ownership: 'running', marked: false, owner: node1 }] as const;
+      const groups = [{ key: 'vip', ownership: 'running', takenUnfenced: false, owner: node1 }] as const;
       const report = { version, ack: 0, ackGeneration: 7, stage: 'member', groups } as const;
       const status = messageOf('status', { st: 'active', pbver: '1', pbsees: 'dead', pbto: '7' });
       return node.message({ fields: [...status.fields, ...encodeReport(report)] });

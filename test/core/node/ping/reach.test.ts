@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { PingReport, Report } from '../../../../src/core/node/holdings/report-state.ts';
+import type { PingReport, Report } from '../../../../src/core/node/ownership/report-state.ts';
 import { pingAnswered } from '../../../../src/core/node/ping/ping-nodes.ts';
 import { betterReach, freezeReach, peerReach, thawReach } from '../../../../src/core/node/ping/reach.ts';
 import { LoneNode, ms } from '../lone-node.ts';

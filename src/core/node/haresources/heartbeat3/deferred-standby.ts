@@ -6,7 +6,7 @@
 
 import { arm } from '../../../base/timers.ts';
 import { usPerSecond } from '../../../base/types.ts';
-import type { StandbyRequest } from '../../groups/vocabulary.ts';
+import type { StandbyRequest } from '../../groups/command-types.ts';
 import { isClassic, type NodeState } from '../../state.ts';
 
 /** After this time the request is tried whatever Heartbeat does, and is refused if Heartbeat is still busy. */

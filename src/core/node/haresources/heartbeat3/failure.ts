@@ -6,8 +6,8 @@
 
 import type { GroupState } from '../../groups/group-state.ts';
 import { isHandingOver } from '../../groups/handover-phase.ts';
-import { statementOf } from '../../holdings/facts.ts';
-import { isHeld, isInTransition } from '../../holdings/letters.ts';
+import { peerStatementOf } from '../../ownership/facts.ts';
+import { isHeld, isInTransition } from '../../ownership/ownership-state.ts';
 import { isClassic, type NodeState, stageOf } from '../../state.ts';
 import { askStandby } from '../handover.ts';
 import { cannotGive } from './handover.ts';
@@ -35,6 +35,6 @@ function mayGive(state: NodeState, group: GroupState): boolean {
   if (peer.presence !== 'up' || !peer.fresh || peer.report?.stage !== 'member') return false;
   if (stageOf(state) !== 'member' || isHandingOver(state)) return false;
   if (state.groups.some((other) => isInTransition(other.ownership))) return false;
-  const theirs = statementOf(state, group)?.ownership ?? 'unknown';
+  const theirs = peerStatementOf(state, group)?.ownership ?? 'unknown';
   return !isHeld(theirs) && !peer.classic.triedToGive.has(group.configuration.key);
 }

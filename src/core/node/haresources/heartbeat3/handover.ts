@@ -6,11 +6,11 @@
 
 import type { Problem } from '../../../base/result.ts';
 import type { NodeEvent } from '../../events.ts';
+import type { StandbyScope } from '../../groups/command-types.ts';
 import type { GroupState } from '../../groups/group-state.ts';
-import type { StandbyScope } from '../../groups/vocabulary.ts';
 import { type ClassFlags, noClass } from '../../heartbeat3-state.ts';
-import { statementOf } from '../../holdings/facts.ts';
-import { isHeld } from '../../holdings/letters.ts';
+import { peerStatementOf } from '../../ownership/facts.ts';
+import { isHeld } from '../../ownership/ownership-state.ts';
 import { type NodeState, stageOf } from '../../state.ts';
 import { holdsEmptyClass } from '../claim.ts';
 import { noteGiven, noteTaken } from './messages.ts';
@@ -101,4 +101,4 @@ function groupsOf(state: NodeState, classes: ClassFlags): GroupState[] {
 
 /** What nothing was said of counts as held. */
 const heldByPeer = (state: NodeState, group: GroupState): boolean =>
-  isHeld(statementOf(state, group)?.ownership ?? 'unknown');
+  isHeld(peerStatementOf(state, group)?.ownership ?? 'unknown');

@@ -9,10 +9,10 @@ import { usPerSecond } from '../../../base/types.ts';
 import { messageOf, textOf } from '../../../transport/codec/message.ts';
 import { tellGiving } from '../../cluster-events.ts';
 import type { NodeEvent } from '../../events.ts';
-import { groupNamed } from '../../groups/group-named.ts';
+import { findGroup } from '../../groups/find-group.ts';
+import { stopGroup } from '../../groups/group-driver.ts';
 import type { GroupState } from '../../groups/group-state.ts';
-import { stopGroup } from '../../groups/groups.ts';
-import { isHeld } from '../../holdings/letters.ts';
+import { isHeld } from '../../ownership/ownership-state.ts';
 import { isClassic, isOwnerOf, type NodeState, stageOf } from '../../state.ts';
 
 type MessageEvent = Extract<NodeEvent, { type: 'message' }>;
@@ -26,7 +26,7 @@ export function readLegacyMessage(state: NodeState, { message }: MessageEvent): 
   if (!isLegacy(state)) return;
   const { classic } = state.peer;
   const type = textOf(message, 't');
-  const group = groupNamed(state, textOf(message, 'ipaddr'));
+  const group = findGroup(state, textOf(message, 'ipaddr'));
   if (group === undefined) return;
   const { key } = group.configuration;
   if (type === 'ip-request') classic.wanted = new Map(classic.wanted).set(key, isHeld(group.ownership));
@@ -38,7 +38,7 @@ export function readLegacyMessage(state: NodeState, { message }: MessageEvent): 
 export function settleLegacyFailback(state: NodeState): void {
   if (!isLegacy(state) || state.peer.presence !== 'up' || !state.peer.fresh) return;
   for (const [key, wasHeld] of state.peer.classic.wanted) {
-    const group = groupNamed(state, key);
+    const group = findGroup(state, key);
     if (group !== undefined) letGo(state, group, wasHeld);
   }
   askForOwn(state);

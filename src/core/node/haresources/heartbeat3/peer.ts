@@ -1,7 +1,7 @@
 /** Whether the other node is a real Heartbeat, and which groups its words for classes mean (peer-state.ts). */
 
+import type { StandbyScope } from '../../groups/command-types.ts';
 import type { GroupState } from '../../groups/group-state.ts';
-import type { StandbyScope } from '../../groups/vocabulary.ts';
 import type { ClassFlags, ResourceClass } from '../../heartbeat3-state.ts';
 import { isOwnerOf, type NodeState } from '../../state.ts';
 

@@ -6,8 +6,8 @@
 import { usPerMs } from '../../../base/types.ts';
 import type { GroupState } from '../../groups/group-state.ts';
 import { declarationGraceMs } from '../../heartbeat3-state.ts';
-import { isHeld, type OwnershipState } from '../../holdings/letters.ts';
-import type { Report, ReportStage } from '../../holdings/report-state.ts';
+import { isHeld, type OwnershipState } from '../../ownership/ownership-state.ts';
+import type { Report, ReportStage } from '../../ownership/report-state.ts';
 import type { NodeState } from '../../state.ts';
 import { classOf } from './peer.ts';
 
@@ -29,7 +29,7 @@ export function refreshClassicReport(state: NodeState): void {
     groups: state.groups.map((group) => ({
       key: group.configuration.key,
       ownership: legacy ? legacyOwnership(state, group) : classicOwnership(state, group),
-      marked: false,
+      takenUnfenced: false,
       owner: group.configuration.owner,
     })),
   } satisfies Report;
@@ -88,5 +88,5 @@ function legacyOwnership(state: NodeState, group: GroupState): OwnershipState {
   const { classic, returnedUs } = state.peer;
   if (classic.released.has(group.configuration.key)) return 'stopped';
   // What we took while only we could not hear it has never stopped there.
-  return returnedUs !== undefined && group.marked ? 'running' : 'unknown';
+  return returnedUs !== undefined && group.takenUnfenced ? 'running' : 'unknown';
 }

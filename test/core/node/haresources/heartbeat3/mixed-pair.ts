@@ -185,7 +185,8 @@ export class MixedPair {
     this.running[side].add(group);
     const other = side === 'pairbeat' ? 'heartbeat' : 'pairbeat';
     if (!this.running[other].has(group)) return;
-    const marked = this.engine?.node.groups.some((one) => one.marked && one.configuration.key === group) === true;
+    const marked =
+      this.engine?.node.groups.some((one) => one.takenUnfenced && one.configuration.key === group) === true;
     if (!marked && this.twin?.declaredDead !== true) this.violations.push(`${this.nowUs / 1000}: both run ${group}`);
   }
 

@@ -1,0 +1,34 @@
+/**
+ * While the two nodes go by different configurations nothing is started or moved. That is right for the moment that a commit takes;
+ * where it lasts, somebody has to hear of it before he needs a takeover.
+ */
+import { arm, disarm } from '../../base/timers.ts';
+import { usPerSecond } from '../../base/types.ts';
+import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
+import { digestDigits } from '../ownership/crm-report.ts';
+import type { NodeState } from '../state.ts';
+import { peerCrmReport } from './coordinator.ts';
+import type { CrmState } from './crm-state.ts';
+
+const code = 'crm-configurations-differ';
+const timerName = 'crm difference';
+/** A commit, or an editor who copies a file by hand. */
+const gracePeriodUs = 10 * usPerSecond;
+
+export function settleConfigurationDifference(state: NodeState, crm: CrmState): void {
+  const peerDigest = peerCrmReport(state)?.configuration;
+  const ownDigest = state.options.crm?.digest.slice(0, digestDigits);
+  if (peerDigest === undefined || peerDigest === ownDigest) {
+    if (crm.differsSinceUs === undefined) return;
+    crm.differsSinceUs = undefined;
+    disarm(state.timers, timerName);
+    return endAlarm(state, code);
+  }
+  crm.differsSinceUs ??= state.nowUs;
+  const dueUs = crm.differsSinceUs + gracePeriodUs;
+  if (state.nowUs < dueUs) return arm(state.timers, timerName, dueUs);
+  if (hasAlarm(state, code)) return;
+  const problem = { code, fields: { peer: state.options.peer } };
+  raiseAlarm(state, problem);
+  state.effects.push({ type: 'log', level: 'error', message: problem });
+}

@@ -1,0 +1,55 @@
+/**
+ * Agents change attributes and options while they are promoted, and each such change ends the plan. What was done until then is told
+ * to the instances all the same: a database that nobody tells of its new primary follows none.
+ */
+import type { CrmNotification } from '../crm-plan.ts';
+import type { NotifyCall } from '../ownership/report-state.ts';
+import type { NodeState } from '../state.ts';
+import type { CrmState, RunningPlan } from './crm-state.ts';
+import { beginCall, callsAtPeer, isCallOver, notificationsForPeer } from './notifications.ts';
+import { isDone } from './plan-runner.ts';
+
+/** More than that many plans in a row were never heard of; the oldest go. */
+const plansToNotifyMax = 8;
+
+/** Called once everything that the plan had begun is over, before the next one is made. */
+export function notifyForAbortedPlan(state: NodeState, crm: CrmState): void {
+  const plan = crm.abortedPlan;
+  if (plan === undefined) return;
+  crm.abortedPlan = undefined;
+  const isFinished = (at: number): boolean =>
+    plan.done.has(at) ||
+    (plan.begun.has(at) && (plan.tasks[at]!.task === 'notify' || isDone(state, plan.tasks[at]!, true)));
+  const pending = plan.tasks.flatMap(({ notify, after }, at) =>
+    notify?.type === 'post' && !plan.done.has(at) && after.every(isFinished) ? [at] : [],
+  );
+  for (const at of pending) if (!plan.begun.has(at)) beginCall(state, crm, plan, at);
+  const atPeer = pending.filter((at) => plan.tasks[at]!.node === state.options.peer);
+  if (atPeer.length === 0) return;
+  crm.plansToNotify = [
+    ...(crm.plansToNotify ?? []),
+    { ...plan, begun: new Set(atPeer), done: new Set<number>() },
+  ].slice(-plansToNotifyMax);
+}
+
+export function settlePendingNotifications(state: NodeState, crm: CrmState): void {
+  if (crm.plansToNotify === undefined) return;
+  for (const plan of crm.plansToNotify)
+    for (const at of plan.begun) if (isCallOver(state, crm, plan, at)) plan.done.add(at);
+  const plansToNotify = crm.plansToNotify.filter(
+    ({ begun, done }) => state.peer.presence === 'up' && done.size < begun.size,
+  );
+  crm.plansToNotify = plansToNotify.length === 0 ? undefined : plansToNotify;
+}
+
+/** Of the present plan and of those that are over. */
+export function notificationOrders(
+  state: NodeState,
+  { plan, plansToNotify = [] }: CrmState,
+): { readonly calls: NotifyCall[]; readonly notices: Readonly<Record<string, CrmNotification>> } {
+  const plans: readonly (RunningPlan | undefined)[] = [plan, ...plansToNotify];
+  return {
+    calls: plans.flatMap((earlierPlan) => callsAtPeer(state, earlierPlan)),
+    notices: Object.assign({}, ...plans.map((earlierPlan) => notificationsForPeer(state, earlierPlan))),
+  };
+}

@@ -1,0 +1,60 @@
+/**
+ * `shutdown-lock`: what ran on a node that was shut down waits for it instead of moving to the other one, until it has been started
+ * there again. A node that was lost is waited for by nobody.
+ */
+import type { NodeName } from '../../base/types.ts';
+import type { GroupState } from '../groups/group-state.ts';
+import { peerStatementOf } from '../ownership/facts.ts';
+import type { OwnershipState } from '../ownership/ownership-state.ts';
+import { type NodeState, stageOf } from '../state.ts';
+import { matchesResourceName } from './cleanup.ts';
+import type { CrmState, ShutdownLock } from './crm-state.ts';
+
+export function settleShutdownLocks(state: NodeState, crm: CrmState): void {
+  const { self, peer, crm: configuration } = state.options;
+  if (configuration?.locksOnShutdown !== true) {
+    if (crm.shutdownLocks !== undefined) crm.shutdownLocks = undefined;
+    return;
+  }
+  const before = crm.shutdownLocks ?? [];
+  const locks = before.filter((lock) => isStillLocked(state, lock));
+  for (const node of [self, peer]) {
+    if (stageOn(state, node) !== 'leaving') continue;
+    for (const group of state.groups) {
+      // Instances of clones and roles do not wait.
+      if (group.isShared || group.configuration.roleOf !== undefined || ownershipOn(state, node, group) !== 'running')
+        continue;
+      if (!locks.some(({ resource }) => resource === group.key))
+        locks.push({ resource: group.key, node, sinceUs: state.nowUs });
+    }
+  }
+  if (locks.length !== before.length || locks.some((lock, at) => lock !== before[at])) crm.shutdownLocks = locks;
+}
+
+function isStillLocked(state: NodeState, { resource, node }: ShutdownLock): boolean {
+  const { self, peer } = state.options;
+  const group = state.groups.find(({ key }) => key === resource);
+  if (group === undefined || (node === peer && state.peer.presence === 'silent')) return false;
+  if (ownershipOn(state, node === self ? peer : self, group) === 'running') return false;
+  const ownership = ownershipOn(state, node, group);
+  return stageOn(state, node) !== 'member' || (ownership !== 'running' && ownership !== 'startFailed');
+}
+
+function stageOn(state: NodeState, node: NodeName): string | undefined {
+  if (node === state.options.self) return stageOf(state);
+  return state.peer.presence === 'up' ? state.peer.report?.stage : undefined;
+}
+
+function ownershipOn(state: NodeState, node: NodeName, group: GroupState): OwnershipState | undefined {
+  if (node === state.options.self) return group.ownership;
+  return state.peer.presence === 'up' ? peerStatementOf(state, group)?.ownership : undefined;
+}
+
+/** An operator does not want to wait any longer. */
+export function clearShutdownLocks(state: NodeState, requestedName: string | undefined): void {
+  const { crm } = state;
+  if (crm?.shutdownLocks === undefined) return;
+  crm.shutdownLocks = crm.shutdownLocks.filter(
+    ({ resource }) => requestedName !== undefined && !matchesResourceName(state, resource, requestedName),
+  );
+}

@@ -1,0 +1,323 @@
+/**
+ * Drives the group machines: turns their actions into operations and the operations' answers into their events.
+ * A start leaves here only through the ownership gate.
+ */
+
+import { assert } from '../../base/assert.ts';
+import { advance } from '../../base/machine.ts';
+import { arm, disarm } from '../../base/timers.ts';
+import { type GroupKey, usPerMs, usPerSecond } from '../../base/types.ts';
+import { crmResource } from '../../config/crm-configuration.ts';
+import { heldStoppingBefore } from '../../config/resources/stop-order.ts';
+import type { AgentAction, InventoryEntry, Operation, OperationResult } from '../agents.ts';
+import { endAlarm, raiseAlarm } from '../alarms.ts';
+import type { StartEvidence } from '../evidence.ts';
+import { mayRunAtPeer } from '../ownership/facts.ts';
+import { authorizeStart, evidenceForPart } from '../ownership/gate.ts';
+import { changeOwnership, unpublished } from '../ownership/ownership-record.ts';
+import { isOffered } from '../ownership/ownership-state.ts';
+import { decodeOwnership } from '../ownership/state-letters.ts';
+import type { NodeState } from '../state.ts';
+import { countAttempt, endBackOff } from './back-off.ts';
+import { clearLeftOut, finishChange, leaveOut, sameResource, setAgentName } from './change.ts';
+import {
+  type AfterStop,
+  type GroupChange,
+  type GroupEvent,
+  groupMachine,
+  ownershipOfMachineState,
+} from './group-machine.ts';
+import type { GroupState } from './group-state.ts';
+import { syncWatches } from './monitor-state.ts';
+import { chooseAgentName } from './renaming/agent-names.ts';
+
+const recentRunUs = 10 * usPerSecond;
+
+/** The one way a group begins to start: with evidence, which the gate checks again for every resource of it. */
+export function startGroup(
+  state: NodeState,
+  group: GroupState,
+  evidence: StartEvidence,
+  event: 'start' | 'arrive' | 'adopt' = 'start',
+): void {
+  // A resource that has migrated here is in force, whatever this node was still waiting for.
+  if (event === 'arrive') group.isPending = false;
+  if (group.ownership === 'stopped') chooseAgentName(state, group);
+  group.evidence = evidence;
+  group.decidedUs = state.nowUs;
+  group.takenUnfenced = evidence.kind === 'unprotected' || isBasedOnManualConfirmation(state, evidence);
+  group.heldAtVersion = unpublished;
+  group.confirmedStoppedBy = undefined;
+  group.releasedProbeResult = undefined;
+  if (evidence.kind === 'operator') group.stopFailedAtPeer = false;
+  const fields = { group: group.configuration.key, evidence: evidence.kind };
+  // An adopted resource is not started, and the caller has logged that it is kept.
+  if (event !== 'adopt')
+    state.effects.push({
+      type: 'log',
+      level: evidence.kind === 'unprotected' ? 'warning' : 'notice',
+      message: { code: 'group-starting', fields },
+    });
+  sendToGroup(state, group, { type: event });
+}
+
+/** An operator who says that the whole peer is off may be mistaken: then the one that had the group keeps it. */
+function isBasedOnManualConfirmation({ fencing }: NodeState, { kind }: StartEvidence): boolean {
+  return kind === 'operator' && fencing.proof?.by === 'operator';
+}
+
+export function stopGroup(state: NodeState, group: GroupState, after: AfterStop): void {
+  sendToGroup(state, group, { type: 'stop', after });
+}
+
+/** Stops and starts a part of a group that runs. `resources`: the list that the indexes count in, if it is another one. */
+export function changeGroup(
+  state: NodeState,
+  group: GroupState,
+  change: Omit<GroupChange, 'size'>,
+  resources = group.configuration.resources,
+): void {
+  assert(group.ownership === 'running', `only what runs is changed in part: ${group.configuration.key}`);
+  group.configuration = { ...group.configuration, resources };
+  syncWatches(group.monitor, resources);
+  group.beingRemoved = change.stops.filter((at) => !change.starts.includes(at)).map((at) => resources[at]!);
+  sendToGroup(state, group, { type: 'change', size: resources.length, ...change });
+}
+
+export function sendToGroup(state: NodeState, group: GroupState, event: GroupEvent): void {
+  const { snapshot, actions } = advance(groupMachine, group.snapshot, event);
+  const ran = group.ownership === 'running';
+  group.snapshot = snapshot;
+  changeOwnership(group, ownershipOfMachineState[snapshot.value] ?? 'unknown');
+  if (ran && group.ownership !== 'running') group.ranUntilUs = state.nowUs;
+  if (group.ownership === 'stopped' || isOffered(group.ownership)) resetAfterStop(state, group);
+  for (const action of actions) performAction(state, group, action.type, action.params);
+}
+
+/** The answer of the operation in flight; answers of superseded operations change nothing. */
+export function handleGroupResult(state: NodeState, result: OperationResult): Operation | undefined {
+  const group = state.groups.find((candidate) => candidate.inFlight?.id === result.id);
+  if (group?.inFlight === undefined) return undefined;
+  const operation = group.inFlight;
+  group.inFlight = undefined;
+  if (result.outcome !== 'done') reportFailure(state, group, operation, result);
+  if (result.conflictWith !== undefined) {
+    const fields = {
+      group: group.configuration.key,
+      resource: operation.resource.written,
+      hardwareAddress: result.conflictWith,
+    };
+    state.effects.push({ type: 'log', level: 'critical', message: { code: 'address-in-use', fields } });
+    raiseAlarm(state, { code: 'address-in-use', fields }, group.configuration.key);
+  }
+  if (result.outcome === 'done') sendToGroup(state, group, { type: 'done' });
+  else if (result.outcome === 'unknown') sendToGroup(state, group, { type: 'lost' });
+  // Stopped in its turn (stop-order.ts).
+  else if (operation.action === 'start' && hasActiveDependents(state, group))
+    sendToGroup(state, group, { type: 'suspect' });
+  else sendToGroup(state, group, { type: 'failed' });
+  // The configured retries of a stop have their own delay, and count as one attempt.
+  if (!state.timers.armed.has(`retry ${group.key}`)) countAttempt(state, group, operation, result.outcome);
+  return operation;
+}
+
+/** S10. What rests on it runs here, or has not stopped yet: it was found running, and so was this. */
+function hasActiveDependents({ groups, options }: NodeState, { key }: GroupState): boolean {
+  const isUp = ({ ownership }: GroupState): boolean =>
+    ownership === 'running' || ownership === 'unknown' || ownership === 'stopping';
+  const up = new Set<string>(groups.filter(isUp).map((group) => group.key));
+  return heldStoppingBefore(key, up, options.crm?.lettingGo).length > 0;
+}
+
+/** What a host that outlived the daemon says of a group: all of it running is adopted, anything else is suspect. */
+export function adoptInventory(state: NodeState, group: GroupState, inventory: readonly InventoryEntry[]): void {
+  const entries = inventory.filter((entry) => entry.group === group.configuration.key);
+  if (entries.length === 0) return;
+  const { resources } = group.configuration;
+  const complete = resources.every((resource) =>
+    entries.some((entry) => entry.state === 'running' && !entry.found && sameResource(entry.resource, resource)),
+  );
+  if (entries.some((entry) => entry.state === 'stop-failed')) sendToGroup(state, group, { type: 'sticky' });
+  else if (complete && entries.length === resources.length) {
+    sendToGroup(state, group, { type: 'adopt' });
+    for (const { resource, statusSeenRunning } of entries) {
+      const watch = group.monitor.watches.find(({ written }) => written === resource.written);
+      if (watch !== undefined && statusSeenRunning === true) watch.proven = true;
+    }
+  } else sendToGroup(state, group, { type: 'suspect' });
+}
+
+export function operationFor(state: NodeState, group: GroupState, index: number, action: AgentAction): Operation {
+  const resource = group.configuration.resources[index];
+  assert(resource !== undefined, `group ${group.configuration.key} has a resource ${index}`);
+  const { crm, statusTimeoutMs } = state.options;
+  const { startTimeoutMs, stopTimeoutMs } = crmResource(crm, group.key) ?? state.options;
+  const timeoutMs = action === 'start' ? startTimeoutMs : action === 'stop' ? stopTimeoutMs : statusTimeoutMs;
+  const variables = group.notifyVariables === undefined || action === 'status' ? {} : { told: group.notifyVariables };
+  return {
+    id: state.nextOperationId++,
+    group: group.configuration.key,
+    index,
+    resource,
+    action,
+    timeoutMs,
+    ...variables,
+  };
+}
+
+function performAction(state: NodeState, group: GroupState, type: string, params: unknown): void {
+  const key = group.configuration.key;
+  switch (type) {
+    case 'runStart': {
+      if (group.snapshot.value === 'filling' && mayRunAtPeer(state, group)) {
+        group.lastFailure = `the group may run on ${state.options.peer}`;
+        return sendToGroup(state, group, { type: 'failed' });
+      }
+      const { at } = params as { at: number };
+      const { evidence, careful } = startGrounds(state, group, at);
+      if (group.configuration.roleOf !== undefined) postponeChecks(state, group.configuration.roleOf);
+      const operation = { ...operationFor(state, group, at, 'start'), careful };
+      group.inFlight = operation;
+      group.inFlightSinceUs = state.nowUs;
+      state.effects.push(authorizeStart(operation, evidence));
+      return;
+    }
+    case 'runStop': {
+      if (group.configuration.roleOf !== undefined) postponeChecks(state, group.configuration.roleOf);
+      const operation = operationFor(state, group, (params as { at: number }).at, 'stop');
+      group.inFlight = operation;
+      group.inFlightSinceUs = state.nowUs;
+      state.effects.push({ type: 'operation', operation });
+      return;
+    }
+    case 'runMigrateTo':
+      return migrate(state, group, 'migrate_to', state.options.self, state.options.peer);
+    case 'runMigrateFrom':
+      return migrate(state, group, 'migrate_from', state.options.peer, state.options.self);
+    case 'armRetry':
+      arm(state.timers, `retry ${key}`, state.nowUs + state.options.stopRetryDelayMs * usPerMs);
+      return;
+    case 'started':
+      endBackOff(state, group, 'start');
+      group.startedUs = state.nowUs;
+      group.lastFailure = undefined;
+      state.effects.push({
+        type: 'log',
+        level: 'notice',
+        message: { code: 'group-running', fields: { group: key, tookMs: (state.nowUs - group.decidedUs) / usPerMs } },
+      });
+      return;
+    case 'stopped':
+      endBackOff(state, group, 'stop');
+      state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-stopped', fields: { group: key } } });
+      return;
+    case 'startFailed':
+      state.effects.push({
+        type: 'log',
+        level: 'error',
+        message: { code: 'group-start-failed', fields: { group: key, reason: group.lastFailure ?? '' } },
+      });
+      return;
+    case 'changed':
+      if (finishChange(state, group)) return;
+      // No resource of the group runs, which is the same as a failed start: the peer may try.
+      clearLeftOut(state, group);
+      performAction(state, group, 'startFailed', undefined);
+      return stopGroup(state, group, 'failed');
+    case 'leftOut': {
+      const { at, behind } = params as { at: number; behind: readonly number[] };
+      leaveOut(state, group, at, behind);
+      return;
+    }
+    case 'stopFailedForGood':
+      raiseAlarm(state, { code: 'group-stop-failed', fields: { group: key, reason: group.lastFailure ?? '' } }, key);
+      state.effects.push({
+        type: 'log',
+        level: 'critical',
+        message: { code: 'group-stop-failed', fields: { group: key, reason: group.lastFailure ?? '' } },
+      });
+      persistFailedStops(state);
+      return;
+  }
+}
+
+function migrate(
+  state: NodeState,
+  group: GroupState,
+  action: 'migrate_to' | 'migrate_from',
+  source: string,
+  target: string,
+): void {
+  const usual = operationFor(state, group, 0, action);
+  const operation = { ...usual, told: { ...usual.told, migrate_source: source, migrate_target: target } };
+  group.inFlight = operation;
+  group.inFlightSinceUs = state.nowUs;
+  if (action === 'migrate_from') state.effects.push(authorizeStart(operation, group.evidence));
+  else state.effects.push({ type: 'operation', operation });
+}
+
+/** Whatever else an agent is called for goes before questions about its instance and role: it answers one call at a time. */
+export function postponeChecks({ groups, nowUs }: NodeState, instance: GroupKey): void {
+  for (const { key, configuration, monitor } of groups) {
+    if (key !== instance && configuration.roleOf !== instance) continue;
+    for (const watch of monitor.watches)
+      if (watch.check !== undefined) Object.assign(watch, { check: undefined, dueUs: nowUs + usPerSecond });
+  }
+}
+
+function startGrounds(
+  state: NodeState,
+  group: GroupState,
+  at: number,
+): { evidence: StartEvidence | undefined; careful: boolean } {
+  if (group.snapshot.value !== 'filling') return { evidence: group.evidence, careful: isColdStart(state, group) };
+  const held = { sinceUs: group.startedUs, first: group.evidence };
+  // Nobody waits for what was not there before.
+  return { evidence: evidenceForPart(group.ownership, held), careful: group.snapshot.context.optional.includes(at) };
+}
+
+/** S9: a failed stop survives this daemon. Nothing waits for the disk here: the letter already forbids every start. */
+export function persistFailedStops(state: NodeState): void {
+  const groups = state.groups
+    .filter((group) => group.ownership === 'stopFailed')
+    .map((group) => group.configuration.key);
+  const recordId = state.nextRecordId++;
+  state.effects.push({ type: 'persist', recordId, name: 'failed-stops.json', content: JSON.stringify({ groups }) });
+}
+
+/**
+ * Nobody waits for a cold start: an address is first looked for on the network. That also keeps a node that boots cut
+ * off from its peer from taking an address that is alive.
+ */
+function isColdStart({ crm, nowUs }: NodeState, { evidence, ranUntilUs }: GroupState): boolean {
+  if (evidence?.kind !== 'peerConfirmedStopped') return evidence?.kind === 'unprotected' && !evidence.peerSeen;
+  // It has just run on a node of this pair: somebody waits for it, and nobody else can have taken it meanwhile.
+  const ranRecently = ranUntilUs !== undefined && nowUs - ranUntilUs < recentRunUs;
+  // In crm mode whatever is to start on the other node is offered.
+  return !ranRecently && (decodeOwnership(evidence.letter) === 'stopped' || crm !== undefined);
+}
+
+function resetAfterStop(state: NodeState, group: GroupState): void {
+  group.takenUnfenced = false;
+  group.evidence = undefined;
+  group.disputedSinceUs = undefined;
+  setAgentName(group, group.key);
+  // A stop that succeeded in the end, or a failure that an operator has dealt with, is over.
+  if (group.ownership !== 'startFailed') group.lastFailure = undefined;
+  endAlarm(state, 'address-in-use', group.configuration.key);
+  endAlarm(state, 'address-shared', group.configuration.key);
+  disarm(state.timers, `retry ${group.configuration.key}`);
+}
+
+function reportFailure(state: NodeState, group: GroupState, operation: Operation, result: OperationResult): void {
+  group.lastFailure = `${operation.action} of ${operation.resource.written}: ${result.outcome}${result.reason ? ` (${result.reason})` : ''}`;
+  const fields = {
+    group: operation.group,
+    resource: operation.resource.written,
+    action: operation.action,
+    outcome: result.outcome,
+    reason: result.reason ?? '',
+    exitCode: result.exitCode ?? -1,
+  };
+  state.effects.push({ type: 'log', level: 'error', message: { code: 'operation-failed', fields } });
+}

@@ -1,0 +1,88 @@
+/** When resources are asked for their status: each when it is due, and few at a time. What follows from the answers: monitor.ts. */
+
+import { arm, disarm } from '../../base/timers.ts';
+import type { Microseconds } from '../../base/types.ts';
+import { crmResource } from '../../config/crm-configuration.ts';
+import { isDegraded, type OperationResult } from '../agents.ts';
+import { type NodeState, stageOf } from '../state.ts';
+import { operationFor } from './group-driver.ts';
+import type { GroupState } from './group-state.ts';
+import { intervalOf, selectDueMonitor, type Watch } from './monitor-state.ts';
+
+export const monitorTimer = 'monitor';
+/** Status calls in flight at a time, on the whole node: half of the processes that the agent host runs at once. */
+const checksMax = 4;
+
+export function runDueChecks(state: NodeState): void {
+  startChecks(state);
+  armMonitorTimer(state);
+}
+
+/** A check says what the last one said, that all is well, and no rule waits for that or reads more into it. */
+export function isRepeatedSuccess({ groups, crm }: NodeState, result: OperationResult): boolean {
+  if (result.outcome !== 'running' || isDegraded(result)) return false;
+  const group = groups.find(({ monitor }) => monitor.watches.some(({ check }) => check?.id === result.id));
+  if (group === undefined || group.monitor.recheck !== undefined) return false;
+  const { lastResult, proven, unreliable, degraded } = group.monitor.watches.find(
+    ({ check }) => check?.id === result.id,
+  )!;
+  if (lastResult !== 'running' || !proven || unreliable || degraded !== undefined) return false;
+  if (crm === undefined) return true;
+  const { key } = group;
+  const isDown = crm.failures.some(({ resource, isPresent }) => resource === key && isPresent === true);
+  return !isDown && !groups.some(({ configuration }) => configuration.roleOf === key);
+}
+
+const mayCheck = (state: NodeState): boolean =>
+  stageOf(state) === 'member' && state.hostReady && state.probes.size === 0;
+
+function startChecks(state: NodeState): void {
+  if (!mayCheck(state)) return;
+  let freeSlots = checksMax;
+  const due: { readonly group: GroupState; readonly watch: Watch; readonly index: number; readonly dueUs: number }[] =
+    [];
+  for (const group of state.groups) {
+    const { watches } = group.monitor;
+    for (let index = 0; index < watches.length; index++) {
+      const watch = watches[index]!;
+      const { check, dueUs } = watch;
+      if (check !== undefined) freeSlots--;
+      if (dueUs !== undefined && dueUs <= state.nowUs && group.isMonitorSuspended !== true)
+        due.push({ group, watch, index, dueUs });
+    }
+  }
+  if (freeSlots <= 0) return;
+  // Who has waited longest: slow ones at the head of the list must not keep the others from their turn.
+  due.sort((left, right) => left.dueUs - right.dueUs);
+  for (const { group, watch, index } of due.slice(0, freeSlots)) {
+    const intervalMs = intervalOf(state.options.monitoring, group.configuration, index);
+    const dueMonitor = selectDueMonitor(
+      crmResource(state.options.crm, group.key)?.monitors,
+      watch,
+      group.startedUs,
+      state.nowUs,
+    );
+    const times = dueMonitor ?? { intervalMs };
+    const operation = { ...operationFor(state, group, index, 'status'), ...(intervalMs > 0 ? timesOf(times) : {}) };
+    if (dueMonitor !== undefined) watch.lastRunUs = { ...watch.lastRunUs, [dueMonitor.intervalMs]: state.nowUs };
+    watch.check = operation;
+    watch.checkedUs = state.nowUs;
+    watch.dueUs = undefined;
+    state.effects.push({ type: 'operation', operation });
+  }
+}
+
+function timesOf({ intervalMs, timeoutMs }: { readonly intervalMs: number; readonly timeoutMs?: number }) {
+  return { intervalMs, ...(timeoutMs === undefined ? {} : { timeoutMs }) };
+}
+
+/** What is overdue waits for an answer, a host or membership: those are events, and no timer is needed for them. */
+function armMonitorTimer(state: NodeState): void {
+  let nextUs: Microseconds | undefined;
+  for (const { monitor } of state.groups) {
+    for (const { dueUs } of monitor.watches)
+      if (dueUs !== undefined && dueUs > state.nowUs && dueUs < (nextUs ?? Number.POSITIVE_INFINITY)) nextUs = dueUs;
+  }
+  if (nextUs === undefined) disarm(state.timers, monitorTimer);
+  else arm(state.timers, monitorTimer, nextUs);
+}

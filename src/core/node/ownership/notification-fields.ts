@@ -1,0 +1,58 @@
+/** Notifications in the report: `pbcrn` calls, `pbcra` which of them are over, `pbcrt` what agents are told. */
+import type { Field, Message } from '../../transport/codec/message.ts';
+import { textOf } from '../../transport/codec/message.ts';
+import { type CrmNotification, notificationKinds } from '../crm-plan.ts';
+import type { CrmReport, NotifyCall } from './report-state.ts';
+
+type NotificationFields = Pick<CrmReport, 'calls' | 'answered' | 'notices'>;
+
+/** More than a pair can have under way at a time. */
+const itemsMax = 512;
+
+export function encodeNotifications({ calls, answered, notices }: NotificationFields): Field[] {
+  const values = {
+    pbcrn: calls.map(({ id, resource, type, operation }) => [id, resource, type, operation].join('/')),
+    pbcra: answered,
+    pbcrt: Object.entries(notices).map(([key, notification]) =>
+      [key, ...notificationKinds.map((kind) => (notification[kind] ?? []).join(','))].join('|'),
+    ),
+  };
+  return Object.entries(values).flatMap(([name, items]) =>
+    items.length === 0 ? [] : [{ name, value: items.join(' ') }],
+  );
+}
+
+/** What makes no sense is left out: the coordinator names it again, or gives it up. */
+export function decodeNotifications(message: Message): NotificationFields {
+  const items = (name: string): string[] =>
+    (textOf(message, name) ?? '')
+      .split(' ')
+      .filter((item) => item !== '')
+      .slice(0, itemsMax);
+  return {
+    calls: items('pbcrn').flatMap((item) => decodeCall(item) ?? []),
+    answered: items('pbcra'),
+    notices: Object.fromEntries(items('pbcrt').flatMap((item) => decodeNotification(item) ?? [])),
+  };
+}
+
+function decodeCall(item: string): NotifyCall | undefined {
+  const match = /^(\d{1,15}\.\d{1,6})\/([^/]+)\/(pre|post)\/(start|stop|promote|demote)$/.exec(item);
+  if (match === null) return undefined;
+  const [, id, resource, type, operation] = match;
+  return {
+    id: id!,
+    resource: resource!,
+    type: type as NotifyCall['type'],
+    operation: operation as NotifyCall['operation'],
+  };
+}
+
+function decodeNotification(item: string): [[string, CrmNotification]] | undefined {
+  const [key, ...lists] = item.split('|');
+  if (!key || lists.length !== notificationKinds.length) return undefined;
+  const notification = Object.fromEntries(
+    notificationKinds.map((kind, at) => [kind, lists[at]!.split(',').filter(Boolean)]),
+  );
+  return [[key, notification]];
+}

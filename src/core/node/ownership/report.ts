@@ -1,0 +1,185 @@
+/**
+ * The report: what a node says of itself and its groups, carried by every keepalive and every R1 message between two
+ * Pairbeat nodes (a real Heartbeat ignores these fields). `version` grows with every change; `ack` is the peer's
+ * version that this node has acted upon, which is what makes withdrawing an offer safe.
+ */
+
+import type { Unfinished } from '../../base/types.ts';
+import type { Field, Message } from '../../transport/codec/message.ts';
+import { textOf, textOfFields } from '../../transport/codec/message.ts';
+import { decodeCrmReport, encodeCrmReport } from './crm-report.ts';
+import type { OwnershipState } from './ownership-state.ts';
+import type { GroupStatement, PingReport, Report, ReportedResource, ReportStage } from './report-state.ts';
+import { decodeOwnership, decodeProbeResult, encodeOwnership, encodeProbeResult } from './state-letters.ts';
+
+/** More than any two-node pair has; a report beyond it is not believed. */
+export const groupsMax = 512;
+const stageLetters: Readonly<Record<ReportStage, string>> = {
+  joining: 'j',
+  member: 'm',
+  leaving: 'l',
+  left: 'd',
+  paused: 'p',
+};
+
+/** The same report goes out with one acknowledgment after the other. */
+const bodies = new WeakMap<Report, readonly Field[]>();
+
+export function encodeReport(report: Report, { version, ack }: Pick<Report, 'version' | 'ack'> = report): Field[] {
+  const head = `${version} ${ack} ${stageLetters[report.stage]} ${report.ackGeneration.toString(16)}`;
+  const body = bodies.get(report) ?? encodeBody(report);
+  bodies.set(report, body);
+  return [{ name: 'pbrep', value: head }, ...body];
+}
+
+function encodeBody(report: Report): Field[] {
+  // An older release takes a clean leave as proof that everything has stopped, except for the letter `f`.
+  const ownershipOf = ({ ownership, staysRunning }: GroupStatement): OwnershipState =>
+    staysRunning === true && report.stage === 'left' ? 'stopFailed' : ownership;
+  const groups = report.groups.map(
+    (group) => `${encodeOwnership(ownershipOf(group))}${flagSignOf(group)}${group.owner}:${group.key}`,
+  );
+  const fields: Field[] = [
+    { name: 'pbgrp', value: groups.join(' ') },
+    ...(report.pings === undefined ? [] : [{ name: 'pbping', value: pingText(report.pings) }]),
+  ];
+  if (report.fenced !== undefined) fields.push({ name: 'pbfen', value: report.fenced.toString(16) });
+  if (report.groups.some(({ probeResult }) => probeResult !== undefined))
+    fields.push({
+      name: 'pbfnd',
+      value: report.groups
+        .map(({ probeResult }) => (probeResult === undefined ? '.' : encodeProbeResult(probeResult)))
+        .join(''),
+    });
+  if (report.groups.some(({ staysRunning }) => staysRunning === true))
+    fields.push({ name: 'pbunm', value: report.groups.map(({ staysRunning }) => (staysRunning ? 'y' : '.')).join('') });
+  if (report.lists !== undefined) fields.push({ name: 'pbcfg', value: report.lists });
+  if (report.crm !== undefined) fields.push(...encodeCrmReport(report.crm));
+  const served = report.groups
+    .map(({ served: isServed }) => (isServed === undefined ? '.' : isServed ? 'y' : 'n'))
+    .join('');
+  if (/[yn]/.test(served)) fields.push({ name: 'pbcar', value: served });
+  const lists = report.groups.flatMap(({ resources }) => (resources === undefined ? [] : [encodeResources(resources)]));
+  if (lists.length > 0) fields.push({ name: 'pbres', value: lists.join(' ') });
+  return fields;
+}
+
+/** The text that decides whether a new version is due: all but version and ack. */
+export function reportContent(report: Report): string {
+  return textOfFields(encodeReport(report, { version: 0, ack: 0 }));
+}
+
+/** `undefined` when the message carries none, or one that makes no sense. */
+export function decodeReport(message: Message): Report | undefined {
+  const head = textOf(message, 'pbrep');
+  const body = textOf(message, 'pbgrp');
+  if (head === undefined || body === undefined) return undefined;
+  const match = /^(\d{1,15}) (\d{1,15}) ([jmldp]) ([0-9a-f]{1,12})$/.exec(head);
+  const stage = (Object.keys(stageLetters) as ReportStage[]).find((name) => stageLetters[name] === match?.[3]);
+  if (match === null || stage === undefined) return undefined;
+  const lists = textOf(message, 'pbcfg');
+  if (lists !== undefined && !/^[0-9a-f]{16}$/.test(lists)) return undefined;
+  const groups = groupsIn([body, ...['pbres', 'pbcar', 'pbfnd', 'pbunm'].map((name) => textOf(message, name) ?? '')]);
+  if (groups === undefined) return undefined;
+  const crm = decodeCrmReport(message);
+  return {
+    version: Number(match[1]),
+    ack: Number(match[2]),
+    ackGeneration: Number.parseInt(match[4]!, 16),
+    stage,
+    groups,
+    ...(lists === undefined ? {} : { lists }),
+    ...(crm === undefined ? {} : { crm }),
+    ...decodePings(message),
+  };
+}
+
+/**
+ * Every second report acknowledges something and says of the groups what the one before said: there may be hundreds. The same text
+ * gives the same array, by which others know it again.
+ */
+const decoded = new Map<string, readonly GroupStatement[]>();
+/** One for each node that is heard, and what it said before. */
+const decodedMax = 4;
+
+function groupsIn(fields: readonly string[]): readonly GroupStatement[] | undefined {
+  const text = fields.map((field) => `${field.length}:${field}`).join('');
+  const known = decoded.get(text);
+  if (known !== undefined) return known;
+  const groups = decodeGroups(fields);
+  if (groups === undefined) return undefined;
+  if (decoded.size >= decodedMax) decoded.delete(decoded.keys().next().value!);
+  decoded.set(text, groups);
+  return groups;
+}
+
+function decodeGroups([body = '', lists = '', served = '', found = '', staying = '']: readonly string[]):
+  | GroupStatement[]
+  | undefined {
+  const entries = body === '' ? [] : body.split(' ');
+  if (entries.length > groupsMax) return undefined;
+  const resources = decodeLists(lists, entries.length);
+  if (resources === undefined) return undefined;
+  if (found !== '' && (found.length !== entries.length || !/^[?as.-]+$/.test(found))) return undefined;
+  if (staying !== '' && staying.length !== entries.length) return undefined;
+  const groups: GroupStatement[] = [];
+  for (let at = 0; at < entries.length; at++) {
+    const statement = decodeStatement(entries[at]!);
+    if (statement === undefined) return undefined;
+    if (served[at] === 'y' || served[at] === 'n') statement.served = served[at] === 'y';
+    if (resources.length > 0) statement.resources = resources[at]!;
+    const probeResult = decodeProbeResult(found.charAt(at));
+    if (probeResult !== undefined) statement.probeResult = probeResult;
+    if (staying[at] === 'y') statement.staysRunning = true;
+    if (staying[at] === 'y' && statement.ownership === 'stopFailed') statement.ownership = 'running';
+    groups.push(statement);
+  }
+  return groups;
+}
+
+function pingText({ live, disputed }: PingReport): string {
+  return disputed === undefined ? String(live) : `${live} ${disputed}`;
+}
+
+function decodePings(message: Message): { readonly pings?: PingReport } {
+  const match = /^(\d{1,3})(?: (\d{1,3}))?$/.exec(textOf(message, 'pbping') ?? '');
+  if (match === null) return {};
+  const live = Number(match[1]);
+  return { pings: match[2] === undefined ? { live } : { live, disputed: Number(match[2]) } };
+}
+
+/** One word for each group, in their order; none at all where the digest says everything. */
+function decodeLists(text: string | undefined, groups: number): readonly (readonly ReportedResource[])[] | undefined {
+  if (text === undefined || text === '') return [];
+  const lists = text.split(' ').map(decodeResources);
+  if (lists.length !== groups) return undefined;
+  return lists.every((list) => list !== undefined) ? lists : undefined;
+}
+
+function decodeStatement(entry: string): Unfinished<GroupStatement> | undefined {
+  const ownership = decodeOwnership(entry.slice(0, 1));
+  const sign = entry.slice(1, 2);
+  const colon = entry.indexOf(':', 2);
+  if (ownership === undefined || !'.*=#'.includes(sign) || colon < 3) return undefined;
+  const takenUnfenced = sign === '*' || sign === '#';
+  const statement = { ownership, takenUnfenced, owner: entry.slice(2, colon), key: entry.slice(colon + 1) };
+  return sign === '=' || sign === '#' ? { ...statement, unmanaged: true } : statement;
+}
+
+/** One sign behind the letter: `*` marked, `=` unmanaged, `#` both, `.` neither. */
+function flagSignOf({ takenUnfenced, unmanaged }: GroupStatement): string {
+  if (unmanaged === true) return takenUnfenced ? '#' : '=';
+  return takenUnfenced ? '*' : '.';
+}
+
+/** The word of one group in the field `pbres`. */
+export function encodeResources(reported: readonly ReportedResource[]): string {
+  return reported.length === 0 ? '-' : reported.map(({ id, reserved }) => (reserved ? `?${id}` : id)).join(',');
+}
+
+/** `undefined` when it makes no sense. */
+export function decodeResources(entry: string): ReportedResource[] | undefined {
+  if (entry === '-') return [];
+  const reported = entry.split(',').map((part) => ({ id: part.replace('?', ''), reserved: part.startsWith('?') }));
+  return reported.every(({ id }) => /^[0-9a-f]{8}$/.test(id)) ? reported : undefined;
+}

@@ -1,0 +1,41 @@
+/**
+ * The one-letter codes of ownership states and probe results. They are fixed formats: reports carry them on the wire (report.ts), and
+ * journals, the evidence of a start and the `letter` field of problems record them. All logic uses the named values, and converts here
+ * where it reads or writes one of those formats.
+ */
+import type { OwnershipState } from './ownership-state.ts';
+import type { ProbeResult } from './report-state.ts';
+
+const stateLetters = {
+  stopped: '-',
+  offered: 'o',
+  startFailed: 'x',
+  starting: 's',
+  running: 'r',
+  stopping: 'p',
+  stopFailed: 'f',
+  unknown: 'u',
+  migrating: 'm',
+  migrated: 'a',
+} as const satisfies Record<OwnershipState, string>;
+
+export type StateLetter = (typeof stateLetters)[OwnershipState];
+
+const probeLetters: Readonly<Record<ProbeResult, string>> = { probing: '?', address: 'a', service: 's', nothing: '-' };
+
+const statesByLetter = invert<OwnershipState>(stateLetters);
+const probeResultsByLetter = invert(probeLetters);
+
+export const encodeOwnership = (ownership: OwnershipState): StateLetter => stateLetters[ownership];
+
+/** Returns `undefined` if the text is not the letter of a state. */
+export const decodeOwnership = (letter: string): OwnershipState | undefined => statesByLetter.get(letter);
+
+export const encodeProbeResult = (result: ProbeResult): string => probeLetters[result];
+
+/** Returns `undefined` if the text is not the letter of a probe result. */
+export const decodeProbeResult = (letter: string): ProbeResult | undefined => probeResultsByLetter.get(letter);
+
+function invert<Name extends string>(letters: Readonly<Record<Name, string>>): ReadonlyMap<string, Name> {
+  return new Map((Object.keys(letters) as Name[]).map((name) => [letters[name], name]));
+}

@@ -1,0 +1,95 @@
+/**
+ * Remembers the unmanaged resources that the peer last held. They outlive the peer's daemon, so neither a clean leave, nor the
+ * guardian's last message, nor silence shows that they have stopped (S2). The record is on disk and does not depend on the
+ * configuration of this node. Only a newer statement of the peer, fencing, or the administrator's confirmation ends it.
+ */
+import { derived } from '../../base/derived.ts';
+import { isUnmanagedIn } from '../../config/crm-configuration.ts';
+import { endAlarm, raiseAlarm } from '../alarms.ts';
+import type { NodeState } from '../state.ts';
+import type { OwnershipRecord } from './ownership-record.ts';
+import type { GroupStatement, Report, UnmanagedAtPeer } from './report-state.ts';
+
+export const unmanagedAtPeerFile = 'unmanaged-at-peer.json';
+const none: readonly string[] = [];
+
+export const unmanagedAtPeer = ({ crm }: NodeState): readonly string[] => crm?.unmanagedAtPeer?.groups ?? none;
+
+const findGroup = ({ groups }: NodeState, name: string): NodeState['groups'][number] | undefined =>
+  groups.find(({ key }) => key === name);
+
+const keysIn = derived((groups: readonly GroupStatement[]) =>
+  groups.filter(({ staysRunning }) => staysRunning === true).map(({ key }) => key),
+);
+
+/** Takes a report of the peer, or the lack of one in its `shutdone`. */
+export function noteUnmanagedIn(state: NodeState, report: Report | undefined): void {
+  noteUnmanaged(state, report === undefined ? none : keysIn(report.groups), report);
+}
+
+/** `groups` replaces what was known. */
+export function noteUnmanaged(state: NodeState, groups: readonly string[], report = state.peer.report): void {
+  const { crm, options } = state;
+  if (crm === undefined || (groups.length === 0 && crm.unmanagedAtPeer === undefined)) return;
+  const held = new Set(groups);
+  const others = (report?.groups ?? []).flatMap(({ key }) => (held.has(key) ? [] : [key]));
+  crm.unmanagedAtPeer = groups.length === 0 ? undefined : { node: options.peer, groups, others };
+  crm.unmanagedAtPeerRecorded ??= '';
+}
+
+const setsOf = derived(({ groups, others }: UnmanagedAtPeer) => ({ held: new Set(groups), free: new Set(others) }));
+
+/** For the gate. A clone instance may run on both nodes, so the peer's instance does not block the one here. */
+export function mayRunUnmanagedAtPeer(state: NodeState, { key, isShared }: OwnershipRecord): boolean {
+  const record = state.crm?.unmanagedAtPeer;
+  if (record === undefined || isShared || state.peer.presence === 'up') return false;
+  const { held, free } = setsOf(record);
+  const { rivals: exclusiveKeys = [] } = findGroup(state, key)?.configuration ?? {};
+  if (held.has(key) || exclusiveKeys.some((exclusiveKey) => held.has(exclusiveKey))) return true;
+  // A resource that the peer never listed may be one of the held ones under a new name.
+  return !free.has(key) && record.groups.some((name) => findGroup(state, name)?.wanted === undefined);
+}
+
+/** By the configuration of this node, the cluster must leave this resource alone on the peer. */
+export function isUnmanagedOnPeer({ options: { crm, peer } }: NodeState, key: string): boolean {
+  if (crm === undefined) return true;
+  const { maintenance } = crm;
+  if (maintenance?.nodes.includes(peer) === true) return true;
+  return maintenance?.onlyHere?.includes(key) !== true && isUnmanagedIn(crm, key);
+}
+
+/** Those of the peer's unmanaged resources that the cluster is to manage again. */
+export const managedAgainAtPeer = (state: NodeState): string[] =>
+  unmanagedAtPeer(state).filter((key) => !isUnmanagedOnPeer(state, key));
+
+/** The record also holds for a peer with another name, because a renamed machine still runs what it left running. */
+export function adoptUnmanagedAtPeer({ crm, options }: NodeState, record: UnmanagedAtPeer | undefined): void {
+  if (crm === undefined || record === undefined || record.groups.length === 0) return;
+  crm.unmanagedAtPeer = { ...record, node: options.peer };
+  crm.unmanagedAtPeerRecorded = textOf(record);
+}
+
+const textOf = derived((record: UnmanagedAtPeer) => JSON.stringify(record));
+
+/** The last part of a step: updates the alarm and the file. */
+export function recordUnmanagedAtPeer(state: NodeState): void {
+  const { crm, options } = state;
+  if (crm?.unmanagedAtPeerRecorded === undefined) return;
+  settleAlarm(state);
+  const content = textOf(crm.unmanagedAtPeer ?? { node: options.peer, groups: none, others: none });
+  if (content === crm.unmanagedAtPeerRecorded) return;
+  crm.unmanagedAtPeerRecorded = content;
+  state.effects.push({ type: 'persist', recordId: state.nextRecordId++, name: unmanagedAtPeerFile, content });
+}
+
+function settleAlarm(state: NodeState): void {
+  const code = 'may-run-on-absent-peer';
+  const { presence } = state.peer;
+  const keys = presence === 'up' ? none : managedAgainAtPeer(state);
+  const groups = keys.filter((key) => findGroup(state, key)?.isShared !== true).join(' ');
+  if (groups === '') return endAlarm(state, code);
+  if (state.alarms.get(code)?.problem.fields['groups'] === groups) return;
+  const problem = { code, fields: { peer: state.options.peer, groups } };
+  raiseAlarm(state, problem);
+  state.effects.push({ type: 'log', level: 'warning', message: problem });
+}

@@ -1,0 +1,30 @@
+import { describe, expect, it } from 'vitest';
+import { groupKey } from '../../../../../src/core/base/types.ts';
+import { resourceId } from '../../../../../src/core/node/groups/resource-lists.ts';
+import { holdOf } from '../../../../../src/core/transport/liveness/guardian-state.ts';
+import { LoneNode, node2, web } from '../../lone-node.ts';
+
+/** The peer has the web server as part of a group that is called otherwise there, and could not stop it. */
+function besideRenamed(ownership: 'stopFailed' | 'stopping'): LoneNode {
+  const node = LoneNode.settled();
+  const resources = web.resources.map((resource) => ({ id: resourceId(resource), reserved: false }));
+  const former = { key: groupKey('former'), ownership, takenUnfenced: false, owner: node2, resources };
+  return node.says({}, { groups: [former] }).forget();
+}
+
+describe('a resource that the peer has under a former name', () => {
+  it('does not start here on silence after its stop has failed there (S9)', () => {
+    const node = besideRenamed('stopFailed').silent().pass(2000);
+    expect(node.operations.filter((each) => each.startsWith('start web'))).toEqual([]);
+  });
+
+  it.each(['stopping', 'stopFailed'] as const)('waits for the word of the guardian there: %s', (ownership) => {
+    const node = besideRenamed('stopping');
+    const said = { node: node2, generation: node.peerGeneration, incarnation: 'a', number: 1, certain: true };
+    node.give({ type: 'guardianSaid', ...said, holds: [holdOf('former', ownership)] });
+    node.silent();
+    expect(node.operations.filter((each) => each.startsWith('start web'))).toEqual([]);
+    node.give({ type: 'guardianSaid', ...said, number: 2, holds: [] });
+    expect(node.operations.filter((each) => each.startsWith('start web'))).toEqual(['start web#0']);
+  });
+});

@@ -1,0 +1,379 @@
+/**
+ * A dumb model of two nodes and one group, to try every order of events rather than some: what a node publishes may
+ * reach the other at any later time, in any order, or never. The only real thing in it is the ownership gate. Silence
+ * is left out: with it both may start, and the gate says so (`unprotected`).
+ *
+ * Daemons may die while the group runs (`Limits.deaths`). Then the guardian stops it at some later time, and its words, in any
+ * order as well, are what the other node may start on.
+ *
+ * Either node may name another owner (`Limits.owners`), as a reload does, and crm mode where another node coordinates.
+ *
+ * Either node may go by another configuration (`Limits.configurations`): by one the group may run on both nodes, by the other on
+ * one. What is wrong then is a start beside a group that was never to run on both.
+ *
+ * It may migrate while it runs (`Limits.migrations`): then it is on the other node before that says so.
+ */
+
+import { nodeName } from '../../../../src/core/base/types.ts';
+import { evidenceFor, evidenceForArrival, type OwnershipFacts } from '../../../../src/core/node/ownership/gate.ts';
+
+/** `s` stands for everything that is held, but for what is migrating (`m`, `a`). */
+type ModelLetter = 'stopped' | 'offered' | 'starting' | 'migrating' | 'migrated';
+
+interface Report {
+  readonly generation: number;
+  readonly version: number;
+  readonly ownership: ModelLetter;
+  readonly owner: 0 | 1;
+  readonly shares: boolean;
+  readonly ack: number;
+  readonly ackGeneration: number;
+}
+
+/** Of the guardian of a daemon that is gone. */
+interface Word {
+  readonly generation: number;
+  /** The incarnation of the reader that the daemon knew. */
+  readonly to: number;
+  readonly held: boolean;
+}
+
+interface Side {
+  /** `dying`: the daemon is gone, and what it ran still runs. */
+  readonly life: 'up' | 'dying' | 'over';
+  readonly words: readonly Word[];
+  /** What the guardian of the peer's present incarnation has said last. */
+  readonly heard: 'stopping' | 'stopped' | undefined;
+  readonly generation: number;
+  readonly version: number;
+  readonly ownership: ModelLetter;
+  /** Who owns the group by what this node says. */
+  readonly owner: 0 | 1;
+  /** By the configuration of this node it may run on both. */
+  readonly shares: boolean;
+  /** It runs here, and at some time since its start it might have run on both. */
+  readonly open: boolean;
+  /** It really runs here, whatever this node says; a guest has come from the other node, and nobody here has seen it. */
+  readonly runs: boolean | 'guest';
+  /** With which version this node has said first that it is about to migrate. */
+  readonly announcedAt: number;
+  readonly withdrawnAt: number;
+  readonly peerGeneration: number;
+  /** The peer's report that was believed last; none before a fresh one was read. */
+  readonly view: Report | undefined;
+  /** Everything that was said and may still matter to the other. */
+  readonly sent: readonly Report[];
+}
+
+type World = readonly [Side, Side];
+
+export interface Rules {
+  /** The gate's facts, as they are or falsified to see what a rule is good for. */
+  readonly facts: (facts: OwnershipFacts) => OwnershipFacts;
+  /** Whether a report counts that was written for an earlier incarnation of its reader. */
+  readonly believesEveryReport: boolean;
+  /** A word of a guardian counts whatever incarnations it names. */
+  readonly believesEveryWord?: boolean;
+  /** The guardian says that it has stopped the group before it has. */
+  readonly speaksTooEarly?: boolean;
+  /** A daemon that only hung goes on as the incarnation that its guardian has ended. */
+  readonly startsAfterItsEnd?: boolean;
+  /** Another owner does not count as an offer taken back. */
+  readonly forgetsOwners?: boolean;
+  /** Nor does a configuration by which it may run on one node only. */
+  readonly forgetsSharing?: boolean;
+  /** It sets out before the other node has read that it comes. */
+  readonly leavesAtOnce?: boolean;
+  /** A node looks for no guest that was announced and not handed over. */
+  readonly forgetsGuests?: boolean;
+}
+
+/** For the owner and for the other node. */
+export interface Limits {
+  readonly versions: readonly [number, number];
+  readonly generations: readonly [number, number];
+  /** Daemons die while they hold the group. */
+  readonly deaths?: boolean;
+  /** The nodes name another owner at any moment. */
+  readonly owners?: boolean;
+  /** The nodes go by another configuration at any moment. */
+  readonly configurations?: boolean;
+  readonly migrations?: boolean;
+}
+
+export interface Exploration {
+  readonly states: number;
+  /** Steps that lead to both nodes holding the group. */
+  readonly doubleStart: readonly string[] | undefined;
+  readonly starts: number;
+}
+
+/** By the second one it may run on both nodes. */
+const configurations = ['alone', 'shared'] as const;
+const names = [nodeName('node1'), nodeName('node2')] as const;
+
+/** Every world that can be reached within the limits. The first node owns the group. */
+export function explore(rules: Rules, limits: Limits): Exploration {
+  const first: World = [newborn(1), newborn(1)];
+  const cameFrom = new Map<string, { readonly before: string; readonly step: string } | undefined>();
+  cameFrom.set(keyOf(first), undefined);
+  let frontier: World[] = [first];
+  let starts = 0;
+  while (frontier.length > 0) {
+    const next: World[] = [];
+    for (const world of frontier) {
+      const before = keyOf(world);
+      for (const { step, after } of successors(world, rules, limits)) {
+        const key = keyOf(after);
+        if (cameFrom.has(key)) continue;
+        cameFrom.set(key, { before, step });
+        if (step.endsWith('starts')) starts++;
+        if (runsTwice(after, limits)) return { states: cameFrom.size, starts, doubleStart: stepsTo(key, cameFrom) };
+        next.push(after);
+      }
+    }
+    frontier = next;
+  }
+  return { states: cameFrom.size, starts, doubleStart: undefined };
+}
+
+function runsTwice(world: World, { migrations }: Limits): boolean {
+  if (migrations === true) return world.every(({ runs }) => runs !== false);
+  return world.every(({ ownership }) => ownership === 'starting') && world.some(({ open }) => !open);
+}
+
+function newborn(generation: number): Side {
+  const side: Side = {
+    life: 'up',
+    words: [],
+    heard: undefined,
+    generation,
+    version: 0,
+    ownership: 'stopped',
+    owner: 0,
+    shares: false,
+    open: false,
+    runs: false,
+    announcedAt: 0,
+    withdrawnAt: 0,
+    peerGeneration: 0,
+    view: undefined,
+    sent: [],
+  };
+  return publish(side, 'stopped');
+}
+
+function* successors(world: World, rules: Rules, limits: Limits): Generator<{ step: string; after: World }> {
+  for (const index of [0, 1] as const) {
+    const side = world[index];
+    const other = world[index === 0 ? 1 : 0];
+    const name = names[index];
+    const become = (changed: Side): World => (index === 0 ? [changed, other] : [other, changed]);
+    if (side.life === 'dying') {
+      const { generation, peerGeneration: to, words } = side;
+      const stopped: Side = {
+        ...side,
+        life: 'over',
+        ownership: 'stopped',
+        runs: false,
+        words: [...words, { generation, to, held: false }],
+      };
+      yield { step: `${name}'s guardian has stopped it`, after: become(stopped) };
+    }
+    const mayGoOn = side.life === 'up' || (side.life === 'over' && rules.startsAfterItsEnd === true);
+    if (!mayGoOn) {
+      if (side.life === 'over' && side.generation < limits.generations[index])
+        yield { step: `${name} comes back`, after: become(reborn(side)) };
+      continue;
+    }
+    if (limits.deaths === true && side.ownership === 'starting' && side.life === 'up')
+      yield { step: `${name}'s daemon dies`, after: become(dies(side, rules)) };
+    for (const word of other.words) {
+      const after = hear(side, word, rules);
+      if (after !== side) yield { step: `${name} hears ${JSON.stringify(word)}`, after: become(after) };
+    }
+    for (const report of other.sent) {
+      const after = read(side, report, rules);
+      if (after !== side) yield { step: `${name} reads ${JSON.stringify(report)}`, after: pruned(become(after)) };
+    }
+    if (side.version < limits.versions[index]) {
+      const evidence = evidenceFor(rules.facts(factsOf(side, index)));
+      if (evidence.ok) yield { step: `${name} starts`, after: become(publish({ ...side, runs: true }, 'starting')) };
+      if (side.ownership === 'starting')
+        yield { step: `${name} yields`, after: become(publish({ ...side, runs: false }, 'stopped')) };
+      if (limits.migrations === true) yield* migrations(side, other, index, rules);
+      // Offers have been tried without these.
+      const isPlain = limits.migrations !== true && limits.configurations !== true;
+      if (isPlain && side.ownership !== 'offered')
+        yield { step: `${name} offers`, after: become(publish({ ...side, runs: false }, 'offered')) };
+      if (side.ownership === 'offered') yield { step: `${name} withdraws`, after: become(publish(side, 'stopped')) };
+      if (limits.configurations === true)
+        yield { step: `${name} goes by the other configuration`, after: become(reconfigured(side, rules)) };
+      if (limits.owners === true) yield { step: `${name} names the other owner`, after: become(renamed(side, rules)) };
+    }
+    const isHeld = side.ownership !== 'stopped' && side.ownership !== 'offered';
+    if (!isHeld && side.generation < limits.generations[index])
+      yield { step: `${name} comes back`, after: become(reborn(side)) };
+    // Without power nothing goes on here; what was on its way is on the other node.
+    if (isMigrating(side) && side.generation < limits.generations[index])
+      yield { step: `${name} loses its power in the middle`, after: become(reborn({ ...side, runs: false })) };
+  }
+}
+
+const isMigrating = ({ ownership }: Pick<Side, 'ownership'>): boolean =>
+  ownership === 'migrating' || ownership === 'migrated';
+
+/** As groups/migration.ts. What sets out is on the other node at once, and no longer here. */
+function* migrations(side: Side, other: Side, index: 0 | 1, rules: Rules): Generator<{ step: string; after: World }> {
+  const name = names[index];
+  const become = (changed: Side, there = other): World => (index === 0 ? [changed, there] : [there, changed]);
+  if (side.ownership === 'starting' && side.runs === true) {
+    const after = publish(side, 'migrating');
+    yield { step: `${name} is about to send it`, after: become({ ...after, announcedAt: after.version }) };
+  }
+  const isExpected = rules.leavesAtOnce === true || (side.view?.ack ?? 0) >= side.announcedAt;
+  if (side.ownership === 'migrating' && isExpected) {
+    const sent = publish({ ...side, runs: false }, 'migrated');
+    const after = become({ ...sent, announcedAt: sent.version }, { ...other, runs: 'guest' });
+    yield { step: `${name} sends it`, after };
+  }
+  // What has left is given up only before somebody who knows of it.
+  const isKnown = side.ownership === 'migrated' && side.view !== undefined && side.view.ack >= side.announcedAt;
+  if (side.ownership === 'migrating' || isKnown)
+    yield { step: `${name} stops it`, after: become(publish({ ...side, runs: false }, 'stopped')) };
+  // Its agent says no where nothing has come: then it is held, and stopped again.
+  if (evidenceForArrival(factsOf(side, index)).ok)
+    yield { step: `${name} takes it in`, after: become(publish({ ...side, runs: side.runs === 'guest' }, 'starting')) };
+}
+
+/** A guest is found when the daemon starts, and held until it is stopped. */
+function reborn(side: Side): Side {
+  const fresh = newborn(side.generation + 1);
+  const anew = side.runs === false ? fresh : publish({ ...fresh, runs: side.runs }, 'starting');
+  return { ...anew, sent: [...side.sent, ...anew.sent], words: side.words };
+}
+
+/** As coordinator.ts and reconfigure.ts: what was said before may have permitted the other node to start it. */
+function renamed(side: Side, rules: Rules): Side {
+  const owner = side.owner === 0 ? 1 : 0;
+  const after = publish({ ...side, owner }, side.ownership);
+  return rules.forgetsOwners === true ? after : { ...after, withdrawnAt: after.version };
+}
+
+/** As reconfigure.ts: the other node may be starting it because both could. */
+function reconfigured(side: Side, rules: Rules): Side {
+  const shares = !side.shares;
+  const after = publish({ ...side, shares }, side.ownership);
+  return shares || rules.forgetsSharing === true ? after : { ...after, withdrawnAt: after.version };
+}
+
+function dies(side: Side, rules: Rules): Side {
+  const word = { generation: side.generation, to: side.peerGeneration, held: rules.speaksTooEarly !== true };
+  return { ...side, life: 'dying', words: [...side.words, word] };
+}
+
+/** As core/transport/liveness/guardian-report.ts: of the incarnation that is believed, to this one, and never back from the last word. */
+function hear(side: Side, word: Word, rules: Rules): Side {
+  const isMeant = word.generation === side.peerGeneration && word.to === side.generation;
+  if ((!isMeant && rules.believesEveryWord !== true) || side.heard === 'stopped') return side;
+  const heard = word.held ? 'stopping' : 'stopped';
+  return heard === side.heard ? side : { ...side, heard };
+}
+
+function publish(side: Side, ownership: ModelLetter): Side {
+  const version = side.version + 1;
+  const wasOffered = side.ownership === 'offered' || side.ownership === 'migrating' || side.ownership === 'migrated';
+  const isOver = wasOffered && ownership !== 'offered' && ownership !== 'migrating' && ownership !== 'migrated';
+  const withdrawnAt = isOver ? version : side.withdrawnAt;
+  const open = ownership === 'starting' && (side.shares || (side.ownership === 'starting' && side.open));
+  return said({ ...side, version, ownership, withdrawnAt, open });
+}
+
+function said(side: Side): Side {
+  const { generation, version, ownership, owner, shares, view, peerGeneration } = side;
+  const ack = view?.version ?? 0;
+  const report = { generation, version, ownership, owner, shares, ack, ackGeneration: peerGeneration };
+  return { ...side, sent: [...side.sent, report] };
+}
+
+/** As membership.ts: a new incarnation is heard first, and believed once it writes to ours. */
+function read(side: Side, report: Report, rules: Rules): Side {
+  // Nothing that still comes from an incarnation whose guardian has spoken is read.
+  if (side.heard !== undefined && report.generation <= side.peerGeneration) return side;
+  if (report.generation < side.peerGeneration) return side;
+  let after = side;
+  const wasComing =
+    (side.view?.ownership === 'migrating' || side.view?.ownership === 'migrated') && rules.forgetsGuests !== true;
+  if (report.generation > side.peerGeneration) {
+    const anew: Side = { ...side, peerGeneration: report.generation, view: undefined, heard: undefined };
+    after = wasComing && side.ownership === 'stopped' ? publish(anew, 'starting') : said(anew);
+  }
+  if (report.ackGeneration !== after.generation && !rules.believesEveryReport) return after;
+  const { view } = after;
+  if (view !== undefined && (report.version < view.version || report.ack < view.ack)) return after;
+  if (view?.version === report.version && view.ack === report.ack) return after;
+  const isNews = view?.version !== report.version;
+  const isComing = report.ownership === 'migrating' || report.ownership === 'migrated';
+  if (wasComing && !isComing && after.ownership === 'stopped') return publish({ ...after, view: report }, 'starting');
+
+  return isNews ? said({ ...after, view: report }) : { ...after, view: report };
+}
+
+function factsOf(side: Side, index: 0 | 1): OwnershipFacts {
+  const { view } = side;
+  return {
+    mayAct: true,
+    ownState: side.ownership,
+    withdrawnAtVersion: side.withdrawnAt,
+    ownerByUs: names[side.owner],
+    self: names[index],
+    confirmedStoppedBy: undefined,
+    sharedBy: side.shares ? configurations[1] : undefined,
+    peer: {
+      presence: side.heard !== undefined ? 'silent' : side.peerGeneration === 0 ? 'never' : 'up',
+      generation: side.peerGeneration,
+      fresh: view !== undefined,
+      reportVersion: view?.version ?? 0,
+      ack: view?.ack ?? 0,
+      configuration: configurations[view?.shares === true ? 1 : 0],
+      statement: view === undefined ? undefined : { ownership: view.ownership, owner: names[view.owner] },
+      failedStop: false,
+      guardian: side.heard ?? 'unknown',
+      guardianIncarnation: '',
+      silentSinceUs: 0,
+      deadtimeMs: 300,
+      linkViewVersion: 1,
+      initdeadPassed: false,
+      // Silence alone permits nothing here.
+      fencingRequired: side.heard !== undefined,
+      proof: undefined,
+    },
+  };
+}
+
+/** What its reader will never look at again is forgotten: it only multiplies the worlds. */
+function pruned([first, second]: World): World {
+  return [withoutUseless(first, second), withoutUseless(second, first)];
+}
+
+function withoutUseless(side: Side, reader: Side): Side {
+  const { peerGeneration, view } = reader;
+  const sent = side.sent.filter(
+    ({ generation, version, ack }) =>
+      generation > peerGeneration ||
+      (generation === peerGeneration && (view === undefined || (version >= view.version && ack >= view.ack))),
+  );
+  return { ...side, sent };
+}
+
+function keyOf(world: World): string {
+  return JSON.stringify(world, (name, value: unknown) =>
+    name === 'sent' ? [...new Set((value as Report[]).map((report) => Object.values(report).join(' ')))].sort() : value,
+  );
+}
+
+function stepsTo(key: string, cameFrom: ReadonlyMap<string, { before: string; step: string } | undefined>): string[] {
+  const steps: string[] = [];
+  for (let at = cameFrom.get(key); at !== undefined; at = cameFrom.get(at.before)) steps.unshift(at.step);
+  return steps;
+}
