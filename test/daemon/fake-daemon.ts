@@ -10,7 +10,8 @@ import { parseConfiguration } from '../../src/core/config/parse-configuration.ts
 import type { Engine, EngineEffect } from '../../src/core/engine.ts';
 import type { StepSink } from '../../src/core/journal/recording/step-writer.ts';
 import type { JournalRecord } from '../../src/core/journal/records.ts';
-import { createDriver, type Driver, type DriverPorts, type DurableRecords } from '../../src/daemon/driver/driver.ts';
+import { createDriver, type Driver } from '../../src/daemon/driver/driver.ts';
+import type { DriverPorts, DurableRecords } from '../../src/daemon/driver/driver-ports.ts';
 import { createEngine } from '../../src/daemon/engine-factory.ts';
 import { createFlightRecorder, type FlightRecorder } from '../../src/daemon/journal/flight-recorder.ts';
 import type { CheckpointContent } from '../../src/io/journal/journal.ts';

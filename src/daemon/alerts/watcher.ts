@@ -7,7 +7,7 @@ import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
 import { describe } from '../../messages/catalogue.ts';
 import type { Operation, OperationResult } from '../../ports/agents.ts';
 import type { Alert, ResourceAlert } from '../../protocol/alerts.ts';
-import type { DriverJournal, DriverPorts } from '../driver/driver.ts';
+import type { DriverJournal, DriverPorts } from '../driver/driver-ports.ts';
 
 /** Answers that are still to come; a node never waits for more. */
 const pendingMax = 2000;

@@ -1,9 +1,8 @@
 /** What each verb of the control sockets does. Rights and arguments have been checked before anything arrives here. */
 
 import { setTimeout as pause } from 'node:timers/promises';
-import type { Problem, Result } from '../../core/base/result.ts';
-import { failure, success } from '../../core/base/result.ts';
-import type { StandbyScope } from '../../core/node/groups/command-types.ts';
+import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
+import type { NodeCommand } from '../../core/node/events.ts';
 import type { FenceProbeReport } from '../../protocol/fence-probe.ts';
 import type { LinkTestReport } from '../../protocol/link-test.ts';
 import type {
@@ -19,7 +18,7 @@ import type { Driver } from '../driver/driver.ts';
 import type { CommandProgress } from '../driver/pending-commands.ts';
 import type { ChangeKeysOptions } from '../reload/change-keys.ts';
 import type { ReloadOptions } from '../reload/reload.ts';
-import type { Administration, NodeChange } from './cluster-administration.ts';
+import type { Administration } from './cluster-administration.ts';
 import type { Caller, RequestHandler } from './control-server.ts';
 import { configurationFor, statusFor, timelineFor } from './public-view.ts';
 
@@ -50,8 +49,12 @@ export interface ControlHandlerOptions {
 const watchIntervalMs = 500;
 
 export function createControlHandler(options: ControlHandlerOptions): RequestHandler {
-  const { driver } = options;
+  const { driver, administration } = options;
+  const runCommand = (command: NodeCommand, { who }: Caller, wait = true): Promise<Result<CommandReport>> =>
+    awaitCommand(options, driver.command(command, who), wait);
+
   return (...call) => {
+    // Testing `verb` narrows `args` to `VerbArguments[verb]`.
     const [verb, args, caller] = call;
     switch (verb) {
       case 'status':
@@ -59,72 +62,55 @@ export function createControlHandler(options: ControlHandlerOptions): RequestHan
       case 'parameters':
         return Promise.resolve(success(options.parameters()));
       case 'timeline':
-        return Promise.resolve(
-          success(timelineFor(caller, options.timeline((args as { count?: number }).count ?? 100))),
-        );
+        return Promise.resolve(success(timelineFor(caller, options.timeline(args.count ?? 100))));
       case 'watch':
         return watch(options, caller);
       case 'clientStatus':
-        return clientStatus(options, args as ClientQuestion);
+        return clientStatus(options, args);
       case 'linkTest':
-        return options.linkTest((args as { seconds: number }).seconds * 1000);
+        return options.linkTest(args.seconds * 1000);
       case 'standby':
       case 'takeover': {
-        const { scope, groups, wait } = args as { scope: StandbyScope; groups?: string[]; wait?: boolean };
-        const command = { verb, scope, ...(groups === undefined ? {} : { groups }) };
-        return awaitCommand(options, driver.command(command, caller.who), wait === true);
+        const { scope, groups, wait } = args;
+        return runCommand({ verb, scope, ...(groups === undefined ? {} : { groups }) }, caller, wait === true);
       }
       case 'setNode':
-        return options.administration.setNode(args as NodeChange, caller.who).then(asReport);
+        return administration.setNode(args, caller.who).then(asReport);
       case 'addNode':
-        return Promise.resolve(asReport(options.administration.addNodes((args as { nodes: string[] }).nodes)));
+        return Promise.resolve(asReport(administration.addNodes(args.nodes)));
       case 'deleteNode':
-        return Promise.resolve(
-          asReport(options.administration.deleteNodes((args as { nodes: string[] }).nodes, caller.who)),
-        );
+        return Promise.resolve(asReport(administration.deleteNodes(args.nodes, caller.who)));
       case 'outdatePeer':
-        return outdatePeer(options, args as OutdateRequest, caller.who);
-      case 'cleanup': {
-        const wish = args as VerbArguments['cleanup'];
-        if (wish.group === undefined) options.retryRespawnPrograms?.();
-        return awaitCommand(options, driver.command({ verb, ...wish }, caller.who), true);
-      }
-      case 'attribute': {
-        const wish = args as VerbArguments['attribute'];
-        return awaitCommand(options, driver.command({ verb, ...wish }, caller.who), true);
-      }
-      case 'failures': {
-        const wish = args as VerbArguments['failures'];
-        return awaitCommand(options, driver.command({ verb, ...wish }, caller.who), true);
-      }
+        return outdatePeer(options, args, caller.who);
+      case 'cleanup':
+        if (args.group === undefined) options.retryRespawnPrograms?.();
+        return runCommand({ verb, ...args }, caller);
+      case 'attribute':
+        return runCommand({ verb, ...args }, caller);
+      case 'failures':
+        return runCommand({ verb, ...args }, caller);
       case 'unmanage': {
-        const { group } = args as { group: string };
-        const at = new Date().toISOString().slice(0, 19);
-        return awaitCommand(options, driver.command({ verb, group, at: `${at}Z` }, caller.who), true);
+        const at = `${new Date().toISOString().slice(0, 19)}Z`;
+        return runCommand({ verb, group: args.group, at }, caller);
       }
-      case 'manage': {
-        const { group } = args as { group: string };
-        return awaitCommand(options, driver.command({ verb, group }, caller.who), true);
-      }
+      case 'manage':
+        return runCommand({ verb, group: args.group }, caller);
       case 'probeFence':
         return options.probeFence();
-      case 'confirmOff': {
-        const { node, ...more } = args as { node: string; force?: string };
-        return awaitCommand(options, driver.command({ verb, node: node.toLowerCase(), ...more }, caller.who), true);
-      }
+      case 'confirmOff':
+        return runCommand({ verb, ...args, node: args.node.toLowerCase() }, caller);
       case 'fence': {
-        const { node, action } = args as VerbArguments['fence'];
-        if (action === 'on') return switchOn(options, node.toLowerCase());
-        return awaitCommand(options, driver.command({ verb, node: node.toLowerCase(), action }, caller.who), true);
+        const node = args.node.toLowerCase();
+        return args.action === 'on' ? switchOn(options, node) : runCommand({ verb, node, action: args.action }, caller);
       }
       case 'acknowledgeSplit':
-        return awaitCommand(options, driver.command({ verb }, caller.who), true);
+        return runCommand({ verb }, caller);
       case 'configuration':
         return Promise.resolve(success(configurationFor(caller, options.configuration())));
       case 'reloadKeys':
-        return options.reloadKeys({ ...(args as { dryRun?: boolean; force?: boolean }), who: caller.who });
+        return options.reloadKeys({ ...args, who: caller.who });
       case 'reload':
-        return options.reload({ ...(args as { dryRun?: boolean }), who: caller.who });
+        return options.reload({ ...args, who: caller.who });
       case 'restart':
         return options.restart(caller.who);
       case 'stop':
@@ -157,17 +143,11 @@ async function awaitCommand(
   return failed === undefined ? success({ state: 'done', durationMs: options.nowMs() - beganMs }) : fail(failed);
 }
 
-interface ClientQuestion {
-  readonly node: string;
-  readonly client: string;
-  readonly timeoutMs?: number;
-}
-
 const clientTimeoutMs = 5000;
 
 async function clientStatus(
   { driver, self, peer, hasClient }: ControlHandlerOptions,
-  { node, client, timeoutMs = clientTimeoutMs }: ClientQuestion,
+  { node, client, timeoutMs = clientTimeoutMs }: VerbArguments['clientStatus'],
 ): Promise<Result<{ state: 'online' | 'offline' }>> {
   const name = node.toLowerCase();
   if (name === self) return success({ state: hasClient(client) ? 'online' : 'offline' });
@@ -184,16 +164,10 @@ async function clientStatus(
   return problem.code === 'client-offline' ? success({ state: 'offline' }) : { ok: false, problem };
 }
 
-interface OutdateRequest {
-  readonly resource: string;
-  readonly peer: string;
-  readonly timeoutMs: number;
-}
-
 /** DRBD names the other node by its host name, which may have a domain. */
 function outdatePeer(
   options: ControlHandlerOptions,
-  { resource, peer, timeoutMs }: OutdateRequest,
+  { resource, peer, timeoutMs }: VerbArguments['outdatePeer'],
   who: string,
 ): Promise<Result<CommandReport>> {
   const name = peer.toLowerCase();

@@ -11,7 +11,8 @@ import type { Hashes } from '../../core/transport/auth/mac.ts';
 import { hasStrongSendingKey, unwrapStoreMessage, wrapStoreMessage } from '../../core/transport/auth/store-messages.ts';
 import type { Message } from '../../core/transport/codec/message.ts';
 import type { PairState, Planner } from '../../ports/planner.ts';
-import type { Driver, DriverJournal } from '../driver/driver.ts';
+import type { Driver } from '../driver/driver.ts';
+import type { DriverJournal } from '../driver/driver-ports.ts';
 
 export interface StoreLinkParts {
   readonly planner: Pick<Planner, 'setPairState' | 'fromPeer'>;

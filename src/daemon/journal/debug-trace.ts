@@ -4,7 +4,7 @@
  */
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { Logger } from '../../io/log/logger.ts';
-import type { DriverJournal } from '../driver/driver.ts';
+import type { DriverJournal } from '../driver/driver-ports.ts';
 
 const decisionsLevel = 2;
 const packetsLevel = 3;

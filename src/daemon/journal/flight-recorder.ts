@@ -17,7 +17,7 @@ import type { NodeEvent } from '../../core/node/events.ts';
 import type { FailoverRecord } from '../../core/node/milestones.ts';
 import type { CheckpointContent } from '../../io/journal/journal.ts';
 import type { TimelineEntry, TimelineReport } from '../../protocol/schemas.ts';
-import type { DriverJournal } from '../driver/driver.ts';
+import type { DriverJournal } from '../driver/driver-ports.ts';
 import { checkpointOf } from './checkpoint.ts';
 import { newVerdicts } from './packet-verdicts.ts';
 

@@ -1,7 +1,29 @@
 /** Reads the record of the peer that the previous daemon left (core/node/fencing/predecessor.ts). */
+
+import { jsonParser } from '../../core/base/json.ts';
 import type { Result } from '../../core/base/result.ts';
 import type { PeerContact } from '../../core/node/fencing/predecessor-state.ts';
 import type { PersistedPeer } from '../../core/transport/settings.ts';
+import { nonNegativeInteger } from './record-schemas.ts';
+
+const parsePeerContact = jsonParser({
+  type: 'object',
+  properties: {
+    bootId: { type: 'string' },
+    contact: {
+      type: 'object',
+      properties: {
+        kind: { enum: ['known', 'lost'] },
+        writerUs: nonNegativeInteger,
+        generation: nonNegativeInteger,
+        deadtimeMs: nonNegativeInteger,
+        atUs: nonNegativeInteger,
+      },
+      required: ['kind', 'writerUs', 'generation', 'deadtimeMs'],
+    },
+  },
+  required: ['bootId', 'contact'],
+});
 
 /**
  * A record that is damaged, of another boot, or about an earlier incarnation of the peer counts as missing. Unlike other records it never
@@ -13,24 +35,10 @@ export function peerContactIn(
   peers: readonly PersistedPeer[],
 ): PeerContact | undefined {
   if (!read.ok || read.value === undefined) return undefined;
-  const { bootId, contact } = fieldsOf(parseJson(new TextDecoder().decode(read.value)));
-  const { kind, writerUs, generation, deadtimeMs, atUs } = fieldsOf(contact);
-  if (bootId !== thisBoot || !isCount(writerUs) || !isCount(generation) || !isCount(deadtimeMs)) return undefined;
+  const record = parsePeerContact(new TextDecoder().decode(read.value));
+  if (!record.ok || record.value.bootId !== thisBoot) return undefined;
+  const { kind, writerUs, generation, deadtimeMs, atUs } = record.value.contact;
   if (generation < (peers.at(-1)?.generation ?? 0)) return undefined;
   if (kind === 'known') return { kind, writerUs, generation, deadtimeMs };
-  return kind === 'lost' && isCount(atUs) ? { kind, writerUs, generation, deadtimeMs, atUs } : undefined;
+  return atUs === undefined ? undefined : { kind, writerUs, generation, deadtimeMs, atUs };
 }
-
-/** `undefined` for text that is not JSON. */
-export function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
-
-export const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null ? (value as Record<string, unknown>) : {};
-
-export const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;

@@ -4,6 +4,8 @@
  * run any more, so the record carries the kernel's boot id and counts only under the same.
  */
 import { readFileSync } from 'node:fs';
+import { assert } from '../../core/base/assert.ts';
+import type { JsonParser } from '../../core/base/json.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { type NodeName, nodeName } from '../../core/base/types.ts';
 import type { AttributeWish } from '../../core/node/attributes-state.ts';
@@ -16,9 +18,20 @@ import type { UnmanagedAtPeer } from '../../core/node/ownership/report-state.ts'
 import { unmanagedAtPeerFile } from '../../core/node/ownership/unmanaged-at-peer.ts';
 import type { PersistedPeer } from '../../core/transport/settings.ts';
 import type { Disk } from '../../ports/disk.ts';
-import type { DurableRecords } from '../driver/driver.ts';
+import type { DurableRecords } from '../driver/driver-ports.ts';
 import { CoalescingWriter } from './coalescing-writer.ts';
 import { peerContactIn } from './peer-contact.ts';
+import {
+  type GroupsRecord,
+  parseCrmFailures,
+  parseFencedPeer,
+  parseFencingRule,
+  parseGroups,
+  parseObject,
+  parsePeers,
+  parseUnmanaged,
+  parseUnmanagedAtPeer,
+} from './record-schemas.ts';
 
 export const peersFile = 'peers.json';
 const failedStopsFile = 'failed-stops.json';
@@ -84,30 +97,37 @@ export async function openRecords(
 
 /** Asks for one file after the other by its name; takes what the disk port says of each. */
 export function* readRecords(bootId: string): Generator<string, Result<StoredRecords>, Result<Uint8Array | undefined>> {
-  const persisted = meant(peersFile, yield peersFile, peersIn);
+  const persisted = parseRecord(peersFile, yield peersFile, parsePeers);
   if (!persisted.ok) return persisted;
-  const failedStops = meant(failedStopsFile, yield failedStopsFile, groupsIn);
+  const failedStops = parseRecord(failedStopsFile, yield failedStopsFile, parseGroups);
   if (!failedStops.ok) return failedStops;
-  const taken = meant(takenOnSilenceFile, yield takenOnSilenceFile, groupsIn);
+  const taken = parseRecord(takenOnSilenceFile, yield takenOnSilenceFile, parseGroups);
   if (!taken.ok) return taken;
-  const split = meant(splitFile, yield splitFile, groupsIn);
+  const split = parseRecord(splitFile, yield splitFile, parseGroups);
   if (!split.ok) return split;
-  const stuck = meant(stuckAtPeerFile, yield stuckAtPeerFile, groupsIn);
+  const stuck = parseRecord(stuckAtPeerFile, yield stuckAtPeerFile, parseGroups);
   if (!stuck.ok) return stuck;
-  const unmanaged = meant(unmanagedFile, yield unmanagedFile, unmanagedIn);
+  const unmanaged = parseRecord(unmanagedFile, yield unmanagedFile, parseUnmanaged);
   if (!unmanaged.ok) return unmanaged;
-  const atPeer = meant(unmanagedAtPeerFile, yield unmanagedAtPeerFile, unmanagedAtPeerIn);
+  const atPeer = parseRecord(unmanagedAtPeerFile, yield unmanagedAtPeerFile, parseUnmanagedAtPeer);
   if (!atPeer.ok) return atPeer;
-  const failures = meant(crmFailuresFile, yield crmFailuresFile, failuresIn);
+  const failures = parseRecord(crmFailuresFile, yield crmFailuresFile, parseCrmFailures);
   if (!failures.ok) return failures;
-  const fenced = meant(fencedPeerFile, yield fencedPeerFile, fencedIn);
+  const fenced = parseRecord(fencedPeerFile, yield fencedPeerFile, parseFencedPeer);
   if (!fenced.ok) return fenced;
-  const rule = meant(fencingRuleFile, yield fencingRuleFile, ruleIn);
+  const rule = parseRecord(fencingRuleFile, yield fencingRuleFile, parseFencingRule);
   if (!rule.ok) return rule;
   /** What these say of running groups holds for one boot of the machine only. */
   const ofThisBoot = (record: GroupsRecord | undefined): readonly string[] =>
     record?.bootId === bootId ? record.groups : [];
-  const persistedPeers = persisted.value ?? [];
+  const persistedPeers = (persisted.value ?? []).map(
+    ({ node, uuid, generation, life }): PersistedPeer => ({
+      node: nodeName(node),
+      uuid,
+      generation,
+      ...(typeof life === 'string' ? { life } : {}),
+    }),
+  );
   return success({
     persistedPeers,
     stickyStopFailures: ofThisBoot(failedStops.value),
@@ -115,10 +135,12 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
     splitGroups: split.value?.groups ?? [],
     stuckAtPeer: stuck.value?.groups ?? [],
     unmanaged: unmanaged.value?.bootId === bootId ? unmanaged.value.unmanaged : [],
-    ...(atPeer.value === undefined ? {} : { unmanagedAtPeer: atPeer.value }),
+    ...(atPeer.value === undefined
+      ? {}
+      : { unmanagedAtPeer: { node: atPeer.value.node, groups: atPeer.value.groups, others: atPeer.value.others } }),
     crmFailures: failures.value?.bootId === bootId ? failures.value.failures : [],
     fencedPeer: fenced.value?.bootId === bootId ? stillOff(fenced.value.fenced, persistedPeers) : undefined,
-    fencingRule: rule.value,
+    fencingRule: rule.value && { needsProof: rule.value.needsProof, liars: rule.value.liars },
     peerContact: peerContactIn(yield peerContactFile, bootId, persistedPeers),
   });
 }
@@ -145,94 +167,24 @@ export const peersContent = (peers: readonly PersistedPeer[]): Uint8Array => enc
 
 /** `content`: JSON of an object, as the core wants it kept. */
 export function recordContent(content: string, bootId: string): Uint8Array {
-  return encode({ ...(JSON.parse(content) as object), bootId });
-}
-
-interface GroupsRecord {
-  readonly bootId: unknown;
-  readonly groups: readonly string[];
+  const record = parseObject(content);
+  assert(record.ok, 'the core persists only JSON objects');
+  return encode({ ...record.value, bootId });
 }
 
 /**
  * `undefined` where there is no such file. The disk port has verified a checksum, so anything else than what this code
  * writes is another version's: it is refused, since an empty record would forget a failed stop (S9) or a generation (S16).
  */
-function meant<Value>(
+function parseRecord<Value>(
   file: string,
   read: Result<Uint8Array | undefined>,
-  meaningOf: (content: unknown) => Value | undefined,
+  parse: JsonParser<Value>,
 ): Result<Value | undefined> {
   if (!read.ok) return read;
   if (read.value === undefined) return success(undefined);
-  try {
-    const meaning = meaningOf(JSON.parse(new TextDecoder().decode(read.value)));
-    if (meaning !== undefined) return success(meaning);
-  } catch {
-    // Not even JSON.
-  }
-  return failure('record-unreadable', { file });
-}
-
-function peersIn(content: unknown): PersistedPeer[] | undefined {
-  if (!Array.isArray(content)) return undefined;
-  const peers: PersistedPeer[] = [];
-  for (const entry of content) {
-    const { node, uuid, generation, life } = (entry ?? {}) as Record<string, unknown>;
-    if (typeof node !== 'string' || typeof uuid !== 'string' || !Number.isSafeInteger(generation)) return undefined;
-    const known = { node: nodeName(node), uuid, generation: generation as number };
-    peers.push(typeof life === 'string' ? { ...known, life } : known);
-  }
-  return peers;
-}
-
-function groupsIn(content: unknown): GroupsRecord | undefined {
-  const { bootId, groups } = (content ?? {}) as Record<string, unknown>;
-  if (!Array.isArray(groups) || groups.some((group) => typeof group !== 'string')) return undefined;
-  return { bootId, groups: groups as string[] };
-}
-
-function unmanagedIn(content: unknown): { bootId: unknown; unmanaged: UnmanagedGroup[] } | undefined {
-  const { bootId, unmanaged } = (content ?? {}) as Record<string, unknown>;
-  if (!Array.isArray(unmanaged)) return undefined;
-  const isText = (entry: Record<string, unknown>): boolean =>
-    ['group', 'who', 'at'].every((name) => typeof entry?.[name] === 'string');
-  return unmanaged.every(isText) ? { bootId, unmanaged: unmanaged as UnmanagedGroup[] } : undefined;
-}
-
-function unmanagedAtPeerIn(content: unknown): UnmanagedAtPeer | undefined {
-  const { node, others } = (content ?? {}) as Record<string, unknown>;
-  const [held, free] = [groupsIn(content), groupsIn({ groups: others })];
-  if (typeof node !== 'string' || held === undefined || free === undefined) return undefined;
-  return { node, groups: held.groups, others: free.groups };
-}
-
-function failuresIn(content: unknown): { bootId: unknown; failures: OwnFailure[] } | undefined {
-  const { bootId, failures } = (content ?? {}) as Record<string, unknown>;
-  if (!Array.isArray(failures)) return undefined;
-  const isWhole = ({ resource, task, intervalMs, exitCode, count, lastUs }: OwnFailure): boolean =>
-    typeof resource === 'string' &&
-    ['start', 'stop', 'monitor'].includes(task) &&
-    [intervalMs, exitCode, count, lastUs].every(Number.isFinite);
-  return failures.every((known) => isWhole(known ?? {})) ? { bootId, failures } : undefined;
-}
-
-function fencedIn(content: unknown): { bootId: unknown; fenced: FenceProof | undefined } | undefined {
-  const { bootId, fenced } = (content ?? {}) as Record<string, unknown>;
-  if (fenced === undefined) return typeof content === 'object' && content !== null ? { bootId, fenced } : undefined;
-  const proof = (fenced ?? {}) as FenceProof;
-  const whole =
-    (proof.by === 'device' ? proof.action === 'reset' || proof.action === 'off' : proof.action === 'word') &&
-    (proof.by === 'device' || proof.by === 'operator') &&
-    typeof proof.name === 'string' &&
-    typeof proof.verified === 'boolean' &&
-    [proof.peerGeneration, proof.requestedUs, proof.confirmedUs].every(Number.isSafeInteger);
-  return whole ? { bootId, fenced: proof } : undefined;
-}
-
-function ruleIn(content: unknown): FencingRule | undefined {
-  const { needsProof, liars } = (content ?? {}) as Record<string, unknown>;
-  if (typeof needsProof !== 'boolean' || !Array.isArray(liars)) return undefined;
-  return liars.every((name) => typeof name === 'string') ? { needsProof, liars } : undefined;
+  const parsed = parse(new TextDecoder().decode(read.value));
+  return parsed.ok ? parsed : failure('record-unreadable', { file });
 }
 
 const encode = (value: unknown): Uint8Array => new TextEncoder().encode(`${JSON.stringify(value)}\n`);

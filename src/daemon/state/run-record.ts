@@ -6,6 +6,7 @@
  */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { jsonParser, jsonValidator } from '../../core/base/json.ts';
 import type { Microseconds } from '../../core/base/types.ts';
 import type { DaemonEnd, Predecessor } from '../../core/node/fencing/predecessor-state.ts';
 import { fileProblem } from '../../io/files/file-operations.ts';
@@ -13,7 +14,7 @@ import { readPlainFile, replacePlainFile } from '../../io/files/plain-file.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
 import type { DaemonAlarm } from '../daemon-alarms.ts';
-import { fieldsOf, isCount, parseJson } from './peer-contact.ts';
+import { nonNegativeInteger } from './record-schemas.ts';
 
 export interface RunRecord {
   /** Called when this daemon is about to join. Returns how the previous daemon ended, if that is known. */
@@ -90,17 +91,36 @@ export function createRunRecord({ runDir, bootId, processStartedUs, clock, log }
   };
 }
 
+const parseRun = jsonParser({
+  type: 'object',
+  properties: {
+    bootId: { type: 'string' },
+    beganUs: nonNegativeInteger,
+    end: {
+      type: 'object',
+      properties: { kind: { enum: ['crash', 'stop', 'restart'] }, atUs: nonNegativeInteger },
+      required: ['kind'],
+    },
+  },
+  required: ['bootId', 'beganUs', 'end'],
+});
+
+/** The crash count is validated separately, so that a damaged count does not invalidate the rest of the record. */
+const validateCrashes = jsonValidator({
+  type: 'object',
+  properties: { count: nonNegativeInteger, lastUs: nonNegativeInteger },
+  required: ['count', 'lastUs'],
+});
+
+/** Returns the previous daemon's record, or undefined if it is missing, damaged or from another boot. */
 function read(file: string, thisBoot: string): StoredRun | undefined {
-  const record = fieldsOf(parseJson(textOf(file)));
-  const { bootId, beganUs } = record;
-  if (bootId !== thisBoot || !isCount(beganUs)) return undefined;
-  const { kind, atUs } = fieldsOf(record['end']);
-  const { count, lastUs } = fieldsOf(record['crashes']);
-  const crashes = isCount(count) && isCount(lastUs) ? { count, lastUs } : undefined;
-  if (kind === 'crash') return { beganUs, end: { kind }, crashes };
-  return (kind === 'stop' || kind === 'restart') && isCount(atUs)
-    ? { beganUs, end: { kind, atUs }, crashes }
-    : undefined;
+  const record = parseRun(textOf(file));
+  if (!record.ok || record.value.bootId !== thisBoot) return undefined;
+  const { beganUs, end } = record.value;
+  const stored = validateCrashes(record.value['crashes']);
+  const crashes = stored.ok ? { count: stored.value.count, lastUs: stored.value.lastUs } : undefined;
+  if (end.kind === 'crash') return { beganUs, end: { kind: end.kind }, crashes };
+  return end.atUs === undefined ? undefined : { beganUs, end: { kind: end.kind, atUs: end.atUs }, crashes };
 }
 
 /** A file that cannot be read counts as empty. Writing it reports the error. */

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { failure, type Result, success } from '../../../src/core/base/result.ts';
 import { type EngineEvent, stepEngine } from '../../../src/core/engine.ts';
 import { createReplay } from '../../../src/core/journal/recording/replay.ts';
-import type { DriverPorts } from '../../../src/daemon/driver/driver.ts';
+import type { DriverPorts } from '../../../src/daemon/driver/driver-ports.ts';
 import {
   bootPair,
   configurationOf,

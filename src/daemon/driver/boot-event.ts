@@ -1,0 +1,64 @@
+import type { NetworkOutlook } from '../../core/network/outlook.ts';
+import type { AttributeWish } from '../../core/node/attributes-state.ts';
+import type { OwnFailure } from '../../core/node/crm/crm-state.ts';
+import type { NodeEvent } from '../../core/node/events.ts';
+import type { FenceProof } from '../../core/node/evidence.ts';
+import type { FencingRule } from '../../core/node/fencing/fencing-word.ts';
+import type { PeerContact, Predecessor } from '../../core/node/fencing/predecessor-state.ts';
+import type { UnmanagedGroup } from '../../core/node/groups/command-types.ts';
+import type { UnmanagedAtPeer } from '../../core/node/ownership/report-state.ts';
+import type { HostHello } from '../../ports/agents.ts';
+
+/** What earlier daemons of this boot wrote down about the groups. */
+export interface PersistedState {
+  readonly firstStart?: boolean;
+  readonly persistedPeers?: readonly unknown[];
+  readonly stickyStopFailures: readonly string[];
+  readonly takenOnSilence: readonly string[];
+  readonly splitGroups: readonly string[];
+  readonly stuckAtPeer: readonly string[];
+  readonly unmanaged: readonly UnmanagedGroup[];
+  readonly unmanagedAtPeer?: UnmanagedAtPeer;
+  readonly crmFailures?: readonly OwnFailure[];
+  readonly fencedPeer: FenceProof | undefined;
+  readonly fencingRule: FencingRule | undefined;
+  readonly peerContact?: PeerContact | undefined;
+  readonly predecessor?: Predecessor | undefined;
+  readonly attributes?: readonly AttributeWish[];
+}
+
+export interface BootInputs {
+  readonly nowUs: number;
+  readonly generation: number;
+  readonly hello: HostHello;
+  readonly persisted: PersistedState;
+  /** Undefined if the kernel's network state cannot be read. */
+  readonly network: NetworkOutlook | undefined;
+}
+
+export function bootEvent({ nowUs, generation, hello, persisted, network }: BootInputs): NodeEvent {
+  const { stickyStopFailures, takenOnSilence, splitGroups, stuckAtPeer, unmanaged, fencedPeer } = persisted;
+  return {
+    type: 'boot',
+    nowUs,
+    generation,
+    hello,
+    firstStart: persisted.firstStart === true,
+    peerNeverHeard: persisted.persistedPeers?.length === 0,
+    stickyStopFailures,
+    takenOnSilence,
+    splitGroups,
+    stuckAtPeer,
+    unmanaged,
+    ...(persisted.unmanagedAtPeer === undefined ? {} : { unmanagedAtPeer: persisted.unmanagedAtPeer }),
+    ...(persisted.crmFailures === undefined ? {} : { crmFailures: persisted.crmFailures }),
+    ...(fencedPeer === undefined ? {} : { fencedPeer }),
+    ...(persisted.fencingRule === undefined ? {} : { fencingRule: persisted.fencingRule }),
+    ...(persisted.peerContact === undefined ? {} : { peerContact: persisted.peerContact }),
+    ...(persisted.predecessor === undefined ? {} : { predecessor: persisted.predecessor }),
+    ...(persisted.attributes === undefined || persisted.attributes.length === 0
+      ? {}
+      : { attributes: persisted.attributes }),
+    ...(network === undefined ? {} : { network }),
+  };
+}

@@ -1,0 +1,145 @@
+/**
+ * Executes the effects that the core returns, by calling the matching port: a packet goes to the network, a resource operation to
+ * the agent host, a record to the disk. The driver decides when an effect is executed; this file knows how. The outcome of an effect
+ * returns to the core later, as an event.
+ */
+import { success } from '../../core/base/result.ts';
+import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
+import { sendToAgentHost } from './agent-host-effects.ts';
+import type { DeferredEffects } from './deferred-effects.ts';
+import type { DriverPorts } from './driver-ports.ts';
+import type { PendingCommands } from './pending-commands.ts';
+
+export interface EffectExecutorParts {
+  readonly ports: DriverPorts;
+  readonly deferred: DeferredEffects;
+  readonly commands: PendingCommands;
+  /** Passes an event to the core. */
+  readonly feed: (event: EngineEvent) => void;
+  /** Ends the daemon because of an error from which it cannot recover. */
+  readonly fail: (error: unknown) => void;
+}
+
+type EffectOf<Type extends EngineEffect['type']> = Extract<EngineEffect, { type: Type }>;
+
+export class EffectExecutor {
+  readonly #parts: EffectExecutorParts;
+
+  constructor(parts: EffectExecutorParts) {
+    this.#parts = parts;
+  }
+
+  /** Passes an effect to the journal. */
+  record(effect: EngineEffect): void {
+    const { journal, clock } = this.#parts.ports;
+    journal.effect(clock.nowUs(), effect);
+  }
+
+  execute(effect: EngineEffect): void {
+    const { ports, deferred } = this.#parts;
+    switch (effect.type) {
+      case 'transmit':
+        this.record(effect);
+        return ports.network.transmit(effect.link, effect.bytes, effect.to);
+      case 'ask':
+        this.record(effect);
+        return ports.ask?.(effect.question);
+      case 'attribute':
+        return ports.attributeChanged?.(effect);
+      case 'storeMessage':
+        return ports.storeMessage?.(effect.message);
+      case 'ping':
+        return ports.ping.send(effect.targets);
+      case 'keepaliveSent':
+        ports.host.keepaliveSent(effect.sentUs);
+        return ports.keepaliveSent?.();
+      case 'ownDeadtime':
+        this.record(effect);
+        return ports.ownDeadtime(effect.deadtimeMs);
+      case 'guardianVoice':
+        this.record(effect);
+        return ports.guardianVoice(effect.voice);
+      case 'fence':
+      case 'endFence':
+      case 'probeFenceDevice':
+      case 'outdate':
+      case 'keep':
+      case 'regroup':
+      case 'rename':
+      case 'operation':
+      case 'releaseAddresses':
+        this.record(effect);
+        return sendToAgentHost(ports.host, effect);
+      case 'drainSockets':
+        return ports.network.drain(() => {
+          this.#parts.feed({
+            to: 'transport',
+            event: { type: 'socketsDrained', nowUs: ports.clock.nowUs(), token: effect.token },
+          });
+        });
+      case 'log':
+        return ports.log.write(effect.level, effect.message);
+      case 'record':
+        deferred.holdBackFrom(effect.record.us);
+        return ports.journal.milestone(effect.record);
+      case 'clusterEvent':
+        return ports.clusterEvent(effect.event);
+      case 'reply':
+        return this.#parts.commands.answer(effect);
+      case 'exit':
+        this.record(effect);
+        // There may be no later: hooks are run by the host, which is about to be let go.
+        deferred.makeAllOverdue();
+        return ports.exit(effect.code, effect.keepHost);
+      default:
+        this.record(effect);
+        this.#executeDiskEffect(effect).catch(this.#parts.fail);
+    }
+  }
+
+  #executeDiskEffect(effect: EffectOf<'persistPeerGeneration' | 'persist' | 'rejoin'>): Promise<void> {
+    switch (effect.type) {
+      case 'persistPeerGeneration':
+        return this.#persistPeerGeneration(effect);
+      case 'persist':
+        return this.#persistRecord(effect);
+      case 'rejoin':
+        return this.#rejoin(effect);
+    }
+  }
+
+  /** Stores the peer's generation. If the write fails, the transport gets no confirmation. */
+  async #persistPeerGeneration(effect: EffectOf<'persistPeerGeneration'>): Promise<void> {
+    const { ports, feed } = this.#parts;
+    const saved = effect.unwritten
+      ? success(undefined)
+      : await ports.records.savePeerGeneration(effect.node, effect.uuid, effect.generation, effect.life);
+    if (!saved.ok) return ports.log.write('error', saved.problem);
+    feed({
+      to: 'transport',
+      event: { type: 'peerGenerationPersisted', nowUs: ports.clock.nowUs(), requestId: effect.requestId },
+    });
+  }
+
+  async #persistRecord(effect: EffectOf<'persist'>): Promise<void> {
+    const { ports, feed } = this.#parts;
+    const saved = await ports.records.save(effect.name, effect.content);
+    if (!saved.ok) ports.log.write('error', saved.problem);
+    feed({
+      to: 'node',
+      event: { type: 'recordPersisted', nowUs: ports.clock.nowUs(), recordId: effect.recordId, ok: saved.ok },
+    });
+  }
+
+  /** Stores a new generation for this node and lets it rejoin as a new incarnation. Without a new generation it cannot continue. */
+  async #rejoin(effect: EffectOf<'rejoin'>): Promise<void> {
+    const { ports, feed, fail } = this.#parts;
+    const generation = await ports.records.nextGeneration(effect.atLeast);
+    if (!generation.ok) {
+      ports.log.write('critical', generation.problem);
+      return fail(new Error(`no new generation: ${generation.problem.code}`));
+    }
+    feed({ to: 'transport', event: { type: 'rejoin', nowUs: ports.clock.nowUs(), generation: generation.value } });
+    feed({ to: 'node', event: { type: 'rejoined', nowUs: ports.clock.nowUs(), generation: generation.value } });
+  }
+}

@@ -1,0 +1,118 @@
+/**
+ * The JSON schemas of the records that the daemon keeps in its state directory. `records.ts` reads the files with these parsers
+ * at startup. Each schema accepts what earlier releases wrote, and allows properties that later releases may add.
+ *
+ * `bootId` is the kernel's boot ID at the time of writing. No schema restricts it, because any value other than the current ID
+ * just means that the record is from another boot.
+ */
+import { type JsonParser, jsonParser } from '../../core/base/json.ts';
+import type { OwnFailure } from '../../core/node/crm/crm-state.ts';
+import type { FenceProof } from '../../core/node/evidence.ts';
+import type { FencingRule } from '../../core/node/fencing/fencing-word.ts';
+import type { UnmanagedGroup } from '../../core/node/groups/command-types.ts';
+import type { UnmanagedAtPeer } from '../../core/node/ownership/report-state.ts';
+
+interface WrittenInBoot {
+  readonly bootId?: unknown;
+}
+
+export interface GroupsRecord extends WrittenInBoot {
+  readonly groups: readonly string[];
+}
+
+const text = { type: 'string' } as const;
+const texts = { type: 'array', items: text } as const;
+const safeInteger = { type: 'integer', minimum: Number.MIN_SAFE_INTEGER, maximum: Number.MAX_SAFE_INTEGER } as const;
+
+/** A count or a point in time. */
+export const nonNegativeInteger = { ...safeInteger, minimum: 0 } as const;
+
+/** Parses any JSON object. */
+export const parseObject = jsonParser({ type: 'object' });
+
+/** Parses the generations of the peer. `life`, the incarnation ID, is optional, and is ignored unless it is a string. */
+export const parsePeers = jsonParser({
+  type: 'array',
+  items: {
+    type: 'object',
+    properties: { node: text, uuid: text, generation: safeInteger },
+    required: ['node', 'uuid', 'generation'],
+  },
+});
+
+export const parseGroups: JsonParser<GroupsRecord> = jsonParser({
+  type: 'object',
+  properties: { groups: texts },
+  required: ['groups'],
+});
+
+export const parseUnmanaged: JsonParser<WrittenInBoot & { readonly unmanaged: readonly UnmanagedGroup[] }> = jsonParser(
+  {
+    type: 'object',
+    properties: {
+      unmanaged: {
+        type: 'array',
+        items: { type: 'object', properties: { group: text, who: text, at: text }, required: ['group', 'who', 'at'] },
+      },
+    },
+    required: ['unmanaged'],
+  },
+);
+
+export const parseUnmanagedAtPeer: JsonParser<UnmanagedAtPeer> = jsonParser({
+  type: 'object',
+  properties: { node: text, groups: texts, others: texts },
+  required: ['node', 'groups', 'others'],
+});
+
+export const parseCrmFailures: JsonParser<WrittenInBoot & { readonly failures: readonly OwnFailure[] }> = jsonParser({
+  type: 'object',
+  properties: {
+    failures: {
+      type: 'array',
+      items: {
+        type: 'object',
+        properties: {
+          resource: text,
+          task: { enum: ['start', 'stop', 'monitor'] },
+          intervalMs: { type: 'number' },
+          exitCode: { type: 'number' },
+          count: { type: 'number' },
+          lastUs: { type: 'number' },
+        },
+        required: ['resource', 'task', 'intervalMs', 'exitCode', 'count', 'lastUs'],
+      },
+    },
+  },
+  required: ['failures'],
+});
+
+/** Parses the fencing confirmation. `fenced` is absent once the peer is no longer known to be off. */
+export const parseFencedPeer: JsonParser<WrittenInBoot & { readonly fenced?: FenceProof }> = jsonParser({
+  type: 'object',
+  properties: {
+    fenced: {
+      type: 'object',
+      properties: {
+        name: text,
+        verified: { type: 'boolean' },
+        peerGeneration: safeInteger,
+        requestedUs: safeInteger,
+        confirmedUs: safeInteger,
+      },
+      required: ['name', 'verified', 'peerGeneration', 'requestedUs', 'confirmedUs'],
+      anyOf: [
+        { properties: { by: { const: 'device' }, action: { enum: ['reset', 'off'] } }, required: ['by', 'action'] },
+        // `word` is the stored name of a manual confirmation.
+        { properties: { by: { const: 'operator' }, action: { const: 'word' } }, required: ['by', 'action'] },
+      ],
+    },
+  },
+});
+
+/** Parses whether takeovers require fencing. `liars` lists the fence devices that reported a running peer as off. */
+export const parseFencingRule: JsonParser<FencingRule> = jsonParser({
+  type: 'object',
+  properties: { needsProof: { type: 'boolean' }, liars: texts },
+  required: ['needsProof', 'liars'],
+});
