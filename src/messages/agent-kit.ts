@@ -1,116 +1,122 @@
 import type { WordTable } from './words.ts';
 
-/** `pairbeat ra`: what is wrong with a resource agent, for whoever writes or chooses one. */
+/**
+ * Message texts of `pairbeat ra`, the command that lists, creates and tests OCF resource agents. Most of them are
+ * findings of the conformance test (`pairbeat ra test`) and are addressed to the author of an agent. Each key is a
+ * problem code; `catalogue.ts` fills in the placeholders.
+ */
 export const agentKitWords: WordTable = {
   'ra-unknown': {
-    what: 'There is no resource agent {agent} on this machine[; the nearest name is {nearest}].',
-    advice: '"pairbeat ra list" names those that are there. A file of your own is named with its path: ./NAME.',
+    what: 'The resource agent {agent} is not installed on this machine[; the nearest name is {nearest}].',
+    advice: '"pairbeat ra list" lists the installed agents. To use a file of your own, give its path: ./NAME.',
   },
   'ra-name': {
-    what: '"{name}" cannot be the name of a resource agent.',
-    advice: 'Letters, digits, - and _, with a letter in front.',
+    what: '"{name}" is not a valid name for a resource agent.',
+    advice: 'Use letters, digits, - and _, and begin with a letter.',
   },
   'ra-file-there': {
-    what: '{path} is there already.',
+    what: '{path} already exists.',
     meaning: 'Nothing was written.',
-    advice: 'Take another name, or another directory with --dir.',
+    advice: 'Choose another name, or another directory with --dir.',
   },
   'ra-no-meta-data': {
-    what: 'It prints no meta-data (exit code {exitCode})[: {said}].',
-    meaning: 'No cluster manager can tell its parameters and actions.',
-    advice: 'For the action meta-data print the XML of the OCF API, whatever else is missing, and exit with 0.',
+    what: 'The agent prints no meta-data (exit code {exitCode})[: {said}].',
+    meaning: 'A cluster manager cannot find out its parameters and actions.',
+    advice:
+      'For the action meta-data, print the XML that the OCF API defines and exit with 0, even if parameters or programs are missing.',
   },
   'ra-action-untold': {
-    what: 'Its meta-data do not name the action {action}.',
-    advice: 'Every agent has start, stop, monitor and meta-data.',
+    what: 'The meta-data of the agent do not list the action {action}.',
+    advice: 'Every agent must support start, stop, monitor and meta-data.',
   },
   'ra-other-name': {
-    what: 'Its meta-data call it {name}, its file {file}.',
-    advice: 'Give both the same name.',
+    what: 'The meta-data name the agent {name}, but its file is named {file}.',
+    advice: 'Use the same name for both.',
   },
   'ra-parameter-untold': {
-    what: 'Nothing is said about the parameter {parameter}.',
-    advice: 'Write a longdesc: it is what people see who configure it.',
+    what: 'The parameter {parameter} has no description.',
+    advice: 'Add a longdesc: administrators read it when they configure the resource.',
   },
   'ra-no-timeout': {
-    what: 'It does not say how long its {action} may take.',
-    meaning: '20 s are taken, and the action is killed then.',
-    advice: 'Write a timeout into the meta-data that a busy machine can keep.',
+    what: 'The meta-data give no timeout for the action {action}.',
+    meaning: 'The default of 20 s applies, and the action is killed after that time.',
+    advice: 'Add a timeout to the meta-data that is long enough for a busy machine.',
   },
   'ra-parameter-unknown': {
-    what: 'It has no parameter {parameter}[; the nearest name is {nearest}].',
-    meaning: 'A cluster manager would pass it on, and nobody would notice.',
-    advice: '"pairbeat ra info AGENT" lists them.',
+    what: 'The agent has no parameter {parameter}[; the nearest name is {nearest}].',
+    meaning: 'A cluster manager would pass it to the agent, which would silently ignore it.',
+    advice: '"pairbeat ra info AGENT" lists the parameters.',
   },
   'ra-refuses-parameters': {
-    what: 'It refuses its parameters with {exitCode} ({meaning})[: {said}].',
+    what: 'The agent rejects its parameters with exit code {exitCode} ({meaning})[: {said}].',
     advice:
-      'Correct them, or install what it needs. They stand behind the name ("pairbeat ra test AGENT ip=10.0.0.1"); "pairbeat ra info AGENT" lists them.',
+      'Correct the parameters, or install the programs that the agent needs. Parameters follow the name ("pairbeat ra test AGENT ip=10.0.0.1"); "pairbeat ra info AGENT" lists them.',
   },
   'ra-runs-before-start': {
-    what: 'Before its start its monitor says {exitCode} ({meaning}), not 7[: {said}].',
-    meaning: 'Either it runs already, and then nothing was touched, or monitor cannot tell what does not run.',
-    advice: 'Stop it first. If nothing runs, let monitor exit with 7.',
+    what: 'Before the start, monitor returns {exitCode} ({meaning}) instead of 7[: {said}].',
+    meaning:
+      'Either the resource is already running, in which case the test did not touch it, or monitor does not recognize a stopped resource.',
+    advice: 'Stop the resource first. If it is stopped, make monitor exit with 7.',
   },
   'ra-stop-of-stopped': {
-    what: 'The stop of what does not run ends with {exitCode} ({meaning})[: {said}].',
-    meaning: 'A cluster stops things to be sure. When that fails the node counts as broken, and is fenced.',
-    advice: 'Exit with 0 when there is nothing to stop.',
+    what: 'Stopping the resource when it is already stopped returns {exitCode} ({meaning})[: {said}].',
+    meaning: 'A cluster also stops resources as a precaution. If such a stop fails, the node is fenced.',
+    advice: 'Exit with 0 if the resource is already stopped.',
   },
   'ra-start-fails': {
-    what: 'It does not start: {exitCode} ({meaning})[: {said}].',
+    what: 'The start fails with {exitCode} ({meaning})[: {said}].',
   },
   'ra-not-seen-running': {
-    what: 'Its start has succeeded, and its monitor says {exitCode} ({meaning})[: {said}].',
-    meaning: 'The cluster would restart it again and again.',
-    advice: 'Let start wait until monitor answers 0.',
+    what: 'After a successful start, monitor returns {exitCode} ({meaning})[: {said}].',
+    meaning: 'The cluster would restart the resource in a loop.',
+    advice: 'Make start wait until monitor returns 0.',
   },
   'ra-start-of-started': {
-    what: 'The start of what runs already ends with {exitCode} ({meaning})[: {said}].',
-    advice: 'Exit with 0 and leave alone what runs.',
+    what: 'Starting the resource when it is already running returns {exitCode} ({meaning})[: {said}].',
+    advice: 'If the resource is already running, change nothing and exit with 0.',
   },
   'ra-second-start-harms': {
-    what: 'After a second start its monitor says {exitCode} ({meaning})[: {said}].',
-    advice: 'Let start ask monitor first.',
+    what: 'After a second start, monitor returns {exitCode} ({meaning})[: {said}].',
+    advice: 'Make start check first whether the resource is already running.',
   },
   'ra-promote-fails': {
-    what: 'It cannot be promoted: {exitCode} ({meaning})[: {said}].',
+    what: 'The promotion fails with {exitCode} ({meaning})[: {said}].',
   },
   'ra-not-seen-promoted': {
-    what: 'Promoted, its monitor says {exitCode} ({meaning}), not 8[: {said}].',
-    meaning: 'The cluster cannot know which side may be written to.',
+    what: 'After a promotion, monitor returns {exitCode} ({meaning}) instead of 8[: {said}].',
+    meaning: 'The cluster cannot find out which instance is promoted.',
   },
   'ra-promote-of-promoted': {
-    what: 'The promotion of what is promoted already ends with {exitCode} ({meaning})[: {said}].',
-    advice: 'Exit with 0.',
+    what: 'Promoting the resource when it is already promoted returns {exitCode} ({meaning})[: {said}].',
+    advice: 'Exit with 0 if the resource is already promoted.',
   },
   'ra-demote-fails': {
-    what: 'It cannot be demoted: {exitCode} ({meaning})[: {said}].',
+    what: 'The demotion fails with {exitCode} ({meaning})[: {said}].',
   },
   'ra-not-seen-demoted': {
-    what: 'Demoted, its monitor says {exitCode} ({meaning}), not 0[: {said}].',
+    what: 'After a demotion, monitor returns {exitCode} ({meaning}) instead of 0[: {said}].',
   },
   'ra-stop-fails': {
-    what: 'It does not stop: {exitCode} ({meaning})[: {said}].',
-    meaning: 'A cluster must then fence the node before it may start this elsewhere.',
-    advice: 'Let stop go on until nothing is left, by force in the end.',
+    what: 'The stop fails with {exitCode} ({meaning})[: {said}].',
+    meaning: 'After a failed stop, a cluster must fence the node before it can start the resource elsewhere.',
+    advice: 'Make stop continue until no process is left, and kill the processes as a last resort.',
   },
   'ra-seen-running-after-stop': {
-    what: 'Its stop has succeeded, and its monitor says {exitCode} ({meaning}), not 7[: {said}].',
-    meaning: 'The other node would start it while it runs here.',
-    advice: 'Let stop wait until monitor answers 7.',
+    what: 'After a successful stop, monitor returns {exitCode} ({meaning}) instead of 7[: {said}].',
+    meaning: 'The peer would start the resource while it still runs here.',
+    advice: 'Make stop wait until monitor returns 7.',
   },
   'ra-does-not-end': {
-    what: 'Its {action} did not end within the time that its meta-data name[: {said}].',
+    what: 'The action {action} did not end within the timeout in the meta-data[: {said}].',
     advice:
-      'What it starts must not keep the agent waiting: put it into the background, with its input and output elsewhere.',
+      'Start long-running programs in the background and redirect their input and output, so that the agent can exit.',
   },
   'ra-accepts-anything': {
-    what: 'It answers an action that does not exist with {exitCode} ({meaning}), not 3.',
-    advice: 'Exit with 3 for every action that it does not know.',
+    what: 'For an action that does not exist, the agent returns {exitCode} ({meaning}) instead of 3.',
+    advice: 'Exit with 3 for every unsupported action.',
   },
   'ra-slow-monitor': {
-    what: 'Its monitor took {ms} ms.',
-    meaning: 'It is called every few seconds for as long as it runs.',
+    what: 'The monitor took {ms} ms.',
+    meaning: 'The cluster calls monitor every few seconds for as long as the resource runs, so it should be fast.',
   },
 };

@@ -1,51 +1,55 @@
 import type { WordTable } from './words.ts';
 
-/** What the agent host, the guardian, own agents and the lookup of scripts report. */
+/**
+ * Message texts about running resource agents: errors of the agent host (the process that runs agents), of its guardian
+ * (which stops resources when the daemon dies), of the built-in agents such as IPaddr, and of the search for agent
+ * scripts. Each key is a problem code; `catalogue.ts` fills in the placeholders.
+ */
 export const agentWords: WordTable = {
   'agent-call-unknown': {
-    what: 'The agent host does not know with what {resource} is called.',
-    meaning: 'It was started by a configuration that is gone.',
-    advice: 'Stop it by hand, then "pairbeat cleanup {resource}".',
+    what: 'The agent host does not know the agent and parameters of {resource}.',
+    meaning: 'The resource was started under a configuration that no longer exists.',
+    advice: 'Stop it by hand, then run "pairbeat cleanup {resource}".',
   },
   'agent-class-unknown': {
-    what: '{resource} is of the class {class}, which is not known.',
+    what: '{resource} has the unknown class {class}.',
     advice: 'Use ocf, lsb, systemd, service or heartbeat.',
   },
   'hook-failed': {
-    what: 'The hook {hook} failed: {how}[, saying: {said}].',
-    meaning: 'A hook has no influence on resources: nothing else was changed by this.',
+    what: 'The hook {hook} failed: {how}[, with the output: {said}].',
+    meaning: 'Hooks do not affect resources, so nothing else changed.',
     advice: 'Run the script by hand with the variables that docs/configure/hooks.md lists.',
   },
   'hook-dropped': {
-    what: 'The hook {hook} was not run: {limit} others wait already.',
-    meaning: 'A hook that hangs holds up those behind it. Resources are not affected.',
-    advice: 'See which script of rc.d does not end.',
+    what: 'The hook {hook} was not run: {limit} other hooks are already waiting.',
+    meaning: 'Hooks run one after another, so a hook that hangs delays the others. Resources are not affected.',
+    advice: 'Find the script in rc.d that does not exit.',
   },
   'hook-done': { what: 'The hook {hook} has run.' },
   'hook-unsafe': {
     what: 'The hook {hook} is not run: {reason}.',
-    meaning: 'Whoever can change that file could become root through it.',
-    advice: 'chown root:root {hook} and chmod 755 {hook}, then "heartbeat -r".',
+    meaning: 'A user who can change that file could become root through it.',
+    advice: 'Run "chown root:root {hook}" and "chmod 755 {hook}", then "heartbeat -r".',
   },
   'address-conflict': {
     what: '{ip} on {nic} is used by two machines: {hardware} answers for it too.',
-    meaning: 'Clients reach one or the other by chance.',
-    advice: 'Find the machine with that hardware address and take {ip} away from it.',
+    meaning: 'Clients reach either machine at random.',
+    advice: 'Find the machine with that hardware address and remove {ip} from it.',
   },
   'address-shared': {
     what: 'An address of {group} ({resource}) is used by two machines: {hardwareAddress} answers for it too.',
-    meaning: 'Clients reach one or the other by chance. The other node may not have let go of it.',
-    advice: 'Find the machine with that hardware address and take the address away from it.',
+    meaning: 'Clients reach either machine at random. The peer may not have released the address.',
+    advice: 'Find the machine with that hardware address and remove the address from it.',
   },
   'address-in-use': {
-    what: 'An address is in use already[: {ip}][: {resource}][; {hardware} answers for it][ on {nic}][; {hardwareAddress} answers for it].',
-    meaning: 'It was not configured here.',
-    advice: 'Take it from that machine, or use another address.',
+    what: 'An address is already in use[: {ip}][: {resource}][; {hardware} answers for it][ on {nic}][; {hardwareAddress} answers for it].',
+    meaning: 'The address was not added to this node.',
+    advice: 'Remove it from that machine, or use another address.',
   },
   'address-lost': {
-    what: 'The kernel removed {ip} together with another address of its subnet, and it could not be configured again.',
-    meaning: 'The group it belongs to is without its address.',
-    advice: 'Stop and start that group, or set net.ipv4.conf.all.promote_secondaries to 1.',
+    what: 'The kernel removed {ip} together with another address of its subnet, and it could not be added again.',
+    meaning: 'Clients cannot reach the service at that address.',
+    advice: 'Restart the address resource, or set net.ipv4.conf.all.promote_secondaries to 1.',
   },
   'address-missing': {
     what: 'No address is given.',
@@ -58,20 +62,22 @@ export const agentWords: WordTable = {
   },
   'netmask-invalid': {
     what: '"{netmask}" is not a netmask.',
-    advice: 'Write a prefix length like 24, or 255.255.255.0.',
+    advice: 'Write a prefix length such as 24, or a mask such as 255.255.255.0.',
   },
   'broadcast-invalid': { what: '"{broadcast}" is not an IPv4 broadcast address.' },
-  'nic-invalid': { what: '"{nic}" cannot be the name of a network device.' },
-  'label-invalid': { what: 'The label "{label}" is not possible: at most 15 characters together with the device.' },
+  'nic-invalid': { what: '"{nic}" is not a valid name for a network device.' },
+  'label-invalid': {
+    what: 'The label "{label}" is not valid: device name and label together may have at most 15 characters.',
+  },
   'lifetime-invalid': {
-    what: '"{lifetime}" is no preferred lifetime.',
+    what: '"{lifetime}" is not a valid preferred lifetime.',
     advice: 'Write a number of seconds, or forever.',
   },
   'network-namespace-unsupported': {
-    what: 'Addresses cannot be put into another network namespace ({namespace}).',
-    advice: 'Leave out network_namespace.',
+    what: 'Addresses cannot be added in another network namespace ({namespace}).',
+    advice: 'Remove the parameter network_namespace.',
   },
-  'nic-missing': { what: 'There is no network device {nic} on this node to put {ip} on.' },
+  'nic-missing': { what: '{ip} cannot be added: this node has no network device {nic}.' },
   'nic-not-found-by-route': {
     what: 'No connected network contains {ip}, so no device could be chosen.',
     advice: 'Write {ip}/NETMASK/DEVICE.',
@@ -81,99 +87,99 @@ export const agentWords: WordTable = {
     advice: 'Write {ip}/NETMASK/{nic}.',
   },
   'cluster-address-invalid': {
-    what: '"{word}" is not possible for an address that both nodes answer.',
+    what: '"{word}" is not a valid argument for a CLUSTERIP address.',
     advice: 'Write CLUSTERIP::ADDRESS/PREFIX/DEVICE.',
   },
   'cluster-address-own-missing': {
     what: '{nic} has no address of its own in the network of {ip}.',
-    meaning: 'Without one this node cannot find the clients that it is to answer.',
-    advice: 'Give {nic} an address of that network.',
+    meaning: 'Without such an address, this node cannot resolve the hardware addresses of its clients.',
+    advice: 'Give {nic} an address in that network.',
   },
   'cluster-rules-restored': {
-    what: 'Somebody has changed or flushed the packet filter rules of {ip}: they are in place again.',
-    meaning: 'Without them both nodes answer every client.',
-    advice: 'Let what restarts the packet filter leave the tables named pairbeat_... alone.',
+    what: 'Another program changed or flushed the packet filter rules of {ip}. The rules have been restored.',
+    meaning: 'Without these rules, both nodes answer every client.',
+    advice: 'Configure your firewall service to keep the nftables tables named pairbeat_... when it restarts.',
   },
   'packet-filter-refused': {
-    what: 'The packet filter (nft) could not be set: {reason}.',
-    advice: 'Install the package nftables on both nodes; "nft list ruleset" shows what is there.',
+    what: 'The packet filter rules (nft) could not be set: {reason}.',
+    advice: 'Install the package nftables on both nodes. "nft list ruleset" shows the current rules.',
   },
   'source-address-second': {
-    what: 'Connections that this node opens leave from {other} already, so {ip} is not used for that here.',
-    meaning: 'They can leave from one address only. {ip} takes its place when {other} has gone.',
+    what: 'Outgoing connections already use the source address {other}, so {ip} is not used as a source address here.',
+    meaning: 'Only one source address can apply. {ip} replaces {other} when that is stopped.',
   },
   'source-address-missing': {
-    what: '{ip} is not configured on this node, so nothing can leave from it.',
-    advice: 'Name the address before IPsrcaddr in the line.',
+    what: '{ip} is not configured on this node, so it cannot be a source address.',
+    advice: 'Start the address before IPsrcaddr: put it earlier in the group.',
   },
   'source-route-missing': {
-    what: 'No route leads through {nic}, which has {ip}, to where connections are to leave from it.',
-    advice: 'See "ip route".',
+    what: 'There is no route to the destination through {nic}, the device that has {ip}.',
+    advice: 'Check the routes with "ip route".',
   },
   'source-destination-invalid': {
-    what: '"{destination}" is no destination of the same kind as the address.',
-    advice: 'Write an address or a network like 10.9.0.0/16.',
+    what: '"{destination}" is not a destination of the same IP version as the address.',
+    advice: 'Write an address, or a network such as 10.9.0.0/16.',
   },
   'source-parameter-invalid': {
-    what: '"{value}" is not possible for the parameter {name} of IPsrcaddr.',
-    advice: 'Write its number.',
+    what: '"{value}" is not a valid value for the parameter {name} of IPsrcaddr.',
+    advice: 'Write the value as a number.',
   },
   'announce-failed': {
     what: 'The address could not be announced on {nic}: {reason}.',
-    meaning: 'It works here, but neighbours may send to its former place until their caches expire.',
+    meaning: 'The address is configured here, but neighbours may send to the previous node until their caches expire.',
   },
   'netlink-refused': { what: 'The kernel refused to {what}: {reason}.' },
   'netlink-unavailable': {
-    what: 'The kernel gives no netlink socket: {reason}.',
-    meaning: 'Addresses are moved by the command ip, which takes milliseconds instead of microseconds.',
+    what: 'A netlink socket cannot be opened: {reason}.',
+    meaning: 'Addresses are moved with the ip command instead, which takes milliseconds rather than microseconds.',
   },
   'raw-socket-unavailable': {
-    what: 'The kernel gives no raw socket: {reason}.',
-    meaning: 'Addresses are announced by the command arping, and address conflicts are not noticed.',
+    what: 'A raw socket cannot be opened: {reason}.',
+    meaning: 'Addresses are announced with the arping command instead, and address conflicts are not detected.',
   },
   'realtime-unavailable': {
-    what: 'Real-time priority is not possible: {reason}.',
-    meaning: 'On a busy machine keepalives and takeovers may be late by tenths of a second.',
+    what: 'Real-time priority is not available: {reason}.',
+    meaning: 'On a busy machine, keepalives and takeovers may be late by tenths of a second.',
     advice:
-      'Run as root, or allow it (LimitRTPRIO in the systemd unit). If root is refused too, the kernel gives real time to groups of processes (CONFIG_RT_GROUP_SCHED), and the group of this service has no share: "sysctl kernel.sched_rt_runtime_us=-1", or write "realtime off".',
+      'Run as root, or allow it with LimitRTPRIO in the systemd unit. If root is refused too, the kernel allots real time per cgroup (CONFIG_RT_GROUP_SCHED) and this service has no share: run "sysctl kernel.sched_rt_runtime_us=-1", or set "realtime off".',
   },
   'guardian-acted': {
-    what: 'The daemon was silent for too long: the guardian released the addresses and stopped the rest[ ({addresses} of {held} resources were addresses)].',
+    what: 'The daemon did not respond for too long, so the guardian released the addresses and stopped the other resources[ ({addresses} of {held} resources were addresses)].',
     meaning: 'The peer takes over.',
-    advice: 'See the log for why the daemon ended or hung, and start it again.',
+    advice: 'Check the log for the reason why the daemon exited or hung, then start it again.',
   },
   'address-release-failed': {
     what: 'The guardian could not release an address: {reason} ({outcome}).',
-    meaning: 'The address may be on both nodes now.',
+    meaning: 'The address may now be on both nodes.',
     advice: 'Remove it by hand: ip address delete ADDRESS dev DEVICE.',
   },
   'guardian-stop-failed': {
-    what: 'The guardian could not stop {resource} of group {group}: {reason} ({outcome}).',
-    meaning: 'It may run on both nodes now.',
+    what: 'The guardian could not stop {resource} (part of {group}): {reason} ({outcome}).',
+    meaning: 'The resource may now run on both nodes.',
     advice: 'Stop it by hand.',
   },
   'operation-reaped': {
-    what: 'An operation that the agent host before this one had under way was ended (processes: {processes}).',
-    meaning: 'Its resource counts as unknown until it has been stopped.',
+    what: 'An operation that the previous agent host left running was killed (processes: {processes}).',
+    meaning: 'The state of its resource is unknown until the resource has been stopped.',
   },
   'fencing-reaped': {
-    what: 'What a fence device had been told by a process of heartbeat that is gone was ended (processes: {processes}).',
-    meaning: 'Nobody waits for it any more. Whether it has switched the other node off is not known.',
+    what: 'A fence agent that a previous heartbeat process left running was killed (processes: {processes}).',
+    meaning: 'Its result is lost, so it is not known whether it powered the peer off.',
   },
-  'agent-background-failed': { what: 'Work after the start of a resource failed: {reason}.' },
+  'agent-background-failed': { what: 'A background task of a started resource failed: {reason}.' },
   'host-inventory-unwritable': {
-    what: 'The agent host cannot write down what it runs: {reason}.',
-    meaning: 'If it dies, the next one does not know what to stop.',
-    advice: 'Make room in the run directory.',
+    what: 'The agent host cannot write its inventory of running resources: {reason}.',
+    meaning: 'If the agent host dies, its successor will not know which resources to stop.',
+    advice: 'Free space in the run directory.',
   },
   'host-inventory-damaged': {
-    what: 'What the agent host had written down of the things that run here is damaged: {file}.',
-    meaning: 'Everything that heartbeat manages may run here, so it is all stopped first, before anything is started.',
+    what: "The agent host's inventory of running resources is damaged: {file}.",
+    meaning: 'Any resource may be running on this node, so all of them are stopped before any is started.',
   },
   'host-fault': {
-    what: 'The agent host is broken: {reason}.',
-    meaning: 'It releases the addresses, stops the rest and ends; the daemon starts a new one.',
-    advice: 'This is a fault of Pairbeat: keep this line and <run-dir>/guardian.log for a report.',
+    what: 'The agent host hit an internal error: {reason}.',
+    meaning: 'It releases the addresses, stops the other resources and exits. The daemon then starts a new agent host.',
+    advice: 'This is a bug in Pairbeat. Please report it with this line and <run-dir>/guardian.log.',
   },
   'host-start-failed': {
     what: 'The agent host does not start: {reason}.',
@@ -194,31 +200,31 @@ export const agentWords: WordTable = {
   },
   'realtime-restored': { what: 'The {subject} is no longer busy and runs at real-time priority again.' },
   'agent-name-invalid': {
-    what: '"{name}" cannot be the name of a resource script.',
+    what: '"{name}" is not a valid name for a resource script.',
     advice: 'Use letters, digits, dot, dash and underscore.',
   },
   'agent-unit-invalid': {
-    what: '"{resource}" names no unit of systemd.',
-    advice: 'The form is systemd::NAME or systemd::NAME.service, with one name.',
+    what: '"{resource}" does not name a systemd unit.',
+    advice: 'Write systemd::NAME or systemd::NAME.service, with exactly one name.',
   },
   'agent-not-executable': {
-    what: 'The script of {resource} is there, but not executable: {file}.',
-    meaning: 'It cannot be started here.',
+    what: 'The script of {resource} exists but is not executable: {file}.',
+    meaning: 'The resource cannot be started on this node.',
     advice: 'chmod 755 {file}',
   },
   'agent-missing': {
     what: 'There is no script for {resource}.',
-    meaning: 'It cannot be started here.',
-    advice: 'Put an executable file at one of: {places}.',
+    meaning: 'The resource cannot be started on this node.',
+    advice: 'Install an executable file at one of: {places}.',
   },
   'agent-file-unsafe': {
-    what: '{file}, which {resource} would run as root, can be changed by others.',
-    meaning: 'It is not run.',
+    what: '{file}, which {resource} would run as root, can be changed by other users.',
+    meaning: 'The file is not run.',
     advice: 'chown root:root {file} && chmod go-w {file}',
   },
   'ocf-parameter-invalid': { what: '{file}, line {line}: "{text}" is not name=value.' },
   'ocf-parameters-unreadable': { what: '{file} cannot be read: {reason}.' },
-  'ocf-parameters-too-long': { what: '{file}: more than {limit} bytes of parameters.' },
+  'ocf-parameters-too-long': { what: '{file} has more than {limit} bytes of parameters.' },
   'command-missing': {
     what: 'The command {command} cannot be run: {reason}.',
     meaning: 'A resource agent needs it.',
@@ -226,18 +232,18 @@ export const agentWords: WordTable = {
   },
   'program-not-started': {
     what: '{file} cannot be started: {reason}.',
-    advice: 'Correct the parameter command of the resource, or install the program on both nodes.',
+    advice: 'Correct the parameter "command" of the resource, or install the program on both nodes.',
   },
   'no-answer': {
     what: '{url} does not answer: {reason}.',
   },
   'mail-not-sent': {
     what: 'The mail to {to} was not sent: {reason}.',
-    meaning: 'The group is not held up by it.',
-    advice: 'Install a mail server that has the command sendmail, or use alert_mail in pairbeat.conf.',
+    meaning: 'Other resources start and stop as usual.',
+    advice: 'Install a mail server that provides the sendmail command, or use alert_mail in pairbeat.conf.',
   },
   'parameter-wrong': {
     what: '{reason}',
-    advice: 'The parameters are in docs/reference/agents.md.',
+    advice: 'docs/reference/agents.md lists the parameters.',
   },
 };

@@ -1,27 +1,30 @@
-/** Node attributes: what pingd, agents and scripts keep about each node. */
+/**
+ * Message texts about transient node attributes: the name-value pairs that pingd, agents and scripts set on a node, for
+ * example with `attrd_updater`. Each key is a problem code; `catalogue.ts` fills in the placeholders.
+ */
 import type { WordTable } from './words.ts';
 
 export const attributeWords: WordTable = {
   'attribute-changed': {
-    what: 'The attribute {name} of this node is now {value}[, it was {former}].',
-    values: { value: { '': 'gone' } },
+    what: 'The attribute {name} of this node is now {value}[ (it was {former})].',
+    values: { value: { '': 'deleted' } },
   },
   'attribute-unusable': {
-    what: 'The attribute {name} was not changed: its {reason} cannot be kept.',
+    what: 'The attribute {name} was not changed: its {reason} is not valid.',
     values: { reason: { name: 'name', value: 'value' } },
-    advice: 'A name has up to 128 printable characters without blanks and quotes, a value up to 8192 characters.',
+    advice: 'A name has up to 128 printable characters without spaces or quotes. A value has up to 8192 characters.',
   },
   'attributes-full': {
-    what: 'The attribute {name} was not taken: this node keeps 4096 attributes and a megabyte of values already.',
+    what: 'The attribute {name} was not set: this node has reached the limit of 4096 attributes or one megabyte of values.',
     advice:
-      'Something makes new names again and again. "pairbeat attributes" shows them; attrd_updater -D -n NAME removes one.',
+      'A script or agent may be creating new names in a loop. "pairbeat attributes" lists the attributes, and "attrd_updater -D -n NAME" deletes one.',
   },
   'attribute-node-not-there': {
-    what: 'The attribute {name} of {node} was not changed: that node is not there.',
-    meaning: 'Each node keeps its own attributes, and they go with it.',
+    what: 'The attribute {name} of {node} was not changed: that node is offline.',
+    meaning: 'Each node stores its own transient attributes, and they are deleted when it leaves.',
   },
   'attribute-files-unwritable': {
-    what: 'What is known of the nodes cannot be written below {directory} ({error}).',
-    meaning: 'Agents that call attrd_updater or crm_attribute wait until a program has asked the daemon instead.',
+    what: 'The cache of node attributes cannot be written in {directory} ({error}).',
+    meaning: 'attrd_updater and crm_attribute query the daemon instead, which makes the agents that call them slower.',
   },
 };

@@ -1,7 +1,10 @@
 /**
- * The words of every `Problem` code: what happened, what it means, what to do. The daemon's log, the terminal, JSON
- * and `pairbeat explain` all read from here, so the same failure reads the same everywhere. A code without
- * words (an older tool beside a newer daemon) is still shown, as plainly as can be.
+ * The message catalogue: turns a `Problem` (a stable code with fields) into text that states what happened, what it
+ * means and what to do.
+ *
+ * The daemon's log, the commands, JSON output and `pairbeat explain` all use it, so one failure has the same text
+ * everywhere. The texts are in the other files of this folder, one file per area. A code without a text, which an older
+ * command can receive from a newer daemon, is shown with its raw fields.
  */
 import type { Problem } from '../core/base/result.ts';
 import { administrationWords } from './administration.ts';
@@ -39,25 +42,25 @@ import type { ProblemWords } from './words.ts';
 
 export interface Description {
   readonly what: string;
-  /** Empty where `what` says it all. */
+  /** The consequence for the user. It is empty if `what` needs no explanation. */
   readonly meaning: string;
   readonly advice: string;
 }
 
-/** Area of the product to its codes; the order is that of docs/reference/problems.md. */
+/** All message tables by area. The areas are the headings of docs/reference/problems.md, in this order. */
 export const catalogue: Readonly<Record<string, Readonly<Record<string, ProblemWords>>>> = {
-  'How the pair is': conditionWords,
+  'Cluster health': conditionWords,
   'Nodes and failover': nodeWords,
-  'What status begins with': protectionWords,
+  'Protection states': protectionWords,
   Fencing: fencingWords,
   Quorum: quorumWords,
   'Links and packets': linkWords,
   Keys: keyWords,
-  'Ping nodes and their helpers': pingWords,
-  'Attributes of nodes': attributeWords,
+  'Ping nodes, ipfail, pingd and dopd': pingWords,
+  'Node attributes': attributeWords,
   'Resources and agents': agentWords,
   'Writing resource agents': agentKitWords,
-  'Programs, watchdog and log': serviceWords,
+  'Respawn programs, watchdog and log': serviceWords,
   Monitoring: monitoringWords,
   Maintenance: maintenanceWords,
   'Files and clock': storageWords,
@@ -70,10 +73,10 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, ProblemW
   'Placement and transitions': policyWords,
   Simulation: simulateWords,
   'Proving a configuration': proveWords,
-  'Versions of the configuration': configurationStoreWords,
-  'Daemon and tools': controlWords,
+  'Configuration versions': configurationStoreWords,
+  'Daemon and commands': controlWords,
   'Administration and scripts': administrationWords,
-  'Restart of the daemon': restartWords,
+  'Daemon restart': restartWords,
   'Journal and replay': recordingWords,
   Commands: toolWords,
 };
@@ -86,7 +89,7 @@ export function describe(problem: Problem): Description {
   return { what: fill(words.what), meaning: fill(words.meaning), advice: fill(words.advice) };
 }
 
-/** For logs and for lists: what and why on one line. */
+/** Returns the event and its consequence on one line, without the advice. Logs and lists use this form. */
 export function describeLine(problem: Problem): string {
   const { what, meaning } = describe(problem);
   return meaning === '' ? what : `${what} ${meaning}`;
@@ -104,8 +107,8 @@ function describeUnknown(problem: Problem): Description {
   const list = fields.length > 0 ? ` (${fields.join(', ')})` : '';
   return {
     what: `${shown(problem.code).replaceAll('-', ' ')}${list}.`,
-    meaning: 'This version has no words for that code.',
-    advice: `"pairbeat explain ${shown(problem.code)}" of the version that the daemon runs knows more.`,
+    meaning: 'This version of Pairbeat has no text for that code.',
+    advice: `Run "pairbeat explain ${shown(problem.code)}" with the same version as the daemon.`,
   };
 }
 
@@ -114,7 +117,10 @@ function translated(fields: Problem['fields'], values: NonNullable<ProblemWords[
   return Object.fromEntries(known);
 }
 
-/** `{field}` is replaced by its value; `[text {field}]` is left out as a whole where the field is absent or empty. */
+/**
+ * Replaces each `{field}` with its value. A part in square brackets, such as `[: {reason}]`, is omitted if one of its
+ * fields is missing or empty.
+ */
 function fillTemplate(template: string, fields: Problem['fields']): string {
   const present = (name: string) => Object.hasOwn(fields, name) && fields[name] !== '';
   return template
@@ -123,14 +129,16 @@ function fillTemplate(template: string, fields: Problem['fields']): string {
     )
     .replace(/\{(\w+)\}(\.?)/g, (_whole, name: string, end: string) => {
       const value = present(name) ? shown(fields[name] ?? '') : `(${name} not given)`;
-      // What an agent said may be a whole sentence.
+      // An agent's output may already end with a full stop, which must not be doubled.
       return end !== '' && /[^.]\.$/.test(value) ? value : `${value}${end}`;
     });
 }
 
 const longestField = 400;
 
-/** Fields may hold what a peer or an agent said. */
+/**
+ * Formats a field for display. Fields may contain text from the peer or an agent, so they are sanitized and truncated.
+ */
 function shown(value: string | number | boolean): string {
   if (typeof value === 'number' && !Number.isInteger(value)) return value.toFixed(1);
   const text = plainText(String(value));

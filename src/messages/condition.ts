@@ -1,62 +1,66 @@
-/** Words: how the pair is, for the first lines of `pairbeat status`. */
+/**
+ * Message texts for the health summary in the first lines of `pairbeat status`. Each text is one reason why the pair is
+ * DOWN or DEGRADED. In crm mode the field `{group}` holds the ID of a resource. `catalogue.ts` fills in the
+ * placeholders.
+ */
 import type { WordTable } from './words.ts';
 
 export const conditionWords = {
   'condition-nowhere': {
-    what: '{group} runs nowhere, as far as this node knows[: {reason}].',
-    // One of the three.
+    what: '{group} is not running on any node, as far as this node knows[: {reason}].',
+    // The caller sets the fields of exactly one of these three alternatives.
     advice:
-      '["crm explain {toExplain}" says more][The log of {node} or {other} has the reason][Mend that, then "pairbeat cleanup {toCleanUp}"].',
+      '["crm explain {toExplain}" shows the reason][The log of {node} or {other} has the reason][Fix the cause, then run "pairbeat cleanup {toCleanUp}"].',
   },
   'condition-other-name': {
-    what: '{group} serves under the name {former}: the first word of its line differs between the nodes.',
-    advice: 'Make haresources the same on both, then "heartbeat -r" on both.',
+    what: '{group} is running under the name {former}, because the first resource of its haresources line differs between the nodes.',
+    advice: 'Make haresources the same on both nodes, then run "heartbeat -r" on both.',
   },
-  'condition-starting': { what: '{group} serves nobody yet: it is being started on {node}.' },
-  'condition-stopping': { what: '{group} serves nobody now: it is being stopped on {node}.' },
+  'condition-starting': { what: '{group} is not available yet: it is starting on {node}.' },
+  'condition-stopping': { what: '{group} is not available: it is stopping on {node}.' },
   'condition-stop-fails': {
     what: '{group} is down: it does not stop on {node} (attempt {attempts} of {attemptsMax} failed: {reason}).',
-    meaning: 'The other node does not start it before this one has stopped it.',
-    advice: 'Find out what holds it, a mount for example with "fuser -vm DIRECTORY", and end that.',
+    meaning: 'The peer does not start it until the stop has succeeded.',
+    advice: 'Find and end the process that blocks the stop. For a mount, use "fuser -vm DIRECTORY".',
   },
   'condition-stop-failed': {
     what: '{group} is down: its stop failed on {node}[: {reason}].',
-    meaning: 'A part of it may still run there, so nobody starts it.',
-    advice: 'Stop it by hand on {node}, then "pairbeat cleanup {group}" there.',
+    meaning: 'It may still be partly running there, so neither node starts it.',
+    advice: 'Stop it by hand on {node}, then run "pairbeat cleanup {group}" there.',
   },
-  'condition-resource-dead': { what: '{resource} of {group} does not run on {node}, where it should.' },
+  'condition-resource-dead': { what: '{resource} of {group} should run on {node}, but it is not running.' },
   'condition-resource-degraded': {
-    what: '{resource} of {group} runs on {node}, but its agent calls it degraded[: {reason}].',
-    advice: 'Look after it while it still serves.',
+    what: '{resource} of {group} runs on {node}, but its agent reports it as degraded[: {reason}].',
+    advice: 'Check the resource before it fails.',
   },
   'condition-unreachable': {
-    what: 'Nobody can reach {group}: it runs on {node}, and the cable or the switch there is dead.',
+    what: 'Clients cannot reach {group}: it runs on {node}, whose network device has no carrier.',
   },
   'condition-incomplete': {
     what: '{group} runs on {node} without {missing}.',
-    advice: 'Why is said below. "heartbeat -r" or "pairbeat cleanup {group}" tries again.',
+    advice: 'The reason is shown below. To try again, run "heartbeat -r" or "pairbeat cleanup {group}".',
   },
-  'condition-changing': { what: 'A part of {group} is being started again on {node}.' },
+  'condition-changing': { what: 'A part of {group} is restarting on {node}.' },
   'condition-peer-dead': {
-    what: '{peer} is dead or cut off: if {node} fails too, nothing takes over.',
+    what: '{peer} is dead or unreachable: if {node} fails too, no node takes over.',
     advice: 'Bring {peer} back.',
   },
   'condition-peer-left': {
-    what: 'heartbeat was stopped on {peer}: if {node} fails, nothing takes over.',
+    what: 'heartbeat was stopped on {peer}: if {node} fails, no node takes over.',
     advice: 'Start it there: "systemctl start heartbeat".',
   },
   'condition-peer-never': {
-    what: '{peer} was not heard yet: if {node} fails, nothing takes over.',
-    advice: 'See that heartbeat runs there, and that the links and authkeys are the same on both.',
+    what: 'No keepalive has arrived from {peer} yet: if {node} fails, no node takes over.',
+    advice: 'Check that heartbeat runs there, and that the links and authkeys are the same on both nodes.',
   },
   'condition-peer-deaf': {
-    what: '{peer} does not hear {node}: nothing moves between them.',
-    advice: 'Look at cables and firewalls in the direction from {node} to {peer}, and compare authkeys.',
+    what: '{peer} does not receive the keepalives of {node}, so resources cannot move between them.',
+    advice: 'Check cables and firewalls in the direction from {node} to {peer}, and compare authkeys.',
   },
-  'condition-joining': { what: '{node} and {peer} are still meeting.' },
+  'condition-joining': { what: '{node} and {peer} are still forming the cluster.' },
   'condition-link-dead': {
-    what: 'Nothing of {peer} arrives over {links}.',
-    meaning: 'The nodes meet over what is left.',
-    advice: 'Look at that cable: "pairbeat link-test" tries each link.',
+    what: 'No keepalives from {peer} arrive on {links}.',
+    meaning: 'The nodes communicate over the remaining paths.',
+    advice: 'Check that cable. "pairbeat link-test" tests each link.',
   },
 } as const satisfies WordTable;

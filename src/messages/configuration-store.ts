@@ -1,29 +1,32 @@
-/** Words: the configuration of crm mode as it is committed, kept and brought to the other node. */
+/**
+ * Message texts of the configuration store, which commits versions of the CIB in crm mode, keeps them on disk and
+ * replicates them to the peer. Each key is a problem code; `catalogue.ts` fills in the placeholders.
+ */
 import type { WordTable } from './words.ts';
 
 export const configurationStoreWords: WordTable = {
   'configuration-stale': {
-    what: 'The configuration has changed since version {based}, from which yours was made; it is now {current}.',
-    meaning: 'Nothing was changed. What happened meanwhile: {changes}.',
-    advice: 'Read the current configuration, make your change in it, and commit that.',
+    what: 'Your change is based on version {based} of the configuration, but the current version is {current}.',
+    meaning: 'Nothing was changed. The changes since then are: {changes}.',
+    advice: 'Read the current configuration, repeat your change, and commit again.',
   },
   'configuration-on-trial': {
-    what: 'Committed for now: {who} has committed something for a time, and this goes with it in {seconds} s.',
-    meaning: '"crm confirm" keeps both.',
+    what: 'The change is committed, but it will be rolled back in {seconds} s together with an unconfirmed commit by {who}.',
+    meaning: '"crm confirm" keeps both changes.',
   },
   'configuration-committed-here': {
     what: 'Committed on this node only[, not on {peer}][: {why}][ {detail}].',
     meaning:
-      'The change survives a crash of this node, but not its loss. The peer stores it as soon as it can. If the peer commits another change first, one of the two gives way.',
+      'The change survives a crash of this node, but not the loss of its disk. The peer stores it as soon as it can. If the peer commits another change first, only one of the two changes is kept.',
     values: {
       why: {
-        alone: 'the other node is no member',
-        gone: 'the other node went away before it confirmed',
-        slow: 'the other node has not confirmed in time',
-        refused: 'the other node could not write it:',
-        silent: 'the other node does not run crm mode',
+        alone: 'the peer is not a member',
+        gone: 'the peer left before it acknowledged',
+        slow: 'the peer did not acknowledge in time',
+        refused: 'the peer could not write it:',
+        silent: 'the peer does not run crm mode',
         'weak-key':
-          'the key in authkeys is too weak to bring configurations to the other node; "pairbeat rotate-key" makes a better one',
+          'the key in authkeys is too weak to encrypt the configuration for the peer; "pairbeat rotate-key" creates a strong key',
       },
     },
   },
@@ -33,7 +36,7 @@ export const configurationStoreWords: WordTable = {
     advice: 'Free space on {node}, or repair its disk.',
   },
   'configuration-unwritten': {
-    what: '{node} cannot store version {version} of the configuration, and runs by it from memory.',
+    what: '{node} cannot store version {version} of the configuration, and uses it from memory.',
     meaning:
       'The version is stored on the peer[ {peer}]. If {node} restarts without its peer before its disk works again, it uses an older version.',
     advice:
@@ -43,107 +46,109 @@ export const configurationStoreWords: WordTable = {
     what: 'The disk of {node} works again: version {version} of the configuration is stored there.',
   },
   'configuration-weak-key': {
-    what: 'The key in authkeys is too weak to bring configurations to the other node, which is up.',
-    meaning: 'Nothing was changed: two nodes that go by different configurations start and move nothing.',
-    advice: '"pairbeat rotate-key" leads to a good one on both, while everything runs. Then commit again.',
+    what: 'The peer is online, but the key in authkeys is too weak to encrypt the configuration for it.',
+    meaning: 'Nothing was changed, because two nodes with different configurations neither start nor move resources.',
+    advice: 'Run "pairbeat rotate-key" to install a strong key on both nodes without an outage. Then commit again.',
   },
   'configuration-outcome-unknown': {
-    what: 'Nobody can say now whether the configuration was committed.',
-    meaning: 'The node that was writing it was lost, or its disk failed in the middle.',
-    advice: 'Look at the versions before you commit it again.',
+    what: 'It is not known whether the configuration was committed.',
+    meaning: 'The node that was writing it was lost, or its disk failed during the write.',
+    advice: 'Check the list of versions ("crm history changes") before you commit it again.',
   },
   'configuration-not-in-sync': {
-    what: 'The two nodes did not agree on the current configuration in time, so nothing was committed.',
-    advice: 'See in the log what keeps them apart (a full disk, a bad link), and commit again.',
+    what: 'The two nodes did not synchronize the current configuration in time, so nothing was committed.',
+    advice: 'Check the log for the cause (for example a full disk or a bad link), then commit again.',
   },
   'configuration-superseded': {
-    what: 'The configuration was committed and then gave way to that of the other node.',
-    meaning: 'Both had changed while they did not see each other. It is kept as a lost version, digest {digest}.',
-    advice: 'Compare it with the current one, and commit it again if it should hold.',
+    what: "The configuration was committed, but was then replaced by the peer's configuration.",
+    meaning:
+      'Both nodes changed the configuration while they were out of contact. Yours is kept as a lost version, digest {digest}.',
+    advice: 'Compare it with the current configuration, and commit it again if you still need it.',
   },
   'configuration-diverged': {
-    what: 'Both nodes had changed the configuration without each other: version {winner} goes on, version {lost} gave way[: {reason}].',
-    meaning: 'Nothing was merged. What gave way is kept on both nodes as a lost version, digest {digest}.',
-    advice: 'Compare the two. If something is missing now, commit the lost version, or that part of it, again.',
+    what: 'Both nodes changed the configuration while they were out of contact: version {winner} is now active and replaces version {lost}[, because {reason}].',
+    meaning: 'Nothing was merged. Both nodes keep the replaced configuration as a lost version, digest {digest}.',
+    advice: 'Compare the two versions. If a change is missing now, commit it again.',
     values: {
       reason: {
-        fenced: 'the node of the first had fenced the other',
-        quorum: 'the node of the first had quorum',
-        held: 'more resources ran on the node of the first',
-        leads: 'nothing spoke for either, so that of the coordinator counts',
+        fenced: 'its node had fenced the other node',
+        quorum: 'its node had quorum',
+        held: 'its node ran more resources',
+        leads: "the coordinator's version wins a tie",
       },
     },
   },
   'configuration-peer-refuses': {
     what: 'The peer[ {peer}] cannot store the configuration: {reason}.',
-    meaning: 'Commits on this node go on. If the peer restarts while this node is down, it uses an older version.',
+    meaning: 'Commits on this node still work. If the peer restarts while this node is down, it uses an older version.',
     advice: 'Free space on the peer, or repair its disk. It then stores the configuration by itself.',
   },
   'configuration-busy': {
-    what: '{waiting} commits wait already.',
-    meaning: 'The disk or the other node is slow. Nothing was changed.',
+    what: '{waiting} commits are already waiting.',
+    meaning: 'The disk or the peer is slow. Nothing was changed.',
     advice: 'Try again in a moment.',
   },
   'configuration-too-large': {
-    what: 'The configuration has {bytes} bytes, more than {limit}.',
+    what: 'The configuration has {bytes} bytes, and the limit is {limit}.',
     meaning: 'Nothing was changed.',
   },
   'configuration-without-root': {
-    what: 'This is no configuration: it has no <cib> element with a version that can be read.',
+    what: 'This is not a cluster configuration: it has no <cib> element with a valid version.',
     meaning: 'Nothing was changed.',
   },
   'configuration-version-exhausted': {
-    what: 'The version of the configuration has reached its limit.',
+    what: 'The version number of the configuration has reached its limit.',
     meaning: 'Nothing was changed.',
     advice:
-      'Somebody has set admin_epoch or epoch by hand to the highest number there is. Begin anew with a small admin_epoch.',
+      'admin_epoch or epoch was set by hand to the highest possible number. Create the configuration again with a small admin_epoch.',
   },
   'configuration-foreign': {
-    what: 'There is a cib.xml that Pairbeat has not written and cannot run, and no version of its own.',
-    meaning: 'A configuration from the other node would replace it, and keep it as cib.xml.rejected.',
-    advice: 'Correct the file, then "heartbeat -r"; or commit another configuration.',
+    what: 'The state directory has a cib.xml that Pairbeat did not write and cannot run, and it has no version stored by Pairbeat.',
+    meaning: 'A configuration from the peer would replace the file, which would be kept as cib.xml.rejected.',
+    advice: 'Correct the file and run "heartbeat -r", or commit another configuration.',
   },
   'configuration-unreadable': {
-    what: 'There are versions of the configuration in the state directory, and none of them verifies.',
+    what: 'All versions of the configuration in the state directory fail their checksum.',
     meaning:
-      'That never counts as an empty configuration. The one of the other node is taken as soon as it is a member.',
+      "This is not treated as an empty configuration. This node copies the peer's configuration as soon as the peer joins.",
     advice:
-      'See the kernel log and the health of the disk. Without the other node: commit a backup, and say that it replaces what is here.',
+      'Check the kernel log and the health of the disk. If the peer is lost too, load a backup with "crm configure load replace FILE".',
   },
   'configuration-version-damaged': {
     what: '{file} in the state directory is damaged[; the current version is {used}].',
-    meaning: 'That file is not used. If it was an older version, only the way back to it is lost.',
-    advice: 'See the kernel log and the health of the disk.',
+    meaning: 'The file is not used. If it held an older version, you can no longer go back to that version.',
+    advice: 'Check the kernel log and the health of the disk.',
   },
   'configuration-file-changed': {
-    what: 'cib.xml does not verify: it is damaged, or another program has written it. Version {used} is used, from its own file.',
-    meaning: 'What was found is kept as cib.xml.rejected, and cib.xml is written again.',
+    what: 'cib.xml fails its checksum: it is damaged, or another program has written it. The stored version {used} is used instead.',
+    meaning: 'The file is kept as cib.xml.rejected, and cib.xml is written again.',
     advice:
-      'If somebody edited it: make that change with a commit. Else see the kernel log and the health of the disk.',
+      'If you edited the file, commit that change with crm or cibadmin instead. Otherwise check the kernel log and the health of the disk.',
   },
   'configuration-file-older': {
-    what: 'cib.xml is version {found}, and {used} is in force.',
-    meaning: 'Nothing was changed: the newer version may only have found no room on the disk.',
-    advice: 'To go back to the older one, commit it: "crm configure load replace FILE".',
+    what: 'cib.xml has version {found}, but version {used} is active.',
+    meaning:
+      'Nothing was changed: the file may be older only because the disk was full when the newer version was committed.',
+    advice: 'To go back to the older version, commit it: "crm configure load replace FILE".',
   },
   'configuration-earlier-used': {
-    what: 'The newest version of the configuration cannot be run here. The last good one, {used}, is used.',
-    meaning: 'Beside a node that goes by another version nothing is started or moved.',
-    advice: 'See the error before this one, and commit a configuration without it.',
+    what: 'The newest version of the configuration cannot run on this node. The last good version, {used}, is used.',
+    meaning: 'While the peer uses another version, no resource is started or moved.',
+    advice: 'Fix the error that is reported before this message, and commit the corrected configuration.',
   },
   'configuration-file-of-others': {
     what: '{file} belonged to {user} and is not used.',
-    meaning: 'Whoever writes a configuration has root on both nodes. The file is kept beside it as {aside}.',
-    advice: 'If it is the right one: copy it back as root, then "heartbeat -r".',
+    meaning: 'A user who can write the configuration has root access to both nodes. The file was renamed to {aside}.',
+    advice: 'If the file is correct, copy it back as root, then run "heartbeat -r".',
   },
   'configuration-locked': {
-    what: 'Another process has the configuration in {directory}.',
-    meaning: 'Only one at a time may write there. Nothing was changed.',
+    what: 'Another process has locked the configuration in {directory}.',
+    meaning: 'Only one process at a time may write there. Nothing was changed.',
     advice: 'Try again in a moment.',
   },
   'configuration-version-unknown': {
     what: 'This node has no version {version} of the configuration.',
-    meaning: 'It keeps the last 64 and up to 16 that gave way.',
-    advice: 'See the list of versions, also on the other node.',
+    meaning: 'A node keeps the last 64 versions and up to 16 lost versions.',
+    advice: 'Check the list of versions on both nodes.',
   },
 };

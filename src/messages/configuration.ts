@@ -1,17 +1,21 @@
 import type { WordTable } from './words.ts';
 
-/** Findings keep their words beside the parsers (src/core/config/finding-texts); here they arrive as finished text. */
+/**
+ * Message texts about the files in /etc/ha.d of a running pair: warnings, and differences between the files of the two
+ * nodes. The findings of the parsers have their own texts in `src/core/config` and arrive here complete, in the field
+ * `text`. `catalogue.ts` fills in the placeholders.
+ */
 export const configurationWords: WordTable = {
   'configuration-warning': { what: '{text}' },
   'configuration-difference': {
-    what: 'The files differ. Only here: {here}. Only on {peer}: {there}.',
+    what: 'The configuration files of the two nodes differ. Only here: {here}. Only on {peer}: {there}.',
     advice:
-      '"pairbeat status" lists every line; "pairbeat check --peer" compares again after a change, before a restart.',
+      '"pairbeat status" lists every differing line. After you edit the files, "pairbeat check --peer" compares them again.',
   },
-  'configuration-agrees': { what: 'The configuration of {peer} is the same as the one here again.' },
+  'configuration-agrees': { what: 'The configuration of {peer} matches the configuration of this node again.' },
   'peer-configuration-unknown': {
-    what: 'What the other node runs with is not known to {node}.',
-    meaning: 'It was not heard yet, it has not answered yet, or it runs Heartbeat 3.',
-    advice: 'See "pairbeat status", and ask again in a moment.',
+    what: '{node} does not know the configuration of its peer.',
+    meaning: 'The peer has not joined, has not answered yet, or runs Heartbeat 3.',
+    advice: 'Check "pairbeat status", and try again in a moment.',
   },
 };

@@ -1,130 +1,137 @@
-/** Words: between the daemon and its tools. */
+/**
+ * Message texts about the control sockets, through which commands such as `pairbeat` and `cl_status` reach the daemon:
+ * connection errors, missing rights, invalid requests and internal errors. Each key is a problem code; `catalogue.ts`
+ * fills in the placeholders.
+ */
 import type { WordTable } from './words.ts';
 
 export const controlWords = {
   'daemon-not-running': {
     what: 'heartbeat is not running here: nothing answers in {directory}.',
-    meaning: 'This node takes nothing over while that is so.',
+    meaning: 'This node cannot take over any resources.',
     advice:
-      'Start it with "systemctl start heartbeat" (or "heartbeat"). If it does run, its run directory is another one: use --run-dir or PAIRBEAT_RUN_DIR.',
+      'Start it with "systemctl start heartbeat" (or "heartbeat"). If it is running with another run directory, use --run-dir or PAIRBEAT_RUN_DIR.',
   },
   'daemon-starting': {
-    what: 'heartbeat is just being started here.',
+    what: 'heartbeat is still starting on this node.',
     meaning: 'Nothing was changed.',
-    advice: 'Ask again in a moment.',
+    advice: 'Try again in a moment.',
   },
   'daemon-unreachable': {
     what: 'The heartbeat daemon cannot be reached at {socket}: {error}.',
-    meaning: 'Nothing is known about this node from here.',
-    advice: 'See whether the daemon runs ("heartbeat -s") and what its log says.',
+    meaning: 'The state of this node is unknown.',
+    advice: 'Check whether the daemon runs ("heartbeat -s"), and read its log.',
   },
   'daemon-unreadable': {
-    what: 'What answers at {socket} does not speak the protocol of the heartbeat daemon: {reason}.',
-    advice: 'See which process has that socket open ("ss -xlp"), and that --run-dir names the right directory.',
+    what: 'The process that listens at {socket} does not use the protocol of the heartbeat daemon: {reason}.',
+    advice: 'Check which process has that socket open ("ss -xlp"), and that --run-dir names the right directory.',
   },
   'connection-lost': {
-    what: 'The daemon closed the connection before it had answered.',
-    meaning: 'It has ended or was restarted. Whether the request was carried out is not known.',
-    advice: 'Look at "pairbeat status" before asking again.',
+    what: 'The daemon closed the connection before it answered.',
+    meaning: 'The daemon exited or was restarted. It is not known whether the request was carried out.',
+    advice: 'Check "pairbeat status" before you repeat the command.',
   },
   'answer-timeout': {
     what: 'The daemon did not answer within {timeoutMs} ms.',
-    meaning: 'It is stalled or overloaded. If it stays so, its guardian releases what this node holds.',
-    advice: 'Look at the status on the other node, and at load and log on this one.',
+    meaning:
+      "The daemon is stalled or overloaded. If it does not recover, the guardian (a separate process that watches the daemon) stops this node's resources.",
+    advice: 'Check the status on the peer, and the load and the log on this node.',
   },
   'protocol-mismatch': {
-    what: 'The daemon ({daemon}) speaks protocol versions {daemonMin} to {daemonMax}, this tool {toolMin} to {toolMax}.',
-    advice: 'Use the tools that were installed with the running daemon, or restart the daemon after an upgrade.',
+    what: 'The daemon ({daemon}) supports protocol versions {daemonMin} to {daemonMax}, but this command supports {toolMin} to {toolMax}.',
+    advice: 'Use the commands that were installed with the running daemon. After an upgrade, restart the daemon.',
   },
   'protocol-version': {
-    what: 'A request came in protocol version {asked}; this daemon speaks {min} to {max}.',
-    advice: 'Use the tools that were installed with the running daemon.',
+    what: 'The request uses protocol version {asked}, but this daemon supports {min} to {max}.',
+    advice: 'Use the commands that were installed with the running daemon.',
   },
   'run-directory-unsafe': {
     what: 'The run directory {directory} cannot be trusted: {reason}.',
-    meaning: 'Somebody other than root could put a false daemon there.',
-    advice: 'Make it a directory of root with mode 0755, then restart heartbeat.',
+    meaning: 'A user other than root could put a fake daemon socket there.',
+    advice: 'Make root the owner of the directory, set its mode to 0755, and restart heartbeat.',
   },
   'run-directory-unusable': {
     what: 'The run directory {directory} cannot be used: {error}.',
-    meaning: 'Without it no tool can reach the daemon, so it does not start.',
+    meaning: 'Commands could not reach the daemon without it, so the daemon does not start.',
     advice: 'Start as root, or choose another directory with --run-dir.',
   },
   'operator-rights-needed': {
-    what: 'This needs the rights of a cluster operator.',
-    meaning: 'Nothing was changed. The socket {socket} is open to root and to the group {group} only.',
-    advice: 'Run it as root (sudo), or become a member of {group} ("usermod -aG {group} NAME", then log in again).',
+    what: 'This command needs the rights of a cluster operator.',
+    meaning: 'Nothing was changed. Only root and the group {group} may use the socket {socket}.',
+    advice: 'Run it as root (sudo), or join the group {group} ("usermod -aG {group} NAME", then log in again).',
   },
   'root-rights-needed': {
-    what: 'This needs root.',
-    meaning: 'Nothing was changed. The socket {socket} is open to root only.',
+    what: 'This command needs root.',
+    meaning: 'Nothing was changed. Only root may use the socket {socket}.',
     advice: 'Run it with sudo.',
   },
   'rights-missing': {
-    what: 'The verb {verb} is not served on {socket}.',
+    what: 'The request {verb} is not allowed on {socket}.',
     meaning: 'Nothing was changed.',
-    advice: 'It belongs to {needed}.',
+    advice: 'Send it to {needed}.',
   },
   'too-many-clients': {
-    what: 'The daemon serves {limit} connections on this socket already and refused this one.',
-    meaning: 'Something opens connections and keeps them.',
-    advice: 'Find out what with "ss -xp", and try again.',
+    what: 'The daemon refused the connection, because this socket already has {limit} connections.',
+    meaning: 'A program opens connections and does not close them.',
+    advice: 'Find the program with "ss -xp", then try again.',
   },
   'too-many-requests': {
-    what: 'More than {limit} requests on one connection wait for their answers.',
-    advice: 'Wait for answers before asking on.',
+    what: 'More than {limit} requests on one connection are waiting for their answers.',
+    advice: 'Wait for the answers before you send more requests.',
   },
   'request-forgotten': {
-    what: 'The daemon gave up this request: {limit} later ones wait for their end as well.',
-    meaning: 'It may still be carried out.',
-    advice: 'Look at "pairbeat status" before asking again.',
+    what: 'The daemon stopped tracking this request, because {limit} later requests are also waiting.',
+    meaning: 'The request may still be carried out.',
+    advice: 'Check "pairbeat status" before you repeat the command.',
   },
   'request-malformed': {
     what: 'The request is not {expected}.',
     advice: 'docs/reference/commands.md describes the protocol.',
   },
-  'unknown-verb': { what: 'The daemon does not know the verb {verb}.', advice: 'It knows: {known}.' },
+  'unknown-verb': { what: 'The daemon does not know the verb {verb}.', advice: 'The known verbs are: {known}.' },
   'invalid-arguments': {
     what: 'The arguments of {verb} are not valid: {reason}.',
-    advice: 'docs/reference/commands.md lists what each verb takes.',
+    advice: 'docs/reference/commands.md lists the arguments of each verb.',
   },
   'frame-oversized': {
-    what: 'A message between daemon and tool is longer than {limit} bytes.',
-    meaning: 'It was not sent, or not read, and the connection was closed.',
+    what: 'A message on the control socket is longer than {limit} bytes.',
+    meaning: 'The message was discarded, and the connection was closed.',
   },
-  'frame-malformed': { what: 'A message between daemon and tool is not a line of JSON ({bytes} bytes).' },
+  'frame-malformed': { what: 'A message on the control socket is not a line of JSON ({bytes} bytes).' },
   'answer-too-large': {
-    what: 'The answer would be {bytes} bytes, more than the {limit} that a tool reads.',
-    advice: 'Ask for less (a smaller --count).',
+    what: 'The answer would have {bytes} bytes, and the limit is {limit}.',
+    advice: 'Request less data (a smaller --count).',
   },
   'internal-fault': {
-    what: 'The daemon met a fault of its own while it answered {verb}.',
-    meaning: 'This is a mistake in Pairbeat, not in the configuration.',
-    advice: 'Keep the log and the journal of this moment and report it.',
+    what: 'The daemon hit an internal error while it handled {verb}.',
+    meaning: 'This is a bug in Pairbeat, not an error in your configuration.',
+    advice: 'Please report it with the log and the journal ("pairbeat report" collects both).',
   },
   'broken-invariant': {
-    what: 'The daemon found itself in an impossible state and ends: {error}.',
-    meaning: 'Its guardian releases what this node holds, and the peer takes over.',
-    advice: 'This is a mistake in Pairbeat. Keep the log and the journal of this moment and report it.',
+    what: 'The daemon detected an inconsistent internal state and exits: {error}.',
+    meaning: "The guardian stops this node's resources, and the peer takes over.",
+    advice:
+      'This is a bug in Pairbeat. Please report it with the log and the journal ("pairbeat report" collects both).',
   },
   'rehearsal-failed': {
-    what: 'The rehearsal of a takeover failed: {error}.',
-    meaning: 'Nothing depends on it but a few milliseconds of the first real one.',
-    advice: 'This is a mistake in Pairbeat. Keep this line and report it.',
+    what: 'The warm-up of the takeover code failed: {error}.',
+    meaning: 'The only effect is that the first takeover is a few milliseconds slower.',
+    advice: 'This is a bug in Pairbeat. Please report it with this line.',
   },
   'already-running': {
     what: 'heartbeat is already running here: it answers at {path}.',
-    advice: 'Nothing to do. To run a second one for a trial, give it directories of its own (--run-dir, --state-dir).',
+    advice:
+      'No action is needed. To run a second daemon for a test, give it its own directories (--run-dir, --state-dir).',
   },
   'socket-path-taken': {
     what: '{path} exists and is not a socket.',
-    meaning: 'It was not touched. The daemon needs that name and does not start without it.',
-    advice: 'See what put it there and remove it.',
+    meaning: 'The file was not touched. The daemon needs that path and does not start without it.',
+    advice: 'Find out which program created the file, and remove it.',
   },
   'socket-unusable': {
     what: 'The control socket {path} cannot be used: {error}.',
-    meaning: 'Tools cannot reach the daemon through it.',
-    advice: 'See that the run directory belongs to root and that its file system is writable.',
+    meaning: 'Commands cannot reach the daemon through it.',
+    advice: 'Check that the run directory belongs to root and that its file system is writable.',
   },
   'operator-request': { what: '{who} asked: {verb}[ {scope}][ {group}].' },
 } as const satisfies WordTable;

@@ -1,183 +1,199 @@
-/** Words: putting an end to a node that has fallen silent, and what may be started then. */
+/**
+ * Message texts about fencing: powering off or resetting a peer that has stopped responding, so that its resources can
+ * be started here. They also cover manual fence requests and `pairbeat confirm-off`, by which an operator confirms that
+ * the peer is off. Each key is a problem code; `catalogue.ts` fills in the placeholders.
+ */
 import type { WordTable } from './words.ts';
 
-const outcomes = { failed: 'said that it failed', unknown: 'gave no clear answer', confirmed: 'confirmed' };
+const outcomes = { failed: 'reported a failure', unknown: 'returned no clear result', confirmed: 'confirmed' };
 
 export const fencingWords: WordTable = {
   'evidence-peerFenced': {
     what: '{device} confirmed that {peer} is off ({action}[, checked: {verified}]).',
-    values: { verified: { true: 'its status says OFF', false: 'it cannot say more than "done"' } },
+    values: { verified: { true: 'its power status is OFF', false: 'the device cannot report a power status' } },
   },
   'fencing-needed': {
-    what: '{peer} is gone and must be fenced before anything of it is started here.',
+    what: '{peer} is lost and must be fenced before its resources are started here.',
     meaning: 'The first attempt begins after {delayMs} ms.',
   },
   'fencing-failed-stop': {
-    what: '{peer} cannot stop a resource, and the configuration says that it is fenced for that.',
-    meaning: 'What it held starts here once a device has confirmed that it is off.',
+    what: '{peer} failed to stop a resource, and the configuration requires fencing after a failed stop.',
+    meaning: 'Its resources start here once a device has confirmed that it is off.',
   },
   'fence-ordered': {
-    what: '{who} wants {node} to be fenced ({action}).',
-    meaning: 'What it holds starts here once a device has confirmed that it is off.',
+    what: '{who} requested that {node} be fenced ({action}).',
+    meaning: 'Its resources start here once a device has confirmed that it is off.',
   },
   'fence-order-no-device': {
-    what: '{node} was not fenced: this node has no fence device for it that can be believed.',
+    what: '{node} was not fenced: this node has no trusted fence device for it.',
     meaning: 'Nothing was changed.',
-    advice: '"pairbeat fence-status" asks the devices.',
+    advice: 'Test the devices with "pairbeat fence-status".',
   },
   'fence-order-peer-cannot': {
-    what: '{node} was not fenced: a node cannot fence itself, and {peer} is not there or has no device that works.',
+    what: '{node} was not fenced: a node cannot fence itself, and {peer} is offline or has no working fence device.',
     meaning: 'Nothing was changed.',
-    advice: 'To restart this machine use "reboot": the cluster moves what it runs first.',
+    advice: 'To restart this machine, use "reboot": the cluster moves its resources first.',
   },
-  'fence-order-under-way': { what: 'Somebody else has ordered {node} to be fenced just now.' },
+  'fence-order-under-way': { what: 'Another request to fence {node} is already in progress.' },
   'fence-order-failed': {
     what: '{node} could not be fenced: {detail}.',
-    meaning: 'Each device was tried once. If {node} lives, it goes on as before.',
-    advice: '"pairbeat fence-status" asks the devices.',
+    meaning: 'Each device was tried once. If {node} is alive, it keeps running its resources.',
+    advice: 'Test the devices with "pairbeat fence-status".',
   },
   'fence-on-failed': {
-    what: '{node} got no power[: {detail}].',
-    advice: 'Switch it on by hand. "pairbeat fence-status" asks the devices.',
+    what: '{node} could not be powered on[: {detail}].',
+    advice: 'Power it on by hand. Test the devices with "pairbeat fence-status".',
   },
   'fence-order-came-back': {
-    what: '{node} was heard anew before a device had confirmed that it was off.',
-    meaning: 'The order is over: it was about the {node} of before.',
+    what: '{node} restarted and rejoined before a device confirmed that it was off.',
+    meaning: 'The fence request is cancelled, because it applied to the previous incarnation of {node}.',
   },
   'fencing-attempt': { what: 'Fencing {peer} with {device}: {action}, attempt {attempt}.' },
   'fencing-failed': {
     what: '{peer} could not be fenced: {device} {outcome}[ ({detail})].',
     meaning:
-      'Nothing of {peer} is started here. The next attempt begins after {nextMs} ms, and so on until one succeeds.',
-    advice: 'Mend the device, or switch {peer} off by hand and then say so here: "pairbeat confirm-off {peer} --yes".',
+      'The resources of {peer} are not started here. The next attempt begins after {nextMs} ms, and attempts continue until one succeeds.',
+    advice:
+      'Repair the device. Or power {peer} off by hand, then run "pairbeat confirm-off {peer} --yes" on this node.',
     values: { outcome: outcomes },
   },
   'fencing-no-device': {
-    what: '{peer} is gone, and this node has no fence device that could switch it off.',
-    meaning: 'Nothing of {peer} is started here.',
+    what: '{peer} is lost, and this node has no fence device for it.',
+    meaning: 'The resources of {peer} are not started here.',
     advice:
-      'Switch {peer} off by hand and then say so here: "pairbeat confirm-off {peer} --yes". See "pairbeat check".',
+      'Power {peer} off by hand, then run "pairbeat confirm-off {peer} --yes" on this node. "pairbeat check" shows the configured devices.',
   },
   'fencing-not-configured': {
     what: 'There is no fence device in ha.cf.',
-    meaning: 'The pair is UNPROTECTED: it takes over on silence alone.',
-    advice: 'docs/configure/fencing.md tells how one is configured.',
+    meaning: 'The pair is UNPROTECTED: a node takes over after the deadtime, without fencing.',
+    advice: 'docs/configure/fencing.md describes how to configure a device.',
   },
   'fence-status-configuration-invalid': {
-    what: 'The configuration in {directory} has {errors} error(s): it is not certain which fence devices there are.',
-    meaning: 'No device was asked.',
-    advice: 'Run `pairbeat check {directory}`: it shows each error with its line.',
+    what: 'The configuration in {directory} has {errors} error(s), so the list of fence devices is not reliable.',
+    meaning: 'No device was tested.',
+    advice: 'Run "pairbeat check {directory}": it shows each error with its line.',
   },
-  'fence-power-on-done': { what: '{device} has given {node} its power back.' },
+  'fence-power-on-done': { what: '{device} has powered {node} on again.' },
   'fence-power-on-failed': {
-    what: '{node} was switched off with {device} as it had to be, and could not be switched on again: {detail}.',
-    meaning: 'The takeover is not concerned. {node} stays off.',
-    advice: 'Switch {node} on by hand.',
+    what: '{node} was fenced with {device}, but could not be powered on again: {detail}.',
+    meaning: 'The takeover is not affected. {node} stays off.',
+    advice: 'Power {node} on by hand.',
   },
   'fence-late-result': {
-    what: 'An attempt to fence {peer} that nobody waited for any more has ended: {outcome}[ ({detail})].',
-    meaning: 'It counts for nothing.',
+    what: 'An abandoned attempt to fence {peer} has ended: the device {outcome}[ ({detail})].',
+    meaning: 'The result is ignored.',
     values: { outcome: outcomes },
   },
   'peer-fenced': {
     what: '{device} confirmed that {peer} is off ({action}; {verified}).',
-    meaning: 'What it ran may be started here now.',
-    values: { verified: { true: 'its status says OFF', false: 'it cannot be asked for more' } },
+    meaning: 'Its resources may now be started here.',
+    values: { verified: { true: 'its power status is OFF', false: 'the device cannot report a power status' } },
   },
   'operator-confirmed-off': {
-    what: '{who} has confirmed that {peer} is off[; {device} says OFF as well][, against the fence device: {reason}].',
-    meaning: 'What it ran may be started here now. If it is not off, it runs twice.',
+    what: '{who} has confirmed that {peer} is off[; {device} also reports OFF][, overriding the fence device: {reason}].',
+    meaning: 'Its resources may now be started here. If it is not off, they run on both nodes.',
   },
   'fenced-peer-heard': {
-    what: '{device} has confirmed that {peer} is off, and something of it was heard after that.',
-    meaning: 'One packet may have been late on its way. If {peer} goes on talking, the device did not tell the truth.',
-    advice: 'Look at {peer}. If it runs, switch it off, and have the device mended before it is needed again.',
+    what: 'A packet from {peer} arrived after {device} had confirmed that {peer} is off.',
+    meaning:
+      'A single packet may have been delayed in the network. If {peer} keeps sending, the device reported a wrong result.',
+    advice: 'Check {peer}. If it is running, power it off, and repair the device before it is needed again.',
   },
   'fenced-but-alive': {
-    what: '{peer} had this node fenced, its device confirmed it, and this node lives.',
-    meaning: 'Everything is stopped here, since {peer} may run it by now. For some time it may have run twice.',
-    advice: 'Check data that both nodes can write to. Have the fence device mended: it confirmed what it did not do.',
+    what: '{peer} fenced this node and its device reported success, but this node is still running.',
+    meaning:
+      'This node stops all its resources, because {peer} may have started them. They may have run on both nodes for some time.',
+    advice:
+      'Check any data that both nodes can write to. Repair the fence device: it reported a success that did not happen.',
   },
   'waiting-for-peer': {
-    what: '{peer} has not been heard since this node started, and nothing is started before it is.',
-    meaning: 'It may run everything; fencing is configured, and wait_for_all is on.',
-    advice: 'Start heartbeat on {peer}. If it is off, and stays off, say so here: "pairbeat confirm-off {peer} --yes".',
+    what: '{peer} has not been seen since this node started, so no resource is started yet.',
+    meaning:
+      'The peer may be running all resources. This node waits because fencing is configured and wait_for_all is on.',
+    advice:
+      'Start heartbeat on {peer}. If it is off and will stay off, run "pairbeat confirm-off {peer} --yes" on this node.',
   },
   'fence-device-failing': {
     what: 'The fence device {device} does not work[: {detail}].',
-    meaning: 'If {peer} died now, nothing of it could be started here.',
-    advice: 'Look at its address, its password and its cable, then "pairbeat fence-status".',
+    meaning: 'If {peer} failed now, its resources could not be started here.',
+    advice: 'Check its address, password and cable, then run "pairbeat fence-status".',
   },
   'fence-device-works': { what: 'The fence device {device} works again.' },
   'start-refused-peer-not-fenced': {
-    what: 'Not started: the peer is gone, but nothing has proven that it is off.',
-    advice: 'See "pairbeat status" for what the fence devices say.',
+    what: 'Not started: the peer is lost, and it has not been fenced or confirmed to be off.',
+    advice: '"pairbeat status" shows the results of the fence devices.',
   },
   'confirm-off-not-the-peer': {
-    what: '{node} is not the other node of this cluster; that is {peer}.',
+    what: '{node} is not the peer of this node; the peer is {peer}.',
     meaning: 'Nothing was changed.',
-    advice: '"pairbeat confirm-off {peer} --yes", if {peer} is what you have switched off.',
+    advice: 'If you have powered off {peer}, run "pairbeat confirm-off {peer} --yes".',
   },
   'confirm-off-peer-is-there': {
     what: '{peer} is not off: it is in contact with this node.',
     meaning: 'Nothing was changed.',
-    advice: 'To move what it runs, use "hb_takeover" here.',
+    advice: 'To move its resources, run "hb_takeover" on this node.',
   },
   'confirm-off-needs-yes': {
-    what: 'Nothing was changed: whether {node} is off must be known, not guessed.',
-    meaning: 'If it still runs, everything that it holds runs twice, and data that both write to is lost.',
-    advice: 'Go and look, or cut its power. Then: "pairbeat confirm-off {node} --yes".',
+    what: 'Nothing was changed: first make sure that {node} is really off.',
+    meaning:
+      'If it is still running, its resources will run on both nodes, and data that both write to will be damaged.',
+    advice: 'Check the machine or cut its power. Then run "pairbeat confirm-off {node} --yes".',
   },
   'fencing-now-waiting': {
-    what: '{peer} is to be fenced: waiting for the next attempt[; the last one: {lastFailure}].',
+    what: '{peer} must be fenced: waiting for the next attempt[; last attempt: {lastFailure}].',
   },
-  'fencing-now-attempting': { what: '{peer} is being fenced, attempt {attempts}[; the last one: {lastFailure}].' },
-  'fencing-now-recording': { what: '{peer} was fenced; that is being written down.' },
+  'fencing-now-attempting': { what: '{peer} is being fenced, attempt {attempts}[; last attempt: {lastFailure}].' },
+  'fencing-now-recording': { what: '{peer} was fenced; the result is being written to disk.' },
   'fencing-now-off': {
     what: '{peer} is off: {device} has confirmed it ({verified}).',
-    values: { verified: { true: 'its status says OFF', false: 'it cannot be asked for more' } },
+    values: { verified: { true: 'its power status is OFF', false: 'the device cannot report a power status' } },
   },
-  'fencing-now-power': { what: '{peer} was off and has power again, says {device}; it has not been heard since.' },
+  'fencing-now-power': { what: '{peer} was off, and {device} reports that it is on again; it has not rejoined yet.' },
   'fencing-now-reset': {
-    what: '{peer} was switched off with {device} and gets its power back; it has not been heard since.',
+    what: '{peer} was powered off with {device} and is being powered on again; it has not rejoined yet.',
   },
-  'fencing-now-operator': { what: '{peer} is off: {who} has said so.' },
+  'fencing-now-operator': { what: '{peer} is off: {who} has confirmed it.' },
   'confirm-off-device-says-on': {
-    what: '{node} is ON, says {device}.',
-    meaning: 'Nothing was changed: what {node} runs would run twice.',
+    what: '{device} reports that {node} is ON.',
+    meaning: 'Nothing was changed, because the resources of {node} would run on both nodes.',
     advice:
-      'Look at {node}. If it serves, leave it alone. If it has to go, give the same command again within five minutes: {device} then switches {node} off first. If {device} is wrong: "pairbeat confirm-off {node} --yes --force REASON".',
+      'Check {node}. If it works, do nothing. To fence it, repeat the command within five minutes: {device} then powers {node} off first. If {device} is wrong, run "pairbeat confirm-off {node} --yes --force REASON".',
   },
   'confirm-off-insisted': {
-    what: '{who} has said twice that {node} is off, and {device} says ON: {device} switches it off now.',
-    meaning: 'What {node} ran is started here once that is confirmed.',
+    what: '{who} has confirmed twice that {node} is off, but {device} reports ON, so {device} powers it off now.',
+    meaning: 'The resources of {node} are started here once the device has confirmed that.',
   },
   'confirm-off-not-switched-off': {
-    what: '{node} is ON, and could not be switched off[: {detail}].',
-    meaning: 'Nothing of it is started here.',
-    advice: 'Cut its power by hand, then give the command again.',
+    what: '{node} is ON and could not be powered off[: {detail}].',
+    meaning: 'Its resources are not started here.',
+    advice: 'Cut its power by hand, then repeat the command.',
   },
   'confirm-off-being-checked': {
-    what: 'The fence devices are being asked about {node} already.',
+    what: 'Another request is already checking the power status of {node}.',
     meaning: 'Nothing was changed by this request.',
-    advice: 'Wait for the answer of the first one.',
+    advice: 'Wait for the result of that request.',
   },
   'fencing-called-back': {
-    what: '{peer} is heard again: the order to {device} to switch it off was called back.',
-    meaning: 'If {device} had taken the order already, {peer} may still go off; what it runs is started here then.',
+    what: '{peer} is sending keepalives again, so the request to {device} to power it off was cancelled.',
+    meaning:
+      'If {device} had already accepted the request, {peer} may still lose power. Its resources are then started here.',
   },
   'fencing-struck-late': {
-    what: '{peer} fell silent soon after an order to {device} to switch it off had been called back.',
-    meaning: 'The device has probably carried it out late. {peer} is fenced again before anything of it is started.',
+    what: '{peer} stopped sending keepalives soon after a request to {device} to power it off was cancelled.',
+    meaning:
+      'The device probably carried out the request late. {peer} is fenced again before its resources are started.',
   },
-  'fence-left-on': { what: 'An order to switch {node} off was called back, and {device} was told to leave it on.' },
+  'fence-left-on': {
+    what: 'A request to power {node} off was cancelled, and {device} was instructed to keep it powered on.',
+  },
   'fence-device-lied': {
-    what: '{device} said that {peer} was off, and {peer} was alive.',
-    meaning: 'It is not used any more. Without another device nothing of a silent {peer} is started here.',
-    advice: 'See that it is the right outlet and mend it, then "pairbeat cleanup" here.',
+    what: '{device} reported that {peer} was off, but {peer} was still running.',
+    meaning: 'The device is disabled. Without another device, this node cannot take over if {peer} fails.',
+    advice:
+      'Check that the device controls the right machine or outlet, repair it, then run "pairbeat cleanup" on this node.',
   },
   'confirm-off-not-needed': {
-    what: 'Nothing waits for {peer} to be confirmed off: it has said goodbye, or its end is proven.',
+    what: '{peer} needs no confirmation: it has shut down cleanly or is already known to be off.',
     meaning: 'Nothing was changed.',
   },
 };

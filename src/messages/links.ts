@@ -1,35 +1,38 @@
-/** Words: keepalive paths, packets, keys. */
+/**
+ * Message texts of the transport: the state of the heartbeat links (UDP and serial), and packets that are refused, lost
+ * or cannot be sent. Each key is a problem code; `catalogue.ts` fills in the placeholders.
+ */
 import type { WordTable } from './words.ts';
 
 const links: WordTable = {
-  'link-up': { what: '{peer} is heard on {link}.' },
+  'link-up': { what: 'The link {link} to {peer} is up.' },
   'link-dead': {
-    what: 'Nothing is heard from {peer} on {link} any more.',
-    meaning: 'If it was the last link, {peer} will count as dead.',
-    advice: 'Look at cable, switch, firewall and address of that link on both nodes.',
+    what: 'The link {link} is down: no keepalives from {peer} arrive on it.',
+    meaning: 'If this was the last link, {peer} will be declared dead.',
+    advice: 'Check the cable, switch, firewall and address of that link on both nodes.',
   },
   'heartbeat-links-dead': {
-    what: '{peer} lives, but no heartbeat link brings anything of it any more ({links}).',
+    what: '{peer} is alive, but all heartbeat links to it are down ({links}).',
     meaning:
-      'The nodes still reach each other over another network, so nothing is taken over. If that network fails as well, each takes the other for dead.',
-    advice: 'Look at cable, switch, firewall and address of that link on both nodes, soon.',
+      'The nodes still reach each other over another network, so there is no takeover. If that network fails too, each node declares the other dead.',
+    advice: 'Check the cable, switch, firewall and address of these links on both nodes soon.',
   },
   'heartbeat-links-back': { what: 'A heartbeat link to {peer} works again.' },
   'detour-unavailable': {
-    what: 'This node cannot be reached over other networks while no heartbeat link works ({call} on UDP port {port}: {error}).',
-    meaning: 'The links work as before. When all of them fail, the nodes take each other for dead.',
-    advice: 'See which program uses the port ("ss -ulpn").',
+    what: 'The fallback path over other networks (the detour) is not available ({call} on UDP port {port}: {error}).',
+    meaning: 'The links are not affected. If all of them fail, each node declares the other dead.',
+    advice: 'Find the program that uses the port ("ss -ulpn").',
   },
   'link-recovered': { what: 'The link {link} works again.' },
   'link-send-failed': {
     what: 'Packets cannot be sent on {link}: {error} ({lost} lost).',
-    advice: 'Look at the device and its address.',
+    advice: 'Check the device and its address.',
   },
   'late-heartbeat': {
-    what: 'Late heartbeat: {intervalMs} ms after the one before from {node}.',
-    meaning: 'At the deadtime, {node} would have counted as dead.',
+    what: 'Late heartbeat: the interval between two keepalives from {node} was {intervalMs} ms.',
+    meaning: 'If the interval reaches the deadtime, {node} is declared dead.',
     advice:
-      'If this is frequent, find the load or the loss, or use a longer deadtime ("pairbeat observe" suggests one).',
+      'If this is frequent, look for high load or packet loss, or use a longer deadtime ("pairbeat observe" suggests one).',
   },
   'device-missing': {
     what: 'There is no network device {device}.',
@@ -42,66 +45,71 @@ const links: WordTable = {
   },
   'port-in-use': {
     what: 'Port {port} on {device} is used by another program.',
-    advice: 'See which ("ss -ulpn"), or choose another udpport on both nodes.',
+    advice: 'Find the program ("ss -ulpn"), or choose another udpport on both nodes.',
   },
-  'port-forbidden': { what: 'Port {port} on {device} may not be opened.', advice: 'Start heartbeat as root.' },
+  'port-forbidden': {
+    what: 'Permission to open port {port} on {device} was denied.',
+    advice: 'Start heartbeat as root.',
+  },
   'socket-failed': { what: 'A network socket failed[ on {device}][ on {link}] ({call}): {error}.' },
   'socket-option-refused': {
     what: 'The kernel refused the socket option {option} on {device}: {error}.',
     meaning: 'The link works without it.',
   },
   'link-test-running': {
-    what: 'A test of the links is running already.',
-    advice: 'Wait until it is over; it takes some seconds.',
+    what: 'A link test is already running.',
+    advice: 'Wait a few seconds until it has finished.',
   },
   'link-test-nobody': {
-    what: '{peer} was not heard on any link, on UDP port {port}.',
+    what: 'No packet from {peer} arrived on any link, on UDP port {port}.',
     meaning: 'Without a daemon, the test must run on both nodes at the same time.',
     advice:
-      'Start "pairbeat link-test" on {peer} as well, within a minute. If it does run there: no link works, or a firewall stops that port (--port names another).',
+      'Start "pairbeat link-test" on {peer} too, within a minute. If it is running there, then no link works or a firewall blocks that port (--port selects another).',
   },
   'serial-open-failed': {
     what: 'The serial line {device} cannot be opened: {error}.',
     meaning: 'That link does not work; it is tried again every second.',
-    advice: 'See whether the device is there and belongs to root ("ls -l {device}").',
+    advice: 'Check that the device exists and belongs to root ("ls -l {device}").',
   },
   'serial-in-use': {
     what: 'The serial line {device} is used by another program.',
     meaning: 'That link does not work; it is tried again every second.',
-    advice: 'See which ("fuser -v {device}"): often a getty, which "systemctl disable" takes off the line.',
+    advice:
+      'Find the program ("fuser -v {device}"). It is often a getty, which you can disable with "systemctl disable".',
   },
   'serial-lost': {
-    what: 'The serial line {device} is gone: {error}.',
-    meaning: 'It is opened again as soon as it is back.',
-    advice: 'Was the adapter pulled out?',
+    what: 'The serial line {device} has disappeared: {error}.',
+    meaning: 'The daemon opens it again as soon as it is back.',
+    advice: 'Check whether the adapter was unplugged.',
   },
   'no-link-opens': {
     what: 'None of the {links} links can be opened: {first}[ on {device}].',
-    meaning: 'Without a link heartbeat does not start.',
-    advice: 'Correct the links in ha.cf, then "pairbeat check".',
+    meaning: 'heartbeat does not start without a link.',
+    advice: 'Correct the links in ha.cf, then run "pairbeat check".',
   },
   'native-calls-unavailable': {
-    what: 'This system does not offer what is needed: {needed}.',
-    advice: 'Install Pairbeat where koffi has a build for this platform (Linux on x64, arm64 and others).',
+    what: 'This system lacks a required feature: {needed}.',
+    advice: 'Install Pairbeat on a platform that the koffi library supports (Linux on x64, arm64 and others).',
   },
 };
 
 const packets: WordTable = {
   'packet-refused': {
     what: 'Packets are refused on {link}[ (from {source})]: {reason}. {suppressed} more since the last such message.',
-    meaning: 'They have no effect.',
-    advice: 'bad-mac or unknown-key: the authkeys files of the nodes differ, or a stranger sends to this port.',
+    meaning: 'These packets are ignored.',
+    advice:
+      'If the reason is bad-mac or unknown-key, the authkeys files of the nodes differ, or another machine sends to this port.',
   },
   'unknown-node': {
-    what: 'A packet under our key names a node that ha.cf does not know: {node} (on {link}).',
-    meaning: 'It is ignored.',
+    what: 'A correctly signed packet came from a node that ha.cf does not name: {node} (on {link}).',
+    meaning: 'The packet is ignored.',
     advice:
-      'If it is the other node of this pair, its name on the node line of ha.cf is wrong: "uname -n" prints it there. Another cluster on this network needs keys or a port of its own.',
+      'If that node is the peer, correct its name on the node line of ha.cf: use the name that "uname -n" prints there. Another cluster on this network needs its own keys or port.',
   },
   'cloned-machine': {
-    what: 'Another machine uses the name or uuid of this node (heard on {link}, generation {generation}, here {ownGeneration}).',
-    meaning: 'It is not believed. It is probably a copy of this machine.',
-    advice: 'Stop heartbeat on the copy, remove its /var/lib/heartbeat/hb_uuid, and give it a name of its own.',
+    what: 'Another machine uses the name or UUID of this node (seen on {link} with generation {generation}; this node has {ownGeneration}).',
+    meaning: 'Its packets are ignored. It is probably a clone of this machine.',
+    advice: 'Stop heartbeat on the clone, remove its /var/lib/heartbeat/hb_uuid, and give it another name.',
   },
   'messages-lost': {
     what: 'So many messages from {node} were lost that they cannot be requested again.',
@@ -119,40 +127,41 @@ const packets: WordTable = {
     advice: 'Look for a script or agent that changes attributes in a loop. If there is none, report this as a bug.',
   },
   'peer-does-not-hear-us': {
-    what: '{node} does not hear this node, although we hear it.',
-    meaning: 'When its deadtime is over it takes over what runs here.',
-    advice: 'Look for a firewall or a one-way fault on the links, and for different keys.',
+    what: '{node} does not receive the keepalives of this node, although this node receives those of {node}.',
+    meaning: 'After its deadtime it will declare this node dead and take over the resources that run here.',
+    advice: 'Check for a firewall or a one-way fault on the links, and for different keys.',
   },
   'peer-uuid-changed': {
-    what: '{node} has another uuid than before ({from}, now {to}).',
-    meaning: 'It was installed anew, or another machine has taken its name.',
+    what: 'The UUID of {node} has changed from {from} to {to}.',
+    meaning: 'The node was reinstalled, or another machine has taken its name.',
   },
   'peer-generation-not-durable': {
-    what: 'The new generation of the peer cannot be written to the disk.',
-    meaning: 'Until it can, its packets are not accepted: a recording could be played back after a restart.',
-    advice: 'Make room in /var/lib/heartbeat, or see why the disk does not answer.',
+    what: "The peer's new generation number cannot be written to disk.",
+    meaning:
+      "Until it is written, the peer's packets are refused, because they could be replayed after a restart of this node.",
+    advice: 'Free space in /var/lib/heartbeat, or check the disk.',
   },
   'message-not-sent': { what: 'A message of type {messageType} could not be sent: {reason}.' },
   'message-too-large': { what: 'A message does not fit into a packet.' },
   'authentication-self-test-failed': {
-    what: 'The cryptography of this system does not work: {method}, {reason}.',
-    meaning: 'Nothing was sent. A node that accepts every packet, or none, is worse than one that is down.',
+    what: 'The self-test of packet authentication failed: {method}, {reason}.',
+    meaning: 'The daemon does not start, because it might accept forged packets or reject valid ones.',
     advice:
-      'See which OpenSSL this node.js uses ("node -p process.versions.openssl") and whether it was configured to lack {method} (FIPS mode).',
+      'Check which OpenSSL this Node.js uses ("node -p process.versions.openssl") and whether {method} is disabled in it (FIPS mode).',
     values: {
       reason: {
-        'wrong-result': 'it gives another result than everywhere else',
-        'right-key-rejected': 'it rejects what the right key has made',
-        'wrong-key-accepted': 'it accepts what another key has made',
-        'changed-packet-accepted': 'it accepts a packet that was changed',
+        'wrong-result': 'it computes a wrong signature for a test packet',
+        'right-key-rejected': 'it rejects a signature made with the right key',
+        'wrong-key-accepted': 'it accepts a signature made with another key',
+        'changed-packet-accepted': 'it accepts a modified packet',
       },
     },
   },
-  'no-sending-key': { what: 'authkeys has no key for the number behind "auth".' },
+  'no-sending-key': { what: 'authkeys has no key with the number on its "auth" line.' },
   'unknown-key': { what: 'A packet is signed with a key number that authkeys does not have.' },
-  'bad-mac': { what: 'The signature of a packet does not verify.' },
+  'bad-mac': { what: 'The signature of a packet is not valid.' },
   oversized: { what: 'A packet is too long.' },
-  truncated: { what: 'A packet is cut off.' },
+  truncated: { what: 'A packet is truncated.' },
   malformed: { what: 'A packet is not a heartbeat message.' },
   'too-many-fields': { what: 'A packet has too many fields.' },
 };

@@ -1,4 +1,8 @@
-/** Messages about resources that the cluster configuration leaves unmanaged, and about their absent node. */
+/**
+ * Message texts about unmanaged resources and maintenance in crm mode. Such resources keep running when their node's
+ * daemon stops, so the peer must not start them while that node is away. Each key is a problem code; `catalogue.ts`
+ * fills in the placeholders.
+ */
 import type { WordTable } from './words.ts';
 
 const bringBack =

@@ -1,87 +1,95 @@
-/** Words: monitoring of running resources, restarts in place, and groups that somebody has taken out of it. */
+/**
+ * Message texts about monitoring in haresources mode: failed resources, restarts on the same node, and groups that an
+ * operator has unmanaged with `pairbeat unmanage`. Each key is a problem code; `catalogue.ts` fills in the
+ * placeholders.
+ */
 import type { WordTable } from './words.ts';
 
-const saidWords = { 'not-running': 'says that it does not run', failed: 'says that it has failed' };
+const saidWords = { 'not-running': 'reports that it is not running', failed: 'reports that it has failed' };
 
 export const monitoringWords = {
   'resource-failed': {
     what: '{resource} in {group}: its status {said}[, {reason}] (failure {failures} of {failuresMax}).',
     values: { said: saidWords },
-    meaning: 'It is started again here, with everything to the right of it, unless this was the last failure allowed.',
+    meaning:
+      'Unless the failure limit is reached, it is restarted on this node, together with the resources after it in the group.',
   },
   'resource-degraded': {
-    what: '{resource} in {group} runs, but its agent calls it degraded[: {reason}].',
-    meaning: 'Nothing is done about it: it may fail soon.',
-    advice: 'Look after it while it still serves.',
+    what: '{resource} in {group} runs, but its agent reports it as degraded[: {reason}].',
+    meaning: 'The cluster takes no action, but the resource may fail soon.',
+    advice: 'Check the resource before it fails.',
   },
-  'resource-well-again': { what: 'The agent of {resource} in {group} finds nothing wrong with it any more.' },
-  'group-restarting': { what: 'Restarting {group} in place, from {resource} on.' },
+  'resource-well-again': { what: 'The agent of {resource} in {group} no longer reports it as degraded.' },
+  'group-restarting': { what: 'Restarting {group} on this node, beginning with {resource}.' },
   'group-restarted': { what: '{group} runs again, {tookMs} ms after its restart began.' },
   'status-unreliable': {
     what: 'The status of {resource} in {group} {said} right after a successful start[: {reason}].',
     values: { said: saidWords },
-    meaning: 'It is not to be relied upon: nothing is done about what it says, and {resource} is not monitored.',
+    meaning: 'Its status is unreliable, so {resource} is not monitored.',
     advice:
-      'Its script must print "running" for "status" while the service runs, and exit 3 (LSB) or print "stopped" when it does not. Try it by hand.',
+      'For "status", the script must print "running" while the service runs, and exit with 3 (LSB) or print "stopped" when it does not. Test the script by hand.',
   },
-  'status-reliable': { what: 'The status of {resource} in {group} says "running" now: it is monitored from here on.' },
+  'status-reliable': {
+    what: 'The status of {resource} in {group} now reports "running", so it is monitored from now on.',
+  },
   'status-unknown': {
-    what: 'The status of {resource} in {group} gave no clear answer ({said})[: {reason}].',
-    meaning: 'That is not "not running": nothing is done, and it is asked again.',
-    advice: 'Try its script by hand. Slow ones need a longer status_timeout in pairbeat.conf.',
+    what: 'The status of {resource} in {group} returned no clear result ({said})[: {reason}].',
+    meaning: 'This does not count as a failure. The status is checked again at the next interval.',
+    advice: 'Test the script by hand. If it is slow, raise status_timeout in pairbeat.conf.',
   },
-  'status-known-again': { what: 'The status of {resource} in {group} answers again: it runs.' },
+  'status-known-again': { what: 'The status of {resource} in {group} works again and reports that it is running.' },
   'monitor-gave-up': {
-    what: '{group} has failed {failures} times within {windowMs} ms here, last {reason}.',
+    what: '{group} has failed {failures} times within {windowMs} ms on this node; last failure: {reason}.',
     meaning: 'It is stopped on this node, and {peer} may run it.',
-    advice: 'Find out why it keeps dying, then "pairbeat cleanup {group}" here: only then may it come back.',
+    advice:
+      'Find the cause of the failures, then run "pairbeat cleanup {group}" here. Until then it cannot run on this node.',
   },
   'monitor-nobody-else': {
-    what: '{group} has failed {failures} times within {windowMs} ms here, last {reason}, and {peer} cannot run it.',
-    meaning: 'It is restarted here again, but no more often than that, until {peer} can take it.',
-    advice: 'Find out why it keeps dying, and bring {peer} back.',
+    what: '{group} has failed {failures} times within {windowMs} ms on this node, and {peer} cannot run it; last failure: {reason}.',
+    meaning: 'This node keeps restarting it, at most at that rate, until {peer} can take it over.',
+    advice: 'Find the cause of the failures, and bring {peer} back.',
   },
   'group-runs-nowhere': {
-    what: '{group} runs nowhere: it has failed here[ ({reason})] and on {peer}.',
-    meaning: 'Neither node tries it again by itself while both are there.',
-    advice: 'Remove the cause, then "pairbeat cleanup {group}" on the node that is to run it.',
+    what: '{group} is not running on any node: it has failed here[ ({reason})] and on {peer}.',
+    meaning: 'While both nodes are online, neither retries it automatically.',
+    advice: 'Fix the cause, then run "pairbeat cleanup {group}" on the node that should run it.',
   },
   'group-unmanaged': {
-    what: '{who} has taken {group} out of management: hands off until "pairbeat manage {group}".',
+    what: '{who} has made {group} unmanaged. The cluster does not monitor or move it until "pairbeat manage {group}".',
   },
-  'group-managed': { what: '{who} has given {group} back into management; its real state is being asked.' },
+  'group-managed': { what: '{who} has made {group} managed again. Its current state is being probed.' },
   'unmanage-over': {
-    what: '{group} does not run here any more, so it is no longer unmanaged (by {who}).',
-    meaning: 'This node had to let go of it. It is started again, here or on the peer, by the usual rules.',
+    what: '{group} no longer runs here, so it is no longer unmanaged (as {who} had requested).',
+    meaning: 'This node had to stop it. It is started again, here or on the peer, by the usual rules.',
   },
   'unmanage-at-peer': {
     what: '{group} runs on {peer}, not here.',
-    meaning: 'Nothing was changed. The node that runs a group is the one that can keep its hands off it.',
-    advice: 'Say it on {peer}: "pairbeat unmanage {group}".',
+    meaning: 'Nothing was changed. Only the node that runs a group can unmanage it.',
+    advice: 'Run "pairbeat unmanage {group}" on {peer}.',
   },
   'unmanage-not-running': {
     what: '{group} does not run here.',
     meaning: 'Nothing was changed: only a running group can be unmanaged.',
-    advice: 'See "pairbeat status".',
+    advice: 'Check "pairbeat status".',
   },
   'manage-at-peer': {
     what: '{group} is unmanaged on {peer}, not here.',
-    advice: 'Say it on {peer}: "pairbeat manage {group}".',
+    advice: 'Run "pairbeat manage {group}" on {peer}.',
   },
-  'not-unmanaged': { what: '{group} is managed already.', meaning: 'Nothing was changed.' },
+  'not-unmanaged': { what: '{group} is already managed.', meaning: 'Nothing was changed.' },
   'only-unmanaged': {
-    what: 'All that this node could give to {peer} is unmanaged.',
+    what: 'Every group that this node could hand over to {peer} is unmanaged.',
     meaning: 'Nothing was changed: an unmanaged group is not moved.',
-    advice: '"pairbeat manage GROUP" first.',
+    advice: 'Run "pairbeat manage GROUP" first.',
   },
   'class-unmanaged': {
-    what: '{group} is unmanaged here, and {peer} runs Heartbeat 3, which takes all groups of a kind ({scope}) or none.',
+    what: '{group} is unmanaged here, and {peer} runs Heartbeat 3, which can take over only a whole class of groups ({scope}).',
     meaning: 'Nothing was changed.',
-    advice: '"pairbeat manage {group}" first.',
+    advice: 'Run "pairbeat manage {group}" first.',
   },
   'unmanaged-at-peer': {
-    what: 'All that could be taken from {peer} is unmanaged there.',
-    meaning: 'Nothing was changed: somebody is at work on it.',
-    advice: 'When that is done: "pairbeat manage GROUP" on {peer}.',
+    what: 'Every group that could be taken over from {peer} is unmanaged there.',
+    meaning: 'Nothing was changed, because an operator may be working on them.',
+    advice: 'When that work is done, run "pairbeat manage GROUP" on {peer}.',
   },
 } as const satisfies WordTable;

@@ -1,30 +1,36 @@
-/** Ping nodes, and the helpers of Heartbeat that are built in: ipfail, pingd, dopd. */
+/**
+ * Message texts about network connectivity (ping nodes and lost carrier), and about the Heartbeat programs that are
+ * built into the daemon: ipfail, pingd and dopd (the DRBD outdate-peer daemon). Each key is a problem code;
+ * `catalogue.ts` fills in the placeholders.
+ */
 import type { WordTable } from './words.ts';
 
 export const pingWords: WordTable = {
   'ping-node-up': { what: 'Ping node {name} answers ({live} of {count} do).' },
   'ping-node-dead': {
     what: 'Ping node {name} has not answered for {deadMs} ms ({live} of {count} still do).',
-    meaning: 'Either it is down, or this node has lost its way to it.',
-    advice: 'Look at the cable, the switch and the route of this node; "pairbeat status" shows what each node reaches.',
+    meaning: 'Either the ping node is down, or this node has lost its network connection to it.',
+    advice:
+      'Check the cable, switch and routes of this node. "pairbeat status" shows which ping nodes each node reaches.',
   },
   'ping-node-never-up': {
     what: 'Ping node {name} does not answer ({live} of {count} do).',
-    meaning: 'It counts as dead until it answers. Some devices do not answer pings at all.',
+    meaning: 'It counts as dead until it answers. Some devices never answer pings.',
     advice: 'Try "ping {name}" on this machine. If it never answers, remove it from ha.cf.',
   },
   'ping-by-command': {
-    what: 'No {family} socket for pings can be had ({error}).',
-    meaning: 'The ping command is run instead: a process for every question, some milliseconds of processor time each.',
-    advice: 'Run the daemon as root, or let its group use ping sockets (sysctl net.ipv4.ping_group_range).',
+    what: 'An {family} socket for pings cannot be opened ({error}).',
+    meaning:
+      'The daemon runs the ping command instead, which costs one process and a few milliseconds of CPU time per ping.',
+    advice: 'Run the daemon as root, or allow its group to use ping sockets (sysctl net.ipv4.ping_group_range).',
   },
   'ping-socket-failed': { what: 'A socket for pings could not be opened ({error}).' },
   'ipfail-gives': {
-    what: '{peer} reaches {theirs} ping nodes, this node only {ours}: it is asked to take the groups that run here.',
+    what: '{peer} reaches {theirs} ping nodes and this node only {ours}, so this node hands its groups over.',
   },
   'carrier-gives': {
-    what: '{device} has had no carrier for two seconds: {peer}, where clients can reach {groups}, is asked to take it.',
-    advice: 'Look at the cable of {device} and the switch at its other end.',
+    what: '{device} has had no carrier for two seconds, so this node hands {groups} over to {peer}, where clients can reach it.',
+    advice: 'Check the cable of {device} and the switch port at its other end.',
   },
   'carrier-lost': {
     what: '{node} has no carrier[ on {devices}] for the address {groups}.',
@@ -32,48 +38,49 @@ export const pingWords: WordTable = {
     advice: 'Check the cable of {node} and the switch port at its other end.',
   },
   'address-unreachable': {
-    what: 'Nobody can reach {group}: it runs here, {device} has no carrier, and {peer} cannot serve it now.',
-    meaning: 'It stays here, and moves as soon as {peer} says that clients can reach it there.',
-    advice: 'Look at the cable of {device} and the switch at its other end, here and on {peer}.',
+    what: 'Clients cannot reach {group}: it runs here, {device} has no carrier, and {peer} cannot run it now.',
+    meaning: 'It stays here, and moves as soon as {peer} reports that clients can reach it there.',
+    advice: 'Check the cable of {device} and the switch port at its other end, on both nodes.',
   },
   'no-carrier': {
-    what: 'This node is cut off: no carrier on {devices}.',
-    meaning: 'Whatever {peer} does, this node takes nothing over: nobody could reach it here.',
-    advice: 'Look at the cables of {devices} and the switches at their other ends.',
+    what: 'This node is disconnected: no carrier on {devices}.',
+    meaning: 'This node does not take over even if {peer} fails, because clients could not reach it.',
+    advice: 'Check the cables of {devices} and the switch ports at their other ends.',
   },
   'network-unknown': {
-    what: 'Nothing can be learned about the network devices of this machine ({reason}).',
-    meaning: 'A pulled cable moves nothing, except through ipfail.',
-    advice: 'Let the daemon use netlink sockets (RestrictAddressFamilies in its unit).',
+    what: 'The daemon cannot read the state of the network devices ({reason}).',
+    meaning: 'An unplugged cable causes no failover, except through ipfail.',
+    advice: 'Allow the daemon to use netlink sockets (RestrictAddressFamilies in its unit).',
   },
   'dopd-off': {
-    what: 'dopd is not switched on.',
-    meaning: 'The other node was not asked.',
+    what: 'dopd is not enabled.',
+    meaning: 'No request was sent to the peer.',
     advice: 'Add "respawn hacluster /usr/lib/heartbeat/dopd" to ha.cf on both nodes and restart heartbeat.',
   },
   'dopd-resource': {
-    what: '"{resource}" cannot be the name of a DRBD resource.',
-    meaning: 'The other node was not asked.',
-    advice: 'Names have letters, digits and _ . + - only. DRBD hands the right one to its handlers in $DRBD_RESOURCE.',
+    what: '"{resource}" is not a valid name for a DRBD resource.',
+    meaning: 'No request was sent to the peer.',
+    advice: 'A name has only letters, digits and _ . + -. DRBD passes the name to its handlers in $DRBD_RESOURCE.',
   },
   'dopd-answer': {
     what: '{resource} on {peer}: {code}.',
     values: {
       code: {
-        3: 'inconsistent already, it could not be used in any case (3)',
+        3: 'the data is already inconsistent and cannot be used (3)',
         5: 'the node cannot be reached (5)',
-        6: 'primary there, so it stays as it is (6)',
+        6: 'it is primary there and was not changed (6)',
         7: 'the node was fenced (7)',
-        20: 'it could not be marked outdated, or nobody knows (20)',
+        20: 'it could not be marked outdated, or the result is unknown (20)',
       },
     },
   },
   'dopd-outdated-here': {
-    what: '{peer} had the copy of {resource} here marked outdated: drbdadm ended with {exitCode}, told as {code}.',
+    what: 'At the request of {peer}, this node ran "drbdadm outdate" for {resource}: it exited with {exitCode}, reported to the peer as {code}.',
   },
   'dopd-refused': {
-    what: '{peer} wants the copy of {resource} here marked outdated; nothing was done.',
-    meaning: 'dopd is not switched on here, the name cannot be a resource, or too many such requests are under way.',
+    what: '{peer} asked this node to mark its copy of {resource} outdated, and the request was refused.',
+    meaning:
+      'dopd is not enabled on this node, the resource name is not valid, or too many such requests are in progress.',
     advice: 'Add "respawn hacluster /usr/lib/heartbeat/dopd" to ha.cf on both nodes.',
   },
 };

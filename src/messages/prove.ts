@@ -1,31 +1,34 @@
 import type { WordTable } from './words.ts';
 
-/** `pairbeat prove`: why a configuration cannot be taken through failures. */
+/**
+ * Error texts of `pairbeat prove`, which runs the user's ha.cf and haresources through simulated failures. Each text is
+ * a reason why the simulation cannot begin. Each key is a problem code; `catalogue.ts` fills in the placeholders.
+ */
 export const proveWords: WordTable = {
   'prove-no-directory': {
-    what: 'There is no directory {directory}.',
-    meaning: 'Nothing was tried.',
-    advice: 'Name the one with ha.cf and haresources: "pairbeat prove DIR".',
+    what: 'The directory {directory} does not exist.',
+    meaning: 'Nothing was simulated.',
+    advice: 'Name the directory that has ha.cf and haresources: "pairbeat prove DIR".',
   },
   'prove-configuration-invalid': {
     what: 'The files in {directory} have errors ({errors}).',
-    meaning: 'Heartbeat would not start with them, so nothing was tried.',
-    advice: 'Mend what "pairbeat check {directory}" names.',
+    meaning: 'The daemon would not start with these files, so nothing was simulated.',
+    advice: 'Fix the errors that "pairbeat check {directory}" lists.',
   },
   'prove-crm-mode': {
-    what: 'ha.cf in {directory} asks for crm mode, and only groups of haresources can be tried.',
-    meaning: 'Nothing was tried.',
+    what: 'ha.cf in {directory} enables crm mode, but "pairbeat prove" supports only haresources mode.',
+    meaning: 'Nothing was simulated.',
     advice:
-      'To see how a CIB would be carried out: "pairbeat simulate --cib FILE". To try haresources, copy the directory, remove the crm line there, and name the copy.',
+      'To simulate a CIB, use "pairbeat simulate --cib FILE". To test haresources, copy the directory, remove the crm line from the copy, and name the copy.',
   },
   'prove-no-pair': {
-    what: 'ha.cf in {directory} names {nodes} node(s), and a pair has two.',
-    meaning: 'Nothing was tried.',
+    what: 'ha.cf in {directory} names {nodes} node(s), but a pair has two.',
+    meaning: 'Nothing was simulated.',
     advice: 'Name both machines on the node line of ha.cf.',
   },
   'prove-no-groups': {
-    what: 'haresources in {directory} names nothing that could fail over.',
-    meaning: 'Nothing was tried.',
+    what: 'haresources in {directory} has no group that could fail over.',
+    meaning: 'Nothing was simulated.',
     advice: 'Add a line such as "node1 192.168.1.100 httpd".',
   },
 };

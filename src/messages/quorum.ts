@@ -1,20 +1,23 @@
 import type { WordTable } from './words.ts';
 
-/** Whether a node may decide what runs: `pairbeat quorum`. */
+/**
+ * Message texts of `pairbeat quorum`: the reasons why this node has, or lacks, quorum (the right to run resources and
+ * to fence its peer). Each key is a problem code; `catalogue.ts` fills in the placeholders.
+ */
 export const quorumWords: WordTable = {
-  'quorum-both': { what: 'Both nodes are there.' },
-  'quorum-alone': { what: '{self} is alone, and goes on.' },
+  'quorum-both': { what: 'Both nodes are online.' },
+  'quorum-alone': { what: '{self} is alone and keeps quorum.' },
   'quorum-waits': {
-    what: '{self} has started alone and waits for {peer}: it starts nothing and fences nobody.',
-    advice: 'Start {peer}. If it is off for good: "pairbeat confirm-off {peer} --yes".',
+    what: '{self} started alone and is waiting for {peer}. Until then it starts no resource and does not fence.',
+    advice: 'Start {peer}. If it is off and will stay off, run "pairbeat confirm-off {peer} --yes".',
   },
   'quorum-minority': {
-    what: '{self} is alone, and one vote of two is no majority (two_node off).',
-    advice: 'Start {peer}, or write "two_node on" into pairbeat.conf.',
+    what: '{self} is alone, and one vote of two is not a majority (two_node off).',
+    advice: 'Start {peer}, or set "two_node on" in pairbeat.conf.',
   },
   'quorum-untold': {
-    what: 'The heartbeat that runs here does not tell of quorum: its version is older than this command.',
-    meaning: 'Nothing is wrong with the cluster.',
-    advice: 'Restart it with "heartbeat -R".',
+    what: 'The running daemon does not report quorum, because it is from an older release than this command.',
+    meaning: 'This is not a fault of the cluster.',
+    advice: 'Restart the daemon with "heartbeat -R".',
   },
 };

@@ -1,119 +1,126 @@
-/** Words: a running node gets another configuration. */
+/**
+ * Message texts about changing the configuration of a running node: a reload (`heartbeat -r`), a restart of the daemon
+ * that keeps resources running (`heartbeat -R`), `pairbeat push-config` and `pairbeat address`. Each key is a problem
+ * code; `catalogue.ts` fills in the placeholders.
+ */
 import type { WordTable } from './words.ts';
 
 export const reconfigurationWords = {
-  'evidence-heldHere': { what: 'The group runs here already, and a part of it is started.' },
-  'reload-begins': { what: '{who} asked to read the configuration again: {lines} line(s) differ.' },
-  'reload-nothing-new': { what: '{who} asked to read the configuration again: it says what holds already.' },
+  'evidence-heldHere': { what: 'The group already runs on this node, and one of its resources is being started.' },
+  'reload-begins': { what: '{who} requested a reload of the configuration: {lines} line(s) differ.' },
+  'reload-nothing-new': { what: '{who} requested a reload of the configuration: nothing has changed.' },
   'reload-change': { what: '{text}' },
   'reload-error': { what: '{text}' },
   'reload-refused': {
-    what: 'The configuration was not read again for {who}: it has {errors} error(s).',
-    meaning: 'Nothing has changed: what held before goes on, for all files.',
+    what: 'The reload requested by {who} was refused: the configuration has {errors} error(s).',
+    meaning: 'Nothing was changed. The previous version of every file stays active.',
     advice: 'Run "pairbeat check": it shows each error with its line.',
   },
   'reload-cuts-links': {
-    what: 'The configuration was not read again for {who}: no link in it is one that works now.',
-    meaning: 'The other node would hear nothing more from this one until it is reloaded as well, and take over.',
-    advice: 'Leave one link as it is, reload both nodes, then change that one and reload both again.',
+    what: 'The reload requested by {who} was refused: the new configuration keeps none of the links that work now.',
+    meaning: 'The peer would receive no keepalives from this node until it was reloaded too, and would take over.',
+    advice: 'Keep one link unchanged and reload both nodes. Then change that link and reload both nodes again.',
   },
   'reload-empties': {
-    what: 'The configuration was not read again for {who}: haresources names no group any more, and {groups} did before.',
-    meaning: 'All of them would be stopped, and the other node would start none of them. Nothing has changed.',
+    what: 'The reload requested by {who} was refused: haresources is now empty, and it had {groups} groups before.',
+    meaning: 'Nothing was changed. The reload would stop all groups, and the peer would start none of them.',
     advice:
-      'If the file was cut short, put it back. To stop everything on purpose, stop heartbeat ("heartbeat -k") on both nodes.',
+      'If the file was truncated by accident, restore it. To stop all groups on purpose, run "heartbeat -k" on both nodes.',
   },
   'reload-cannot-start': {
-    what: 'The configuration was not read again for {who}: {resource} in {group} cannot start on this machine: {reason}.',
-    meaning: 'Nothing has changed: what runs goes on running.',
-    advice: 'Mend the line in haresources, or install here what is missing, and reload again.',
+    what: 'The reload requested by {who} was refused: {resource} in {group} cannot start on this machine: {reason}.',
+    meaning: 'Nothing was changed, and resources keep running.',
+    advice: 'Correct the line in haresources, or install the missing software on this node. Then reload again.',
   },
-  restarting: { what: 'heartbeat starts again for {who}; what runs here goes on running.' },
+  restarting: { what: 'The daemon is restarting at the request of {who}. Resources keep running.' },
   'restart-failed': {
-    what: 'heartbeat could not start again, and ends.',
-    meaning: 'Its guardian goes on watching over what runs, and lets go in time if nobody comes.',
-    advice: 'Start it now: "systemctl start heartbeat".',
+    what: 'The daemon could not restart and exits.',
+    meaning:
+      'The guardian keeps the resources running for now, and stops them before the peer takes over unless a new daemon starts.',
+    advice: 'Start the daemon now: "systemctl start heartbeat".',
   },
   'restart-busy': {
-    what: 'heartbeat was not started again: something is still being started, stopped or handed over.',
+    what: 'The daemon was not restarted: a start, stop or handover is in progress.',
     meaning: 'Nothing was changed.',
-    advice: 'Look at "pairbeat status", and ask again when nothing moves.',
+    advice: 'Repeat the command when "pairbeat status" shows nothing in progress.',
   },
   'restart-not-covered': {
-    what: 'heartbeat was not started again: the other node has not acknowledged that it should wait longer than {deadtimeMs} ms.',
-    meaning: 'It might take over in the middle of it. Nothing was changed.',
-    advice: 'See that the nodes hear each other ("pairbeat status"); or hand the groups over first ("hb_standby all").',
+    what: 'The daemon was not restarted: the peer has not acknowledged that it should wait longer than {deadtimeMs} ms.',
+    meaning: 'Nothing was changed. The peer might take over during the restart.',
+    advice:
+      'Check that the nodes are in contact ("pairbeat status"), or hand the resources over first ("hb_standby all").',
   },
   'restart-alone-too-short': {
-    what: 'heartbeat was not started again: the other node is not there, and if it came back it would start everything after {initdeadMs} ms of silence.',
-    meaning: 'That is too short to be sure that this daemon is back in time. Nothing was changed.',
+    what: 'The daemon was not restarted: the peer is offline, and if it came back during the restart it would start all resources after {initdeadMs} ms.',
+    meaning: 'Nothing was changed. The restart might take longer than that.',
     advice:
-      'Set initdead to 5 s or more, run "heartbeat -r", and ask again. Or accept an interruption: "heartbeat -k", then start it.',
+      'Set initdead to 5 s or more, run "heartbeat -r", and repeat the command. Or accept an outage: run "heartbeat -k", then start the daemon.',
   },
   'ssh-failed': {
-    what: 'The other machine could not be reached over ssh as {host}: {reason}.',
-    meaning: 'Nothing more was done there.',
-    advice: 'Try "ssh -o BatchMode=yes {host} true" until it works without a question, or name another host.',
+    what: 'The peer could not be reached over ssh as {host}: {reason}.',
+    meaning: 'No further step was carried out there.',
+    advice: 'Make "ssh -o BatchMode=yes {host} true" work without a prompt, or name another host.',
   },
   'push-check-failed': {
-    what: 'The files are not valid on {host} ("pairbeat check" exits {code}): {output}.',
-    meaning: 'The files that were there are back in place, and nothing was taken up.',
+    what: 'The files are not valid on {host} ("pairbeat check" exited with {code}): {output}.',
+    meaning: 'The previous files were restored there, and nothing was reloaded.',
     advice:
-      'Mend what it says here, and push again. Lines that differ between the nodes (ucast with one address) cannot be pushed.',
+      'Fix these errors on this node, then push again. Lines that must differ between the nodes (ucast with one address) cannot be pushed.',
   },
   'push-reload-failed': {
-    what: 'heartbeat on {host} did not take the files up (exit {code}): {output}.',
-    meaning: 'The files that were there are back in place.',
-    advice: 'Look at its log.',
+    what: 'heartbeat on {host} did not reload the files (exit code {code}): {output}.',
+    meaning: 'The previous files were restored there.',
+    advice: 'Check the log of that node.',
   },
   'address-malformed': {
     what: '{reason}: nothing was changed.',
-    advice: 'Write it as in haresources: ADDRESS/PREFIX/DEVICE, 192.168.1.101/24/eth0 for example.',
+    advice: 'Write it as in haresources, ADDRESS/PREFIX/DEVICE, for example 192.168.1.101/24/eth0.',
   },
   'address-cannot-start-here': {
-    what: '{address} could not start on this machine: {reason}.',
+    what: '{address} cannot start on this machine: {reason}.',
     meaning: 'Nothing was changed.',
     advice:
-      'The form is ADDRESS/PREFIX/DEVICE; "ip link" lists the devices, "ip route" the networks that are connected.',
+      'The form is ADDRESS/PREFIX/DEVICE. "ip link" lists the devices, and "ip route" lists the connected networks.',
   },
-  'address-there': { what: '{address} is in haresources already, in the group {group}.' },
+  'address-there': { what: '{address} is already in haresources, in the group {group}.' },
   'address-not-there': { what: 'haresources has no address {address}[ in the group {group}].' },
   'address-group-needed': {
-    what: 'haresources has several groups: which one is meant is not clear.',
-    advice: 'Say it with --group. The groups are: {groups}.',
+    what: 'haresources has several groups, so the command needs the name of one.',
+    advice: 'Name it with --group. The groups are: {groups}.',
   },
   'address-names-group': {
-    what: '{address} is the first word of its line, and so the name of the group {group}.',
-    meaning: 'Without it the group would be another one, and be stopped until both nodes know it.',
-    advice: 'Edit haresources on both nodes by hand and reload both, at a time when the group may be down.',
+    what: '{address} is the first resource of its line, so it is also the name of the group {group}.',
+    meaning: 'Removing it would rename the group, which would stay stopped until both nodes had the new name.',
+    advice: 'Plan an outage of the group, edit haresources on both nodes by hand, and reload both.',
   },
   'group-changing': {
-    what: 'haresources names other resources for {group}: {stops} to stop, {starts} to start. The rest goes on running.',
+    what: 'The resources of {group} have changed in haresources: {stops} to stop, {starts} to start. The others keep running.',
   },
   'group-renamed': {
-    what: '{from} is called {group} now. It goes on running.',
-    meaning: 'Its agent hears the former name until it is stopped: it may keep notes under it.',
+    what: '{from} was renamed to {group} and keeps running.',
+    meaning:
+      'Its agent keeps receiving the old name until the resource next stops, because agents may store state under that name.',
   },
   'group-removed': {
-    what: 'haresources does not name {group} any more: it is stopped.',
-    meaning: 'The other node does not start it either as long as this one does not know it.',
+    what: '{group} is no longer configured, so it is being stopped.',
+    meaning: "The peer does not start it either while this node's configuration lacks it.",
   },
   'resource-elsewhere': {
-    what: '{resource} belongs to {group} by haresources here, and to {other} by what runs on {peer}.',
-    meaning: 'It is not started here: it might run on both nodes.',
+    what: "{resource} belongs to {group} in this node's haresources, but {peer} runs it as part of {other}.",
+    meaning: 'It is not started here, because it might then run on both nodes.',
     advice: 'Make haresources the same on both nodes ("pairbeat push-config" copies it), and reload both.',
   },
-  'group-changed': { what: '{group} was changed while it ran: it consists of {resources} resource(s) now.' },
-  'parameters-taken-in': { what: '{group} runs on with its new parameters: its agent has taken them in.' },
+  'group-changed': { what: '{group} was changed while it was running and now has {resources} resource(s).' },
+  'parameters-taken-in': { what: 'The agent of {group} has reloaded its new parameters without a restart.' },
   'group-offered-incomplete': {
-    what: '{group} is offered to {peer}: {down} cannot run here.',
-    meaning: 'If {peer} cannot run all of it either, the part that runs comes back.',
+    what: '{group} is offered to {peer}, because {down} cannot run here.',
+    meaning: 'If {peer} cannot run all of it either, the part that works moves back.',
   },
   'resource-left-out': {
-    what: '{resource} was to be added to {group}, and did not start: {reason}.',
+    what: '{resource} was added to {group} but did not start: {reason}.',
     meaning:
-      'Nothing to the right of it is started without it[ ({behind})].[ DOWN although it ran before: {down}.] The rest of {group} goes on running.',
+      'The resources after it in the group are not started[ ({behind})].[ Now DOWN, although it ran before: {down}.] The rest of {group} keeps running.',
     advice:
-      'Mend what the reason names, then run "heartbeat -r" again; or take {resource} out of haresources on both nodes and reload both.',
+      'Fix the cause, then run "heartbeat -r" again. Or remove {resource} from haresources on both nodes and reload both.',
   },
 } as const satisfies WordTable;

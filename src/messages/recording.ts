@@ -1,62 +1,66 @@
-/** Words: the journal, its replay, the timeline. */
+/**
+ * Message texts about the journal, the daemon's record of its events and decisions: errors of `pairbeat replay` and
+ * `pairbeat timeline`, and the lines of a timeline (the `moment-` codes). Each key is a problem code; `catalogue.ts`
+ * fills in the placeholders.
+ */
 import type { WordTable } from './words.ts';
 
 export const recordingWords = {
   'recorder-failed': {
-    what: 'The journal does not record what this node decides any more: {error}.',
-    meaning: 'The node goes on as before. Milestones are still written; "pairbeat replay" ends at this point.',
+    what: 'The journal no longer records the decisions of this node: {error}.',
+    meaning: 'The node works as before. The timeline is still written, but "pairbeat replay" ends at this point.',
     advice:
-      'This is a mistake in Pairbeat. Keep the journal and this line and report it. A restart of the daemon records again.',
+      'This is a bug in Pairbeat. Please report it with the journal and this line. Recording resumes when the daemon is restarted.',
   },
   'journal-not-there': {
     what: 'There is no journal at {path}.',
-    advice: 'It is in the directory "journal" of the state directory: give that, or one file of it.',
+    advice: 'Give the directory "journal" in the state directory, or one of its files.',
   },
   'journal-not-readable': {
     what: 'The journal at {path} cannot be read: {error}.',
     advice: 'Read it as root or as a member of the group that owns it.',
   },
   'journal-empty': {
-    what: 'There is no segment of a journal in {path}.',
-    meaning: 'The files of a journal are called journal-<number>.ndjson.',
+    what: 'There are no journal files in {path}.',
+    meaning: 'Journal files are named journal-<number>.ndjson.',
   },
   'journal-without-steps': {
-    what: 'Nothing of {path} can be replayed.',
+    what: 'The journal at {path} cannot be replayed.',
     meaning:
-      'It has no checkpoint followed by steps: it was written by a version that did not record them ({versions}; this is {version}), or its beginning is missing.',
-    advice: 'Give the whole directory. "pairbeat timeline" reads such a journal all the same.',
+      'It has no checkpoint that is followed by steps. Either its beginning is missing, or the release that wrote it did not record steps ({versions}; this is {version}).',
+    advice: 'Give the whole directory. "pairbeat timeline" can still read such a journal.',
   },
   'export-exists': {
-    what: '{path} exists already.',
+    what: '{path} already exists.',
     meaning: 'It was not overwritten.',
-    advice: 'Give another name.',
+    advice: 'Choose another name.',
   },
   'when-unclear': {
-    what: '"{text}" is no time.',
-    advice: 'Write 14:30, "2026-11-25 14:30:05", or how long ago: 90s, 10m, 2h, 1d.',
+    what: '"{text}" is not a valid time.',
+    advice: 'Write 14:30, "2026-11-25 14:30:05", or an age such as 90s, 10m, 2h or 1d.',
   },
-  'moment-boot': { what: 'The daemon begins (generation {generation}).' },
+  'moment-boot': { what: 'The daemon starts (generation {generation}).' },
   'moment-boot-adopts': {
-    what: 'The daemon begins (generation {generation}) and goes on with what runs: {resources}.',
+    what: 'The daemon starts (generation {generation}) and adopts the running resources: {resources}.',
   },
-  'moment-last-heard': { what: 'The last word of {peer} comes in.' },
-  'moment-peer-silent': { what: '{peer} has been silent for {ms} ms: it counts as dead.' },
-  'moment-peer-heard': { what: '{peer} is heard (generation {generation}).' },
-  'moment-peer-returns': { what: '{peer} is heard again (generation {generation}).' },
-  'moment-own-pause': { what: 'This node stood still for {ms} ms, longer than its deadtime.' },
+  'moment-last-heard': { what: 'The last keepalive from {peer} arrives.' },
+  'moment-peer-silent': { what: '{peer} has been silent for {ms} ms and is declared dead.' },
+  'moment-peer-heard': { what: '{peer} is online (generation {generation}).' },
+  'moment-peer-returns': { what: '{peer} is online again (generation {generation}).' },
+  'moment-own-pause': { what: 'This node stalled for {ms} ms, longer than its deadtime.' },
   'moment-command': { what: '{who} asks: {verb}.' },
-  'moment-stop-requested': { what: 'The daemon is told to stop.' },
+  'moment-stop-requested': { what: 'The daemon receives a request to stop.' },
   'moment-handover': {
     what: 'Handover from {from} to {to}: {reason}.',
     values: {
       reason: {
-        standby: 'somebody asked for it',
-        failback: 'back to the node that haresources names',
+        standby: 'requested by an operator',
+        failback: 'failback to the node that haresources names',
         stop: '{from} leaves the cluster',
       },
     },
   },
-  'moment-released': { what: '{from} has let go of everything that it was to give.' },
+  'moment-released': { what: '{from} has released all resources of the handover.' },
   'moment-releases': { what: 'Releases at once: {resources}.' },
   'moment-stops': { what: 'Stops {resource}.' },
   'moment-stopped': { what: '{resource} is stopped ({ms} ms).' },
@@ -67,20 +71,22 @@ export const recordingWords = {
   'moment-fences': { what: 'Fences {peer} with {device} ({action}).' },
   'moment-fenced': { what: '{device} confirms that {peer} is off[ ({detail})].' },
   'moment-fence-failed': { what: '{device} did not fence {peer}: {outcome}[ ({detail})].' },
-  'moment-guardian-acted': { what: 'The guardian has let go of what ran here while the daemon was away.' },
-  'moment-host-lost': { what: 'The agent host is gone: {reason}.' },
-  'moment-exit': { what: 'The daemon ends.' },
+  'moment-guardian-acted': { what: "The guardian stopped this node's resources while the daemon was not running." },
+  'moment-host-lost': { what: 'The agent host was lost: {reason}.' },
+  'moment-exit': { what: 'The daemon exits.' },
   'moment-journal-ends': {
-    what: 'The journal of this daemon ends here without a goodbye: it or its machine died, or it still runs.',
+    what: 'The journal of this daemon ends here without a shutdown: the daemon or its machine failed, or it is still running.',
   },
-  'moment-core-broke': { what: 'An invariant was broken: the daemon ends itself, its guardian lets go.' },
+  'moment-core-broke': {
+    what: 'The daemon detects an inconsistent internal state and exits, and the guardian stops its resources.',
+  },
   'moment-lost': { what: '{records} records were not written: the disk was full or too slow.' },
   'timeline-nothing': {
-    what: 'The journal tells of nothing that began or moved[ since {since}].',
-    advice: 'Without --since the last incident is shown, however old.',
+    what: 'The journal records no start, failover or handover[ since {since}].',
+    advice: 'Omit --since to see the most recent incident, however old it is.',
   },
   'timeline-other-pair': {
-    what: 'The journal given with --peer is one of {theirs}, and not of {peer}.',
-    advice: 'Give the journal of the other node of this pair.',
+    what: 'The journal given with --peer belongs to {theirs}, not to {peer}.',
+    advice: "Give the journal of this node's peer.",
   },
 } as const satisfies WordTable;

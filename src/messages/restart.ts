@@ -1,4 +1,7 @@
-/** Messages about a restarted daemon, and about the wait for a peer that it has not heard. */
+/**
+ * Message texts about a daemon that was restarted after a crash, and about a node that waits for a peer that it has not
+ * seen since it started. Each key is a problem code; `catalogue.ts` fills in the placeholders.
+ */
 import type { ProblemWords } from './words.ts';
 
 export const restartWords: Readonly<Record<string, ProblemWords>> = {
@@ -7,17 +10,17 @@ export const restartWords: Readonly<Record<string, ProblemWords>> = {
     advice: 'Look for the cause in the log and in "journalctl -u heartbeat". Then run "pairbeat cleanup" on this node.',
   },
   'peer-remembered': {
-    what: 'The previous daemon knew {peer}. If {peer} is not heard within {waitMs} ms, it is fenced.',
+    what: 'The previous daemon was in contact with {peer}. If {peer} sends no keepalive within {waitMs} ms, it is fenced.',
   },
   'fencing-resumed': {
-    what: 'The previous daemon ended before it had fenced {peer}. Fencing continues unless {peer} is heard within {waitMs} ms.',
+    what: 'The previous daemon ended before it had fenced {peer}. Fencing continues unless {peer} sends a keepalive within {waitMs} ms.',
   },
   'condition-peer-lost': {
-    what: '{peer} has not been heard since the daemon on {node} was restarted: if {node} fails, nothing takes over.',
+    what: '{peer} has not been seen since the daemon on {node} was restarted: if {node} fails, no node takes over.',
     advice: 'Bring {peer} back.',
   },
   'protection-peer-lost': {
-    what: '{peer} has not been heard since the daemon was restarted. Its resources start here after it is fenced.',
+    what: '{peer} has not been seen since the daemon was restarted. Its resources start here after it is fenced.',
     advice: 'If {peer} is running, check the links and authkeys.',
   },
   'peer-wait-takeover': {
@@ -27,6 +30,6 @@ export const restartWords: Readonly<Record<string, ProblemWords>> = {
     what: 'This node has waited {waitedSeconds} s for {peer}. In {remainingSeconds} s it begins to fence {peer}.',
   },
   'peer-wait-wait': {
-    what: 'This node has waited {waitedSeconds} s for {peer}. It waits without a time limit, until {peer} is heard or a fence device or an operator confirms that {peer} is off.',
+    what: 'This node has waited {waitedSeconds} s for {peer}. It waits without a timeout, until {peer} joins or a fence device or an operator confirms that {peer} is off.',
   },
 };

@@ -1,13 +1,17 @@
 import type { WordTable } from './words.ts';
 
-/** The crm shell. */
+/**
+ * Error texts of `crm`, the crmsh-compatible shell. A few of them repeat crmsh's wording ("No such command", "No
+ * closing quotation") because scripts test for it. Each key is a problem code; `catalogue.ts` fills in the
+ * placeholders.
+ */
 export const shellWords: WordTable = {
   'crm-no-such-command': {
     what: '{word}: No such command[ (did you mean "{nearest}"?)].',
-    advice: '"help" lists what there is.',
+    advice: '"help" lists the commands.',
   },
   'crm-not-here': {
-    what: '"{command}" is not there: {why}.',
+    what: '"{command}" is not supported: {why}.',
     advice: '{instead}',
   },
   'crm-misuse': {
@@ -15,104 +19,104 @@ export const shellWords: WordTable = {
     advice: 'Usage: {usage}.',
   },
   'crm-line-broke': {
-    what: 'This line has hit a fault in crm itself: {error}.',
-    meaning: 'It is not your mistake. The draft is as it was before the line.',
-    advice: 'Report it together with what stands below. The line was: {line}.',
+    what: 'crm hit an internal error on this line: {error}.',
+    meaning: 'This is a bug in Pairbeat. Your uncommitted changes are as they were before the line.',
+    advice: 'Please report it with the details below. The line was: {line}.',
   },
   'crm-quotation-open': {
     what: 'No closing quotation.',
   },
   'crm-no-such-object': {
-    what: 'There is no {kind} {id}[; {nearest} was perhaps meant].',
-    advice: '"crm configure show" lists what is configured.',
+    what: 'There is no {kind} {id}[ (did you mean {nearest}?)].',
+    advice: '"crm configure show" lists the configuration.',
   },
   'crm-no-such-value': {
     what: "Attribute '{name}' not found for '{owner}'.",
   },
   'crm-secret-elsewhere': {
-    what: '{name} of {resource} is kept in a file of Pacemaker, which nobody reads here.',
+    what: '{name} of {resource} is stored in a Pacemaker secret file, which Pairbeat does not read.',
     advice:
-      '"crm resource secret {resource} unstash {name}" fetches it on the machine that has the file; "set" gives a new one.',
+      'On the machine that has the file, "crm resource secret {resource} unstash {name}" imports the value. Or set a new value with "set".',
   },
   'crm-no-such-operation': {
     what: '{resource} has no operation {operation} in the configuration.',
     advice: 'Add one: "crm configure monitor {resource} 10s:30s".',
   },
   'crm-runs-nowhere': {
-    what: '{resource} runs nowhere.',
-    advice: '"crm explain {resource}" says why.',
+    what: '{resource} is not running on any node.',
+    advice: '"crm explain {resource}" shows the reason.',
   },
   'crm-runs-there': {
-    what: '{resource} runs on {node} already.',
+    what: '{resource} is already running on {node}.',
     meaning: 'Nothing was changed.',
   },
   'crm-cannot-move': {
     what: '{resource} would not run on {node}.',
     meaning: 'Nothing was changed.',
-    advice: '"crm explain {resource} --on {node}" says why.',
+    advice: '"crm explain {resource} --on {node}" shows the reason.',
   },
   'crm-did-not-move': {
-    what: '{resource} did not arrive on {node}.',
-    meaning: 'The constraint that was to bring it there is gone again.',
-    advice: '"crm explain {resource}" says what has happened.',
+    what: '{resource} did not move to {node}.',
+    meaning: 'The temporary constraint for the move was removed.',
+    advice: '"crm explain {resource}" shows what happened.',
   },
   'crm-nothing-runs-here': {
-    what: '{source} is a configuration, and nothing runs by it.',
-    advice: 'Leave out -c and CIB_file to work on the cluster.',
+    what: 'This command needs a live cluster, but {source} is only a stored configuration.',
+    advice: 'Omit -c and unset CIB_file to work on the live cluster.',
   },
   'crm-not-settled': {
-    what: 'After {seconds} s the cluster still has to do this: {open}.',
-    meaning: 'The change itself holds, and the cluster goes on.',
-    advice: '"crm status" shows how far it is.',
+    what: 'After {seconds} s, these actions are still pending: {open}.',
+    meaning: 'The change is committed, and the cluster continues to carry it out.',
+    advice: '"crm status" shows the progress.',
   },
   'crm-not-started': {
-    what: 'Heartbeat does not answer on this node after {seconds} s.',
-    advice: 'See its log, or "pairbeat check".',
+    what: 'The daemon on this node does not answer after {seconds} s.',
+    advice: 'Check its log, or run "pairbeat check".',
   },
   'crm-needs-force': {
-    what: '{what}, and nobody is there to be asked.',
+    what: '{what}, and there is no terminal to ask for confirmation.',
     meaning: 'Nothing was done.',
-    advice: 'Say it with --yes if it is meant.',
+    advice: 'To confirm, repeat the command with --yes.',
   },
   'crm-pair-has-two': {
     what: '{node} is one of the two nodes that ha.cf names, so it cannot be removed.',
     advice:
-      'Put its successor into the "node" line of ha.cf on both nodes and run "heartbeat -R"; then remove it. A new machine under the same name needs no removal.',
+      'Put the new node\'s name into the "node" line of ha.cf on both nodes and run "heartbeat -R"; then remove the old node. A new machine with the same name needs no removal.',
   },
   'crm-nothing-to-confirm': {
-    what: 'No change waits for a confirmation.',
-    meaning: 'It has been confirmed, or was taken back.',
-    advice: '"crm history changes" shows what became of it.',
+    what: 'There is no unconfirmed commit.',
+    meaning: 'The last one was confirmed or rolled back.',
+    advice: '"crm history changes" shows what happened to it.',
   },
   'crm-nothing-to-undo': {
-    what: 'No change of {source} is on record here.',
+    what: 'There is no change of {source} to undo.',
     meaning: 'Only changes that this user made with crm on this machine can be undone.',
   },
   'crm-changed-since': {
-    what: '{source} has been changed by somebody else since.',
-    meaning: 'Nothing was undone: their change would go too.',
-    advice: 'See "crm history changes". "crm --yes undo" does it all the same.',
+    what: '{source} has been changed again since your change.',
+    meaning: 'Nothing was undone, because the later change would be lost too.',
+    advice: 'Check "crm history changes". To undo both changes, run "crm --yes undo".',
   },
   'crm-shadow-there': {
-    what: 'There is a shadow {name} already.',
-    advice: '"crm cib use {name}" works on it, "crm cib new {name} --force" replaces it.',
+    what: 'The shadow CIB {name} already exists.',
+    advice: '"crm cib use {name}" selects it, and "crm cib new {name} --force" replaces it.',
   },
   'crm-shadow-unwritable': {
-    what: 'The shadow {path} cannot be written: {error}.',
-    advice: 'Work as root, or name a folder of yours in CIB_shadow_dir.',
+    what: 'The shadow CIB {path} cannot be written: {error}.',
+    advice: 'Run the command as root, or set CIB_shadow_dir to a directory of your own.',
   },
   'crm-editor-failed': {
-    what: 'The editor {editor} ended with {code}.',
-    meaning: 'The draft is as it was.',
-    advice: 'Name another one: "crm options set editor nano", or EDITOR.',
+    what: 'The editor {editor} exited with {code}.',
+    meaning: 'Your uncommitted changes are as they were before.',
+    advice: 'Choose another editor with "crm options set editor nano", or set EDITOR.',
   },
   'crm-filter-failed': {
-    what: '{program} ended with {code}.',
-    meaning: 'The draft is as it was.',
+    what: '{program} exited with {code}.',
+    meaning: 'Your uncommitted changes are as they were before.',
   },
   'crm-no-systemd': {
-    what: 'There is no systemd here that could {verb} heartbeat.',
-    advice: 'Have it started as this machine starts its other services.',
+    what: 'crm cannot {verb} heartbeat, because this machine does not run systemd.',
+    advice: "Use this machine's own service manager.",
   },
   'crm-node-unreachable': {
     what: 'The command cannot {verb} the cluster service on {node}, because ssh to {node} failed.',
@@ -124,19 +128,19 @@ export const shellWords: WordTable = {
     advice: 'Run "crm cluster {verb}" on {node} itself, and read its log.',
   },
   'crm-pair-there': {
-    what: '{path} exists already: this machine belongs to a pair.',
+    what: '{path} already exists: this machine belongs to a pair.',
     meaning: 'Nothing was changed.',
-    advice: 'With --force there will be another one, and the old files are kept with ".before" behind their names.',
+    advice: 'Use --force to set up a new pair. The old files are then kept with the suffix ".before".',
   },
   'crm-not-ready': {
-    what: 'This is no time for a rehearsal: {reason}.',
+    what: 'The cluster is not ready for a failover test: {reason}.',
     meaning: 'Nothing was done.',
-    advice: '"crm status" and "crm doctor" show what to mend first.',
+    advice: '"crm status" and "crm doctor" show what to fix first.',
   },
   'crm-not-copied': {
     what: '{path} could not be copied to {node} over ssh.',
-    meaning: 'What was there is as it was.',
-    advice: 'Try "ssh {node}"; the folder must be there too.',
+    meaning: 'The file on that node is unchanged.',
+    advice: 'Check that "ssh {node}" works and that the directory exists there.',
   },
   'crm-not-fetched': {
     what: '{path} could not be read on {node} over ssh.',
@@ -145,16 +149,17 @@ export const shellWords: WordTable = {
   'crm-join-failed': {
     what: '{name} could not be fetched from {host} over ssh.',
     meaning: 'Nothing was written.',
-    advice: 'Try "ssh {host}". On that node "crm cluster init" has to come first.',
+    advice: 'Check that "ssh {host}" works, and that "crm cluster init" has been run on that node.',
   },
   'crm-join-not-named': {
-    what: 'The pair of {host} has no node called {node}.',
+    what: 'The pair of {host} has no node named {node}.',
     meaning: 'Nothing was written.',
-    advice: 'Name this machine in its ha.cf: "crm cluster init -N {node} ..." there, or change the name here.',
+    advice:
+      'Add this machine to its ha.cf ("crm cluster init -N {node} ..." there), or change the host name of this machine.',
   },
   'crm-haresources-mode': {
-    what: 'This pair runs haresources, and "{command}" is for crm mode.',
+    what: 'This pair runs in haresources mode, and "{command}" needs crm mode.',
     meaning: 'Nothing was changed.',
-    advice: 'What runs where stands in haresources; "pairbeat status", hb_standby and hb_takeover look after it.',
+    advice: 'In haresources mode, edit haresources and use "pairbeat status", hb_standby and hb_takeover.',
   },
 };

@@ -1,12 +1,15 @@
-/** One entry of the catalogue. `{field}` is filled in; `[...]` disappears where a field in it is missing. */
+/**
+ * Defines the shape of an entry in the message catalogue (`catalogue.ts`). Each text is a template: `{field}` is
+ * replaced by a field of the problem, and a part in square brackets is omitted if one of its fields is missing.
+ */
 export interface ProblemWords {
-  /** What happened: a whole sentence. */
+  /** What happened, as a full sentence. */
   readonly what: string;
-  /** What follows from it for the service; absent where that is plain. */
+  /** The consequence for the user. It is omitted if it is obvious. */
   readonly meaning?: string;
-  /** What a person should do now; absent where nothing needs doing. */
+  /** The action that the administrator should take. It is omitted if no action is needed. */
   readonly advice?: string;
-  /** Fields whose values are words of the core, and what to show for them. */
+  /** Display texts for fields with enumerated values, by field name and then by value. */
   readonly values?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 

@@ -1,11 +1,15 @@
-/** What the daemon tells `alert-sender`, and whoever else is to hear of something, as data. */
+/**
+ * Defines alerts: the cluster events that the daemon sends to alert agents, by mail and to webhooks. For mail and
+ * webhooks the daemon starts the program `alert-sender` and passes it a `Message` as JSON. Webhook receivers see the
+ * `Alert` object, so its fields must stay stable.
+ */
 
 export type Alert = NodeAlert | FencingAlert | ResourceAlert | AttributeAlert | GroupAlert | AlarmAlert;
 
 interface Common {
-  /** Whom it is about. */
+  /** The node that the alert is about. */
   readonly node: string;
-  /** One line for people. */
+  /** A description of one line, for people. */
   readonly text: string;
 }
 
@@ -20,25 +24,28 @@ export interface FencingAlert extends Common {
   readonly succeeded: boolean;
 }
 
-/** A start or stop that has ended, or a status that says that the resource has failed. */
+/** Reports a finished start or stop, or a monitor that found the resource failed. */
 export interface ResourceAlert extends Common {
   readonly kind: 'resource';
   readonly resource: string;
   readonly task: 'start' | 'stop' | 'monitor';
   readonly outcome: 'done' | 'failed' | 'timeout' | 'unknown';
-  /** Of the agent, as OCF has them; the one that was wanted is 0. */
+  /** The agent's OCF exit code. The expected code is always 0. */
   readonly exitCode: number;
   readonly tookMs: number;
 }
 
-/** Told only to agents that ask for it. */
+/** Reports a changed node attribute. It is sent only to alert agents that select attribute events. */
 export interface AttributeAlert extends Common {
   readonly kind: 'attribute';
   readonly name: string;
   readonly value: string;
 }
 
-/** Told to people only: agents of Pacemaker know no groups and no alarms. */
+/**
+ * Reports a change of a resource group. Group and alarm alerts go only to mail and webhooks, because Pacemaker's alert
+ * agents know neither kind.
+ */
 export interface GroupAlert extends Common {
   readonly kind: 'group';
   readonly group: string;
@@ -50,7 +57,10 @@ export interface AlarmAlert extends Common {
   readonly isOver: boolean;
 }
 
-/** Is anything worse than before? It decides how a subject begins. */
+/**
+ * Returns whether the alert reports a problem rather than a recovery or a routine event. This selects the prefix of the
+ * mail subject.
+ */
 export function isBad(alert: Alert): boolean {
   switch (alert.kind) {
     case 'node':
@@ -67,7 +77,10 @@ export function isBad(alert: Alert): boolean {
   }
 }
 
-/** In the variable PAIRBEAT_ALERT: a process list shows no address that is a secret. */
+/**
+ * One delivery for `alert-sender`. It is passed in the environment variable PAIRBEAT_ALERT, so that a secret URL does
+ * not appear in the process list.
+ */
 export interface Message {
   readonly to: { readonly kind: 'mail'; readonly address: string } | { readonly kind: 'webhook'; readonly url: string };
   readonly smtp: string;
@@ -78,6 +91,6 @@ export interface Message {
   readonly alert: Alert;
   readonly reportedBy: string;
   readonly sequence: number;
-  /** ISO 8601. */
+  /** The time of the event, in ISO 8601. */
   readonly time: string;
 }

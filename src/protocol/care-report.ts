@@ -1,19 +1,25 @@
-/** What `status` says of programs of respawn and failfast lines and of the watchdog. */
+/**
+ * Defines the parts of `pairbeat status --json` that describe the supervised programs (the `respawn` and `failfast`
+ * lines of ha.cf) and the watchdog device. `StatusReport` in `status.ts` includes them.
+ */
 
 export interface ServiceReport {
   readonly kind: 'respawn' | 'failfast';
   readonly user: string;
-  /** Path and arguments. */
+  /** The program's path and arguments. */
   readonly program: string;
-  /** running, pausing, stopping, finished (exit code 100), given-up, reboot-failed. */
+  /** One of running, pausing, stopping, finished (exit code 100), given-up and reboot-failed. */
   readonly phase: string;
 }
 
 export interface WatchdogReport {
   readonly device: string;
-  /** waiting, armed, unavailable, condemned. */
+  /** One of waiting, armed, unavailable and condemned (no longer fed, so that it resets the machine). */
   readonly state: string;
-  /** Seconds without a keepalive after which it resets this machine; absent when the device does not say. */
+  /**
+   * The number of seconds without a keepalive after which the watchdog resets this machine. It is absent if the device
+   * does not report it.
+   */
   readonly timeoutSeconds?: number;
   readonly reason?: string;
 }

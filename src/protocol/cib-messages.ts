@@ -1,12 +1,13 @@
 /**
- * What tools ask the planner about the configuration of the cluster, over its socket in the run directory: one question a
- * connection, one JSON object a line. `pairbeat` commands with small questions use the daemon's sockets instead (verbs.ts).
+ * Defines the protocol with which `crm`, `cibadmin` and other commands read and commit the CIB. They connect to
+ * `cib.sock` of the planner, the process that stores the CIB. A connection carries one request and one answer, each a
+ * line of JSON. All other requests go to the daemon's control sockets (`verbs.ts`).
  */
 import type { Problem } from '../core/base/result.ts';
 
 export const cibSocket = { name: 'cib.sock', mode: 0o660, group: 'haclient' } as const;
 
-/** A document of 16 MiB, each quotation mark in it escaped. */
+/** The size limit of a line. It fits a CIB of 16 MiB even if every character has to be escaped. */
 export const cibFrameBytesMax = 40 << 20;
 
 export type CibQuestion =
@@ -15,10 +16,10 @@ export type CibQuestion =
       readonly ask: 'commit';
       readonly client?: string;
       readonly text: string;
-      /** What the text was made from, as `read` named it. */
+      /** The version that the new text is based on, as `read` returned it. */
       readonly base: string;
       readonly tool: string;
-      /** Taken back after so long unless somebody confirms it. */
+      /** If this is set, the commit is rolled back unless it is confirmed within this time. */
       readonly confirmWithinMs?: number;
     }
   | { readonly ask: 'confirm'; readonly client?: string; readonly tool: string };
@@ -29,10 +30,10 @@ export interface CibRead {
   readonly pending?: PendingCib;
 }
 
-/** The configuration is there for now. */
+/** An unconfirmed commit, which is rolled back in `leftMs` unless it is confirmed. */
 export interface PendingCib {
   readonly leftMs: number;
-  /** The present one, and the one that comes back: `0.20.0`. */
+  /** The current version, such as `0.20.0`. `before` is the version that a rollback restores. */
   readonly version: string;
   readonly before: string;
   readonly who: string;
@@ -48,7 +49,7 @@ export type CibAnswer =
   | { readonly ok: true; readonly value: CibRead | CibCommit }
   | { readonly ok: false; readonly problem: Problem };
 
-/** `undefined`: not a question that this version knows. */
+/** Parses a request. Returns `undefined` if it is malformed or unknown to this release. */
 export function readCibQuestion(line: string): CibQuestion | undefined {
   const question = objectIn(line);
   const { ask, client, text, base, tool, confirmWithinMs } = question ?? {};
@@ -62,7 +63,7 @@ export function readCibQuestion(line: string): CibQuestion | undefined {
   return isDelay(confirmWithinMs) ? { ask, ...who, text, base, tool, confirmWithinMs } : undefined;
 }
 
-/** Up to a day; a timer could not count more than 24 of them. */
+/** Checks a confirmation timeout. The limit is one day, well below the 24 days that a Node.js timer can count. */
 const isDelay = (value: unknown): value is number =>
   typeof value === 'number' && Number.isSafeInteger(value) && value > 0 && value <= 86_400_000;
 

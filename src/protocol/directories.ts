@@ -1,6 +1,7 @@
 /**
- * Where things lie: the configuration, what must survive a reboot, sockets, logs. Daemon and tools agree through this
- * one function: an option wins over the environment, the environment over Heartbeat's own places.
+ * Resolves Pairbeat's four directories: configuration (`haDir`), persistent state, sockets (`runDir`) and logs. The
+ * daemon and all commands use this function so that they agree. A command-line option overrides the environment, which
+ * overrides Heartbeat's default paths.
  */
 export interface Directories {
   readonly haDir: string;
@@ -16,7 +17,10 @@ export const defaultDirectories: Directories = {
   logDir: '/var/log',
 };
 
-/** `environment` is `process.env` in production. An empty variable counts as unset. */
+/**
+ * Returns the directories for the given options and environment (normally `process.env`). An empty value counts as
+ * unset.
+ */
 export function directoriesFrom(
   options: { readonly [Name in keyof Directories]?: string | undefined },
   environment: Readonly<Record<string, string | undefined>>,

@@ -1,6 +1,8 @@
 /**
- * What the commands exit with. Three families, each because scripts out there already test for it: Pacemaker's
- * crm_exit_t for `pairbeat` (tools-and-agents 2.2), LSB for `heartbeat`, and cl_status' own, as 3.0.6 exits with them.
+ * Defines the exit codes of all commands, and maps problem codes to them.
+ *
+ * There are three families, because existing scripts test for each of them: Pacemaker's codes for `pairbeat` and the
+ * crm commands, the LSB init script codes for `heartbeat`, and the codes of Heartbeat 3.0.6 for `cl_status`.
  */
 import type { Problem } from '../core/base/result.ts';
 
@@ -48,7 +50,10 @@ export const exitCodes = {
 
 export type ExitName = keyof typeof exitCodes;
 
-/** LSB 5.0, "Init Script Actions": the `status` action has a table of its own. */
+/**
+ * The exit codes of an init script's `status` action, which differ from those of its other actions (LSB 5.0, "Init
+ * Script Actions").
+ */
 export const lsbStatus = { running: 0, deadWithPidFile: 1, notRunning: 3, unknown: 4 } as const;
 export const lsb = {
   ok: 0,
@@ -61,17 +66,22 @@ export const lsb = {
   notRunning: 7,
 } as const;
 
-/** 1 is an answer ("down", "unset", also: no daemon), not a failure of the tool; 3.0.6 does the same. */
+/**
+ * The exit codes of `cl_status`. As in Heartbeat 3.0.6, 1 is a negative answer (down, unset, or no daemon) and not an
+ * error.
+ */
 export const clStatus = { ok: 0, negative: 1, badParameter: 11, timeout: 12, otherError: 13 } as const;
 
-/** `pairbeat status`, once it has an answer. Without a daemon: `disconnected`. */
+/**
+ * The exit codes of `pairbeat status`, by the health of the pair. If no daemon answers, it exits with `disconnected`.
+ */
 export const conditionCodes = {
   healthy: exitCodes.ok,
   degraded: exitCodes.degraded,
   down: exitCodes['not-running'],
 } as const;
 
-/** The exit code of a `pairbeat` command that ended with this problem; 1 for all that no script needs to tell apart. */
+/** Returns the exit code of a command that failed with `problem`. Problems that scripts need not distinguish give 1. */
 export function exitCodeOf(problem: Problem): number {
   return exitCodes[exitNames[problem.code] ?? 'error'];
 }

@@ -1,6 +1,6 @@
 /**
- * What a code or a line of the log means, and what to do about it: `pairbeat explain`. The log has no room for advice, and
- * whoever reads a code in JSON has seen no words at all.
+ * Implements the search of `pairbeat explain`: finds the catalogue entry for a problem code, a log line or some
+ * keywords. Log lines omit the advice and JSON output has only the code, so this is how a user gets the full text.
  */
 import { type FindingCode, findingCodes, findingText } from '../core/config/messages/finding-texts.ts';
 import { catalogue, type Description, describe, wordsOf } from '../messages/catalogue.ts';
@@ -11,10 +11,13 @@ export interface Explanation extends Description {
 
 type Fields = Readonly<Record<string, string>>;
 
-/** A line of the log has up to 2,000. */
+/** The input is truncated to this length, which is twice the length of the longest log line. */
 const askedCharacters = 4000;
 
-/** One for a code or a line of the log; all that contain these words otherwise. */
+/**
+ * Returns the one entry that matches a code or a log line. If there is none, returns all entries that contain every
+ * word of `text`.
+ */
 export function explain(text: string): readonly Explanation[] {
   const asked = text.slice(0, askedCharacters).replace(/\s+/g, ' ').trim();
   if (asked === '') return [];
@@ -22,7 +25,7 @@ export function explain(text: string): readonly Explanation[] {
   return one === undefined ? withWords(asked.toLowerCase().split(' ')) : [one];
 }
 
-/** Fields that are not known stay in braces. */
+/** Returns the entry for `code` with the `known` fields filled in. Other placeholders stay in braces. */
 function byCode(code: string, known: Fields): Explanation | undefined {
   const words = wordsOf(code);
   if (words !== undefined) {
@@ -44,14 +47,16 @@ function findingOf(code: FindingCode): Explanation {
   return { code, what: problem(braces), meaning: '', advice: advice?.(braces) ?? '' };
 }
 
-/** Shorter than this, what stands between the fields is in too many lines. */
+/**
+ * A template must share at least this many literal characters with a line to match it. Shorter matches are ambiguous.
+ */
 const tellingCharacters = 10;
 
-/** The problem of whose words the line has most. */
+/** Returns the entry whose template matches the most literal characters of `line`. */
 function byLine(line: string): Explanation | undefined {
   let best: { readonly code: string; readonly fields: Fields; readonly score: number } | undefined;
   for (const [code, { what, meaning = '' }] of Object.values(catalogue).flatMap((words) => Object.entries(words))) {
-    // The log has both; who types a line from the terminal may leave out the second.
+    // A log line has both the event and its meaning, but a user may paste only the first sentence.
     const match = matchLine(`${line} `, `${what} ${meaning} `) ?? matchLine(`${line} `, `${what} `);
     if (match !== undefined && match.score >= tellingCharacters && match.score > (best?.score ?? 0))
       best = { code, ...match };
@@ -60,8 +65,10 @@ function byLine(line: string): Explanation | undefined {
 }
 
 /**
- * The words between the fields in their order, each at its first place behind the one before: a line of any length is read once.
- * What stands in square brackets may be missing, so a field beside it is not told apart from it, and stays unknown.
+ * Matches `line` against a template, and returns the field values and the number of literal characters that matched.
+ *
+ * Each literal part is matched at its first occurrence after the previous part, so the time is linear in the length of
+ * the line. A field next to an optional part (in square brackets) cannot be separated from it, and stays unknown.
  */
 function matchLine(line: string, template: string): { fields: Fields; score: number } | undefined {
   const fields: Record<string, string> = {};

@@ -1,9 +1,12 @@
-/** What `pairbeat fence-status` is told: whether each fence device of this node could act against the other one now. */
+/**
+ * Defines the daemon's answer to `pairbeat fence-status`: for each fence device of this node, whether it could fence
+ * the peer now. The same object is the command's `--json` output.
+ */
 export interface FenceProbeReport {
   readonly node: string;
   readonly peer: string;
   readonly devices: readonly FenceProbeAnswer[];
-  /** `fence_delay`: what a device takes must be shorter. */
+  /** The configured `fence_delay`. It prevents a fence race only if it is longer than the time that a device takes. */
   readonly delayMs?: number;
 }
 
@@ -11,8 +14,11 @@ export interface FenceProbeAnswer {
   readonly name: string;
   readonly type: string;
   readonly ok: boolean;
-  /** The device's last words; empty when it had none. */
+  /** The last line of the fence agent's output, or an empty string. */
   readonly detail: string;
-  /** From the question to the answer, of a device that works. An attempt takes longer: it asks, switches, and asks again. */
+  /**
+   * The duration of the status query, if it succeeded. Fencing takes longer, because it queries, switches the power and
+   * queries again.
+   */
   readonly tookMs?: number;
 }

@@ -1,6 +1,7 @@
 /**
- * One JSON object a line, both ways. A reader holds at most one frame in memory and says at once when the other side
- * sends more than that: neither a daemon nor a tool can be made to grow by whoever is at the other end.
+ * Encodes and splits the frames of the control sockets. A frame is one JSON object on one line, in both directions. A
+ * reader fails as soon as a frame exceeds the size limit, so the other end cannot make the daemon or a command use
+ * unbounded memory.
  */
 import { failure, type Result, success } from '../core/base/result.ts';
 
@@ -8,7 +9,7 @@ export const maximumFrameBytes = 1024 * 1024;
 
 const newline = 0x0a;
 
-/** The line to write, or `frame-oversized`: what one side would refuse to read is never sent by the other. */
+/** Returns the bytes of the line, or `frame-oversized` if the receiver would refuse it. */
 export function encodeFrame(message: object): Result<Uint8Array> {
   const bytes = new TextEncoder().encode(`${JSON.stringify(message)}\n`);
   if (bytes.byteLength > maximumFrameBytes) {
@@ -18,7 +19,7 @@ export function encodeFrame(message: object): Result<Uint8Array> {
 }
 
 export interface FrameReader {
-  /** Complete frames in this chunk. After a failure the reader is useless: the connection has to be closed. */
+  /** Adds a chunk and returns the frames that it completes. After a failure, the caller must close the connection. */
   push(chunk: Uint8Array): Result<readonly unknown[]>;
 }
 
@@ -38,15 +39,21 @@ export function createFrameReader(limitBytes = maximumFrameBytes): FrameReader {
 }
 
 export interface Frame {
-  /** `undefined`: an empty line. */
+  /** The parsed JSON value, or `undefined` for an empty line. */
   readonly message: unknown;
   readonly bytes: number;
 }
 
-/** A reader that is asked for one frame at a time: what nobody asks for costs nothing but its place in memory. */
+/**
+ * A reader that returns one frame per call. Frames are parsed only on demand, so the caller can limit its work per
+ * client.
+ */
 export interface FrameSplitter {
   feed(chunk: Uint8Array): void;
-  /** `undefined`: what was fed holds no complete frame any more. After a failure the splitter is useless. */
+  /**
+   * Returns the next frame, or `undefined` if no complete frame is buffered. After a failure, the splitter must not be
+   * used again.
+   */
   next(): Result<Frame> | undefined;
 }
 
@@ -78,7 +85,7 @@ export function createFrameSplitter(limitBytes = maximumFrameBytes): FrameSplitt
   };
 }
 
-/** `undefined` for an empty line, which is allowed (a person typing into the socket). */
+/** Parses one line. An empty line is allowed, because a person may be typing into the socket, and gives `undefined`. */
 function parseLine(bytes: Uint8Array): Result<unknown> {
   try {
     const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes).trim();

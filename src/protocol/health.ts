@@ -1,23 +1,26 @@
 /**
- * How a pair is, in one word and a few sentences, read off its status: for monitoring, load balancers and scripts. One
- * judgement for all of them.
+ * Derives one health verdict (ok, degraded or down) with its reasons from a node's status report. `pairbeat
+ * check-health`, the HTTP health routes and the metrics all use it, so that they agree.
  */
 import type { GroupReport, StatusReport } from './status.ts';
 
 export interface Health {
-  /** `down`: something that should run does not, or nobody can reach it. `degraded`: it runs, and one more fault may end that. */
+  /**
+   * `down` means that a group that should run is stopped or unreachable. `degraded` means that all groups run, but one
+   * more fault may cause an outage.
+   */
   readonly state: 'ok' | 'degraded' | 'down';
-  /** The gravest first; never empty unless `ok`. */
+  /** The reasons, most serious first. The list is empty only if the state is `ok`. */
   readonly reasons: readonly string[];
 }
 
-/** Alarms that say that clients are not served. */
+/** The alarms which mean that clients cannot reach a service. */
 const graveAlarms: ReadonlySet<string> = new Set(['address-unreachable', 'no-carrier']);
 
 export function healthOf(status: StatusReport): Health {
   const served = status.resourceManager === 'crm' ? [] : status.groups;
   const down = [
-    ...served.filter((group) => !isServed(group)).map((group) => `${group.key} runs nowhere`),
+    ...served.filter((group) => !isServed(group)).map((group) => `${group.key} is not running on any node`),
     ...status.alarms.filter(({ code }) => graveAlarms.has(code)).map(({ text }) => text),
   ];
   const peer = status.nodes.find(({ self }) => !self);
@@ -31,9 +34,12 @@ export function healthOf(status: StatusReport): Health {
   return { state: down.length > 0 ? 'down' : reasons.length > 0 ? 'degraded' : 'ok', reasons };
 }
 
-/** On its way from one node to the other it counts as served: that takes as long as its stop and start. */
+/**
+ * Returns whether a group is active on a node. A group that is starting or stopping counts, so that a handover raises
+ * no alert.
+ */
 const isServed = ({ holdings }: GroupReport): boolean =>
   Object.values(holdings).some((state) => ['running', 'starting', 'stopping'].includes(state));
 
-/** The group runs here now. */
+/** Returns whether `group` is running on `node`. */
 export const runsOn = (group: GroupReport, node: string): boolean => group.holdings[node] === 'running';

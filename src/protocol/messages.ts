@@ -1,6 +1,6 @@
 /**
- * The three kinds of lines on a control socket: the daemon's hello, a tool's request, the daemon's answers to it.
- * Readers check the shape themselves and ignore what they do not know, so that either side may be newer.
+ * Defines and parses the three kinds of frames on a control socket: the daemon's hello, a command's request, and the
+ * daemon's answers. Parsers ignore unknown fields, so that the daemon and the command may be from different releases.
  */
 import type { Problem } from '../core/base/result.ts';
 import { protocolVersion, type RightsClass, type Verb } from './verbs.ts';
@@ -11,17 +11,17 @@ export interface Hello {
   readonly product: string;
   readonly version: string;
   readonly node: string;
-  /** What this socket allows. */
+  /** The class of requests that this socket allows. */
   readonly rights: RightsClass;
 }
 
 export interface Request {
   readonly v: number;
-  /** Chosen by the tool, repeated in every answer. */
+  /** The request ID. The client chooses it, and every answer repeats it. */
   readonly id: number;
   readonly verb: Verb;
   readonly args: Readonly<Record<string, unknown>>;
-  /** Under which name the tool wants to be served (`apiauth`); absent: anon. */
+  /** The client name that `apiauth` rules are matched against. The default is `anon`. */
   readonly client?: string;
 }
 
@@ -29,10 +29,12 @@ export type Answer =
   | { readonly v: number; readonly id: number; readonly ok: true; readonly more?: true; readonly result: unknown }
   | { readonly v: number; readonly id: number; readonly ok: false; readonly problem: Problem };
 
-/** Answers that belong to no request (an unreadable frame, too many clients) carry this id. */
+/**
+ * The ID of an answer that belongs to no request, such as the error for an unreadable frame or for too many clients.
+ */
 export const noRequest = 0;
 
-/** The newest version that both sides speak; `undefined` when there is none. */
+/** Returns the newest protocol version that both sides support, or `undefined` if there is none. */
 export function commonVersion(hello: Pick<Hello, 'min' | 'max'>): number | undefined {
   const version = Math.min(hello.max, protocolVersion.max);
   return version >= Math.max(hello.min, protocolVersion.min) ? version : undefined;

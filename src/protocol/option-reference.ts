@@ -1,4 +1,7 @@
-/** docs/reference/cluster-options.md, written from the vocabulary of the configuration. */
+/**
+ * Generates docs/reference/cluster-options.md from the tables of CIB options in `src/core/cib/vocabulary`. A test
+ * compares the page with this output. No program uses this file at run time.
+ */
 
 import type { OptionDefinition } from '../core/cib/options/option.ts';
 import { cloneOptions, groupOptions } from '../core/cib/options/resource-options.ts';
@@ -23,9 +26,13 @@ const standingWords: Readonly<Record<NonNullable<OptionDefinition['status']>, st
 const sections: readonly (readonly [heading: string, text: string, options: readonly OptionDefinition[]])[] = [
   ['Cluster', 'Properties: `<crm_config>`, "property" in the crm shell.', optionsByScope.cluster],
   ['Resources', 'Meta attributes of every resource, and of `rsc_defaults`.', optionsByScope.resource],
-  ['Groups', 'Meta attributes that only a group knows.', groupOptions],
-  ['Clones', 'Meta attributes that only a clone knows.', cloneOptions],
-  ['Operations', 'Attributes of an operation; most can also stand in `op_defaults`.', optionsByScope.operation],
+  ['Groups', 'Meta attributes that apply only to groups.', groupOptions],
+  ['Clones', 'Meta attributes that apply only to clones.', cloneOptions],
+  [
+    'Operations',
+    'Attributes of an operation. Most of them can also be set in `op_defaults`.',
+    optionsByScope.operation,
+  ],
 ];
 
 export function clusterOptionsReference(): string {

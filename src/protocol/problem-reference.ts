@@ -1,4 +1,7 @@
-/** docs/reference/problems.md and the tables of exit-codes.md, written from the same data that the commands use. */
+/**
+ * Generates docs/reference/problems.md from the message catalogue, and the table in docs/reference/exit-codes.md from
+ * the exit code map. Tests compare the pages with this output. No program uses this file at run time.
+ */
 
 import { catalogue } from '../messages/catalogue.ts';
 import { type ExitName, exitCodeOf, exitCodes } from './exit-codes.ts';
@@ -35,7 +38,10 @@ const outcomes: Partial<Record<ExitName, string>> = {
   degraded: '`status`: the pair is degraded',
 };
 
-/** Problem codes that `pairbeat` exits with anything but 1 for. */
+/**
+ * Returns a Markdown table of the exit codes of `pairbeat`, each with the problem codes that cause it. The problems
+ * that give 1 are not listed.
+ */
 export function exitCodeTable(): string {
   const codes = Object.values(catalogue).flatMap((words) => Object.keys(words));
   const rows = Object.entries(exitCodes).flatMap(([name, code]) => {
@@ -56,7 +62,7 @@ function byCode([left]: readonly [string, unknown], [right]: readonly [string, u
   return left < right ? -1 : left > right ? 1 : 0;
 }
 
-/** Placeholders must not be read as markup. */
+/** Escapes the characters that Markdown would read as markup. */
 function escaped(text: string): string {
   return text.replace(/[<>*_|]/g, (character) => `\\${character}`);
 }

@@ -1,12 +1,16 @@
-/** What `pairbeat prove` has found. Times in seconds of the simulated pair. */
+/**
+ * Defines the input and the result of `pairbeat prove`, which runs the user's configuration through many simulated
+ * failures. It reports the failures after which a resource ran on both nodes or stayed down, and the settings that
+ * would have prevented that. The result is also the command's `--json` output. All times are simulated seconds.
+ */
 import type { Problem } from '../core/base/result.ts';
 
 export interface ProveReport {
   readonly directory: string;
   readonly nodes: readonly string[];
-  /** Lines that only the other node's copy of the files has; its times were tried as they are there. */
+  /** The lines that only the peer's files have. The simulated peer used the timing settings among them. */
   readonly onlyThere: readonly string[];
-  /** By the files alone; the graver one of the two nodes. */
+  /** The protection state according to the files alone. If the nodes differ, this is the worse state. */
   readonly protection: {
     readonly state: 'PROTECTED' | 'UNPROTECTED' | 'CANNOT FAIL OVER';
     readonly reason: string;
@@ -16,22 +20,22 @@ export interface ProveReport {
   readonly failures: number;
   readonly kinds: readonly ProvedKind[];
   readonly ranTwice: readonly RanTwice[];
-  /** Lines that would have prevented some of it, each tried with the same seeds. */
+  /** The configuration changes that would have prevented some bad results. Each was simulated with the same seeds. */
   readonly preventions: readonly Prevention[];
   readonly longestOutage?: LongestOutage;
   readonly stayedDown: readonly StayedDown[];
-  /** Pairbeat broke a rule of its own: not a matter of configuration. */
+  /** The runs in which Pairbeat violated one of its own invariants. These are bugs and not configuration errors. */
   readonly faults: readonly { readonly seed: number; readonly text: string }[];
 }
 
 export interface ProvedKind {
   readonly kind: string;
-  /** Goes on behind "after". */
+  /** A description of the failure that completes the phrase "after ...". */
   readonly title: string;
   readonly tried: number;
   readonly ranTwice: number;
   readonly stayedDown: number;
-  /** Of those that ended by themselves. */
+  /** The longest of the outages that ended without an operator. */
   readonly longestOutageSeconds: number;
 }
 
@@ -42,17 +46,20 @@ export interface RanTwice {
   readonly times: number;
   readonly longestSeconds: number;
   readonly resources: readonly string[];
-  /** The worst one: `pairbeat prove --seed` tells its story. */
+  /** The seed of the worst run. `pairbeat prove --seed` prints that run step by step. */
   readonly seed: number;
   readonly failure: string;
-  /** Numbers of `preventions`, from 1. */
+  /** The positions in `preventions` of the changes that prevent this, counted from 1. */
   readonly preventedBy: readonly number[];
 }
 
 export interface Prevention {
   readonly what: string;
   readonly lines: readonly ConfigurationLine[];
-  /** Failures that were tried again, and after how many of them something still ran twice. */
+  /**
+   * The number of failures that were simulated again with these lines. After `stillTwice` of them, a resource still ran
+   * on both nodes.
+   */
   readonly triedAgain: number;
   readonly stillTwice: number;
 }
@@ -69,7 +76,7 @@ export interface LongestOutage {
   readonly group: string;
   readonly seed: number;
   readonly failure: string;
-  /** A line with which the same failures cost less. */
+  /** A configuration line that shortens the outage after the same failures. */
   readonly shorterWith?: ConfigurationLine & { readonly seconds: number; readonly triedAgain: number };
 }
 
@@ -84,7 +91,7 @@ export interface StayedDown {
   readonly seed: number;
 }
 
-/** One failure, told. */
+/** The step-by-step account of one simulated failure. */
 export interface ProveStory {
   readonly seed: number;
   readonly failure: string;
@@ -96,17 +103,17 @@ export interface ProveStory {
 
 export interface ProveQuestion {
   readonly seeds: number;
-  /** Tell the story of this one instead. */
+  /** If this is set, only this seed is run, and the result is a `ProveStory`. */
   readonly story?: number;
   readonly peer?: PeerCopy;
   readonly signal: AbortSignal;
   readonly onProgress: (done: number, all: number) => void;
 }
 
-/** What the other node runs with, as it has told the daemon here. */
+/** The peer's active configuration, as the peer reported it to the local daemon. */
 export interface PeerCopy {
   readonly node: string;
-  /** `Configuration.meaning` of that node. */
+  /** The peer's normalized configuration lines (`Configuration.meaning`). */
   readonly meaning: readonly string[];
 }
 

@@ -1,6 +1,8 @@
 /**
- * What each verb takes and gives, in one table: the daemon validates requests with it, the types below are derived
- * from it. Arguments are closed (a misspelt one is refused); results are open, because newer daemons say more.
+ * Defines the arguments and the result of each verb (request type) of the control sockets. The arguments are JSON
+ * schemas: the daemon validates requests against them, and their TypeScript types are derived from them. Unknown
+ * arguments are refused, to catch typing errors. Results may have unknown fields, because a newer daemon may report
+ * more.
  */
 import type { FromSchema } from 'json-schema-to-ts';
 import type { FenceProbeReport } from './fence-probe.ts';
@@ -179,10 +181,10 @@ export interface VerbArguments {
   readonly stop: FromSchema<Schemas['stop']>;
 }
 
-/** What a successful answer carries. `watch` streams; every other verb answers once. */
+/** The result of each verb. `watch` sends a stream of answers, and every other verb sends one. */
 export interface VerbResults {
   readonly status: StatusReport;
-  /** Effective value of every scalar directive as text. */
+  /** The effective value of every scalar directive, as text. */
   readonly parameters: Readonly<Record<string, string>>;
   readonly timeline: TimelineReport;
   readonly watch: StatusReport;
@@ -211,16 +213,19 @@ export interface VerbResults {
 }
 
 export interface CommandReport {
-  /** `accepted`: the node has begun. `done`: it has ended (asked for with `wait`, or ended at once). */
+  /**
+   * `accepted` means that the daemon has begun the command. `done` means that it has finished, either at once or
+   * because the client set `wait`.
+   */
   readonly state: 'accepted' | 'done';
-  /** From the request's arrival in the daemon to its end; with `done` only. */
+  /** The time from the arrival of the request to its completion. It is present only with `done`. */
   readonly durationMs?: number;
 }
 
 export interface TimelineReport {
-  /** Newest first. */
+  /** The recent failovers, newest first. */
   readonly failovers: readonly FailoverReport[];
-  /** Oldest first: what the node decided and did, in words. */
+  /** The node's recent decisions and actions as text, oldest first. */
   readonly entries: readonly TimelineEntry[];
 }
 
@@ -229,46 +234,55 @@ export interface TimelineEntry {
   readonly text: string;
 }
 
-/** What authkeys says, now in force (or, with `dryRun`, as it would be). Never a secret. */
+/** The keys that are now active, or with `dryRun` the keys that would be. It never contains a secret. */
 export interface KeysReport {
   readonly changed: boolean;
   readonly signsWith: number;
   readonly accepts: readonly { readonly index: number; readonly method: string }[];
 }
 
-/** ha.cf and haresources as they count for both nodes: the lines behind the digest. */
+/** The normalized lines of ha.cf and haresources (`meaning`) and their digest, which the two nodes compare. */
 export interface ConfigurationReport {
   readonly node: string;
   readonly digest: string;
   readonly meaning: readonly string[];
-  /** Absent until a digest was heard. `meaning` is absent until the other node has told it. */
+  /**
+   * The peer's configuration. It is absent until the peer has sent its digest, and `meaning` is absent until the peer
+   * has sent its lines.
+   */
   readonly peer?: { readonly node: string; readonly digest: string; readonly meaning?: readonly string[] };
 }
 
-/** What a reload has changed, or with `dryRun` would change. */
+/** The changes that a reload has applied, or with `dryRun` would apply. */
 export interface ReloadReport {
   readonly dryRun: boolean;
-  /** `effect`: `now`, or `restart` for what only `heartbeat -R` takes up. */
+  /** The changed lines. `effect` is `now`, or `restart` for a change that only `heartbeat -R` applies. */
   readonly changes: readonly { readonly sign: string; readonly line: string; readonly effect: string }[];
   readonly groups: readonly GroupPlanReport[];
-  /** Only of a dry run: whole groups that would be started here because of it. */
+  /** The groups that the reload would start on this node. Only a dry run reports them. */
   readonly starts?: readonly ReloadStartReport[];
   readonly keysChanged: boolean;
 }
 
 export interface ReloadStartReport {
   readonly group: string;
-  /** Only once the other node is off: by its fence device, or as that finds it. */
+  /** Whether the group would start only after the peer has been fenced. */
   readonly fenced: boolean;
 }
 
-/** What happens to one group: resources as written, in the order in which they are stopped and started. */
+/**
+ * The effect of a reload on one group. Resources appear as written in haresources, in the order of their stops and
+ * starts.
+ */
 export interface GroupPlanReport {
   readonly group: string;
   readonly change: 'new' | 'changed' | 'removed';
-  /** Only then anything is stopped or started; else it counts from the next start on. */
+  /** Whether the group runs on this node. If it does not, nothing is stopped or started now. */
   readonly runsHere: boolean;
-  /** Removed, and part of a group with another name: it is stopped when the other node has read of that too. */
+  /**
+   * Set for a removed group that became part of a group with another name. It keeps running until the peer has reloaded
+   * too.
+   */
   readonly goesOn?: true;
   readonly stops: readonly string[];
   readonly restarts: readonly string[];

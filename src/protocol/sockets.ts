@@ -1,6 +1,7 @@
 /**
- * The three sockets of the run directory. The kernel decides who may connect: modes and group are the access control,
- * and each socket serves its own class of verbs and the lesser ones (security.md 3.3, point 7).
+ * Defines the daemon's three control sockets in the run directory, one for each class of rights: read, operate and
+ * admin. File mode and group are the access control, so the kernel decides who may connect. Each socket serves the
+ * verbs of its own class and of the lower classes.
  */
 import type { RightsClass } from './verbs.ts';
 
@@ -8,11 +9,11 @@ export interface ControlSocket {
   readonly rights: RightsClass;
   readonly name: string;
   readonly mode: number;
-  /** Members of this group may connect as well, where it exists. */
+  /** If this group exists, its members may connect too. */
   readonly group?: string;
 }
 
-/** The group that Heartbeat and Pacemaker give to people who operate a cluster without being root. */
+/** The Unix group for operators without root access, as in Heartbeat and Pacemaker. */
 export const operatorGroup = 'haclient';
 
 export const controlSockets = {

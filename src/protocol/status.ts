@@ -1,6 +1,10 @@
 /**
- * What `status` answers, and what the page, `cl_status` and monitoring read. Additive only: fields are never renamed
- * or removed. Ages say how old a statement is; what is not known is said to be unknown (S20).
+ * Defines the status report of a node. It is the output of `pairbeat status --json`, and the input of `cl_status`, the
+ * HTTP server and monitoring.
+ *
+ * Fields are only ever added, never renamed or removed, and an optional field may be missing because the daemon is from
+ * an older release. Information from the peer carries its age, and an unknown state is reported as unknown (invariant
+ * S20, the status is honest). In crm mode each entry of `groups` is one resource instance.
  */
 import type { FailoverReport } from '../core/journal/waterfall.ts';
 import type { ServiceReport, WatchdogReport } from './care-report.ts';
@@ -26,51 +30,54 @@ export interface StatusReport {
     /** Present if pairbeat.conf has `status_exit_code zero`. */
     readonly statusExitCode?: 'zero';
   };
-  /** Whether anything has failed; an older daemon does not say. */
+  /** Whether the pair is healthy, degraded or down, with the reasons. */
   readonly condition?: ConditionReport;
   readonly protection: { readonly state: Protection; readonly reason: string; readonly advice: string };
-  /** `crm`: ha.cf asks for crm mode, in which this version manages nothing. Older daemons do not say. */
+  /** The mode that ha.cf selects. */
   readonly resourceManager?: 'haresources' | 'crm';
-  /** cl_status rscstatus: local, foreign, all, none, transition. */
+  /** The classes of groups that run on this node, as `cl_status rscstatus` prints them. */
   readonly resourceStatus: 'local' | 'foreign' | 'all' | 'none' | 'transition';
   readonly nodes: readonly NodeReport[];
-  /** Addresses outside the cluster, as this node reaches them. */
+  /** The ping nodes, and whether this node reaches them. */
   readonly pingNodes?: readonly PingNodeReport[];
   readonly groups: readonly GroupReport[];
-  /** Programs of respawn and failfast lines, in the order of starting; absent without any. */
+  /** The programs of `respawn` and `failfast` lines, in start order. It is absent if there are none. */
   readonly services?: readonly ServiceReport[];
-  /** Where ha.cf has stonith lines. */
+  /** The state of fencing. It is present if fencing is configured. */
   readonly fencing?: FencingReport;
-  /** Older daemons do not say. */
+  /** Whether this node has quorum, and why. */
   readonly quorum?: QuorumReport;
-  /** Present while this node waits for a peer that it has not heard. */
+  /** Present while this node waits for a peer that it has not seen. */
   readonly peerWait?: PeerWaitReport;
-  /** The device of the watchdog line; absent without one. */
+  /** The watchdog device. It is absent if ha.cf has no `watchdog` line. */
   readonly watchdog?: WatchdogReport;
   readonly weakAuthentication: readonly string[];
-  /** Present after a healed split in which anything ran twice, until acknowledged. */
+  /** Present after a split brain in which a resource ran on both nodes, until an operator acknowledges it. */
   readonly split?: { readonly sinceMs: number; readonly groups: readonly string[]; readonly text: string };
-  /** While the files of the two nodes differ and the other one has said in what. */
+  /** Present while the files of the two nodes differ and the peer has sent its lines. */
   readonly configurationDifference?: ConfigurationDifferenceReport;
   readonly alarms: readonly { readonly code: string; readonly text: string; readonly ageMs: number }[];
   readonly counters: Readonly<Record<string, number>>;
-  /** The last failover seen by this node: phases in milliseconds (detect, decide, start, announce, total). */
+  /** The phases of the last failover that this node saw, in milliseconds (detect, decide, start, announce, total). */
   readonly lastFailover?: FailoverReport;
 }
 
 export interface PeerWaitReport {
-  /** The action of this node if the peer is not heard: start resources, fence the peer, or go on waiting. */
+  /** The action of this node if the peer does not appear: start resources, fence the peer, or keep waiting. */
   readonly next: 'takeover' | 'fence' | 'wait';
   readonly waitedMs: number;
-  /** Absent if the wait has no time limit. */
+  /** Absent if the wait has no timeout. */
   readonly remainingMs?: number;
   readonly text: string;
 }
 
 export interface ConditionReport {
-  /** `down`: a group serves nobody, as far as this node knows. `degraded`: all of them serve, and something is wrong. */
+  /**
+   * `down` means that a group is unavailable, as far as this node knows. `degraded` means that all groups are available
+   * but there is another problem.
+   */
   readonly state: 'healthy' | 'degraded' | 'down';
-  /** Worst first; empty when healthy. */
+  /** The problems, most serious first. The list is empty if the pair is healthy. */
   readonly troubles: readonly {
     readonly state: 'degraded' | 'down';
     readonly code: string;
@@ -80,34 +87,37 @@ export interface ConditionReport {
 }
 
 export interface FencingReport {
-  /** Those that this node may use against the other one, in the order of ha.cf. */
+  /** The devices with which this node can fence the peer, in configuration order. */
   readonly devices: readonly {
     readonly name: string;
     readonly type: string;
-    /** As it last answered. */
+    /** The result of the last check of the device. */
     readonly state: 'unknown' | 'ok' | 'failing';
     readonly ageMs?: number;
     readonly detail?: string;
   }[];
-  /** Whether the other node could fence this one, as it last said; absent while it is not in contact, or does not tell. */
+  /**
+   * Whether the peer can fence this node, according to its last report. It is absent while the peer is out of contact
+   * or does not report it.
+   */
   readonly peer?: {
     readonly state: 'works' | 'unasked' | 'failing' | 'lied' | 'none' | 'unconfigured';
     readonly device?: string;
-    /** Since that device last answered. */
+    /** The time since the last check of that device. */
     readonly ageMs?: number;
   };
   readonly action: 'reset' | 'off';
   readonly timeoutMs: number;
   readonly delayMs: number;
   readonly waitForAll: boolean;
-  /** What is done about the other node now; `confirmed`: it is known to be off. */
+  /** The state of the current request to fence the peer. `confirmed` means that the peer is known to be off. */
   readonly request: 'idle' | 'waiting' | 'attempting' | 'recording' | 'confirmed';
-  /** Attempts of the present or the last request. */
+  /** The number of attempts of the current or the last request. */
   readonly attempts: number;
   readonly lastFailure?: string;
-  /** The same in words; absent while nothing is under way or proven. */
+  /** The state of the request as a sentence. It is absent while the request is idle. */
   readonly now?: string;
-  /** The last attempts of this node against the other one, newest first. */
+  /** This node's recent attempts to fence the peer, newest first. */
   readonly history?: readonly FencePastReport[];
 }
 
@@ -116,20 +126,20 @@ export interface FencePastReport {
   readonly device: string;
   readonly action: 'reset' | 'off';
   readonly outcome: 'confirmed' | 'failed' | 'unknown';
-  /** Who had ordered it; absent: the cluster itself. */
+  /** The user who requested the fencing. It is absent if the cluster decided to fence. */
   readonly who?: string;
 }
 
 export interface QuorumReport {
   readonly quorate: boolean;
-  /** Of the nodes that are there. */
+  /** The total votes of the online nodes. */
   readonly votes: number;
   readonly expected: number;
   readonly reason: string;
   readonly nodes: readonly { readonly name: string; readonly votes: number; readonly here: boolean }[];
   readonly twoNode: boolean;
   readonly waitForAll: boolean;
-  /** What a node without quorum does about its resources; only in crm mode. */
+  /** The `no-quorum-policy` option. It is present only in crm mode. */
   readonly noQuorumPolicy?: string;
 }
 
@@ -137,22 +147,25 @@ export interface NodeReport {
   readonly name: string;
   readonly self: boolean;
   readonly uuid: string;
-  /** init, up, active, dead; of a ping node init, ping, dead. */
+  /** One of init, up, active and dead. For a ping node it is init, ping or dead. */
   readonly status: string;
   readonly generation: number;
-  /** Age of the last status message; undefined for self or never heard. */
+  /** The age of the node's last keepalive. It is absent for this node and for a peer that was never seen. */
   readonly lastHeardMs?: number;
   readonly deadtimeMs?: number;
   readonly product: 'pairbeat' | 'heartbeat' | 'unknown';
   readonly configurationDigest?: string;
-  /** Absent until the node was heard. */
+  /** The node's keys. It is absent until the node has been seen. */
   readonly keys?: KeysOfNode;
-  /** As hb_setweight and hb_setsite set them, 100 and none where they are missing; they decide nothing. */
+  /**
+   * The weight and site that `hb_setweight` and `hb_setsite` set (default: 100 and none). They do not affect any
+   * decision.
+   */
   readonly weight?: number;
   readonly site?: string;
-  /** How many ping nodes it reaches, where ha.cf names any. Of the other node: as it last said. */
+  /** The number of ping nodes that the node reaches, if ha.cf names any. For the peer it is the last reported value. */
   readonly livePingNodes?: number;
-  /** Its attributes; of the other node as it last said. */
+  /** The node's transient attributes. For the peer they are the last reported values. */
   readonly attributes?: Readonly<Record<string, string>>;
   readonly links: readonly {
     readonly link: string;
@@ -162,24 +175,29 @@ export interface NodeReport {
   }[];
 }
 
-/** Lines in one spelling, whatever the files look like. At most a hundred of each side; `omitted` counts the others. */
+/**
+ * The differing configuration lines, in normalized form. Each list has at most 100 lines, and `omitted` counts the
+ * others.
+ */
 export interface ConfigurationDifferenceReport {
   readonly onlyHere: readonly string[];
   readonly onlyThere: readonly string[];
   readonly omitted: number;
 }
 
-/** Numbers in authkeys. */
+/** The keys that a node signs with and accepts, by their numbers in authkeys. */
 export interface KeysOfNode {
   readonly signsWith: number;
-  /** Absent when the node does not say, as a real Heartbeat. */
+  /** Absent if the node does not report its keys, as with Heartbeat 3. */
   readonly accepts?: readonly AcceptedKey[];
 }
 
 export interface AcceptedKey {
   readonly index: number;
   readonly method: string;
-  /** Of the other node's key. `same`: as under that number here. `other`: another method or secret. */
+  /**
+   * How the peer's key compares with this node's key of the same number. `other` means a different method or secret.
+   */
   readonly agreement?: 'same' | 'other' | 'unknown';
 }
 
@@ -187,9 +205,9 @@ export interface PingNodeReport {
   readonly name: string;
   readonly kind: 'ping' | 'ping_group';
   readonly addresses: readonly string[];
-  /** init, ping, dead. */
+  /** One of init, ping and dead. */
   readonly status: string;
-  /** Age of the last answer. */
+  /** The age of the last reply. */
   readonly lastHeardMs?: number;
 }
 
@@ -197,25 +215,28 @@ export interface GroupReport {
   readonly key: string;
   readonly owner: string;
   readonly resources: readonly string[];
-  /** Node name to what that node says of the group: running, starting, stopping, stopped, stop-failed, start-failed, unknown. */
+  /**
+   * The state of the group on each node, by node name: running, starting, stopping, stopped, stop-failed, start-failed
+   * or unknown.
+   */
   readonly holdings: Readonly<Record<string, string>>;
-  /** Age of the peer's statement. */
+  /** The age of the peer's report. */
   readonly peerStatementMs?: number;
-  /** Why this node runs it (evidence of the last start), in words. */
+  /** The evidence that allowed the last start on this node, as text. */
   readonly because?: string;
-  /** The last operation that failed here, in words. */
+  /** The last failed operation on this node, as text. */
   readonly lastFailure?: string;
-  /** Crm mode: an instance of a clone, which may run on both nodes at once. */
+  /** Set in crm mode for an instance of a clone, which may run on both nodes at once. */
   readonly shared?: true;
-  /** Crm mode: the Promoted role of this resource. Running means promoted. */
+  /** Set in crm mode if this entry is the Promoted role of the named resource. "Running" then means promoted. */
   readonly roleOf?: string;
-  /** Crm mode: it runs nowhere although it should, and why. */
+  /** In crm mode, the reason why the resource is stopped although it should run. */
   readonly idle?: string;
-  /** What is being started or stopped here for longer than a minute: what is waited for. */
+  /** A start or stop that has been running on this node for more than a minute. */
   readonly underWay?: UnderWayReport;
-  /** Hands off: who said so, and when (wall clock). `node`: the node that keeps its hands off. */
+  /** Set if the group is unmanaged: on which node, at whose request, and since when (wall clock). */
   readonly unmanaged?: { readonly node: string; readonly who?: string; readonly at?: string };
-  /** Present while the group runs here. */
+  /** Present while the group runs on this node. */
   readonly monitoring?: MonitoringReport;
 }
 
@@ -223,21 +244,21 @@ export interface UnderWayReport {
   readonly resource: string;
   readonly action: 'start' | 'stop';
   readonly sinceMs: number;
-  /** It is killed then, and counts as failed. */
+  /** The timeout, after which the operation is killed and counts as failed. */
   readonly limitMs: number;
-  /** Of the script: `kill -- -NUMBER` ends it sooner. Absent where there is none. */
+  /** The process group of the agent, if it has one. `kill -- -NUMBER` ends the operation early. */
   readonly processGroup?: number;
 }
 
 export interface MonitoringReport {
-  /** Failures found within the window; at `failuresMax` the group is given up here. */
+  /** The number of failures within the failure window. At `failuresMax`, this node stops running the group. */
   readonly failures: number;
   readonly failuresMax: number;
-  /** Restarts in place since the daemon began. */
+  /** The number of restarts on this node since the daemon started. */
   readonly restarts: number;
   readonly resources: readonly {
     readonly resource: string;
-    /** running, stopped, failed, unknown, unreliable, unasked. */
+    /** The result of the last status check. `unasked` means that there has been none. */
     readonly status: 'running' | 'stopped' | 'failed' | 'unknown' | 'unreliable' | 'unasked';
     readonly ageMs?: number;
   }[];

@@ -1,6 +1,7 @@
 /**
- * Reads a request as the daemon does: shape, version, verb, arguments, in this order, each failure with a code of its
- * own. Tools do not import this file; ajv costs them start-up time for nothing.
+ * Validates a request that the daemon receives on a control socket. It checks the shape, the protocol version, the verb
+ * and the arguments, in this order, and each failure has its own problem code. Commands do not import this file,
+ * because loading ajv would slow their start.
  */
 import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv';
 import { failure, type Result, success } from '../core/base/result.ts';
@@ -30,7 +31,7 @@ export function readRequest(frame: unknown): Result<Request> {
   return success({ v: version, id: id as number, verb: verb as Verb, args, ...named });
 }
 
-/** The id to answer with when the request itself could not be read. */
+/** Returns the ID with which to answer a request that failed validation. */
 export function requestIdOf(frame: unknown): number {
   const id = recordOf(frame)?.['id'];
   return Number.isSafeInteger(id) ? (id as number) : noRequest;
@@ -49,7 +50,7 @@ function firstReason(errors: readonly ErrorObject[] | null | undefined): string 
   return `${first.instancePath.replace(/^\//, '') || 'args'} ${first.message ?? 'is not valid'}${detail}`;
 }
 
-// That the schemas are schemas is for the tests to say: checking it takes a fifth of the start of the daemon.
+// Tests check the schemas themselves. Checking them here would take a fifth of the daemon's start-up time.
 const ajv = new Ajv({ strict: true, allErrors: false, meta: false, validateSchema: false });
 const validators = Object.fromEntries(
   Object.entries(argumentSchemas).map(([verb, schema]) => [verb, ajv.compile(schema)]),

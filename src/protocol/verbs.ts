@@ -1,8 +1,11 @@
 /**
- * NDJSON over unix sockets between the daemon and its tools. One request a line: `{v, id, verb, args}`; answers carry
- * the id: `{v, id, more?: true, ok, result | problem}`. On connect the daemon says `{hello: {min, max, product, version, node}}`.
- * Rights: `status.sock` (0666) serves class `read`; `oper.sock` (0660, group haclient if it exists) adds `operate`;
- * `admin.sock` (0600) adds `admin`.
+ * Lists the verbs (request types) of the daemon's control sockets, each with the rights that it needs.
+ *
+ * The protocol is one JSON object per line over Unix sockets. On connect, the daemon sends `{hello: {min, max, product,
+ * version, node}}`. A request is `{v, id, verb, args}`, and an answer is `{v, id, more?: true, ok, result | problem}`.
+ *
+ * `status.sock` (mode 0666) serves the class `read`. `oper.sock` (0660, group haclient if it exists) also serves
+ * `operate`, and `admin.sock` (0600) also serves `admin`.
  */
 export type RightsClass = 'read' | 'operate' | 'admin';
 
@@ -14,50 +17,53 @@ export interface VerbDefinition {
 }
 
 export const verbs = {
-  status: { rights: 'read', summary: 'both nodes, links, holdings, protection' },
-  parameters: { rights: 'read', summary: 'effective value of every scalar directive' },
-  timeline: { rights: 'read', summary: 'recent journal entries of the last failovers' },
-  watch: { rights: 'read', summary: 'stream: one line per change of the status and per keepalive batch' },
-  clientStatus: { rights: 'read', summary: 'is a helper online on a node: {node, client, timeoutMs?}' },
+  status: { rights: 'read', summary: 'return the state of both nodes, the links, the resources and the protection' },
+  parameters: { rights: 'read', summary: 'return the effective value of every scalar directive' },
+  timeline: { rights: 'read', summary: 'return the recent journal entries and failovers' },
+  watch: { rights: 'read', summary: 'stream the status: one line per change and per batch of keepalives' },
+  clientStatus: {
+    rights: 'read',
+    summary: 'check whether a client program is online on a node: {node, client, timeoutMs?}',
+  },
   linkTest: { rights: 'operate', summary: 'probe every link for some seconds: {seconds}' },
-  standby: { rights: 'operate', summary: 'give groups to the peer: {scope, groups?, wait?}' },
-  takeover: { rights: 'operate', summary: 'ask the peer for groups: {scope, groups?, wait?}' },
-  setNode: { rights: 'operate', summary: 'weight or site of a node: {node, weight?, site?}' },
-  addNode: { rights: 'admin', summary: 'take nodes into the cluster (refused with the reason): {nodes}' },
-  deleteNode: { rights: 'admin', summary: 'forget a dead node: {nodes}' },
-  outdatePeer: { rights: 'operate', summary: "have the peer's copy of a DRBD resource marked outdated" },
+  standby: { rights: 'operate', summary: 'hand resources over to the peer: {scope, groups?, wait?}' },
+  takeover: { rights: 'operate', summary: 'take resources over from the peer: {scope, groups?, wait?}' },
+  setNode: { rights: 'operate', summary: 'set the weight or site of a node: {node, weight?, site?}' },
+  addNode: { rights: 'admin', summary: 'add nodes to the cluster (always refused, with the reason): {nodes}' },
+  deleteNode: { rights: 'admin', summary: 'remove a dead node: {nodes}' },
+  outdatePeer: { rights: 'operate', summary: "mark the peer's copy of a DRBD resource outdated" },
   cleanup: {
     rights: 'operate',
-    summary: 'forget failures of a group; in crm mode on both nodes, or on one: {group?, node?, looks?}',
+    summary: 'clear the failures of a resource; in crm mode on both nodes or on one: {group?, node?, looks?}',
   },
   failures: {
     rights: 'operate',
-    summary: 'in crm mode, how often a resource has failed: {resource, node?, count}',
+    summary: 'set the fail count of a resource in crm mode: {resource, node?, count}',
   },
   attribute: {
     rights: 'operate',
-    summary: 'change an attribute of a node: {node?, name, value?, delayMs?, keepsDelay?, isHidden?}',
+    summary: 'change a transient node attribute: {node?, name, value?, delayMs?, keepsDelay?, isHidden?}',
   },
-  unmanage: { rights: 'operate', summary: 'keep hands off a group that runs here: {group: string}' },
-  manage: { rights: 'operate', summary: 'the opposite of unmanage: {group: string}' },
-  probeFence: { rights: 'operate', summary: 'ask each fence device of this node whether it could act' },
+  unmanage: { rights: 'operate', summary: 'stop managing a group that runs on this node: {group: string}' },
+  manage: { rights: 'operate', summary: 'manage an unmanaged group again: {group: string}' },
+  probeFence: { rights: 'operate', summary: 'test each fence device of this node' },
   confirmOff: {
     rights: 'admin',
-    summary: 'the other node is off, an operator has seen it: {node: string, force?: string}',
+    summary: 'confirm that the peer is off: {node: string, force?: string}',
   },
-  fence: { rights: 'admin', summary: 'fence a node, whether it lives or not: {node, action: reset | off | on}' },
-  acknowledgeSplit: { rights: 'operate', summary: 'the SPLIT record has been seen' },
+  fence: { rights: 'admin', summary: 'fence a node, even a live one: {node, action: reset | off | on}' },
+  acknowledgeSplit: { rights: 'operate', summary: 'clear the record of a split brain' },
   configuration: {
     rights: 'read',
-    summary: 'what the files of this node mean, line by line, and those of the other one',
+    summary: 'return the normalized configuration lines of both nodes',
   },
   reloadKeys: {
     rights: 'admin',
-    summary: 'read authkeys again, unless that would cut the pair: {dryRun?: boolean, force?: boolean}',
+    summary: 'reload authkeys, unless the nodes would lose contact: {dryRun?: boolean, force?: boolean}',
   },
-  reload: { rights: 'admin', summary: 'read all files again: {dryRun?: boolean}' },
-  restart: { rights: 'admin', summary: 'start the daemon again, keep what runs: {}' },
-  stop: { rights: 'admin', summary: 'graceful stop of this node' },
+  reload: { rights: 'admin', summary: 'reload all configuration files: {dryRun?: boolean}' },
+  restart: { rights: 'admin', summary: 'restart the daemon and keep the resources running: {}' },
+  stop: { rights: 'admin', summary: 'shut this node down cleanly' },
 } as const satisfies Record<string, VerbDefinition>;
 
 export type Verb = keyof typeof verbs;

@@ -76,7 +76,7 @@ export const healthy: StatusReport = {
       resources: ['192.168.1.100/24/eth0', 'httpd'],
       holdings: { node1: 'running', node2: 'stopped' },
       peerStatementMs: 412,
-      because: 'node2 said that it does not run it.',
+      because: 'node2 reported that it does not run it.',
     },
   ],
   weakAuthentication: [],

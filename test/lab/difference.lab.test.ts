@@ -44,7 +44,7 @@ export const differenceTests: readonly LabTest[] = [
     for (const host of [node1, node2]) {
       const lines = readFileSync(join(host.logDirectory, 'ha-log'), 'utf8').split('\n');
       expectEqual(
-        lines.filter((line) => line.includes('The files differ.')).length,
+        lines.filter((line) => line.includes('The configuration files of the two nodes differ.')).length,
         1,
         `lines about it in the log of ${host.name}`,
       );

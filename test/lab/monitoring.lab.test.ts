@@ -109,7 +109,7 @@ async function muteIsLeftAlone(node1: Host, pair: Pair): Promise<void> {
     (count) => count > 6,
   );
   expectEqual([done('start'), done('stop')], [1, 0], 'starts and stops of what knows no status');
-  expectEqual(log(node1).split('is not to be relied upon').length - 1, 1, 'times that the log says so');
+  expectEqual(log(node1).split('status is unreliable').length - 1, 1, 'times that the log says so');
   const { stdout } = await pair.run(node1, 'pairbeat', 'status');
   expectTrue(stdout.includes('unreliable'), 'pairbeat status says so', stdout);
 }

@@ -207,9 +207,9 @@ group('a description', () => {
     ]);
   });
 
-  it('calls an attribute without a value gone', () => {
+  it('reports an attribute without a value as deleted', () => {
     expect(describe({ code: 'attribute-changed', fields: { name: 'master-db', value: '', former: '100' } }).what).toBe(
-      'The attribute master-db of this node is now gone, it was 100.',
+      'The attribute master-db of this node is now deleted (it was 100).',
     );
   });
 
@@ -220,8 +220,8 @@ group('a description', () => {
   it('shows an unknown code with its fields', () => {
     expect(describe({ code: 'flux-capacitor-empty', fields: { level: 0 } })).toEqual({
       what: 'flux capacitor empty (level=0).',
-      meaning: 'This version has no words for that code.',
-      advice: '"pairbeat explain flux-capacitor-empty" of the version that the daemon runs knows more.',
+      meaning: 'This version of Pairbeat has no text for that code.',
+      advice: 'Run "pairbeat explain flux-capacitor-empty" with the same version as the daemon.',
     });
     expect(describe({ code: 'constructor', fields: {} }).what).toBe('constructor.');
   });
@@ -244,7 +244,7 @@ group('a description', () => {
 
   it('does not take a field for a template', () => {
     expect(describe({ code: 'no-such-group', fields: { group: '{who} [x]' } }).what).toBe(
-      'There is no group {who} [x].',
+      'There is no resource or group named {who} [x].',
     );
   });
 });

@@ -10,8 +10,8 @@ describe('explain', () => {
       {
         code: 'group-stop-failed',
         what: '{group} could not be stopped: {reason}.',
-        meaning: 'It may still run here, so it is started nowhere else.',
-        advice: 'Stop it by hand, make sure that it is off, then "pairbeat cleanup {group}".',
+        meaning: 'It may still run here, so the peer does not start it.',
+        advice: 'Stop it by hand, make sure that it has stopped, then run "pairbeat cleanup {group}".',
       },
     ]);
   });

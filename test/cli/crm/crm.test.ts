@@ -37,7 +37,7 @@ it('does not write over what somebody else has committed meanwhile', async () =>
     yield 'commit\n';
   });
   expect(answer.code).toBe(1);
-  expect(answer.error).toContain('has been changed by somebody else');
+  expect(answer.error).toContain('was changed by another program');
   expect(readFileSync(room.cib, 'utf8')).toBe(theirs);
 });
 
@@ -65,14 +65,14 @@ it('warns of what it takes although it does nothing, and once only', async () =>
   await room.crm(['configure'], 'node 1: alpha\nnode 2: beta\ncommit\n');
   const told = async (line: string) => (await room.crm(['configure', ...line.split(' ')])).error;
   expect(await told('property stonith-enbled=false')).toBe(
-    'WARNING: stonith-enbled is not an option that anybody reads; stonith-enabled was perhaps meant. It is kept and has no effect.\n',
+    'WARNING: stonith-enbled is not a known option (did you mean stonith-enabled?). The option is kept and has no effect.\n',
   );
   expect(await told('property no-quorum-policy=ignor')).toMatch(
-    /^WARNING: no-quorum-policy .*ignore was perhaps meant.*\n$/,
+    /^WARNING: no-quorum-policy .*did you mean ignore\?.*\n$/,
   );
   expect(await told('primitive a Dummy meta is-managd=false')).toBe("WARNING: a: unknown attribute 'is-managd'\n");
   expect(await told('group g a meta target-rloe=Stopped')).toContain('target-rloe of g is not an option');
-  expect(await told('location l a 100: bta')).toContain('beta was perhaps meant');
+  expect(await told('location l a 100: bta')).toContain('did you mean beta?');
   expect(await told('primitive b Dummy')).toBe('');
   // One command gives one answer, though it is a statement and a commit.
   const answer = await room.crm(['--json', 'configure', 'property', 'maintenance-mod=true']);
@@ -103,7 +103,7 @@ it('keeps the draft when a line hits a fault of its own, and reads the lines beh
     throw new Error('out of order');
   };
   expect(await runCrm(['-c', room.cib, 'configure'], { ...system, askAgent })).toBe(1);
-  expect(said.join('')).toMatch(/fault in crm itself: out of order.*verify.*primitive a Dummy/s);
+  expect(said.join('')).toMatch(/internal error on this line: out of order.*verify.*primitive a Dummy/s);
 });
 
 it('advises fencing together with a device: without one nothing would start any more', async () => {

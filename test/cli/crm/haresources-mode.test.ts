@@ -43,7 +43,7 @@ it.each([
 it('says of the rest why not', async () => {
   const { code, said } = await crm('resource move web beta');
   expect(code).not.toBe(0);
-  expect(said).toContain('This pair runs haresources');
+  expect(said).toContain('This pair runs in haresources mode');
   expect(room.started).toEqual([]);
 });
 

@@ -103,7 +103,10 @@ it('takes changes back, the last one first, and not those of somebody else', asy
   expect(await shown('web')).not.toContain('Stopped');
   await crm('resource stop web');
   writeFileSync(room.cib, readFileSync(room.cib, 'utf8').replace('value="192.0.2.1"', 'value="192.0.2.9"'));
-  expect(await crm('undo')).toMatchObject({ code: 103, error: expect.stringContaining('somebody else') });
+  expect(await crm('undo')).toMatchObject({
+    code: 103,
+    error: expect.stringContaining('changed again since your change'),
+  });
 });
 
 it('leaves somebody behind who takes an unconfirmed commit back', async () => {
@@ -187,7 +190,7 @@ describe('a file', () => {
 it.each([
   ['resource sotp web', 64, 'did you mean "stop"'],
   ['frobnicate', 1, 'No such command'],
-  ['node standby bta', 105, 'beta was perhaps meant'],
+  ['node standby bta', 105, 'did you mean beta?'],
   ['resource clear nosuch', 105, 'There is no resource nosuch'],
   ['resource move', 64, 'resource is missing'],
 ])('refuses "%s"', async (line, code, words) => {

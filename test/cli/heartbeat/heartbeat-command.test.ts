@@ -308,7 +308,7 @@ describe('heartbeat -r', () => {
     const daemon = { ...noRequests, reload: () => Promise.resolve(success(same)) };
     expect(await heartbeat('-r', { daemon })).toEqual({
       code: 0,
-      out: 'Nothing differs: the running daemon has this configuration already.\n',
+      out: 'Nothing differs: the running daemon already has this configuration.\n',
       error: '',
     });
   });

@@ -33,7 +33,7 @@ it('writes the group, and says that nothing may run without fencing and what cha
   const { code, out } = await importing();
   expect(code).toBe(0);
   expect(out).toContain('group-1, at home on node1');
-  expect(out).toContain('Nothing may run with this configuration: no fence device is defined');
+  expect(out).toContain('No resource will start with this configuration: no fence device is defined');
   expect(out).toContain(`"crm -c ${output()} configure property stonith-enabled=false"`);
   expect(readFileSync(output(), 'utf8')).toContain('name="ip" value="192.168.1.100"');
 });
@@ -53,7 +53,7 @@ it('says nothing of missing fencing where ha.cf has a device', async () => {
     `${readFileSync(haCf, 'utf8')}\nstonith_host * fence_apc ip=10.0.0.5 pcmk_host_map=node1:1;node2:2\n`,
   );
   const { out } = await importing();
-  expect(out).not.toContain('Nothing may run');
+  expect(out).not.toContain('No resource will start');
   expect(out).toContain('fence-fence_apc (stonith:fence_apc)');
   expect(out).not.toContain('10.0.0.5');
 });
@@ -70,6 +70,6 @@ it('names the line that it cannot read, and writes nothing', async () => {
 it('writes to standard output what another command is to read, and nothing else', async () => {
   const { out, error } = await importing('--output', '-');
   expect(out).toMatch(/^<cib .*<group.*<\/cib>\s*$/s);
-  expect(error).toContain('After 3 failures');
+  expect(error).toContain('after 3 failures');
   expect(() => readFileSync('-')).toThrow();
 });

@@ -29,7 +29,7 @@ describe('a configuration that cannot be used', () => {
   it('is no matter of starting anything to somebody who only wants to listen', () => {
     writeFileSync(join(haDir, 'ha.cf'), 'keepalive never\n');
     const { error } = pairbeat('observe', '--ha-dir', haDir);
-    expect(error).toContain('listen');
+    expect(error).toContain('Nothing was observed');
     expect(error).not.toMatch(/start|daemon/);
   });
 });

@@ -446,7 +446,7 @@ it('pairbeat demo says how', async () => golden('demo', ['demo', 'demo --json'])
 it('pairbeat explain tells all of a code or a line, and names what has some words', async () =>
   golden('explain', [
     'explain group-stop-failed',
-    'explain Nov 20 18:06:01 node1 heartbeat: [4711]: CRIT: web could not be stopped. It may still run here, so it is started nowhere else.',
+    'explain Nov 20 18:06:01 node1 heartbeat: [4711]: CRIT: web could not be stopped. It may still run here, so the peer does not start it.',
     'explain deadtime-too-small --json',
     'explain confirm-off power',
     'explain flux capacitor',

@@ -139,10 +139,10 @@ function saved(name: string, xml: string): string {
 
 it('holds the configuration against the schema only when asked, with line and column', async () => {
   const file = saved('twice.xml', cibOf(dummy('a') + dummy('a')));
-  expect((await simulate('--cib', file, ...now)).out).not.toContain('already that of');
+  expect((await simulate('--cib', file, ...now)).out).not.toContain('already used by');
   const { code, out } = await simulate('--cib', file, ...now, '--check');
   expect(code).toBe(0);
-  expect(out).toMatch(/Line 1, column \d+: The id a of <primitive id="a"> is already that of/);
+  expect(out).toMatch(/Line 1, column \d+: The id a of <primitive id="a"> is already used by/);
 });
 
 it('asks why of a resource that does not exist: that is said', async () => {
@@ -155,7 +155,7 @@ it('makes at most a thousand instances of a clone, and says so', async () => {
   const meta = '<meta_attributes id="m"><nvpair id="n" name="clone-max" value="100000000"/></meta_attributes>';
   const file = saved('clones.xml', cibOf(`<clone id="c">${meta}${dummy('d')}</clone>`));
   const { out } = await simulate('--cib', file, ...now);
-  expect(out).toContain('more instances than are ever made: 1000');
+  expect(out).toContain('more instances than the limit of 1000');
 });
 
 it('ends in words where colocations hang together in a chain too long to follow', async () => {
@@ -170,5 +170,5 @@ it('ends in words where colocations hang together in a chain too long to follow'
     ...now,
   );
   expect(code).not.toBe(0);
-  expect(error).toContain('in a chain too long to be followed');
+  expect(error).toContain('a chain that is too long to evaluate');
 });

@@ -85,7 +85,7 @@ describe('the condition', () => {
     node.answer = answering({ 'start web#0': 'failed' });
     expect(say(node.says({ web: 'startFailed' }))).toEqual(['down condition-nowhere']);
     const advice = () => describeProblem(troublesOf(node.state)[0]!.problem).advice;
-    expect(advice()).toBe('Mend that, then "pairbeat cleanup web".');
+    expect(advice()).toBe('Fix the cause, then run "pairbeat cleanup web".');
     node.state.groups.find(({ key }) => key === 'web')!.lastFailure = undefined;
     expect(advice()).toBe('The log of node1 or node2 has the reason.');
     const unreachable = LoneNode.settled();

@@ -40,7 +40,7 @@ function golden(name: string, status: StatusReport): void {
     2,
   )
     .replace(rest.configuration.digest, 'DIGEST')
-    .replace(/After a cut of \d+ ms/, 'After a cut of SOME ms');
+    .replace(/Split brain: during a partition of \d+ ms/, 'Split brain: during a partition of SOME ms');
   const prefix = rest.configuration.digest.slice(0, 16);
   expectGolden(
     join(import.meta.dirname, '../golden', `status-${name}.txt`),
@@ -172,6 +172,6 @@ describe('status', () => {
     const [node1] = await pair();
     const [own] = statusOf(node1).groups;
     expect(own).toMatchObject({ key: address, owner: 'node1', resources: [address, 'web'] });
-    expect(own?.because).toBe('node2 said that it does not run it.');
+    expect(own?.because).toBe('node2 reported that it does not run it.');
   });
 });

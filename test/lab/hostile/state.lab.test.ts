@@ -44,13 +44,13 @@ const refusals: readonly Refusal[] = [
     what: 'noise in the record of the peer',
     damage: (state) => writeFileSync(join(state, 'peers.json'), noise),
     repair: (state) => rmSync(join(state, 'peers.json')),
-    words: 'a damaged file never counts as an empty one',
+    words: 'A damaged file is never treated as an empty file',
   },
   {
     what: 'a FIFO in place of the record of failed stops',
     damage: (state) => execFileSync('mkfifo', [join(state, 'failed-stops.json')]),
     repair: (state) => rmSync(join(state, 'failed-stops.json')),
-    words: 'is no plain file: it is a FIFO',
+    words: 'is not a regular file: it is a FIFO',
   },
   {
     what: 'no generation that could be read',

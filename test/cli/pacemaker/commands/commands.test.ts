@@ -68,7 +68,7 @@ describe('with a CIB_file that is not there', () => {
       environment: { PAIRBEAT_RUN_DIR: scratch, PAIRBEAT_STATE_DIR: scratch, CIB_file: file },
     });
     expect(done).toMatchObject({ code: 105, out: '' });
-    expect(done.error).toContain(`There is no file ${file}.`);
+    expect(done.error).toContain(`The file ${file} does not exist.`);
     expect(existsSync(file)).toBe(false);
   });
 });

@@ -38,10 +38,10 @@ it('tells the story of both nodes', async () => {
   expect(code).toBe(0);
   const text = out.replaceAll(/\s+/g, ' ');
   for (const words of [
-    'Handover from node1 to node2: somebody asked for it.',
+    'Handover from node1 to node2: requested by an operator.',
     'root asks: takeover.',
     'root asks: unmanage.',
-    'node2 has been silent for 600.1 ms: it counts as dead.',
+    'node2 has been silent for 600.1 ms and is declared dead.',
     'No resource was owned by both nodes',
   ])
     expect(text).toContain(words);

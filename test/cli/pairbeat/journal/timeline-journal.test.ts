@@ -64,5 +64,5 @@ it('exports what the other node reads like a journal, and overwrites nothing', a
   ]);
   expect(JSON.parse(exported.out)).toEqual(JSON.parse(whole.out));
   const again = await pairbeat(`timeline --journal DIR/node2 --export DIR/node2.ndjson --since ${since}`);
-  expect([again.code, again.error]).toEqual([108, expect.stringContaining('exists already')]);
+  expect([again.code, again.error]).toEqual([108, expect.stringContaining('already exists')]);
 });
