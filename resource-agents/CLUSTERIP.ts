@@ -1,12 +1,15 @@
 /**
- * One part of an address that both nodes answer: a share of its clients, or the role of the one who is asked for the address
- * on the network. haresources names the address once; the parts are made from that line (src/core/config/resources/cluster-address.ts),
- * and each is a group with one owner.
+ * The built-in CLUSTERIP agent: an IP address that both nodes answer, each for a part of the clients.
  *
- * The director hears every packet and sends on those of shares that are not held there. So a share has always somebody who
- * answers it, also between the stop on one node and the start on the other one, if that one has the address already.
+ * Clients are hashed into shares, and one node is the director, which answers ARP and neighbour requests for the
+ * address. Each share, and the director role, is a separate resource (a "part") that runs on exactly one node.
+ * haresources names the address once, and `src/core/config/cluster-address.ts` expands that line into the parts.
  *
- * A node that has given its last part away goes on serving the connections that it has, until they are over.
+ * The director receives every packet and forwards the packets of shares that it does not run to the peer. A share is
+ * therefore answered even between its stop on one node and its start on the other, if that node already has the
+ * address.
+ *
+ * After a node has stopped its last part, it keeps serving its established connections until they end.
  */
 
 import { success } from '../src/core/base/result.ts';
@@ -37,12 +40,17 @@ import { refusing } from './refusal.ts';
 
 const refusal = refusing(reasonFor);
 
-/** When the other node is looked for after a change: soon, and again, since it may be about to die or to come. */
+/**
+ * The delays after a change at which the peer is probed. It is probed several times because it may be about to fail or
+ * to join.
+ */
 const lookAgainMs = [20, 400, 1500];
-/** By then the other node has started, also a slow one, and announced the address more than once. */
+/** The time within which even a slow peer has started its parts and announced the address more than once. */
 const changeIsKnownMs = 3000;
 const connectionsEveryMs = 1000;
-/** Nobody's connection lasts for ever; after that the other node answers its packets with a reset. */
+/**
+ * The longest time for which established connections are served after the last stop. After that, the peer resets them.
+ */
 const lastConnectionMs = 3_600_000;
 
 export const CLUSTERIP: OwnAgent = {
@@ -59,7 +67,7 @@ export const CLUSTERIP: OwnAgent = {
   announce: (context) => withPart(context, announce),
   async refresh(context) {
     await withPart(context, async (request, memory) => {
-      // One part looks after all.
+      // All parts share the rules, so only the first part refreshes them.
       if (partsHeld(context, request)[0] !== request.part) return { exitCode: ocf.success };
       await look(context, request, memory);
       return putRight(context, request, memory);
@@ -88,12 +96,12 @@ const start: Act = async (request, memory, context) => {
 
 const stop: Act = async (request, memory, context) => {
   const isLast = (): boolean => partsHeld(context, request).length === 0;
-  // This process has not served it, and may be one that ends with its answer.
+  // This process never loaded the rules, and may be a one-shot executable that cannot wait for connections to end.
   if (isLast() && !context.urgent && memory.loaded === undefined) return leave(request, memory, context, isLast);
   if (isLast() && (context.urgent || request.mac !== undefined)) {
     const removed = await context.exclusive(() => removeAddress(context, request));
     if (!removed.ok) return refusal(removed.problem);
-    // Without the address they do nothing; nobody waits for them.
+    // The rules have no effect without the address, so they can be removed in the background.
     const isToTidy = (): boolean => isLast() && endOfLingering(context, request.address.address) === tidy;
     const tidy = async (): Promise<void> => void (await leave(request, memory, context, isToTidy));
     endLaterBy(tidy, request, context);
@@ -101,13 +109,14 @@ const stop: Act = async (request, memory, context) => {
     return { exitCode: ocf.success };
   }
   if (!context.urgent && memory.peer === undefined) await look(context, request, memory);
-  // The last part, let go of while this one waited for its turn, has taken everything away.
+  // An urgent stop of the last part may have removed everything while this stop waited for the lock.
   const isLetGo = (): boolean => context.urgent && isLast();
   const arranged = await context.inTurn(lingering(request), async () =>
     isLetGo() ? success({}) : arrange(context, request, memory, partsHeld(context, request)),
   );
   if (isLetGo()) return { exitCode: ocf.success };
-  // A share that could not be sent on is answered here as before. A director has to fall silent, whatever that takes.
+  // If forwarding cannot be set up for a share, this node keeps answering it. A director must stop answering in any
+  // case, so it removes the address.
   if (!arranged.ok) {
     context.log('error', arranged.problem);
     return isLast() || isOfDirector(request) || request.mac !== undefined
@@ -120,8 +129,9 @@ const stop: Act = async (request, memory, context) => {
 };
 
 /**
- * Everything of it, for good, in one turn: an address that another part put back between the two steps would be here without
- * rules, and reset the connections of the other node. `isStillToGo` is asked when the turn has come.
+ * Removes the address and its rules under one lock. If another part added the address again between the two steps, this
+ * node would have it without rules and would reset the peer's connections. `isStillWanted` is checked once the lock is
+ * held.
  */
 async function leave(
   request: PartRequest,
@@ -141,15 +151,15 @@ async function leave(
 }
 
 /**
- * The address stays, unseen, as long as this node has connections with it; and for a moment in any case, since clients and the
- * other node go on sending here until they have heard of the change.
+ * Keeps the address, without announcing it, while this node has connections on it. It stays for a short time even
+ * without connections, because clients and the peer keep sending here until they learn of the change.
  */
 const linger: Act = async (request, memory, context) => {
   const isIdle = (): boolean => partsHeld(context, request).length === 0;
   const isInUse = (): boolean => context.filter.connections(request.address.address) > 0;
   if (memory.loaded === undefined || (memory.peer === undefined && !isInUse()))
     return leave(request, memory, context, isIdle);
-  // Of the waits of several parts only the last one counts.
+  // If several parts wait, only the last one removes the address.
   const isWaiting = (): boolean => isIdle() && endOfLingering(context, request.address.address) === end;
   const end = async (): Promise<void> => void (await leave(request, memory, context, isWaiting));
   const wait = (delayMs: number, leftMs: number): void =>
@@ -163,7 +173,10 @@ const linger: Act = async (request, memory, context) => {
   return { exitCode: ocf.success };
 };
 
-/** What takes a stopped address away when this process ends, or another resource is to have it. */
+/**
+ * Registers (or clears) the task that removes a lingering address when this process exits or another resource needs the
+ * address.
+ */
 function endLaterBy(end: (() => Promise<void>) | undefined, request: PartRequest, context: AgentContext): void {
   const address = textOfAddress(request.address.address);
   context.beforeEnd(lingering(request), end);
@@ -178,14 +191,14 @@ const lingering = ({ ip }: PartRequest): string => `CLUSTERIP ${ip}`;
 const monitor: Act = async (request, memory, context) => {
   if (context.kept) {
     const parts = partsHeld(context, request);
-    // Somebody has the others, and they are to be sent on.
+    // The peer must be running the other parts, and their packets have to be forwarded to it.
     const isPeerMissing = memory.peer === undefined && parts.length < allParts(request);
     if (isPeerMissing && parts[0] === request.part) await look(context, request, memory);
     return putRight(context, request, memory);
   }
   const found = await findPlace(context, request);
   const isHere = found.ok && found.value.held.length > 0;
-  // Which parts are held here is known: this one is not.
+  // If this process knows which parts run here, then the address belongs to another part.
   const isAnother = partsHeld(context, request).length > 0 || memory.loaded !== undefined;
   return { exitCode: isHere && !isAnother ? ocf.success : ocf.notRunning };
 };
@@ -193,7 +206,7 @@ const monitor: Act = async (request, memory, context) => {
 async function putRight(context: AgentContext, request: PartRequest, memory: ClusterMemory): Promise<AgentAnswer> {
   const parts = partsHeld(context, request);
   return context.inTurn(lingering(request), async () => {
-    // All of it was released while this waited.
+    // All parts were stopped while this call waited for the lock.
     if (partsHeld(context, request).length === 0) return { exitCode: ocf.notRunning };
     if (parts[0] === request.part) {
       const changed = await rulesWereChanged(context, request, memory);
@@ -201,7 +214,8 @@ async function putRight(context: AgentContext, request: PartRequest, memory: Clu
       if (changed.value) context.log('warning', { code: 'cluster-rules-restored', fields: { ip: request.ip } });
     }
     const arranged = await arrange(context, request, memory, partsHeld(context, request));
-    // At once: what somebody changes before the first look would be taken for what was loaded.
+    // Record the kernel's form of the rules now. Otherwise a change made before the first check would be taken for the
+    // loaded rules.
     if (memory.shown === undefined) await rulesWereChanged(context, request, memory);
     return arranged.ok ? { exitCode: ocf.success } : refusal(arranged.problem);
   });
@@ -223,7 +237,7 @@ function lookLater(context: AgentContext, request: PartRequest, memory: ClusterM
     });
 }
 
-/** One question is enough for all parts. */
+/** Probes for the peer and returns whether the result changed. One probe at a time serves all parts. */
 async function look(context: AgentContext, request: PartRequest, memory: ClusterMemory): Promise<boolean> {
   if (memory.looking === true) return false;
   const found = await findPlace(context, request);

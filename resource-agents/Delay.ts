@@ -1,16 +1,20 @@
+/**
+ * The built-in Delay agent, which only waits during its start and its stop. It is a fallback for hosts without the
+ * stock `Delay` script, and runs inside the agent host. A state note records whether it is started.
+ */
 import { agent, done, notRunning } from './kit.ts';
 
 export const Delay = agent({
   name: 'Delay',
-  summary: 'A pause between two resources',
+  summary: 'Wait between two resources',
   description:
-    'Waits while it starts, and while it stops: for something that needs a moment before the next resource of the group.',
+    'Waits during its start and during its stop. Use it when a resource needs some time before the next resource of the group may start.',
   parameters: {
-    startdelay: { about: 'Seconds that a start takes.', type: 'integer', usual: '30' },
-    stopdelay: { about: 'Seconds that a stop takes. Without it: as long as a start.', type: 'integer' },
+    startdelay: { about: 'Duration of the start, in seconds.', type: 'integer', usual: '30' },
+    stopdelay: { about: 'Duration of the stop, in seconds. Default: the same as startdelay.', type: 'integer' },
     mondelay: {
-      about: 'Seconds that a status takes in the stock agent.',
-      noEffect: 'nobody is helped by a slow status',
+      about: 'Duration of a monitor in the stock agent, in seconds.',
+      noEffect: 'the monitor always returns at once',
     },
   },
   words: ['startdelay', 'stopdelay'],

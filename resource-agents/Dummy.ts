@@ -1,14 +1,21 @@
+/**
+ * The built-in Dummy agent, which runs nothing and only records in a state note whether it is started. It is a fallback
+ * for hosts without the stock `Dummy` agent, and runs inside the agent host.
+ */
 import { agent, done, notRunning } from './kit.ts';
 
 export const Dummy = agent({
   name: 'Dummy',
-  summary: 'Nothing but a note that it runs',
+  summary: 'Record a started state, and do nothing else',
   description:
-    'Does nothing and remembers whether it was started: to try out a cluster, and to hold a place in a group.',
+    'Does nothing except record whether it is started. Use it to test a cluster, or as a placeholder in a group.',
   parameters: {
-    fake: { about: 'Any text. Another one makes it another resource.', usual: 'dummy' },
-    state: { about: 'The file of the stock agent.', noEffect: 'the note lies with those of the other agents' },
-    op_sleep: { about: 'Seconds that each start and stop takes.', type: 'integer', usual: '0' },
+    fake: { about: 'Any text. A different value makes it a different resource.', usual: 'dummy' },
+    state: {
+      about: 'The state file of the stock agent.',
+      noEffect: 'the state is stored with that of the other built-in agents',
+    },
+    op_sleep: { about: 'Duration of each start and stop, in seconds.', type: 'integer', usual: '0' },
   },
   words: ['fake'],
   async start({ op_sleep }, { machine, sleep }) {

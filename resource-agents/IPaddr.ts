@@ -1,16 +1,16 @@
 /**
- * The service address: an IPv4 or IPv6 address that moves between the nodes. Also known as IPaddr2 and IPv6addr.
+ * The built-in IPaddr agent (also named IPaddr2 and IPv6addr): an IPv4 or IPv6 service address that moves between the
+ * nodes. It runs inside the agent host and changes addresses through netlink.
  *
- * Start, on a takeover: one probe leaves ("who has it?"), the address is configured and announced at once, and the
- * answers are listened to for a fifth of a second afterwards. Waiting first would add the wait to every outage, while
- * the likely former owner is dead; an answer is reported as an alarm, since two machines then use the address.
- * Start, when nobody waits for it (`careful`: cold start): answers are awaited first, and one refuses the start,
- * naming the hardware address that uses it. `conflict_check off` does neither.
+ * On a takeover, the agent sends one conflict probe, adds and announces the address at once, and then watches for
+ * replies for 200 ms. Waiting first would lengthen every outage, and the previous owner is probably dead. A reply
+ * raises an alarm, because two machines then use the address.
  *
- * The same question can be asked of an address that is here (`monitor`, `careful`).
+ * On a cold start (`context.careful`), it waits for replies first, and a reply fails the start. A monitor with
+ * `careful` runs the same check. `conflict_check off` disables all these checks.
  *
- * Announcements go out at once, and again after 0.2 and 1 s, since the first may be lost; the answer does not wait.
- * Starting what runs and stopping what is stopped succeed.
+ * The address is announced at once, and again after 0.2 s and 1 s in the background. Starting a started address and
+ * stopping a stopped one both succeed.
  */
 
 import { type Result, success } from '../src/core/base/result.ts';
@@ -39,7 +39,7 @@ import { refusing } from './refusal.ts';
 
 const refusal = refusing(reasonFor);
 
-/** RFC 5227 announces twice, two seconds apart; a takeover wants its second chance sooner. */
+/** The delays of the repeated announcements. RFC 5227 repeats after two seconds, which is too late for a takeover. */
 const announceAgainMs = [200, 1000];
 const carefulWaitMs = 100;
 const watchAfterStartMs = 200;
@@ -73,7 +73,7 @@ async function start(context: AgentContext): Promise<AgentAnswer> {
         conflictWith: owner,
       };
   }
-  // Without an answer in time the same probe is watched on after the address works.
+  // On a takeover, the probe is sent now and its replies are checked after the address has been added.
   const watch =
     here === undefined && context.conflictCheck && !context.careful
       ? context.net.probe(link, request.family, address.address)
@@ -90,14 +90,20 @@ async function start(context: AgentContext): Promise<AgentAnswer> {
   return { exitCode: ocf.success, ...announced };
 }
 
-/** Removes the address from every device but the loopback, where load balancers keep one on purpose. */
+/**
+ * Removes the address from every device except the loopback, where real servers behind a load balancer keep it on
+ * purpose.
+ */
 async function stop(context: AgentContext): Promise<AgentAnswer> {
   const request = requestToRelease(context.parameters);
   if (!request.ok) return refusal(request.problem);
   return context.exclusive(() => remove(context, request.value));
 }
 
-/** Only the address counts: a netmask or a device written wrongly does not keep it from being taken away. */
+/**
+ * Parses the parameters for a stop. An invalid netmask or device must not prevent the removal, so it falls back to the
+ * address alone.
+ */
 function requestToRelease(parameters: AgentContext['parameters']): Result<AddressRequest> {
   const request = requestFromParameters(parameters);
   return request.ok ? request : requestFromParameters({ ip: parameters['ip'] ?? '' });
@@ -124,7 +130,7 @@ async function remove(context: AgentContext, request: AddressRequest): Promise<A
     prefixLength,
     secondary: false,
   });
-  // It has left this node as asked; that it does not serve behind a balancer is another trouble.
+  // The stop itself has succeeded. The missing loopback address is a separate problem, so it is only logged.
   if (!kept.ok) context.log('error', kept.problem);
   return { exitCode: ocf.success };
 }
@@ -160,7 +166,7 @@ async function announce(context: AgentContext): Promise<AgentAnswer> {
 interface Found {
   readonly request: AddressRequest;
   readonly placement: Placement;
-  /** The same address, as it is configured now. */
+  /** The existing instances of this address on this node. */
   readonly held: readonly NetworkAddress[];
   readonly links: readonly NetworkLink[];
 }
@@ -174,14 +180,15 @@ async function findPlacement(context: AgentContext): Promise<Result<Found>> {
   const addresses = await context.net.addresses();
   if (!addresses.ok) return addresses;
   const held = heldAddresses(request.value, links.value, addresses.value);
-  // Once it is configured without a written device, it stays where it is.
+  // If the configuration names no device, an address that is already present stays on its device.
   const heldLink =
     request.value.nic === undefined ? links.value.find((link) => link.index === held[0]?.index) : undefined;
   if (heldLink !== undefined && held[0] !== undefined) {
     const placement = { link: heldLink, address: held[0] };
     return success({ request: request.value, placement, held, links: links.value });
   }
-  // Routes only fill in what was not written, and the kernel lists them anew after every address that is added.
+  // Routes are needed only to fill in a missing device or netmask. Reading them is slow, because every added address
+  // invalidates the cached list.
   const isAllWritten = request.value.nic !== undefined && request.value.prefixLength !== undefined;
   const routes = isAllWritten ? success([]) : await context.net.routes(request.value.family);
   if (!routes.ok) return routes;
@@ -201,7 +208,10 @@ function heldAddresses(
   return addresses.filter((address) => !loopbacks.has(address.index) && sameAddress(address, request));
 }
 
-/** Looks again: others may have changed addresses since the place was found. */
+/**
+ * Adds the address to its device. It reads the addresses again, because other agents may have changed them since the
+ * placement was computed.
+ */
 async function configure(
   context: AgentContext,
   { link, address }: Placement,
@@ -210,7 +220,7 @@ async function configure(
   const addresses = await context.net.addresses();
   if (!addresses.ok) return addresses;
   const held = heldAddresses({ ...address, nic: link.name }, links, addresses.value);
-  // The written device wins: an address on two devices answers from the wrong one.
+  // Remove the address from other devices first. An address on two devices would answer from the wrong one.
   for (const other of held.filter((one) => one.index !== link.index)) {
     const deleted = await deleteKeepingOthers(context, other, addresses.value);
     if (!deleted.ok) return deleted;

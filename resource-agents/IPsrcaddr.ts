@@ -1,15 +1,17 @@
 /**
- * Connections that this node opens leave from the service address. Routes of our own do it, beside those of others and more
- * particular (ipsrcaddr/source-routes.ts): taking them away again leaves everything as it was.
+ * The built-in IPsrcaddr agent: makes outgoing connections of this node use the service address as their source
+ * address.
  *
- * The address comes first: the kernel refuses a route from an address that is not there, and drops it with the address.
- * `refresh` makes the routes again when the address is back, and follows a new gateway or device.
+ * It adds routes that are more specific than the existing ones (`ipsrcaddr/source-routes.ts`) and never changes an
+ * existing route, so a stop restores the previous state. The address must be started first: the kernel refuses a route
+ * with an unknown source, and deletes the route with the address. `refresh` adds the routes again when the address
+ * returns or the gateway changes.
  *
- * The other node and the ping nodes go on seeing the node's own address: the cluster's own packets must not depend on who has
- * the service.
+ * The peer and the ping nodes still see the node's own address, because the cluster's own traffic must not depend on
+ * where the service runs.
  *
- * Where two service addresses share a device, as after a takeover, the first one keeps the routes; the other one gets them
- * when the first has gone. Connections can leave from one of them only, and that is no reason to keep a group from starting.
+ * If two service addresses share a device, as after a takeover, the first one keeps the routes. The second one starts
+ * with a warning, and gets the routes when the first one stops.
  */
 import { type Problem, type Result, success } from '../src/core/base/result.ts';
 import { type AgentAnswer, type AgentContext, type NetworkRoute, type OwnAgent, ocf } from './context.ts';
@@ -41,9 +43,12 @@ export const IPsrcaddr: OwnAgent = {
 };
 
 interface Look {
-  /** What there should be, except where another service address was first. */
+  /** The routes that should exist, except those that another service address already has. */
   readonly wanted: readonly NetworkRoute[];
-  /** Of this address, and of none: the kernel leaves an IPv6 route behind without its source when the address goes. */
+  /**
+   * The existing routes of this address. They include routes without a source, which the kernel leaves behind when an
+   * IPv6 address is removed.
+   */
   readonly mine: readonly NetworkRoute[];
   readonly takenBy?: Uint8Array;
 }
@@ -65,7 +70,10 @@ async function start(context: AgentContext): Promise<AgentAnswer> {
   });
 }
 
-/** On a busy machine the kernel may list an address a moment after its start has ended. */
+/**
+ * Waits up to one second for the address. On a busy machine, the kernel may list it only shortly after its start has
+ * finished.
+ */
 async function addressThere(context: AgentContext, request: SourceRequest): Promise<void> {
   for (let attempt = 0; attempt < 20; attempt += 1) {
     const looked = await look(context, request);
@@ -83,7 +91,10 @@ async function stop(context: AgentContext): Promise<AgentAnswer> {
   });
 }
 
-/** Only the address counts: what else was written wrongly does not keep the routes. */
+/**
+ * Parses the parameters for a stop. Other invalid parameters must not prevent the removal, so it falls back to the
+ * address alone.
+ */
 function requestToRelease(parameters: AgentContext['parameters']): Result<SourceRequest> {
   const request = requestFromParameters(parameters);
   return request.ok ? request : requestFromParameters({ ipaddress: parameters['ipaddress'] ?? '' });
@@ -93,7 +104,7 @@ async function monitor(context: AgentContext): Promise<AgentAnswer> {
   const request = requestFromParameters(context.parameters);
   if (!request.ok) return refusal(request.problem);
   return context.exclusive(async () => {
-    // A change of the network may not have been followed yet: that is no failure.
+    // The routes may lag behind a change of the network. That is not a failure, so update them.
     if (context.kept) {
       const followed = await follow(context, request.value);
       if (followed.ok) return { exitCode: ocf.success };
@@ -109,7 +120,10 @@ async function monitor(context: AgentContext): Promise<AgentAnswer> {
   });
 }
 
-/** Without a route there is nothing to leave by, and nothing wrong here: the next change of the network brings it back. */
+/**
+ * Updates the routes to match the current network. A missing base route is not a failure: the routes are added again at
+ * the next network change.
+ */
 async function follow(context: AgentContext, request: SourceRequest): Promise<Result<void>> {
   const looked = await look(context, request);
   if (looked.ok) return arrange(context, looked.value);
@@ -129,7 +143,7 @@ async function look(context: AgentContext, request: SourceRequest): Promise<Resu
   const routes = await context.net.routes(request.family, request.table);
   if (!routes.ok) return routes;
   const network = { links: links.value, addresses: addresses.value, routes: routes.value };
-  // The other node and the ping nodes: what the cluster says and asks must not depend on who has the address.
+  // Traffic to the peer and to the ping nodes must not depend on which node has the service address.
   const spared = [...context.peerAddresses(), ...context.pingAddresses()].flatMap((text) => bytesOfAddress(text) ?? []);
   const planned = planSourceRoutes(request, network, spared);
   if (!planned.ok) return planned;
@@ -147,7 +161,9 @@ async function look(context: AgentContext, request: SourceRequest): Promise<Resu
 const isOf = ({ source, spared, family }: NetworkRoute, request: SourceRequest): boolean =>
   source === undefined || (spared === true && family === request.family) || isSame(source, request.address);
 
-/** The new ones first: there is no moment in which a connection leaves from another address. */
+/**
+ * Adds the wanted routes before it deletes the old ones, so that no connection uses another source address in between.
+ */
 async function arrange(context: AgentContext, { wanted, mine }: Look): Promise<Result<void>> {
   for (const route of wanted) {
     if (mine.some((other) => isSameRoute(route, other))) continue;

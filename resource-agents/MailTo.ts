@@ -1,16 +1,20 @@
+/**
+ * The built-in MailTo agent, which sends a mail through `sendmail` when it starts and when it stops. It is a fallback
+ * for hosts without the stock `MailTo` script, and runs inside the agent host.
+ */
 import type { Problem } from '../src/core/base/result.ts';
 import type { MachineTools } from './context.ts';
 import { agent, done, notRunning } from './kit.ts';
 
-/** A mail that cannot be sent is no reason to keep a service from starting, or a node from letting go. */
+/** A mail that cannot be sent is only logged, because it must not make a start or a stop fail. */
 export const MailTo = agent({
   name: 'MailTo',
-  summary: 'A mail when the group comes and goes',
+  summary: 'Send a mail when the group starts or stops',
   description:
-    'The node that takes the group sends a mail, and so does the one that gives it away, through the command sendmail. Alerts of pairbeat.conf tell more, and of every group.',
+    'Sends a mail with the sendmail command on the node that starts the group, and on the node that stops it. The alerts of pairbeat.conf give more detail and cover every group.',
   parameters: {
-    email: { about: 'Who gets it; several with commas between.', required: true },
-    subject: { about: 'What the subject begins with.', usual: 'Resource Group' },
+    email: { about: 'The recipients, separated by commas.', required: true },
+    subject: { about: 'The beginning of the subject.', usual: 'Resource Group' },
   },
   words: ['email', 'subject'],
   async start({ email, subject }, { machine, aside }) {
@@ -37,6 +41,6 @@ async function send(machine: MachineTools, email: string, subject: string): Prom
     `To: ${to.join(', ')}\nSubject: ${oneLine}\n\n${oneLine}\n`,
   );
   if (sent.ok && sent.value.exitCode === 0) return undefined;
-  const reason = sent.ok ? sent.value.said : 'there is no command sendmail on this node';
+  const reason = sent.ok ? sent.value.said : 'the sendmail command is not installed on this node';
   return { code: 'mail-not-sent', fields: { to: to.join(', '), reason } };
 }

@@ -1,25 +1,33 @@
+/**
+ * The built-in SendArp agent, which announces an address that another program has added (gratuitous ARP, or a neighbour
+ * advertisement for IPv6). It is a fallback for hosts without the stock `SendArp` script, and runs inside the agent
+ * host.
+ */
 import { bytesOfAddress, textOfAddress } from './ipaddr/address-text.ts';
 import { agent, done, failed, notRunning } from './kit.ts';
 
 export const SendArp = agent({
   name: 'SendArp',
-  summary: 'Announces an address that something else has configured',
+  summary: 'Announce an address that another program has added',
   description:
-    'Tells the network that this node has an address. IPaddr does so by itself: this is for addresses that another program brings.',
+    'Announces to the network that this node has an address. IPaddr announces its addresses itself, so this agent is only for addresses that another program adds.',
   parameters: {
-    ip: { about: 'The address, which must be configured here.', required: true },
-    nic: { about: 'The device that has it, where several do.' },
-    background: { about: 'Whether the start waits for the announcements.', noEffect: 'nobody waits for them' },
+    ip: { about: 'The address. It must be configured on this node.', required: true },
+    nic: { about: 'The network device, if several devices have the address.' },
+    background: {
+      about: 'Whether the start waits for the announcements.',
+      noEffect: 'the repeated announcements are always sent in the background',
+    },
   },
   words: ['ip', 'nic'],
-  // Also written SendArp::ADDRESS/DEVICE.
+  // haresources may also write the arguments as SendArp::ADDRESS/DEVICE.
   readWords(args) {
     const [ip = '', nic = ''] = args.join('/').split(/\/+/);
     return { ip, nic };
   },
   async start({ ip, nic }, { machine, net, background }) {
     const [links, addresses] = [await net.links(), await net.addresses()];
-    if (!links.ok || !addresses.ok) return failed('The kernel does not say which addresses this node has.');
+    if (!links.ok || !addresses.ok) return failed('The addresses of this node cannot be read.');
     const wanted = bytesOfAddress(ip);
     const here = addresses.value.find(
       ({ address, index }) =>
@@ -30,7 +38,7 @@ export const SendArp = agent({
     const link = links.value.find(({ index }) => index === here?.index);
     if (here === undefined || link === undefined)
       return failed(
-        `${ip} is not configured${nic === '' ? '' : ` on ${nic}`}. Name what brings it before SendArp in the line.`,
+        `${ip} is not configured${nic === '' ? '' : ` on ${nic}`}. Put the resource that adds it before SendArp in the group.`,
       );
     const announce = async (): Promise<void> => void (await net.announce(link, here.family, here.address));
     await announce();

@@ -1,3 +1,7 @@
+/**
+ * The built-in Stateful agent, which runs nothing and only records in a state note whether it is started or promoted.
+ * It lets users test promotable clones on hosts without the stock `Stateful` agent, and runs inside the agent host.
+ */
 import { type AgentAnswer, ocf } from './context.ts';
 import { agent, done, failed, notRunning } from './kit.ts';
 
@@ -5,15 +9,18 @@ const promoted: AgentAnswer = { exitCode: ocf.promoted };
 
 export const Stateful = agent({
   name: 'Stateful',
-  summary: 'A note with two roles',
+  summary: 'Record a started or promoted state, and do nothing else',
   description:
     'Only records whether it was started and promoted, for trying out promotable clones. It sets no promotion score, so set one yourself: `crm_master -r RESOURCE -N NODE -l forever -v 10`.',
   parameters: {
-    state: { about: 'The file of the stock agent.', noEffect: 'the note lies with those of the other agents' },
+    state: {
+      about: 'The state file of the stock agent.',
+      noEffect: 'the state is stored with that of the other built-in agents',
+    },
   },
   words: [],
   async start(_given, { machine }) {
-    // A start of a running instance must not take its role away.
+    // Starting a promoted instance must not demote it.
     if (machine.note.read() === undefined) machine.note.write('started');
     return done;
   },
@@ -28,7 +35,7 @@ export const Stateful = agent({
   },
   more: {
     async promote(_given, { machine }) {
-      if (machine.note.read() === undefined) return failed('It is not started, so it cannot be promoted.');
+      if (machine.note.read() === undefined) return failed('The instance is not started, so it cannot be promoted.');
       machine.note.write('promoted');
       return done;
     },

@@ -1,7 +1,9 @@
 /**
- * What an own agent may touch. Agents are plain modules without side effects of their own: network, timers and log
- * come in through this object, so that the warm host, the stand-alone executable, the simulator and unit tests run
- * the same code. Methods may answer at once (netlink) or later (command fallback); agents `await` either.
+ * Defines the interface between a built-in resource agent (such as IPaddr) and the program that runs it.
+ *
+ * Agents have no side effects of their own: they reach the network, processes, timers and the log only through
+ * `AgentContext`. The agent host, the stand-alone OCF executable, the simulator and the unit tests therefore run the
+ * same agent code. A method may return at once (netlink) or later (a fallback command), so agents always `await` it.
  */
 import type { Problem, Result } from '../src/core/base/result.ts';
 
@@ -12,29 +14,29 @@ export type AddressFamily = 'ipv4' | 'ipv6';
 export interface NetworkLink {
   readonly index: number;
   readonly name: string;
-  /** Hardware address; empty where the device has none. */
+  /** The hardware address. It is empty if the device has none. */
   readonly hardware: Uint8Array;
   readonly up: boolean;
   readonly loopback: boolean;
-  /** Speaks Ethernet and resolves addresses: only there an announcement makes sense. */
+  /** Whether the device is Ethernet with address resolution. Announcements are sent only on such devices. */
   readonly ethernet: boolean;
-  /** Resolves addresses in a form of its own. */
+  /** Whether the device is InfiniBand, which has its own ARP format. */
   readonly infiniband?: boolean;
 }
 
 export interface NetworkAddress {
   readonly index: number;
   readonly family: AddressFamily;
-  /** Network byte order: 4 or 16 bytes. */
+  /** The address in network byte order: 4 or 16 bytes. */
   readonly address: Uint8Array;
   readonly prefixLength: number;
   readonly label?: string;
   readonly broadcast?: Uint8Array;
-  /** IPv4: another address of the same subnet on the device came first. */
+  /** Whether this is an IPv4 secondary address, that is, the device already had an address in the same subnet. */
   readonly secondary: boolean;
-  /** The kernel makes no route to the network of the address. */
+  /** If this is set, the kernel adds no route to the address's network. */
   readonly noPrefixRoute?: boolean;
-  /** IPv6: for so long connections may be opened from it without being told to; absent: for ever. */
+  /** The IPv6 preferred lifetime: how long the kernel may choose this address as a source. The default is forever. */
   readonly preferredSeconds?: number;
 }
 
@@ -45,24 +47,24 @@ export interface NetworkRoute {
   readonly index: number;
   readonly viaGateway: boolean;
   readonly metric: number;
-  /** The next hop; `via` is one of the other family, as the kernel writes it. */
+  /** The next hop. `via` is a next hop of the other address family, in the kernel's encoding. */
   readonly gateway?: Uint8Array;
   readonly via?: Uint8Array;
-  /** The next hop is reached although no network of the device contains it. */
+  /** Whether the next hop counts as reachable although it is in no network of the device. */
   readonly onlink?: boolean;
-  /** The address that connections leave from which have none of their own. */
+  /** The preferred source address for connections on this route. */
   readonly source?: Uint8Array;
-  /** Who made it (rtnetlink(7)): 2 the kernel, 4 an administrator, 16 DHCP ... */
+  /** The origin of the route (rtnetlink(7)): 2 for the kernel, 4 for an administrator, 16 for DHCP, and so on. */
   readonly protocol?: number;
-  /** Absent: the main table. */
+  /** The routing table. The default is the main table. */
   readonly table?: number;
-  /** A source route to a single machine that is to see the node's own address. */
+  /** Marks a host route that exempts one machine from IPsrcaddr, so that it still sees the node's own address. */
   readonly spared?: boolean;
 }
 
-/** Collects answers to one address probe until closed. */
+/** Collects the replies to one address probe until it is closed. */
 export interface ConflictWatch {
-  /** Hardware address (`02:00:00:00:00:01`) of a stranger who answered so far. */
+  /** Returns the hardware address (`02:00:00:00:00:01`) of another machine that has replied, if any. */
   answeredBy(): string | undefined;
   close(): void;
 }
@@ -70,119 +72,151 @@ export interface ConflictWatch {
 export interface NetworkTools {
   links(): Eventually<Result<readonly NetworkLink[]>>;
   addresses(): Eventually<Result<readonly NetworkAddress[]>>;
-  /** Of the main table unless another is named; without source routes, which say nothing of the network. */
+  /** Returns the routes of `table` (default: the main table), except the source routes of IPsrcaddr. */
   routes(family: AddressFamily, table?: number): Eventually<Result<readonly NetworkRoute[]>>;
-  /** The routes that `setSourceRoute` has made, of every table. No other one is ever changed. */
+  /** Returns the routes that `setSourceRoute` added, in all tables. The source route methods change no other route. */
   sourceRoutes(family: AddressFamily): Eventually<Result<readonly NetworkRoute[]>>;
-  /** Makes it, or puts it in the place of the one to the same destination. Metric and protocol are always the same. */
+  /**
+   * Adds a source route, or replaces the one with the same destination. All source routes have the same metric and
+   * protocol.
+   */
   setSourceRoute(route: NetworkRoute): Eventually<Result<void>>;
   deleteSourceRoute(route: NetworkRoute): Eventually<Result<'deleted' | 'absent'>>;
-  /** As an administrator would: index 0 leaves the device to the kernel, metric 0 is its usual one. Never changes one that is there. */
+  /**
+   * Adds an ordinary route and never changes an existing one. Index 0 lets the kernel choose the device, and metric 0
+   * is the default metric.
+   */
   addRoute(route: NetworkRoute): Eventually<Result<'added' | 'present'>>;
   deleteRoute(route: NetworkRoute): Eventually<Result<'deleted' | 'absent'>>;
   addAddress(address: NetworkAddress): Eventually<Result<'added' | 'present'>>;
   deleteAddress(address: NetworkAddress): Eventually<Result<'deleted' | 'absent'>>;
   setLinkUp(link: NetworkLink): Eventually<Result<void>>;
-  /** Gratuitous ARP (request and reply form) or an unsolicited neighbour advertisement. */
+  /** Sends a gratuitous ARP (as request and as reply) or an unsolicited neighbour advertisement. */
   announce(link: NetworkLink, family: AddressFamily, address: Uint8Array): Eventually<Result<void>>;
-  /** Asks the network who has the address; a link that cannot be asked answers undefined. */
+  /**
+   * Sends a probe that asks which machine has the address. Returns `undefined` if the device does not support probes.
+   */
   probe(link: NetworkLink, family: AddressFamily, address: Uint8Array): ConflictWatch | undefined;
 }
 
-/** The kernel's packet filter, and what hangs on it. Rules are text for `nft`; one call is one transaction. */
+/** The kernel's packet filter and related calls. Rules are text for `nft`, and each `load` is one transaction. */
 export interface PacketFilter {
   load(rules: string): Promise<Result<void>>;
-  /** What is loaded in these tables (`ip NAME`), in whatever words; nothing of one that is not there. */
+  /** Returns the listing of these tables (`ip NAME`). A table that does not exist contributes nothing. */
   show(tables: readonly string[]): Promise<Result<string>>;
-  /** Frames to a hardware address that is not the device's own are to reach this host, or not any more. */
+  /** Makes the device receive, or stop receiving, frames for an additional hardware address. */
   hearAlso(link: NetworkLink, hardware: string, hears: boolean): Promise<Result<void>>;
-  /** TCP connections of this host from or to an address of its own. */
+  /** Returns the number of this host's TCP connections that use the given local address. */
   connections(address: Uint8Array): number;
 }
 
-/** How a command ended that an agent ran; `undefined` exit code: it was killed, or did not end in time. */
+/** The result of a command that an agent ran. `exitCode` is `undefined` if the command was killed or timed out. */
 export interface CommandEnd {
   readonly exitCode: number | undefined;
   readonly output: string;
-  /** Its last words, for the administrator. */
+  /** The last line of its output, for the administrator. */
   readonly said: string;
 }
 
 export interface Program {
   readonly file: string;
   readonly args: readonly string[];
-  /** Without it: as the agent itself. */
+  /** The user to run as. The default is the agent's user. */
   readonly user?: string;
   readonly directory?: string;
-  /** What it prints is added to this file; without it that is lost. */
+  /** The file that the output is appended to. Without it, the output is discarded. */
   readonly logFile?: string;
 }
 
-/** What agents may do beside the network. No shell is ever given a string. */
+/**
+ * The non-network services for agents: a state note, commands, long-running programs and HTTP. No call uses a shell.
+ */
 export interface MachineTools {
-  /** `uname -n` */
+  /** The node name, as `uname -n` prints it. */
   readonly node: string;
-  /** Written down about this resource: survives this process, and not the boot. */
+  /** A short text stored for this resource. It survives a restart of this process but not a reboot. */
   readonly note: { read(): string | undefined; write(text: string): void; erase(): void };
-  /** Problem code: command-missing. */
+  /** Runs a command and waits for it. It fails with `command-missing` if the command cannot be run. */
   run(file: string, args: readonly string[], input?: string): Promise<Result<CommandEnd>>;
   /**
-   * Starts what runs on by itself, writes its name into the note, and answers it for the two below. `ended` is called if this process is still there then.
-   * Problem code: program-not-started, with `reason`.
+   * Starts a long-running program, stores its process handle in the note, and returns the handle for `isAlive` and
+   * `terminate`. `ended` is called when the program exits, if this process is still running. It fails with
+   * `program-not-started`.
    */
   launch(program: Program, ended: (process: string) => void): Promise<Result<string>>;
   isAlive(process: string): boolean;
-  /** With everything that it has started in its group: TERM first, KILL after the patience. False: something is left. */
+  /**
+   * Sends SIGTERM to the program's process group, and SIGKILL after the timeout. Returns false if a process survives.
+   */
   end(process: string, patienceMs: number): Promise<boolean>;
-  /** One GET; redirections are not followed, and of the body the first 64 KiB are read. Problem code: no-answer, with `reason`. */
+  /** Sends one HTTP GET, follows no redirects, and reads the first 64 KiB of the body. It fails with `no-answer`. */
   ask(url: string, timeoutMs: number): Promise<Result<{ readonly status: number; readonly body: string }>>;
 }
 
 export interface AgentContext {
-  /** The parameters of the resource by their OCF names. */
+  /** The parameters of the resource, by their OCF names. */
   readonly parameters: Readonly<Record<string, string>>;
   readonly machine: MachineTools;
-  /** Work that the answer does not depend on: nobody waits for it while this process lives on. What it answers goes to the log. */
+  /**
+   * Runs a task that the result does not depend on, and logs the problem that it returns. The call waits for the task
+   * only in a process that is about to exit.
+   */
   aside(task: () => Promise<Problem | undefined>): Promise<void>;
-  /** Nobody is waiting: ask the network first and refuse the start when somebody answers. */
+  /**
+   * Whether this is a cold start with no outage in progress. The agent then checks for an address conflict first, and
+   * fails if it finds one.
+   */
   readonly careful: boolean;
   readonly conflictCheck: boolean;
-  /** It was started here and not stopped since, and `refresh` is called whenever the network changes. */
+  /**
+   * Whether this process started the resource and has not stopped it. `refresh` is then called at every network change.
+   */
   readonly kept: boolean;
-  /** The other node may have the resource already: let go at once, whatever it costs here. */
+  /**
+   * Whether the peer may already be running the resource. The agent must then stop it at once, without a graceful
+   * shutdown.
+   */
   readonly urgent: boolean;
   /**
-   * Parameters of every resource of this type that is held here, started or about to be, without those whose stop has
-   * begun. For agents whose resources share something.
+   * Returns the parameters of all resources of this type that are started or starting on this node, except those that
+   * are stopping. It is for agents whose resources share state.
    */
   held(): readonly Readonly<Record<string, string>>[];
-  /** The other node's own addresses, as far as they are known. */
+  /** Returns the peer's own addresses, as far as they are known. */
   peerAddresses(): readonly string[];
-  /** Those that this node asks in order to know whether it is connected. */
+  /** Returns the addresses of the ping nodes. */
   pingAddresses(): readonly string[];
-  /** The same object for the same name as long as this process lives. */
+  /** Returns the object stored under `name`, and creates it at the first call. It lives as long as this process. */
   memory<Value extends object>(name: string, create: () => Value): Value;
-  /** Outlives the last of them, and is done before this process ends on purpose; a second task of the name replaces the first. */
+  /**
+   * Registers a task that runs before this process exits cleanly. A second task with the same name replaces the first,
+   * and `undefined` removes it.
+   */
   beforeEnd(name: string, task: (() => Promise<void>) | undefined): void;
   readonly net: NetworkTools;
   readonly filter: PacketFilter;
   /**
-   * Runs the work alone among all agents of this process. Addresses depend on each other (the kernel drops some with
-   * others), so whoever changes one must see the true state from its first look to its last change.
+   * Runs `work` under a lock that all agents of this process share. The kernel can remove one address together with
+   * another, so an agent must hold the lock from reading the addresses until its last change.
    */
   exclusive<Value>(work: () => Promise<Value>): Promise<Value>;
-  /** The same among those who use the name: for work that waits for commands, which releases must not wait for. */
+  /**
+   * Runs `work` under a named lock. Use it for work that waits for commands, which must not delay an urgent stop as
+   * `exclusive` would.
+   */
   inTurn<Value>(name: string, work: () => Promise<Value>): Promise<Value>;
   nowUs(): number;
   sleep(milliseconds: number): Promise<void>;
-  /** Runs after the answer has been given; dropped as soon as another start or stop of the resource begins. */
+  /**
+   * Runs a task after the action has returned. The task is cancelled when another start or stop of the resource begins.
+   */
   background(delayMs: number, task: () => Eventually<void>): void;
   log(level: 'error' | 'warning' | 'info' | 'debug', problem: Problem): void;
-  /** Somebody else on the network answers for an address that has just been configured here. */
+  /** Reports that another machine answers for an address that has just been added here. */
   conflict(hardwareAddress: string): void;
 }
 
-/** OCF Resource Agent API 1.1, exit codes. */
+/** The exit codes of the OCF Resource Agent API 1.1. */
 export const ocf = {
   success: 0,
   generic: 1,
@@ -199,7 +233,7 @@ export type OcfExitCode = (typeof ocf)[keyof typeof ocf];
 
 export interface AgentAnswer {
   readonly exitCode: OcfExitCode;
-  /** For the administrator; also printed behind `ocf-exit-reason:`. */
+  /** The reason for the administrator. The executable prints it after `ocf-exit-reason:`. */
   readonly reason?: string;
   readonly announcedUs?: number;
   readonly conflictWith?: string;
@@ -209,12 +243,15 @@ export interface AgentParameter {
   readonly name: string;
   readonly type: 'string' | 'integer' | 'boolean';
   readonly required: boolean;
-  /** Two resources of the type may not share the value. */
+  /** Whether the value must differ between all resources of this type. */
   readonly unique: boolean;
   readonly summary: string;
   readonly description: string;
   readonly default?: string;
-  /** Why it is accepted and changes nothing: as the second half of "The parameter x has no effect: ...". */
+  /**
+   * Set for a parameter that is accepted but ignored. The text completes the sentence "The parameter x has no effect:
+   * ...".
+   */
   readonly noEffect?: string;
 }
 
@@ -233,18 +270,18 @@ export interface AgentDescription {
 
 export interface OwnAgent {
   readonly description: AgentDescription;
-  /** haresources words (`IPaddr::a::b`) to OCF parameters. */
+  /** Converts haresources arguments (`IPaddr::a::b`) into OCF parameters. */
   parametersFromArguments(args: readonly string[]): Result<Readonly<Record<string, string>>>;
-  /** Says what is wrong with the parameters without looking at the system. */
+  /** Checks the parameters without reading the state of the system. */
   validate(parameters: Readonly<Record<string, string>>): Result<void>;
-  /** A problem of this agent in words for the administrator. */
+  /** Formats a problem of this agent as a sentence for the administrator. */
   explain(problem: Problem): string;
   start(context: AgentContext): Promise<AgentAnswer>;
   stop(context: AgentContext): Promise<AgentAnswer>;
   monitor(context: AgentContext): Promise<AgentAnswer>;
   announce(context: AgentContext): Promise<AgentAnswer>;
-  /** The machine's network has changed while the resource runs here: puts right what follows from that. */
+  /** Repairs the resource after a change of this node's network, such as a new gateway. */
   refresh?(context: AgentContext): Promise<void>;
-  /** Actions beyond those: promote, demote. */
+  /** Further actions by name, such as promote and demote. */
   readonly more?: Readonly<Record<string, (context: AgentContext) => Promise<AgentAnswer>>>;
 }

@@ -1,3 +1,8 @@
+/**
+ * The built-in http agent, a health check that starts no program. Its start waits until a URL gives the expected
+ * response, and its monitor fails when the response is wrong. It runs inside the agent host, and a state note records
+ * whether it is started.
+ */
 import type { MachineTools } from './context.ts';
 import { agent, done, failed, type Given, notRunning } from './kit.ts';
 
@@ -5,25 +10,29 @@ type Name = 'url' | 'status' | 'body' | 'timeout_ms' | 'wait_seconds';
 
 export const http = agent<Name>({
   name: 'http',
-  summary: 'A web service that answers as it should',
+  summary: 'HTTP health check',
   description:
-    'Runs nothing: asks an address over HTTP, and fails when the answer is wrong. Behind a service in a group it notices what a look at processes does not, and the group moves when it goes on failing.',
+    'Requests a URL and fails if the response is wrong. It starts no program. Placed after a service in a group, it detects failures that a process check misses, and the group moves if the check keeps failing.',
   parameters: {
-    url: { about: 'What is asked, http://127.0.0.1/health for example.', required: true },
-    status: { about: 'The status that the answer must have. Without it: any from 200 to 399.', type: 'integer' },
-    body: { about: 'Text that must be in the answer.' },
-    timeout_ms: { about: 'How long one answer may take.', type: 'integer', usual: '5000' },
-    wait_seconds: { about: 'How long a start waits for the first right answer.', type: 'integer', usual: '30' },
+    url: { about: 'The URL to request, for example http://127.0.0.1/health.', required: true },
+    status: { about: 'The expected HTTP status. Default: any status from 200 to 399.', type: 'integer' },
+    body: { about: 'Text that the response must contain.' },
+    timeout_ms: { about: 'The timeout of one request, in milliseconds.', type: 'integer', usual: '5000' },
+    wait_seconds: {
+      about: 'How long a start waits for the first correct response, in seconds.',
+      type: 'integer',
+      usual: '30',
+    },
   },
   words: ['url', 'status', 'body'],
   limitSeconds: { start: 60 },
-  // An IPv6 address has `::` inside its brackets.
+  // Split at `::`, except inside the brackets of an IPv6 address.
   readWords(args) {
     const [url = '', status = '', body = ''] = args.join('::').split(/::(?![^[]*\])/);
     return { url, status, body };
   },
   objection: ({ url }) =>
-    /^https?:\/\/\S+$/i.test(url) ? undefined : `url is an address like http://127.0.0.1/health, not "${url}".`,
+    /^https?:\/\/\S+$/i.test(url) ? undefined : `url must be a URL such as http://127.0.0.1/health, not "${url}".`,
   async start(given, { machine, sleep, nowUs }) {
     const untilUs = nowUs() + Number(given.wait_seconds) * 1_000_000;
     for (;;) {

@@ -1,8 +1,10 @@
 /**
- * An own agent in one short file: what it is called, its parameters, and what start, stop and monitor do. Everything else (both
- * faces, meta-data, checks of parameters, the words of haresources, the reference page) follows from that.
+ * Builds a built-in resource agent from a short definition: its name, its parameters, and its start, stop and monitor
+ * actions. `defineAgent` derives the rest: meta-data, parameter validation and the parsing of haresources arguments.
+ * `Dummy.ts` is the shortest example.
  *
- * Actions answer `done`, `notRunning` (monitor only), `failed(why)` or `notInstalled(what)`. They must bear being called twice.
+ * An action returns `done`, `notRunning` (monitor only), `failed(reason)` or `notInstalled(reason)`. Every action must
+ * be idempotent.
  */
 import { failure, type Problem, type Result, success } from '../src/core/base/result.ts';
 import { type AgentAnswer, type AgentContext, type AgentParameter, type OwnAgent, ocf } from './context.ts';
@@ -13,17 +15,17 @@ export const failed = (reason: string): AgentAnswer => ({ exitCode: ocf.generic,
 export const notInstalled = (reason: string): AgentAnswer => ({ exitCode: ocf.installed, reason });
 
 export interface PlainParameter {
-  /** A sentence or two. */
+  /** A description of one or two sentences. */
   readonly about: string;
   readonly required?: true;
   readonly type?: AgentParameter['type'];
-  /** Where nothing is written. */
+  /** The value that applies if the parameter is not set. */
   readonly usual?: string;
   readonly oneOf?: readonly string[];
   readonly noEffect?: string;
 }
 
-/** Every parameter, with its usual value or empty where nothing was written. */
+/** The value of every parameter. A parameter that is not set has its default value, or is empty. */
 export type Given<Name extends string> = Readonly<Record<Name, string>>;
 
 type Action<Name extends string> = (given: Given<Name>, context: AgentContext) => Promise<AgentAnswer>;
@@ -33,18 +35,18 @@ export interface PlainAgent<Name extends string> {
   readonly summary: string;
   readonly description: string;
   readonly parameters: Readonly<Record<Name, PlainParameter>>;
-  /** What the arguments of haresources mean, in their order. */
+  /** The parameters that the haresources arguments set, in order. */
   readonly words: readonly NoInfer<Name>[];
-  /** Where an argument holds several, or all of them are one. */
+  /** A custom parser for the haresources arguments, for agents where one argument is not one parameter. */
   readonly readWords?: (args: readonly string[]) => Partial<Given<NoInfer<Name>>>;
-  /** What no single parameter tells. */
+  /** A further check of the parameters. It returns an error message, or `undefined` if they are valid. */
   readonly objection?: (given: Given<Name>) => string | undefined;
-  /** How long a start or a stop may take with the usual parameters, where that is more than 20 seconds. */
+  /** The advised timeouts of start and stop, if they differ from 20 seconds. */
   readonly limitSeconds?: { readonly start?: number; readonly stop?: number };
   readonly start: Action<Name>;
   readonly stop: Action<Name>;
   readonly monitor: Action<Name>;
-  /** Beyond these three: promote, demote. */
+  /** Further actions by name, such as promote and demote. */
   readonly more?: Readonly<Record<string, Action<Name>>>;
 }
 
@@ -105,10 +107,10 @@ const explain = ({ code, fields }: Problem): string => String(fields['reason'] ?
 
 function faultOf(name: string, { required, type, oneOf }: PlainParameter, value: string): string | undefined {
   if (value === '') return required ? `The parameter ${name} is missing.` : undefined;
-  if (type === 'integer' && !/^\d{1,9}$/.test(value)) return `${name} is a whole number, not "${value}".`;
+  if (type === 'integer' && !/^\d{1,9}$/.test(value)) return `${name} must be a whole number, not "${value}".`;
   if (type === 'boolean' && !/^(true|false|yes|no|on|off|1|0)$/i.test(value))
-    return `${name} is yes or no, not "${value}".`;
-  if (oneOf !== undefined && !oneOf.includes(value)) return `${name} is ${oneOf.join(' or ')}, not "${value}".`;
+    return `${name} must be yes or no, not "${value}".`;
+  if (oneOf !== undefined && !oneOf.includes(value)) return `${name} must be ${oneOf.join(' or ')}, not "${value}".`;
   return undefined;
 }
 

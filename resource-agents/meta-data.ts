@@ -1,11 +1,14 @@
-/** The meta-data XML of an agent (OCF Resource Agent API 1.1), generated from its description. */
+/**
+ * Generates the output of a built-in agent's `meta-data` action from its description. The format is the XML of the OCF
+ * Resource Agent API 1.1, which `crm ra info` and other cluster managers read.
+ */
 import type { AgentDescription, AgentParameter } from './context.ts';
 
 export function metaData(description: AgentDescription): string {
   const { name, version, summary, parameters, actions } = description;
   return [
     '<?xml version="1.0"?>',
-    // `ocf-tester` holds it against that.
+    // `ocf-tester` validates the output against this DTD.
     '<!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd">',
     `<resource-agent name="${escaped(name)}" version="${escaped(version)}">`,
     '  <version>1.1</version>',
@@ -34,7 +37,7 @@ function parameterLines(parameter: AgentParameter): string[] {
   ];
 }
 
-/** With what it does not do. */
+/** Returns the description of a parameter, with a note if it has no effect. */
 const descriptionOf = ({ description, noEffect }: AgentParameter): string =>
   noEffect === undefined ? description : `${description} No effect: ${noEffect}.`;
 

@@ -1,3 +1,8 @@
+/**
+ * The built-in pingd agent for crm mode. At its start and at each monitor it pings a list of hosts, and sets a
+ * transient node attribute to the number that answered times a multiplier. Location rules use the attribute to prefer
+ * the better connected node. It is a fallback for hosts without the stock agent.
+ */
 import type { AgentAnswer, MachineTools } from './context.ts';
 import { agent, done, failed, type Given, notInstalled, notRunning } from './kit.ts';
 
@@ -5,20 +10,20 @@ type Name = 'host_list' | 'multiplier' | 'dampen' | 'name' | 'attempts' | 'timeo
 
 export const pingd = agent<Name>({
   name: 'pingd',
-  summary: 'How many machines of the network this node reaches',
+  summary: 'Connectivity of the node, as an attribute',
   description:
-    'Keeps a node attribute at the multiplier times the number of hosts that answer, for rules of crm mode that prefer the node with the better view. Runs on both nodes, as a clone. In ha.cf a respawn line of pingd does the same.',
+    'Sets a node attribute to the number of hosts that answer a ping, times the multiplier. Location rules can use it to prefer the better connected node. Run it as a clone on both nodes. A respawn line for pingd in ha.cf has the same effect.',
   parameters: {
-    host_list: { about: 'Addresses with blanks between.', required: true },
-    multiplier: { about: 'What each of them counts.', type: 'integer', usual: '1' },
-    dampen: { about: 'How long a change waits for further ones.', usual: '5s' },
-    name: { about: 'Name of the attribute.', usual: 'pingd' },
-    attempts: { about: 'How often a silent host is asked.', type: 'integer', usual: '3' },
-    timeout: { about: 'Seconds for each answer.', type: 'integer', usual: '2' },
+    host_list: { about: 'The hosts to ping, separated by spaces.', required: true },
+    multiplier: { about: 'The score of each host that answers.', type: 'integer', usual: '1' },
+    dampen: { about: 'How long to wait for further changes before the attribute is updated.', usual: '5s' },
+    name: { about: 'The name of the attribute.', usual: 'pingd' },
+    attempts: { about: 'The number of pings per host.', type: 'integer', usual: '3' },
+    timeout: { about: 'The timeout of each ping, in seconds.', type: 'integer', usual: '2' },
   },
   words: ['host_list', 'multiplier'],
   objection: ({ host_list }) =>
-    /(^|[\s,])-/.test(host_list) ? `host_list has addresses with blanks between, not "${host_list}".` : undefined,
+    /(^|[\s,])-/.test(host_list) ? `host_list must be hosts separated by spaces, not "${host_list}".` : undefined,
   async start(given, { machine }) {
     const answer = await count(given, machine);
     if (answer.exitCode === 0) machine.note.write('counting');
@@ -41,10 +46,10 @@ async function count(given: Given<Name>, machine: MachineTools): Promise<AgentAn
     ),
   );
   if (asked.some((each) => !each.ok))
-    return notInstalled('There is no command ping on this node: install iputils-ping.');
+    return notInstalled('The ping command is not installed on this node: install iputils-ping.');
   const reached = asked.filter((each) => each.ok && each.value.exitCode === 0).length;
   const value = String(reached * Number(given.multiplier));
   const told = await machine.run('attrd_updater', ['-n', given.name, '-v', value, '-d', given.dampen]);
-  if (!told.ok) return notInstalled('There is no command attrd_updater on this node.');
+  if (!told.ok) return notInstalled('The attrd_updater command is not installed on this node.');
   return told.value.exitCode === 0 ? done : failed(told.value.said);
 }

@@ -1,3 +1,8 @@
+/**
+ * The built-in portblock agent, which drops packets for a TCP or UDP port with an nftables rule. A group uses it twice:
+ * `block` as its first resource and `unblock` as its last, so that clients wait instead of being refused while the
+ * service starts or stops. It is a fallback for hosts without the stock agent, and runs inside the agent host.
+ */
 import type { PacketFilter } from './context.ts';
 import { agent, done, failed, type Given, notRunning } from './kit.ts';
 
@@ -11,62 +16,68 @@ type Name =
   | 'sync_script'
   | 'reset_local_on_unblock_stop';
 
-const tickles = 'clients notice the move by themselves; their connections are not reset';
+const tickles = 'the agent sends no tickle ACKs and resets no connections, so clients detect the move themselves';
 
 export const portblock = agent<Name>({
   name: 'portblock',
-  summary: 'Ports that nobody reaches for a while',
+  summary: 'Block ports temporarily',
   description:
-    'Drops what comes to a port. "block" at the beginning of a group and "unblock" at its end keep clients out while the group starts and stops.',
+    'Drops packets for a port. "block" at the beginning of a group and "unblock" at its end keep clients out while the group starts and stops.',
   parameters: {
     protocol: { about: 'tcp or udp.', required: true, oneOf: ['tcp', 'udp'] },
-    portno: { about: 'The port; several with commas between, a range as 1024:2048.', required: true },
+    portno: { about: 'The port. Separate several ports with commas, and write a range as 1024:2048.', required: true },
     action: {
-      about: 'block: closed from the start to the stop. unblock: opened by the start, closed by the stop.',
+      about:
+        'block: the start closes the port and the stop opens it. unblock: the start opens the port and the stop closes it.',
       required: true,
       oneOf: ['block', 'unblock'],
     },
-    ip: { about: 'Only what is for this address or network.', usual: '0.0.0.0/0' },
+    ip: { about: 'Limits the rule to this local address or network.', usual: '0.0.0.0/0' },
     direction: {
-      about: 'in: what comes to the port. out: what leaves from it. both: neither passes.',
+      about: 'in: drop packets to the port. out: drop packets from the port. both: drop both.',
       usual: 'in',
       oneOf: ['in', 'out', 'both'],
     },
-    tickle_dir: { about: 'Directory of the stock agent.', noEffect: tickles },
-    sync_script: { about: 'Script of the stock agent.', noEffect: tickles },
-    reset_local_on_unblock_stop: { about: 'As the stock agent has it.', noEffect: tickles },
+    tickle_dir: { about: 'The directory in which the stock agent stores connections.', noEffect: tickles },
+    sync_script: { about: 'The script with which the stock agent copies that directory.', noEffect: tickles },
+    reset_local_on_unblock_stop: {
+      about: 'Whether the stock agent resets local connections on stop.',
+      noEffect: tickles,
+    },
   },
   words: ['protocol', 'portno', 'action', 'ip'],
   objection({ portno, ip }) {
     if (!/^\d{1,5}([-:]\d{1,5})?(,\d{1,5}([-:]\d{1,5})?)*$/.test(portno))
-      return `portno is 80, or 80,443, or 1024:2048, not "${portno}".`;
-    return /^[0-9a-f.:]+(\/\d{1,3})?$/i.test(ip) ? undefined : `ip is an address or a network, not "${ip}".`;
+      return `portno must be a port (80), a list (80,443) or a range (1024:2048), not "${portno}".`;
+    return /^[0-9a-f.:]+(\/\d{1,3})?$/i.test(ip) ? undefined : `ip must be an address or a network, not "${ip}".`;
   },
   async start(given, { machine, filter }) {
     const changed = await close(filter, given, given.action === 'block');
-    if (!changed.ok) return failed(`The packet filter refused it: ${changed.problem.fields['reason']}.`);
+    if (!changed.ok) return failed(`The packet filter refused the rule: ${changed.problem.fields['reason']}.`);
     machine.note.write('started');
     return done;
   },
   async stop(given, { machine, filter }) {
-    // What was never started closes nothing.
+    // An "unblock" resource that was never started must not close the port.
     if (given.action === 'unblock' && machine.note.read() === undefined) return done;
     const changed = await close(filter, given, given.action === 'unblock');
-    if (!changed.ok) return failed(`The packet filter refused it: ${changed.problem.fields['reason']}.`);
+    if (!changed.ok) return failed(`The packet filter refused the rule: ${changed.problem.fields['reason']}.`);
     machine.note.erase();
     return done;
   },
   async monitor(given, { machine, filter }) {
     if (machine.note.read() === undefined) return notRunning;
-    // What a group began with "block" its end has opened again.
+    // The "unblock" at the end of the group has removed the rule of "block", so only the note can show its state.
     if (given.action === 'block') return done;
     const shown = await filter.show([tableOf(given)]);
-    if (!shown.ok) return failed(`The packet filter does not answer: ${shown.problem.fields['reason']}.`);
+    if (!shown.ok) return failed(`The packet filter rules cannot be read: ${shown.problem.fields['reason']}.`);
     return /\bdrop\b/.test(shown.value) ? notRunning : done;
   },
 });
 
-/** The same for the block at the beginning of a group and the unblock at its end. */
+/**
+ * Returns the name of the nftables table. A "block" and its "unblock" get the same name, so that they share one rule.
+ */
 const tableOf = ({ protocol, portno, ip, direction }: Given<Name>): string => {
   const words = [protocol, portno, ip, ...(direction === 'in' ? [] : [direction])];
   return `inet pairbeat_port_${words.join('_').replace(/[^A-Za-z0-9]+/g, '_')}`;

@@ -1,3 +1,8 @@
+/**
+ * The built-in process agent, which runs any foreground program as a resource, without an init script or a systemd
+ * unit. It runs inside the agent host, and keeps the program's process handle in a state note. It can restart the
+ * program a few times a minute before it reports a failure.
+ */
 import type { AgentContext } from './context.ts';
 import { agent, done, failed, type Given, notRunning } from './kit.ts';
 
@@ -16,31 +21,36 @@ type Name =
 
 export const process = agent<Name>({
   name: 'process',
-  summary: 'Any program that runs in the foreground',
+  summary: 'Program that runs in the foreground',
   description:
-    'Starts a program, knows whether it lives, and ends it with all that it has started. No script and no unit is needed. It must not put itself into the background.',
+    'Starts a program, monitors its process, and stops it together with its process group. No script or unit is needed. The program must stay in the foreground.',
   parameters: {
     command: {
-      about: 'The program with its whole path, and its arguments. Quotes hold together; no shell reads it.',
+      about: 'The full path of the program, and its arguments. Quotes group an argument. No shell is used.',
       required: true,
     },
-    user: { about: 'Who it runs as. Without it: root.' },
-    directory: { about: 'Where it runs.', usual: '/' },
-    log: { about: 'What it prints is added to this file. Without it that is lost.' },
+    user: { about: 'The user to run as. Default: root.' },
+    directory: { about: 'The working directory.', usual: '/' },
+    log: { about: "The file that the program's output is appended to. Without it, the output is discarded." },
     restarts: {
-      about: 'How often in a minute it is started again at once when it ends, before the cluster hears of it.',
+      about:
+        'How many times a minute the program is restarted at once after it exits, before the resource counts as failed.',
       type: 'integer',
       usual: '0',
     },
-    settle_ms: { about: 'A program that ends within this time has not started.', type: 'integer', usual: '100' },
-    stop_seconds: { about: 'How long it may take to end before it is killed.', type: 'integer', usual: '10' },
-    open_files: { about: 'How many files it may have open.', type: 'integer' },
-    memory_mb: { about: 'How much address space it may have, in megabytes.', type: 'integer' },
+    settle_ms: {
+      about: 'The start fails if the program exits within this time, in milliseconds.',
+      type: 'integer',
+      usual: '100',
+    },
+    stop_seconds: { about: 'The time between SIGTERM and SIGKILL on stop, in seconds.', type: 'integer', usual: '10' },
+    open_files: { about: 'The maximum number of open files.', type: 'integer' },
+    memory_mb: { about: 'The maximum address space, in megabytes.', type: 'integer' },
   },
   words: ['command'],
   readWords: (args) => ({ command: args.join(' ') }),
   objection: ({ command }) =>
-    command.startsWith('/') ? undefined : `The command needs the whole path of a program, not "${command}".`,
+    command.startsWith('/') ? undefined : `command must begin with the full path of a program, not "${command}".`,
   async start(given, context) {
     const { machine, sleep, inTurn } = context;
     if (machine.isAlive(machine.note.read() ?? '')) return done;
@@ -51,24 +61,27 @@ export const process = agent<Name>({
       await sleep(10);
       if (!machine.isAlive(machine.note.read() ?? ''))
         return failed(
-          `It ended at once.${given.log === '' ? ' Its words are kept with the parameter log=FILE.' : ` See ${given.log}.`}`,
+          `The program exited at once.${given.log === '' ? ' Set the parameter log=FILE to keep its output.' : ` See ${given.log}.`}`,
         );
     }
     return done;
   },
-  // In turn with a start of its own accord: nothing may come to life behind a stop.
+  // The stop takes the same lock as an automatic restart, so that the program cannot be restarted after the stop.
   stop: ({ command, stop_seconds }, { machine, urgent, inTurn }) =>
     inTurn(command, async () => {
       const running = machine.note.read() ?? '';
       if (!(await machine.end(running, urgent ? 0 : Number(stop_seconds) * 1000)))
-        return failed('It does not end, not even when it is killed.');
+        return failed('The program does not exit, even after SIGKILL.');
       machine.note.erase();
       return done;
     }),
   monitor: async (_given, { machine }) => (machine.isAlive(machine.note.read() ?? '') ? done : notRunning),
 });
 
-/** @param endedUs - when it ended by itself before. */
+/**
+ * Starts the program, and returns an error message if that fails. `exitTimesUs` lists its recent exits, which limit the
+ * automatic restarts.
+ */
 async function launch(
   given: Given<Name>,
   context: AgentContext,
@@ -97,7 +110,10 @@ async function launch(
   return started.ok ? undefined : `${file} cannot be run: ${started.problem.fields['reason']}.`;
 }
 
-/** prlimit(1) becomes the program itself. */
+/**
+ * Splits the command into words, and prefixes prlimit(1) if limits are set. prlimit executes the program, so the
+ * process ID stays the same.
+ */
 function limited({ command, open_files, memory_mb }: Given<Name>): string[] {
   const limits = [
     ...(open_files === '' ? [] : [`--nofile=${open_files}`]),

@@ -1,4 +1,7 @@
-/** docs/reference/agents.md, written from the descriptions of the agents. */
+/**
+ * Generates docs/reference/agents.md from the descriptions of the built-in agents. A test compares the page with this
+ * output. No program uses this file at run time.
+ */
 import type { AgentParameter } from './context.ts';
 import { ownAgent, ownAgentTypes, spareAgent, spareAgentTypes } from './registry.ts';
 

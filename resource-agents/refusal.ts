@@ -1,4 +1,7 @@
-/** What an agent answers when something is wrong: the exit code of OCF, and the reason in its own words. */
+/**
+ * Converts a problem of a built-in address agent into the agent's result: an OCF exit code and a reason. Each agent
+ * passes its own function that formats the reason.
+ */
 import type { Problem } from '../src/core/base/result.ts';
 import { type AgentAnswer, ocf } from './context.ts';
 
@@ -9,7 +12,10 @@ export const refusing =
     reason: reasonFor(problem),
   });
 
-/** OCF API 1.1: 6 is wrong everywhere, 5 on this node. */
+/**
+ * The exit codes of problems that are not generic errors. In the OCF API, 6 (not configured) is fatal on every node,
+ * and 5 (not installed) only on this node.
+ */
 const exitCodes: Readonly<Record<string, (typeof ocf)[keyof typeof ocf]>> = {
   'address-missing': ocf.configured,
   'address-invalid': ocf.configured,

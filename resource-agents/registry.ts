@@ -1,4 +1,8 @@
-/** Which own agent serves which resource type. Heartbeat's names for the address agent all mean the same one. */
+/**
+ * Maps resource types to built-in agents, which run inside the agent host instead of as scripts. The address agents
+ * always serve their types, and Heartbeat's three names for the address agent all select IPaddr. The other agents are
+ * fallbacks.
+ */
 import { CLUSTERIP } from './CLUSTERIP.ts';
 import type { OwnAgent } from './context.ts';
 import { Delay } from './Delay.ts';
@@ -17,7 +21,7 @@ import { Stateful } from './Stateful.ts';
 
 const agents: Readonly<Record<string, OwnAgent>> = { IPaddr, IPaddr2: IPaddr, IPv6addr: IPaddr, IPsrcaddr, CLUSTERIP };
 
-/** These serve where no script and no installed agent has the name. */
+/** The agents that are used only if no script or stock agent of that name is installed. */
 const spares: Readonly<Record<string, OwnAgent>> = {
   Delay,
   drbddisk,

@@ -1,9 +1,12 @@
 /**
- * Brings this machine to what the parts held here ask for: the address, the rules of the packet filter, and whether this node
- * is to be found by the address. All parts of an address come here, one after another; the first one that does so does the
- * work for all that are being started at the moment, which is what makes a takeover quick.
+ * Configures this node for the CLUSTERIP parts that it runs (see `../CLUSTERIP.ts`): the address, the packet filter
+ * rules, and whether the node answers ARP for the address.
  *
- * Rules go before the address and are taken away after it: without them both nodes would answer everything.
+ * All parts of an address call `applyParts` one after another. The first call does the work for all parts that are
+ * being started, which makes a takeover fast.
+ *
+ * The rules are loaded before the address is added and removed after it, because without them both nodes would answer
+ * every client.
  */
 import { failure, type Result, success } from '../../src/core/base/result.ts';
 import type { ClusterAddressPart } from '../../src/core/config/resources/cluster-address.ts';
@@ -16,13 +19,13 @@ import { type PartRequest, partFromParameters, partsOf } from './parameters.ts';
 import type { PeerView } from './peer.ts';
 import { clusterRules, tablesOf, withoutRules } from './rules.ts';
 
-/** What is known of one address in this process. */
+/** The state that this process keeps for one CLUSTERIP address. */
 export interface ClusterMemory extends PeerView {
-  /** The rules as they were loaded last, and as the kernel shows them. */
+  /** The rules as last loaded. `listed` is the same rules as `nft list` prints them. */
   loaded?: string;
   shown?: string;
   isDirector?: boolean;
-  /** The shared hardware address that the device was told to hear. */
+  /** The shared hardware address that the device has been set to receive. */
   heard?: string;
   looking?: boolean;
 }
@@ -36,7 +39,7 @@ export interface Place {
   readonly links: readonly NetworkLink[];
 }
 
-/** The parts of this address that are held here. */
+/** Returns the parts of this address that run, or are being started, on this node. */
 export function partsHeld(context: AgentContext, { ip }: PartRequest): ClusterAddressPart[] {
   return context.held().flatMap((parameters) => {
     const request = partFromParameters(parameters);
@@ -51,7 +54,8 @@ export async function findPlace(context: AgentContext, request: PartRequest): Pr
   if (!addresses.ok) return addresses;
   const routes = await context.net.routes(request.address.family);
   if (!routes.ok) return routes;
-  // The route to the address itself leads there once it is hidden (putAddress).
+  // Ignore loopback routes: an IPv6 address is also kept on the loopback (`putAddress`), and its route must not select
+  // the device.
   const loopback = links.value.find((link) => link.loopback);
   const outward = routes.value.filter(({ index }) => index !== loopback?.index);
   const placed = place(request.address, links.value, outward);
@@ -69,7 +73,10 @@ export async function findPlace(context: AgentContext, request: PartRequest): Pr
   return success({ link, address, own, held, links: links.value });
 }
 
-/** `parts` may be empty: then only connections that this node has are still served, and an address that is gone stays gone. */
+/**
+ * Applies the rules and the address for `parts`. With no parts, the node serves only its established connections, and a
+ * removed address is not added again.
+ */
 export async function arrange(
   context: AgentContext,
   request: PartRequest,
@@ -98,7 +105,7 @@ export async function arrange(
     const loaded = await load(context, request, memory, link, rules);
     if (!loaded.ok) return loaded;
   }
-  // A release does not wait for its turn here: what it has taken away must not come back.
+  // An urgent stop does not wait for this lock, and the address that it removed must not be added again.
   const isReleased = (): boolean => wasHeld && partsHeld(context, request).length === 0;
   const put = await context.exclusive(async () =>
     isReleased() ? success('present' as const) : putAddress(context, address, isDirector, held, links),
@@ -129,8 +136,11 @@ async function load(
 }
 
 /**
- * IPv6 has no rules for who answers: the address lies on the loopback, where nobody looks for it, and on the network only for
- * the director. It stays on the loopback then: the kernel takes packets for a new address only some time after it has said yes.
+ * Adds the address to the right devices and removes it from all others.
+ *
+ * IPv6 has no filter rule that suppresses neighbour replies, so the address is kept on the loopback, and only the
+ * director also has it on the network device. The director keeps the loopback copy because the kernel accepts packets
+ * for a new address only some time after it has added it.
  */
 async function putAddress(
   context: AgentContext,
@@ -154,7 +164,7 @@ async function putAddress(
   return success(missing.includes(address) ? 'added' : 'present');
 }
 
-/** Netlink alone: quick, and nothing is waited for. */
+/** Removes the address. It uses only netlink, so it is fast and waits for no command. */
 export async function removeAddress(context: AgentContext, { address }: PartRequest): Promise<Result<void>> {
   const addresses = await context.net.addresses();
   if (!addresses.ok) return addresses;
@@ -183,7 +193,10 @@ export async function removeRules(
 
 const tablesIn = (rules: string): readonly string[] => rules.match(/^table .* \{$/gm) ?? [];
 
-/** Whether somebody else has changed or flushed the rules since they were loaded. The first look tells how the kernel shows them. */
+/**
+ * Returns whether another program has changed or flushed the rules since they were loaded. The first call records how
+ * the kernel lists them.
+ */
 export async function rulesWereChanged(
   context: AgentContext,
   request: PartRequest,

@@ -1,4 +1,7 @@
-/** Parameters and actions of CLUSTERIP as data; the meta-data XML and the documentation are made from it. */
+/**
+ * Describes the parameters and actions of the built-in CLUSTERIP agent (`../CLUSTERIP.ts`). The OCF meta-data and
+ * docs/reference/agents.md are generated from this description.
+ */
 import type { AgentDescription } from '../context.ts';
 
 export const clusteripDescription: AgentDescription = {
@@ -6,7 +9,7 @@ export const clusteripDescription: AgentDescription = {
   version: '1.0',
   summary: 'One part of an address that both nodes answer',
   description:
-    'Both nodes have the address, and each answers a part of its clients. This resource is one of the things of it that may exist only once: a share of the clients, or the role of the one who is asked for the address on the network.',
+    'Both nodes have the address, and each answers a part of its clients. This resource is one part that may run on only one node: a share of the clients, or the director role, which answers ARP for the address.',
   parameters: [
     {
       name: 'ip',
@@ -22,7 +25,7 @@ export const clusteripDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Network device',
-      description: 'Where the address is. Without it: the device whose connected network contains the address.',
+      description: 'The network device. Default: the device whose connected network contains the address.',
     },
     {
       name: 'cidr_netmask',
@@ -30,7 +33,7 @@ export const clusteripDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Netmask',
-      description: 'Prefix length. Without it: that of the connected network.',
+      description: 'The prefix length. Default: that of the connected network.',
     },
     {
       name: 'shares',
@@ -38,7 +41,8 @@ export const clusteripDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Shares',
-      description: 'How many parts the clients are divided into, 2 to 16. The same for every part of an address.',
+      description:
+        'The number of shares that the clients are divided into, 2 to 16. It must be the same for every part of an address.',
       default: '8',
     },
     {
@@ -46,7 +50,7 @@ export const clusteripDescription: AgentDescription = {
       type: 'string',
       required: false,
       unique: false,
-      summary: 'What divides the clients',
+      summary: 'Hash that assigns clients to shares',
       description: 'sourceip, sourceip-sourceport or sourceip-sourceport-destport.',
       default: 'sourceip',
     },
@@ -57,15 +61,15 @@ export const clusteripDescription: AgentDescription = {
       unique: false,
       summary: 'Shared hardware address',
       description:
-        'Both nodes hear every packet, sent to this hardware address, and there is no director. IPv4 only. "auto" makes one from the address.',
+        'A hardware address that both nodes receive, in place of a director. IPv4 only. "auto" derives one from the IP address.',
     },
     {
       name: 'part',
       type: 'string',
       required: true,
       unique: false,
-      summary: 'Which part',
-      description: 'The number of a share, counted from 1, or director; 1+director is both.',
+      summary: 'Part',
+      description: 'The number of a share, counted from 1, or "director". "1+director" is both.',
     },
   ],
   actions: [

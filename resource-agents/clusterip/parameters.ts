@@ -1,4 +1,8 @@
-/** A part of an address that both nodes answer: the words of haresources, or OCF parameters. */
+/**
+ * Parses the parameters of one part of a CLUSTERIP address: a share of the clients, or the director role (see
+ * `../CLUSTERIP.ts`). It converts haresources arguments into OCF parameters, and OCF parameters into a validated
+ * request.
+ */
 import { failure, type Result, success } from '../../src/core/base/result.ts';
 import {
   type ClusterAddress,
@@ -12,7 +16,7 @@ type Parameters = Readonly<Record<string, string>>;
 
 export interface PartRequest extends Omit<ClusterAddress, 'part' | 'place'> {
   readonly part: ClusterAddressPart;
-  /** Where the address itself goes. */
+  /** The address with its requested device and netmask. */
   readonly address: AddressRequest;
 }
 
@@ -43,7 +47,7 @@ export function partFromParameters(parameters: Parameters): Result<PartRequest> 
   if (!address.ok) return address;
   const { shares = '', clusterip_hash: hash = '', mac = '', part = '' } = parameters;
   const words = [shares, hash, mac === '' ? '' : mac === 'auto' ? 'mac' : `mac=${mac}`].filter((word) => word !== '');
-  // The reader of haresources knows what is possible. An IPv6 address is told from its options by the slash.
+  // Reuse the haresources parser for validation. The slash separates an IPv6 address from its options.
   const read = readClusterAddress([
     `${ip}/${cidr_netmask ?? ''}`,
     ...words,
@@ -58,15 +62,15 @@ export function partFromParameters(parameters: Parameters): Result<PartRequest> 
   return success({ ...rest, ...shared, part: found, address: address.value });
 }
 
-/** All that is held with it. */
+/** Returns the parts that one resource runs: its share, and the director role if that is combined with the share. */
 export const partsOf = ({ part, leads }: PartRequest): ClusterAddressPart[] =>
   leads === true ? [part, 'director'] : [part];
 
 export const isOfDirector = ({ part, leads }: PartRequest): boolean => part === 'director' || leads === true;
 
 /**
- * Locally administered and for one host, with the address in it: no device has it, so that every switch sends its frames to
- * all ports.
+ * Derives a locally administered unicast hardware address from the IP address. No device sends from it, so switches
+ * flood its frames to all ports and both nodes receive them.
  */
 function hardwareFor(ip: string): string {
   const bytes = bytesOfAddress(ip) ?? new Uint8Array(4);

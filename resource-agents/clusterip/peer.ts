@@ -1,4 +1,7 @@
-/** The other node as a neighbour on the network of the address: where packets of its shares are sent. */
+/**
+ * Finds the peer's IP and hardware address on the network of a CLUSTERIP address, by ARP or neighbour probes. The
+ * director needs them to forward the packets of the peer's shares (see `rules.ts`).
+ */
 import type { AgentContext, NetworkAddress, NetworkLink } from '../context.ts';
 import { bytesOfAddress, isInSubnet, textOfAddress } from '../ipaddr/address-text.ts';
 
@@ -9,16 +12,19 @@ export interface Peer {
 
 export interface PeerView {
   peer?: Peer;
-  /** Questions in a row that nobody has answered. */
+  /** The number of consecutive probes without a reply. */
   misses: number;
 }
 
 const waitMs = 100;
 const lookEveryMs = 5;
-/** It may stand still for a moment, twice: without it this node would answer, and reset, the connections that it has. */
+/**
+ * The number of missed probes after which the peer counts as absent. A short stall must not count, because this node
+ * would then reset the peer's connections.
+ */
 const missesMax = 3;
 
-/** Answers whether what is known of the other node is another now. */
+/** Probes for the peer, updates `view`, and returns whether the peer's address changed. */
 export async function lookForPeer(
   context: AgentContext,
   view: PeerView,
@@ -53,7 +59,7 @@ async function ask(context: AgentContext, link: NetworkLink, own: NetworkAddress
     }
     return undefined;
   } finally {
-    // Also when another operation on the resource ends this one in the middle.
+    // This also runs when another operation on the resource cancels this one.
     for (const { watch } of watches) watch.close();
   }
 }

@@ -1,12 +1,13 @@
 /**
- * What the kernel is to do with packets for an address that both nodes answer, as text for `nft -f`. Loading it is one
- * transaction: no packet sees half of it. Pure.
+ * Generates the nftables rules for a CLUSTERIP address (an address that both nodes answer), as input for `nft -f`. nft
+ * loads them in one transaction, so no packet sees half of them. The functions are pure.
  *
- * With a director every node has the same rules, whoever is asked for the address: packets of a share that is not held here
- * are sent on to the other node, which answers the client itself. What comes from there is never sent on again. An established
- * connection stays where it is: who knows it takes its packets, whatever share they belong to.
+ * With a director, both nodes have the same kind of rules. A packet of a share that does not run here is forwarded to
+ * the peer, which answers the client directly. A packet from the peer is never forwarded again. An established
+ * connection stays on the node that has it, whatever share it belongs to.
  *
- * With a shared hardware address both nodes hear every packet, and each drops what is not its own.
+ * With a shared hardware address there is no director: both nodes receive every packet, and each drops the packets of
+ * the other's shares.
  */
 import type { ClusterAddressHash } from '../../src/core/config/resources/cluster-address.ts';
 import type { AddressFamily } from '../context.ts';
@@ -18,15 +19,18 @@ export interface ClusterRules {
   readonly shares: number;
   readonly held: readonly number[];
   readonly hash: ClusterAddressHash;
-  /** The other node, as long as it answers on the network of the address. */
+  /** The peer's addresses, while it answers on this network. */
   readonly peer?: { readonly ip: string; readonly hardware: string };
-  /** This node is not to be found by the address: it says so nowhere, and asks for others by its own address. IPv4. */
+  /**
+   * Set for an IPv4 node that is not the director. It does not answer ARP for the address, and sends ARP requests from
+   * `ownIp`.
+   */
   readonly silent?: { readonly ownIp: string };
-  /** Shared by both nodes; then there is no director. */
+  /** The hardware address that both nodes receive. If it is set, there is no director. */
   readonly mac?: string;
 }
 
-/** The same on both nodes, or they would divide the clients differently. */
+/** The hash seed. It must be the same on both nodes, so that they assign each client to the same share. */
 const seed = 0x5eed;
 const notOpening = 'tcp flags & (fin | syn | rst | ack) != syn';
 
@@ -36,7 +40,7 @@ function tableName({ ip }: Pick<ClusterRules, 'ip'>): string {
 
 export function clusterRules(rules: ClusterRules): string {
   const tables = rules.mac === undefined ? directorTables(rules) : sharedTables(rules, rules.mac);
-  // Declared first, so that it can be deleted whether it was there or not.
+  // Declare the table first, so that the deletion succeeds even if it did not exist.
   return kindsOf(rules)
     .flatMap((kind) => {
       const name = `${kind} ${tableName(rules)}`;
@@ -54,7 +58,7 @@ export function withoutRules(rules: Pick<ClusterRules, 'family' | 'ip'>): string
     .join('');
 }
 
-/** As `nft list table` takes them. */
+/** Returns the names of the address's tables in the form that `nft list table` takes. */
 export const tablesOf = (rules: Pick<ClusterRules, 'family' | 'ip'>): string[] =>
   kindsOf(rules).map((kind) => `${kind} ${tableName(rules)}`);
 
@@ -77,7 +81,7 @@ function directorTables(rules: ClusterRules): Tables {
   const chains = [
     ...entry(rules),
     'chain address {',
-    // Where a neighbour lives is asked of the one who is to be found.
+    // Neighbour discovery must be answered by this node and never forwarded.
     ...(family === 'ipv6' ? ['  icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept'] : []),
     ...(peer === undefined ? [] : [`  ether saddr ${peer.hardware} accept`]),
     ...knownHere.map((line) => `  ${line}`),
@@ -89,7 +93,7 @@ function directorTables(rules: ClusterRules): Tables {
   return { ip: chains, ...(silent === undefined ? {} : { arp: silence(ip, silent.ownIp) }) };
 }
 
-/** Connections that this node knows, also those that it has opened itself. */
+/** Rules that accept the connections that this node already has, including those that it opened. */
 const knownHere = [`${notOpening} ct state established accept`, 'ct state related accept', 'ct direction reply accept'];
 
 function silence(ip: string, ownIp: string): string[] {
@@ -100,7 +104,7 @@ function silence(ip: string, ownIp: string): string[] {
     '}',
     'chain said {',
     '  type filter hook output priority 0; policy accept;',
-    // Without this the node could find no client to answer.
+    // Without this rule, the node could not resolve the hardware address of a client.
     `  arp operation request arp saddr ip ${ip} arp saddr ip set ${ownIp}`,
     `  arp saddr ip ${ip} drop`,
     '}',
@@ -113,7 +117,7 @@ function sharedTables(rules: ClusterRules, mac: string): Tables {
     netdev: [
       'chain heard {',
       `  type filter hook ingress device "${device}" priority 0; policy accept;`,
-      // TCP does not take what was not sent to this host alone.
+      // TCP ignores frames that were not addressed to this host, so mark them as such.
       `  ether daddr ${mac} meta pkttype set host`,
       '}',
       'chain said {',
@@ -126,7 +130,7 @@ function sharedTables(rules: ClusterRules, mac: string): Tables {
       'chain address {',
       ...knownHere.map((line) => `  ${line}`),
       `  ${errorMessages('ipv4')} drop`,
-      // Perhaps a connection of the other node: a reset from here would end it.
+      // The packet may belong to a connection of the peer, and a reset from this node would end it.
       ...(peer === undefined ? [] : [`  ${notOpening} drop`]),
       ...(held.length === 0 ? [] : [`  ${hashOf(rules)} { ${indexes(held)} } accept`]),
       '  drop',

@@ -1,7 +1,13 @@
-/** IP addresses between text and bytes in network order. Only the forms that the kernel's tools print and accept. */
+/**
+ * Converts IP addresses between text and bytes in network order, and does subnet arithmetic, for the built-in address
+ * agents. It accepts only the forms that the `ip` command prints and accepts.
+ */
 import ipaddr from 'ipaddr.js';
 
-/** Undefined when the text is not exactly one address: no octal, no short forms, no zone. */
+/**
+ * Parses an address. Returns `undefined` for anything else, including octal numbers, shortened IPv4 forms and IPv6
+ * zones.
+ */
 export function bytesOfAddress(text: string): Uint8Array | undefined {
   if (ipaddr.IPv4.isValidFourPartDecimal(text)) return Uint8Array.from(ipaddr.IPv4.parse(text).toByteArray());
   if (text.includes('%') || !ipaddr.IPv6.isValid(text)) return undefined;
@@ -13,7 +19,9 @@ export function textOfAddress(bytes: Uint8Array): string {
   return new ipaddr.IPv6(Array.from(bytes)).toRFC5952String();
 }
 
-/** `255.255.255.0` to 24; undefined for a mask with holes. */
+/**
+ * Converts a netmask such as `255.255.255.0` into its prefix length. Returns `undefined` if the mask is not contiguous.
+ */
 export function prefixOfNetmask(text: string): number | undefined {
   const bytes = bytesOfAddress(text);
   if (bytes?.length !== 4) return undefined;
@@ -29,12 +37,12 @@ export function isInSubnet(address: Uint8Array, network: Uint8Array, prefixLengt
   });
 }
 
-/** The address without its host bits. */
+/** Returns the address with its host bits cleared. */
 export function networkOf(address: Uint8Array, prefixLength: number): Uint8Array {
   return address.map((byte, index) => byte & maskByte(prefixLength, index));
 }
 
-/** The last address of the subnet; none below four addresses (RFC 3021). */
+/** Returns the last address of an IPv4 subnet. A /31 or /32 subnet has no broadcast address (RFC 3021). */
 export function broadcastOf(address: Uint8Array, prefixLength: number): Uint8Array | undefined {
   if (address.length !== 4 || prefixLength > 30) return undefined;
   return address.map((byte, index) => byte | (~maskByte(prefixLength, index) & 0xff));

@@ -1,7 +1,11 @@
+/**
+ * Announces an address to the network once (gratuitous ARP or a neighbour advertisement), for the built-in IPaddr and
+ * CLUSTERIP agents. The returned time appears in the failover timeline.
+ */
 import type { AgentContext } from '../context.ts';
 import type { Placement } from './placement.ts';
 
-/** The address works without it too: stale neighbours find it when their caches expire. */
+/** A failure is only logged, because neighbours still find the address when their caches expire. */
 export async function announceOnce(
   context: AgentContext,
   { link, address }: Placement,

@@ -1,11 +1,13 @@
-/** Takes an address away, and nothing with it. */
+/**
+ * Deletes an IP address without losing the other addresses of its subnet, for the built-in IPaddr and CLUSTERIP agents.
+ */
 import type { Result } from '../../src/core/base/result.ts';
 import type { AgentContext, NetworkAddress } from '../context.ts';
 import { isInSubnet, textOfAddress } from './address-text.ts';
 
 /**
- * The kernel drops the other addresses of a subnet with its first one (unless promote_secondaries is set), and among
- * them may be the address of another group: those are configured again.
+ * Deletes `address`, and adds its secondary addresses again if the kernel removed them too. The kernel does that unless
+ * `promote_secondaries` is set, and a secondary address may belong to another resource.
  */
 export async function deleteKeepingOthers(
   context: AgentContext,
@@ -20,7 +22,7 @@ export async function deleteKeepingOthers(
   for (const follower of followers) {
     if (after.value.some((other) => other.index === follower.index && sameAddress(other, follower))) continue;
     const again = await context.net.addAddress(follower);
-    // This address is gone as asked; that the other one is gone too is another group's trouble, and an alarm.
+    // This deletion has succeeded. The lost address belongs to another resource, so it is only logged.
     if (!again.ok) context.log('error', { code: 'address-lost', fields: { ip: textOfAddress(follower.address) } });
   }
   return deleted;

@@ -1,4 +1,8 @@
-/** Parameters and actions of IPaddr as data; the meta-data XML and the documentation are made from it. */
+/**
+ * Describes the parameters and actions of the built-in IPaddr agent (`../IPaddr.ts`). The OCF meta-data and
+ * docs/reference/agents.md are generated from this description. It also lists the parameters of the stock IPaddr2 agent
+ * that are accepted but have no effect, so that existing configurations load.
+ */
 import type { AgentDescription } from '../context.ts';
 
 export const ipaddrDescription: AgentDescription = {
@@ -6,7 +10,7 @@ export const ipaddrDescription: AgentDescription = {
   version: '1.0',
   summary: 'Service address (IPv4 or IPv6)',
   description:
-    'Configures an IPv4 or IPv6 address on a network device and announces it, so that neighbours find it here at once.',
+    'Adds an IPv4 or IPv6 address to a network device and announces it, so that neighbours send to this node at once.',
   parameters: [
     {
       name: 'ip',
@@ -22,7 +26,7 @@ export const ipaddrDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Network device',
-      description: 'Where the address goes. Without it: the device whose connected network contains the address.',
+      description: 'The network device. Default: the device whose connected network contains the address.',
     },
     {
       name: 'cidr_netmask',
@@ -30,7 +34,8 @@ export const ipaddrDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Netmask',
-      description: 'Prefix length (24) or dotted netmask (255.255.255.0). Without it: that of the connected network.',
+      description:
+        'The prefix length (24) or a dotted netmask (255.255.255.0). Default: that of the connected network.',
     },
     {
       name: 'broadcast',
@@ -38,7 +43,7 @@ export const ipaddrDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Broadcast address',
-      description: 'IPv4 only. Without it: the last address of the network.',
+      description: 'IPv4 only. Default: the last address of the network.',
     },
     {
       name: 'iflabel',
@@ -46,7 +51,7 @@ export const ipaddrDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Label',
-      description: 'IPv4 only. Shown behind the device name: eth0:LABEL.',
+      description: 'IPv4 only. The label appears after the device name: eth0:LABEL.',
     },
     {
       name: 'noprefixroute',
@@ -54,7 +59,7 @@ export const ipaddrDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'No route to the network',
-      description: 'The kernel makes no route to the network of the address.',
+      description: "Prevents the kernel from adding a route to the address's network.",
       default: 'false',
     },
     {
@@ -64,7 +69,7 @@ export const ipaddrDescription: AgentDescription = {
       unique: false,
       summary: 'Preferred lifetime',
       description:
-        'IPv6 only. Seconds for which connections may be opened from the address without being told to; 0: never.',
+        'IPv6 only. The number of seconds for which the kernel may choose the address as a source address. 0 means never.',
       default: 'forever',
     },
     {
@@ -72,9 +77,9 @@ export const ipaddrDescription: AgentDescription = {
       type: 'boolean',
       required: false,
       unique: false,
-      summary: 'Real server behind a balancer',
+      summary: 'Real server behind a load balancer',
       description:
-        'A stop leaves the address on the loopback, so that this node goes on answering what an LVS director sends to it. Set arp_ignore and arp_announce on both nodes.',
+        'A stop leaves the address on the loopback, so that this node still answers packets from an LVS director. Set arp_ignore and arp_announce on both nodes.',
       default: 'false',
     },
     {
@@ -83,7 +88,8 @@ export const ipaddrDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Announcements',
-      description: 'How often the address is announced after its start. Without it: at once, and after 0.2 and 1 s.',
+      description:
+        'The number of announcements after a start. Default: one at once, one after 0.2 s and one after 1 s.',
     },
     {
       name: 'arp_interval',
@@ -91,7 +97,7 @@ export const ipaddrDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Time between announcements',
-      description: 'In milliseconds.',
+      description: 'The time between announcements, in milliseconds.',
       default: '200',
     },
     {
@@ -99,8 +105,8 @@ export const ipaddrDescription: AgentDescription = {
       type: 'integer',
       required: false,
       unique: false,
-      summary: 'Announcements with each status',
-      description: 'How often the address is announced whenever it is looked at.',
+      summary: 'Announcements per monitor',
+      description: 'The number of announcements at each monitor.',
       default: '0',
     },
     {
@@ -111,17 +117,17 @@ export const ipaddrDescription: AgentDescription = {
       summary: 'No duplicate address detection',
       description: 'IPv6 only.',
       default: 'false',
-      noEffect: 'it is never held back by that, and a conflict is reported instead',
+      noEffect: 'the address is always usable at once, and a conflict is reported instead',
     },
     {
       name: 'run_arping',
       type: 'boolean',
       required: false,
       unique: false,
-      summary: 'Look for conflicts',
+      summary: 'Check for address conflicts',
       description: 'IPv4 only.',
       default: 'false',
-      noEffect: 'conflicts are always looked for, unless pairbeat.conf says conflict_check off',
+      noEffect: 'conflicts are always checked, unless pairbeat.conf has conflict_check off',
     },
     {
       name: 'arp_bg',
@@ -129,26 +135,26 @@ export const ipaddrDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Announce in the background',
-      description: 'Accepted for the sake of files that have it.',
-      noEffect: 'nobody waits for announcements',
+      description: 'Accepted for compatibility with IPaddr2.',
+      noEffect: 'repeated announcements are always sent in the background',
     },
     {
       name: 'arp_sender',
       type: 'string',
       required: false,
       unique: false,
-      summary: 'Program that announces',
-      description: 'Accepted for the sake of files that have it.',
-      noEffect: 'no program is needed for announcements',
+      summary: 'Announcement program',
+      description: 'Accepted for compatibility with IPaddr2.',
+      noEffect: 'the agent sends announcements itself',
     },
     {
       name: 'send_arp_opts',
       type: 'string',
       required: false,
       unique: false,
-      summary: 'Options of that program',
-      description: 'Accepted for the sake of files that have it.',
-      noEffect: 'no program is needed for announcements',
+      summary: 'Options of the announcement program',
+      description: 'Accepted for compatibility with IPaddr2.',
+      noEffect: 'the agent sends announcements itself',
     },
     {
       name: 'flush_routes',
@@ -156,9 +162,9 @@ export const ipaddrDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Flush the route cache',
-      description: 'Accepted for the sake of files that have it.',
+      description: 'Accepted for compatibility with IPaddr2.',
       default: 'false',
-      noEffect: 'the kernel forgets what belongs to an address together with it',
+      noEffect: "the kernel removes an address's cached routes together with the address",
     },
     {
       name: 'lvs_ipv6_addrlabel',
@@ -168,17 +174,17 @@ export const ipaddrDescription: AgentDescription = {
       summary: 'Address label for LVS',
       description: 'IPv6 only.',
       default: 'false',
-      noEffect: 'preferred_lft=0 keeps connections from leaving from the address',
+      noEffect: 'use preferred_lft=0 to keep the address from being a source address',
     },
     {
       name: 'lvs_ipv6_addrlabel_value',
       type: 'integer',
       required: false,
       unique: false,
-      summary: 'Its value',
-      description: 'Accepted for the sake of files that have it.',
+      summary: 'Value of the address label for LVS',
+      description: 'Accepted for compatibility with IPaddr2.',
       default: '99',
-      noEffect: 'preferred_lft=0 keeps connections from leaving from the address',
+      noEffect: 'use preferred_lft=0 to keep the address from being a source address',
     },
     {
       name: 'mac',
@@ -186,27 +192,27 @@ export const ipaddrDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Shared hardware address',
-      description: 'Accepted for the sake of files that have it.',
-      noEffect: 'an address that both nodes answer is a line with CLUSTERIP, or in crm mode a clone, which uses it',
+      description: 'Accepted for compatibility with IPaddr2.',
+      noEffect: 'it applies only to a cloned address in crm mode; in haresources, use CLUSTERIP',
     },
     {
       name: 'clusterip_hash',
       type: 'string',
       required: false,
       unique: false,
-      summary: 'What divides the clients',
-      description: 'Accepted for the sake of files that have it.',
-      noEffect: 'an address that both nodes answer is a line with CLUSTERIP, or in crm mode a clone, which uses it',
+      summary: 'Hash that assigns clients to shares',
+      description: 'Accepted for compatibility with IPaddr2.',
+      noEffect: 'it applies only to a cloned address in crm mode; in haresources, use CLUSTERIP',
     },
     {
       name: 'unique_clone_address',
       type: 'boolean',
       required: false,
       unique: false,
-      summary: 'An address for each clone',
-      description: 'Accepted for the sake of files that have it.',
+      summary: 'One address per clone instance',
+      description: 'Accepted for compatibility with IPaddr2.',
       default: 'false',
-      noEffect: 'there is one of it; the clones of crm mode use it',
+      noEffect: 'it applies only to a cloned address in crm mode',
     },
     {
       name: 'network_namespace',
@@ -214,7 +220,7 @@ export const ipaddrDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Network namespace',
-      description: 'Not possible: with a value the address does not start.',
+      description: 'Not supported: if this is set, the address does not start.',
     },
   ],
   actions: [

@@ -1,7 +1,9 @@
 /**
- * What the administrator wrote about an address: `ip[/netmask[/nic[:label][/broadcast]]]` in haresources, where the
- * third part may be the broadcast address at once if it begins with a digit, or the OCF parameters
- * ip, cidr_netmask, nic, iflabel, broadcast. Both become one request; the system is not looked at here.
+ * Parses the parameters of the built-in IPaddr agent into an `AddressRequest`, without reading the state of the system.
+ *
+ * The input is either the OCF parameters (ip, cidr_netmask, nic, iflabel, broadcast) or the haresources form
+ * `ip[/netmask[/nic[:label][/broadcast]]]`. In that form, a third part that begins with a digit is the broadcast
+ * address.
  */
 
 import { failure, type Result, success } from '../../src/core/base/result.ts';
@@ -14,32 +16,34 @@ export interface AddressRequest {
   readonly address: Uint8Array;
   readonly prefixLength?: number;
   readonly nic?: string;
-  /** As the kernel wants it: `eth0:0`. Needs a nic, which may be found later: then this is only the part behind the colon. */
+  /**
+   * The part of the label after the colon, such as `0` in `eth0:0`. The device name is added once the device is known.
+   */
   readonly label?: string;
-  /** `network`: the first address of the subnet. */
+  /** The broadcast address. `network` means the first address of the subnet. */
   readonly broadcast?: Uint8Array | 'network';
   readonly noPrefixRoute?: boolean;
   readonly preferredSeconds?: number;
 }
 
-/** What else the resource agent IPaddr2 can be told. */
+/** The IPaddr2 parameters that affect announcements and the stop, rather than the address itself. */
 export interface AddressHabits {
-  /** When the address is announced again after its start. */
+  /** The delays after a start at which the address is announced again. */
   readonly announceAgainMs?: readonly number[];
-  /** How often it is announced with each status. */
+  /** The number of announcements at each monitor. */
   readonly announcements: number;
-  /** A stop leaves it on the loopback: this node goes on answering as a real server behind a balancer (LVS). */
+  /** Whether a stop leaves the address on the loopback, so that this node keeps working as a real server behind LVS. */
   readonly staysOnLoopback: boolean;
 }
 
 type Parameters = Readonly<Record<string, string>>;
 
-/** IFNAMSIZ of netdevice(7) is 16 with the terminating zero; a label has the same limit. */
+/** The longest device name or label. IFNAMSIZ in netdevice(7) is 16, including the terminating zero. */
 const maximumName = 15;
 const namePattern = /^[A-Za-z0-9_.@-]+$/;
 
 export function parametersFromArguments(args: readonly string[]): Result<Parameters> {
-  // haresources separates arguments by `::`, which also occurs inside IPv6 addresses.
+  // haresources separates arguments with `::`, which also occurs inside IPv6 addresses, so join them again.
   const words = addressParts(args.join('::'));
   const [ip = '', netmask = '', third = '', fourth = ''] = words;
   if (ip === '') return failure('address-missing', {});
@@ -61,7 +65,7 @@ export function requestFromParameters(parameters: Parameters): Result<AddressReq
   if (!prefixLength.ok) return prefixLength;
   const broadcast = parseBroadcast(parameters['broadcast'], family);
   if (!broadcast.ok) return broadcast;
-  // A label behind the device goes before the parameter.
+  // A label in the device name (`eth0:1`) overrides the `iflabel` parameter.
   const [nic, ownLabel] = (parameters['nic'] || undefined)?.split(':') ?? [];
   const label = ownLabel || parameters['iflabel'] || undefined;
   const preferredSeconds = parsePreferred(parameters['preferred_lft']);
@@ -75,7 +79,7 @@ export function requestFromParameters(parameters: Parameters): Result<AddressReq
     address,
     ...(prefixLength.value === undefined ? {} : { prefixLength: prefixLength.value }),
     ...(nic === undefined ? {} : { nic }),
-    // Labels belong to IPv4 alone (ip-address(8)).
+    // Only IPv4 addresses have labels (ip-address(8)).
     ...(label === undefined || family === 'ipv6' ? {} : { label }),
     ...(broadcast.value === undefined ? {} : { broadcast: broadcast.value }),
     ...(isTrue(parameters['noprefixroute']) ? { noPrefixRoute: true } : {}),
@@ -83,7 +87,10 @@ export function requestFromParameters(parameters: Parameters): Result<AddressReq
   });
 }
 
-/** Numbers that make no sense change nothing: an address that works is worth more. */
+/**
+ * Parses the announcement and LVS parameters. An invalid number falls back to the default, because it should not keep
+ * the address from starting.
+ */
 export function habitsFromParameters(parameters: Parameters): AddressHabits {
   const count = countOf(parameters['arp_count']);
   const intervalMs = countOf(parameters['arp_interval']) ?? usualIntervalMs;
@@ -96,7 +103,7 @@ export function habitsFromParameters(parameters: Parameters): AddressHabits {
   };
 }
 
-/** Those of IPaddr2. */
+/** The defaults of IPaddr2. */
 const usualIntervalMs = 200;
 const usualCount = 5;
 const countMax = 1000;
@@ -105,7 +112,7 @@ function countOf(text: string | undefined): number | undefined {
   return text !== undefined && /^[1-9]\d{0,5}$/.test(text) ? Math.min(countMax, Number(text)) : undefined;
 }
 
-/** As ocf_is_true has it. */
+/** Accepts the same spellings as the shell function `ocf_is_true`. */
 const isTrue = (text: string | undefined): boolean => /^(?:yes|true|1|on|ja)$/i.test(text?.trim() ?? '');
 
 function parsePreferred(text: string | undefined): Result<number | undefined> {
@@ -124,7 +131,7 @@ function parsePrefix(text: string | undefined, family: AddressFamily): Result<nu
 }
 
 function parseBroadcast(text: string | undefined, family: AddressFamily): Result<Uint8Array | 'network' | undefined> {
-  // `+`, all host bits set, is what it is without being told.
+  // `+` means all host bits set, which is also the default.
   if (text === undefined || text === '' || text === '+') return success(undefined);
   if (text === '-') return success('network');
   const bytes = bytesOfAddress(text);

@@ -1,6 +1,7 @@
 /**
- * Where a requested address goes: device, netmask, broadcast, label. What was not written is taken from the connected
- * route that contains the address (longest prefix, then lowest metric), as Heartbeat's findif did. Pure.
+ * Computes the device, netmask, broadcast address and label of a requested address, for the built-in address agents.
+ * Values that the configuration omits come from the connected route that contains the address (longest prefix, then
+ * lowest metric), as with Heartbeat's `findif`. The functions are pure.
  */
 import { failure, type Result, success } from '../../src/core/base/result.ts';
 import type { NetworkAddress, NetworkLink, NetworkRoute } from '../context.ts';
@@ -49,7 +50,10 @@ export function place(
   });
 }
 
-/** With a written netmask a route through a gateway may name the device too; without one only a connected route can. */
+/**
+ * Returns the route that supplies the missing values. A route through a gateway can supply only the device, so it
+ * counts only if the netmask is configured.
+ */
 function matchingRoute(
   request: AddressRequest,
   routes: readonly NetworkRoute[],

@@ -1,4 +1,7 @@
-/** Parameters and actions of IPsrcaddr as data; the meta-data XML and the documentation are made from it. */
+/**
+ * Describes the parameters and actions of the built-in IPsrcaddr agent (`../IPsrcaddr.ts`). The OCF meta-data and
+ * docs/reference/agents.md are generated from this description.
+ */
 import type { AgentDescription } from '../context.ts';
 
 export const ipsrcaddrDescription: AgentDescription = {
@@ -6,7 +9,7 @@ export const ipsrcaddrDescription: AgentDescription = {
   version: '1.0',
   summary: 'Source address of outgoing connections',
   description:
-    'Connections that this node opens leave from the service address, so that a firewall or a server sees one address, whichever node is active. Routes of its own do it; those of others are never changed.',
+    'Makes outgoing connections of this node use the service address as their source, so that a firewall or server sees the same address whichever node is active. The agent adds its own routes and never changes existing ones.',
   parameters: [
     {
       name: 'ipaddress',
@@ -22,8 +25,8 @@ export const ipsrcaddrDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Netmask',
-      description: 'Accepted for the sake of files that have it.',
-      noEffect: 'the networks are those of the device that has the address',
+      description: 'Accepted for compatibility with the stock agent.',
+      noEffect: 'the networks are taken from the device that has the address',
     },
     {
       name: 'destination',
@@ -32,7 +35,7 @@ export const ipsrcaddrDescription: AgentDescription = {
       unique: false,
       summary: 'Destination',
       description:
-        'Only connections to this address or network (10.9.0.0/16) leave from the service address. Without it: all that leave through the device of the address.',
+        'Limits the source address to connections to this address or network (10.9.0.0/16). Default: all connections through the device that has the address.',
     },
     {
       name: 'proto',
@@ -40,7 +43,7 @@ export const ipsrcaddrDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Protocol of the routes',
-      description: 'Look only at routes that were made by this one: kernel, boot, static, dhcp, ra, or a number.',
+      description: 'Considers only routes with this origin: kernel, boot, static, dhcp, ra, or a number.',
     },
     {
       name: 'metric',
@@ -48,7 +51,7 @@ export const ipsrcaddrDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Metric of the routes',
-      description: 'Look only at routes with this metric.',
+      description: 'Considers only routes with this metric.',
     },
     {
       name: 'table',
@@ -56,7 +59,7 @@ export const ipsrcaddrDescription: AgentDescription = {
       required: false,
       unique: false,
       summary: 'Routing table',
-      description: 'Number of the table whose routes are looked at and completed, or main. Without it: main.',
+      description: 'The number of the routing table to use, or "main" (the default).',
     },
   ],
   actions: [

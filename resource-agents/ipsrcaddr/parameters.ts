@@ -1,4 +1,7 @@
-/** What the administrator wrote about a source address: `IPsrcaddr::ADDRESS` in haresources, or the OCF parameters. */
+/**
+ * Parses the parameters of the built-in IPsrcaddr agent into a `SourceRequest`. The input is either
+ * `IPsrcaddr::ADDRESS` from haresources or the OCF parameters. It does not read the state of the system.
+ */
 import { failure, type Result, success } from '../../src/core/base/result.ts';
 import type { AddressFamily } from '../context.ts';
 import { bytesOfAddress, networkOf, prefixOfNetmask } from '../ipaddr/address-text.ts';
@@ -11,9 +14,12 @@ export interface Destination {
 export interface SourceRequest {
   readonly family: AddressFamily;
   readonly address: Uint8Array;
-  /** Absent: wherever the device of the address leads. */
+  /**
+   * The destination to which the source address applies. The default is every destination routed through the address's
+   * device.
+   */
   readonly destination?: Destination;
-  /** Only routes with these are looked at. */
+  /** If `protocol`, `metric` or `table` is set, only matching routes are considered. */
   readonly protocol?: number;
   readonly metric?: number;
   readonly table?: number;
@@ -21,7 +27,7 @@ export interface SourceRequest {
 
 type Parameters = Readonly<Record<string, string>>;
 
-/** rt_protos of iproute2. */
+/** The route protocol numbers by name, as in iproute2's rt_protos. */
 const protocols: Readonly<Record<string, number>> = {
   redirect: 1,
   kernel: 2,
@@ -34,11 +40,11 @@ const mainTable = 254;
 const largestNumber = 0xffff_ffff;
 
 export function parametersFromArguments(args: readonly string[]): Result<Parameters> {
-  // haresources separates arguments by `::`, which also occurs inside IPv6 addresses.
+  // haresources separates arguments with `::`, which also occurs inside IPv6 addresses, so join them again.
   const argument = args.join('::');
   const [ipaddress = '', netmask = '', ...rest] = argument.split(/\/+/);
   if (ipaddress === '') return failure('address-missing', {});
-  // The words of IPaddr behind the address are no harm: IPsrcaddr::192.168.1.100/24/eth0.
+  // The netmask and device of an IPaddr argument are accepted too: IPsrcaddr::192.168.1.100/24/eth0.
   if (rest.length > 2) return failure('address-argument-invalid', { argument });
   return success({ ipaddress, ...(netmask === '' ? {} : { cidr_netmask: netmask }) });
 }
@@ -67,7 +73,7 @@ export function requestFromParameters(parameters: Parameters): Result<SourceRequ
   });
 }
 
-/** Everything (`0.0.0.0/0`, `default`) is what it does without one. */
+/** Parses the destination. `0.0.0.0/0` and `default` are the same as no destination. */
 function destinationOf(text: string, bytes: number): Result<Destination | undefined> {
   if (text === '' || text === 'default') return success(undefined);
   const [words = '', mask, ...rest] = text.split('/');
@@ -80,7 +86,7 @@ function destinationOf(text: string, bytes: number): Result<Destination | undefi
 
 const prefixOf = (text: string): number | undefined => (/^\d{1,3}$/.test(text) ? Number(text) : prefixOfNetmask(text));
 
-/** Undefined: not written. Null: no number and no name that is known. */
+/** Parses a number or one of `names`. Returns `undefined` if the parameter is not set, and `null` if it is invalid. */
 function numberOf(text: string | undefined, names: Readonly<Record<string, number>>): number | undefined | null {
   const word = (text ?? '').trim().toLowerCase();
   if (word === '') return undefined;

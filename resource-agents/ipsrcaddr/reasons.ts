@@ -1,4 +1,7 @@
-/** What an IPsrcaddr failure means, in words: what happened and what to do. */
+/**
+ * Formats the failures of the built-in IPsrcaddr agent as sentences for the status, the log and `ocf-exit-reason:`.
+ * Failures that it shares with IPaddr use the texts of that agent.
+ */
 import type { Problem } from '../../src/core/base/result.ts';
 import { reasonFor as addressReason } from '../ipaddr/reasons.ts';
 
@@ -6,13 +9,13 @@ const reasons: Readonly<Record<string, (fields: Problem['fields']) => string>> =
   'address-missing': () => 'No address is given. Write IPsrcaddr::ADDRESS, or set the parameter ipaddress.',
   'address-argument-invalid': ({ argument }) => `"${argument}" has too many parts. Write IPsrcaddr::ADDRESS.`,
   'source-address-missing': ({ ip }) =>
-    `${ip} is not configured on this node, so nothing can leave from it. Name the address before IPsrcaddr in the line.`,
+    `${ip} is not configured on this node, so it cannot be a source address. Put the address before IPsrcaddr in the group.`,
   'source-route-missing': ({ ip, nic }) =>
-    `No route leads through ${nic}, which has ${ip}, to where connections are to leave from it. See "ip route".`,
+    `There is no route to the destination through ${nic}, the device that has ${ip}. Check "ip route".`,
   'source-destination-invalid': ({ destination }) =>
-    `"${destination}" is no destination of the same kind as the address. Write an address or a network like 10.9.0.0/16.`,
+    `"${destination}" is not a destination of the same IP version as the address. Write an address, or a network such as 10.9.0.0/16.`,
   'source-parameter-invalid': ({ name, value }) =>
-    `"${value}" is not possible for the parameter ${name}. Write its number.`,
+    `"${value}" is not a valid value for the parameter ${name}. Write the value as a number.`,
 };
 
 export function reasonFor(problem: Problem): string {

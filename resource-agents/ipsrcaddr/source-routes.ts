@@ -1,7 +1,10 @@
 /**
- * Which routes make connections leave from an address: for each route through its device the two halves of its
- * destination, with the address as their source. They win by their longer prefix, and whatever others do to their own routes,
- * nothing of theirs is in the way. Pure.
+ * Plans the routes with which the built-in IPsrcaddr agent sets the source address of outgoing connections. The
+ * functions are pure.
+ *
+ * For each route through the address's device, it plans two routes that cover the two halves of the destination and
+ * have the address as their source. For example, 10.0.0.0/24 gives 10.0.0.0/25 and 10.0.0.128/25. The longer prefix
+ * wins, so the original routes need not be changed.
  */
 import { failure, type Result, success } from '../../src/core/base/result.ts';
 import type { NetworkAddress, NetworkLink, NetworkRoute } from '../context.ts';
@@ -11,20 +14,20 @@ import type { Destination, SourceRequest } from './parameters.ts';
 export interface Network {
   readonly links: readonly NetworkLink[];
   readonly addresses: readonly NetworkAddress[];
-  /** Of others, in the table that was asked for. */
+  /** The existing routes of the requested table, without our source routes. */
   readonly routes: readonly NetworkRoute[];
 }
 
-/** A router's table is not doubled: there only the ways to its own networks and to all others leave from the address. */
+/** Above this number of routes, as on a router, only connected networks and the default route get source routes. */
 const routesMax = 100;
 
-/** All unicast. Multicast and broadcast (224.0.0.0/3) go on leaving from the node's own address. */
+/** The IPv4 unicast range. Multicast and broadcast (224.0.0.0/3) keep the node's own source address. */
 const allUnicast: readonly Destination[] = [
   { network: Uint8Array.of(0, 0, 0, 0), prefixLength: 1 },
   { network: Uint8Array.of(128, 0, 0, 0), prefixLength: 2 },
   { network: Uint8Array.of(192, 0, 0, 0), prefixLength: 3 },
 ];
-/** Multicast, and what is valid on one device only: there is nothing to choose. */
+/** Multicast and link-local destinations, which never get source routes. */
 const neverRouted: readonly Destination[] = [
   { network: Uint8Array.of(224, 0, 0, 0), prefixLength: 3 },
   { network: Uint8Array.of(169, 254, 0, 0), prefixLength: 16 },
@@ -32,7 +35,10 @@ const neverRouted: readonly Destination[] = [
   { network: bytesOfAddress('ff00::')!, prefixLength: 8 },
 ];
 
-/** `spared`: machines that are to see the node's own address. */
+/**
+ * Returns the source routes for `request`. The machines in `exempt` get host routes that keep the node's own address as
+ * the source.
+ */
 export function planSourceRoutes(
   request: SourceRequest,
   network: Network,
@@ -52,7 +58,7 @@ export function planSourceRoutes(
   return success([...spared.flatMap((address) => spareOne(request, network, planned, address)), ...planned]);
 }
 
-/** Only where a route of ours would lead there. */
+/** Returns a host route that exempts `address`, if one of the planned routes would otherwise cover it. */
 function spareOne(
   request: SourceRequest,
   { addresses, routes }: Network,
@@ -65,14 +71,17 @@ function spareOne(
   const [route] = bestRoutes(request, routes)
     .filter((each) => contains(destinationOf(each), target))
     .toSorted((left, right) => right.prefixLength - left.prefixLength);
-  // Another device leads there, or somebody's own route to this machine: nothing of ours is in the way.
+  // If the machine is reached through another device or has its own host route, our routes do not affect it.
   const isOurs = route !== undefined && route.index === planned[0]?.index && route.prefixLength < target.prefixLength;
   if (!isOurs) return [];
   const own = route.source ?? ownAddress(request, addresses, route);
   return own === undefined ? [] : [{ ...sourceRoute({ ...request, address: own }, route, target), spared: true }];
 }
 
-/** The one that was there first: the kernel lists IPv4 addresses by age, and IPv6 addresses the other way round. */
+/**
+ * Returns the oldest other address of the device. The kernel lists IPv4 addresses oldest first, and IPv6 addresses
+ * newest first.
+ */
 function ownAddress(
   { family, address }: SourceRequest,
   addresses: readonly NetworkAddress[],
@@ -88,7 +97,9 @@ function ownAddress(
   return (family === 'ipv4' ? here[0] : here.at(-1))?.address;
 }
 
-/** An address on the loopback is that of the whole machine: then it leaves by the default route. */
+/**
+ * Returns the device that has the address. For an address on the loopback, it returns the device of the default route.
+ */
 function deviceOf(request: SourceRequest, { links, addresses, routes }: Network): Result<NetworkLink> {
   const holders = addresses
     .filter(({ address }) => isSame(address, request.address))
@@ -100,7 +111,7 @@ function deviceOf(request: SourceRequest, { links, addresses, routes }: Network)
   return success(links.find(({ index }) => index === leaving?.index) ?? holders[0]!);
 }
 
-/** Of several to the same destination the one that the kernel takes. */
+/** Returns, for each destination, the route with the lowest metric, which is the one that the kernel uses. */
 function bestRoutes({ family, protocol, metric }: SourceRequest, routes: readonly NetworkRoute[]): NetworkRoute[] {
   const best = new Map<string, NetworkRoute>();
   for (const route of routes) {
@@ -120,7 +131,7 @@ function withinLimit(routes: readonly NetworkRoute[]): readonly NetworkRoute[] {
     : routes.filter((route) => !route.viaGateway || route.prefixLength === 0).slice(0, routesMax);
 }
 
-/** A route to a single machine has no halves: nothing can be more particular. */
+/** Splits the destination of a route into more specific prefixes. A host route cannot be split. */
 function partsOf(route: NetworkRoute): readonly Destination[] {
   const { destination: network, prefixLength } = route;
   if (prefixLength === 0 && route.family === 'ipv4') return allUnicast;
@@ -138,7 +149,10 @@ function towards(wanted: Destination, routes: readonly NetworkRoute[]): { route:
   return parts.map((part) => ({ route, part }));
 }
 
-/** Somebody's route lies between: a VPN's 0.0.0.0/1 and 128.0.0.0/1, say. What it covers is its own. */
+/**
+ * Returns whether a more specific existing route covers `part`, such as a VPN's 0.0.0.0/1 and 128.0.0.0/1. Such a route
+ * must keep its traffic.
+ */
 function isTaken(part: Destination, route: NetworkRoute, routes: readonly NetworkRoute[]): boolean {
   return routes.some(
     (other) =>
@@ -164,7 +178,7 @@ export function isSame(left: Uint8Array | undefined, right: Uint8Array | undefin
   return left.length === right.length && left.every((byte, at) => byte === right[at]);
 }
 
-/** The same place in a table: only one of them can be there. */
+/** Returns whether two routes have the same table and destination, so that one would replace the other. */
 export const isSamePlace = (left: NetworkRoute, right: NetworkRoute): boolean =>
   left.table === right.table && left.prefixLength === right.prefixLength && isSame(left.destination, right.destination);
 

@@ -1,6 +1,7 @@
 /**
- * The life that `pairbeat ra test` takes an agent through, and what each answer should have been (OCF Resource Agent API 1.1). Pure:
- * whoever calls the agent says what it answered.
+ * Defines the conformance test of `pairbeat ra test`: the sequence of actions that an agent is put through, the exit
+ * codes that the OCF Resource Agent API 1.1 requires, and the checks of its meta-data. The functions are pure; the
+ * caller runs the agent and passes in each result.
  */
 import type { Problem } from '../base/result.ts';
 import { nearestWord } from '../config/syntax/nearest.ts';
@@ -8,23 +9,23 @@ import type { AgentSheet } from './sheet.ts';
 
 export interface Step {
   readonly action: string;
-  /** Exit codes that are right here. */
+  /** The exit codes that are correct for this step. */
   readonly right: readonly number[];
-  /** What is told when it is another one. */
+  /** The problem code to report for any other exit code. */
   readonly fault: string;
-  /** Without a right answer here nothing that follows would tell anything. */
+  /** Set if the test cannot continue after this step fails. */
   readonly isNeeded?: true;
 }
 
 export interface StepEnd {
-  /** Undefined: it did not end in time, or was killed. */
+  /** The exit code. It is `undefined` if the action timed out or was killed. */
   readonly exitCode: number | undefined;
   readonly said: string;
   readonly tookMs: number;
 }
 
 export interface KitReport {
-  /** As it was called. */
+  /** The agent's name, as the user gave it. */
   readonly agent: string;
   readonly steps: readonly (StepEnd & { readonly action: string; readonly isRight: boolean })[];
   readonly faults: readonly Problem[];
@@ -32,7 +33,7 @@ export interface KitReport {
 
 const lives = [
   { action: 'validate-all', right: [0, 3], fault: 'ra-refuses-parameters', isNeeded: true },
-  // Whatever runs already is somebody's, and the last step would stop it.
+  // A resource that is already running is in use, and the test must not stop it.
   { action: 'monitor', right: [7], fault: 'ra-runs-before-start', isNeeded: true },
   { action: 'stop', right: [0], fault: 'ra-stop-of-stopped' },
   { action: 'start', right: [0], fault: 'ra-start-fails', isNeeded: true },
@@ -49,7 +50,7 @@ const promotion = [
   { action: 'monitor', right: [0], fault: 'ra-not-seen-demoted' },
 ] as const satisfies readonly Step[];
 
-/** Also after a start that failed: nothing may be left behind. */
+/** The last steps. They also run after a failed start, so that the test leaves nothing running. */
 export const ending = [
   { action: 'stop', right: [0], fault: 'ra-stop-fails' },
   { action: 'monitor', right: [7], fault: 'ra-seen-running-after-stop' },
@@ -70,23 +71,26 @@ export function faultOf(step: Step, end: StepEnd): Problem | undefined {
 }
 
 const meanings: Readonly<Record<number, string>> = {
-  0: 'done, or running',
+  0: 'success, or running',
   1: 'failed',
-  2: 'wrong arguments',
-  3: 'no such action',
-  4: 'not permitted',
-  5: 'not installed here',
-  6: 'wrongly configured',
+  2: 'invalid arguments',
+  3: 'unimplemented action',
+  4: 'insufficient privileges',
+  5: 'not installed',
+  6: 'not configured',
   7: 'not running',
   8: 'running promoted',
   9: 'failed while promoted',
-  126: 'it cannot be run',
-  127: 'a command is missing',
+  126: 'not executable',
+  127: 'command not found',
 };
 
-const meaningOf = (exitCode: number): string => meanings[exitCode] ?? 'no code of the OCF API';
+const meaningOf = (exitCode: number): string => meanings[exitCode] ?? 'not an OCF exit code';
 
-/** Names that the agent does not know, as of a mistyped one. Any cluster manager passes them on in silence. */
+/**
+ * Returns a problem for each parameter that the agent does not declare. A cluster manager would pass a mistyped name on
+ * without a warning.
+ */
 export function unknownParameters(sheet: AgentSheet, names: readonly string[]): readonly Problem[] {
   const known = sheet.parameters.map(({ name }) => name);
   return names
@@ -100,7 +104,7 @@ export function unknownParameters(sheet: AgentSheet, names: readonly string[]): 
     });
 }
 
-/** What the meta-data alone shows. */
+/** Returns the problems that the meta-data show without running the agent. */
 export function faultsOfSheet(sheet: AgentSheet, name: string): readonly Problem[] {
   const missing = ['start', 'stop', 'monitor', 'meta-data'].filter(
     (action) => !sheet.actions.some((known) => known.name === action),

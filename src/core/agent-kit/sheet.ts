@@ -1,4 +1,7 @@
-/** What a resource agent says of itself in its meta-data, for people. */
+/**
+ * Parses the output of an OCF agent's `meta-data` action into its descriptions, parameters and actions. `pairbeat ra`
+ * and `crm ra info` display the result, and configuration checks use it to find unknown or missing parameters.
+ */
 
 export interface AgentSheet {
   readonly name: string;
@@ -12,16 +15,16 @@ export interface SheetParameter {
   readonly name: string;
   readonly required: boolean;
   readonly type: string;
-  /** Where nothing is written; absent: nothing, or it is not said. */
+  /** The default value, if the meta-data give one. */
   readonly usual?: string;
-  /** Of a choice. */
+  /** The allowed values, if the parameter is a choice. */
   readonly values: readonly string[];
   readonly about: string;
 }
 
 /**
- * Undefined: it is no meta-data. Agents write prose with whatever they like in it, also entities of a DTD: so no XML parser, but the
- * few elements that the OCF API names.
+ * Parses the meta-data, or returns `undefined` if the text has no `<resource-agent>` element. It uses patterns rather
+ * than an XML parser, because many agents print descriptions that are not well-formed or that use DTD entities.
  */
 export function readSheet(text: string): AgentSheet | undefined {
   const visible = text.replace(/<!--[\s\S]*?-->/g, '');

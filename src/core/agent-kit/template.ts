@@ -1,20 +1,21 @@
 /**
- * A new resource agent, and its contract test: plain shell without any library, so that it runs under every cluster manager and starts
- * within a millisecond. It works as it is, with a program that does nothing.
+ * The files that `pairbeat ra new` writes: a working OCF resource agent, and a script that runs its conformance test.
+ * The agent is plain shell without a library, so it runs under any cluster manager and starts quickly. As written, it
+ * manages a `sleep` process.
  */
 
 export const isAgentName = (name: string): boolean => /^[A-Za-z][A-Za-z0-9_-]{0,63}$/.test(name);
 
 export const agentTemplate = (name: string): string => `#!/bin/sh
 # ${name}: a resource agent. Try it with "pairbeat ra test ./${name}".
-# Exit codes: 0 done or running, 7 not running, 1 failed, 3 no such action, 5 not installed, 6 wrongly configured.
+# Exit codes: 0 success or running, 7 not running, 1 failed, 3 unimplemented, 5 not installed, 6 not configured.
 
 program=\${OCF_RESKEY_program-/bin/sleep 1000000}   # it must stay in the foreground
-set -f                                             # a * in its arguments is a *
+set -f                                             # do not expand a * in its arguments
 pidfile=\${HA_RSCTMP:-/run/resource-agents}/${name}-\${OCF_RESOURCE_INSTANCE:-default}.pid
 
 refuse() { echo "ocf-exit-reason:$2" >&2; exit "$1"; }
-# The number alone may have passed to another process: what was started here has our instance in its environment.
+# Process IDs are reused, so also check that the process has our instance name in its environment.
 running() {
   pid=$(cat "$pidfile" 2>/dev/null) && grep -qz "^OCF_RESOURCE_INSTANCE=$OCF_RESOURCE_INSTANCE$" "/proc/$pid/environ" 2>/dev/null
 }
@@ -36,7 +37,7 @@ meta-data) cat <<'END' ;;
 <!DOCTYPE resource-agent SYSTEM "ra-api-1.dtd">
 <resource-agent name="${name}" version="1.0">
   <version>1.1</version>
-  <longdesc lang="en">What it runs, and what it needs.</longdesc>
+  <longdesc lang="en">Describe the service and its requirements here.</longdesc>
   <shortdesc lang="en">${name}</shortdesc>
   <parameters>
     <parameter name="program">
@@ -55,6 +56,6 @@ esac
 `;
 
 export const testTemplate = (name: string): string => `#!/bin/sh
-# What every cluster manager expects of ${name}. Parameters stand behind it: program="/bin/sleep 5000".
+# Checks that ${name} follows the OCF API. Pass parameters as arguments: program="/bin/sleep 5000".
 exec pairbeat ra test "$(dirname "$0")/${name}" "$@"
 `;
