@@ -1,28 +1,28 @@
 /**
- * What happens when the agent host itself is broken: an exception that nobody caught. Node would end the process at
- * once, and with it the only one that can still take the addresses away. So the fault is logged, the guardian acts,
- * and only then the process ends; a daemon that is connected starts a new one, which reads the inventory. S2.
+ * Handles an uncaught exception or rejection in the agent host. Node would exit at once, and the resources would keep
+ * running with no guardian to stop them. So the error is logged, the guardian stops the resources, and only then does
+ * the process exit. A connected daemon starts a new host, which reads the inventory.
  */
 import type { Problem } from '../core/base/result.ts';
 import type { LogLevel } from '../ports/log.ts';
 
 export interface FaultSystem {
   log(level: LogLevel, message: Problem): void;
-  /** Releases addresses, stops the rest, then `done`. */
+  /** Releases the addresses, stops the other resources, and then calls `done`. */
   releaseAll(done: () => void): void;
-  /** A host that is broken may never come to the end of its stops. */
+  /** Returns how long to wait for `releaseAll`, which a broken host may never finish. */
   releaseTimeoutMs(): number;
   exit(code: number): void;
 }
 
-/** The part of `process` that this needs. */
+/** The part of `process` that this file needs. */
 export interface FaultSource {
   on(event: 'uncaughtException' | 'unhandledRejection', listener: (reason: unknown) => void): unknown;
 }
 
-/** sysexits(3), EX_SOFTWARE */
+/** EX_SOFTWARE of sysexits(3). */
 const exitSoftware = 70;
-/** More than these are a loop: logging them would only fill the disk. */
+/** More errors than this indicate a loop, and the process exits at once. */
 const maximumFaults = 20;
 
 export function handleUncaughtErrors(source: FaultSource, system: FaultSystem): void {
@@ -35,9 +35,9 @@ export function handleUncaughtErrors(source: FaultSource, system: FaultSystem): 
     try {
       system.log('critical', { code: 'host-fault', fields: { reason: textOf(reason) } });
     } catch {
-      // What is broken may be the log; letting go matters more.
+      // The log itself may be broken. Releasing the resources matters more.
     }
-    // Another fault on the way out must not keep the first from being carried through.
+    // A further error during the release must not restart it.
     if (faults > 1) return;
     setTimeout(exit, system.releaseTimeoutMs());
     try {
@@ -51,7 +51,7 @@ export function handleUncaughtErrors(source: FaultSource, system: FaultSystem): 
   source.on('unhandledRejection', onFault);
 }
 
-/** Place and cause; bounded, it goes into a log line. */
+/** Returns the message and the stack as one log line of limited length. */
 function textOf(reason: unknown): string {
   const text = reason instanceof Error ? (reason.stack ?? reason.message) : String(reason);
   return text.replace(/\s+/g, ' ').slice(0, 1000);

@@ -1,6 +1,9 @@
 /**
- * The host's own log, `<run-dir>/guardian.log`: what happened while no daemon was there to log it. Bounded: at 256 KiB
- * it becomes `guardian.log.1` and a new one begins.
+ * The agent host's own log, `<run-dir>/guardian.log`, with one JSON object per line. It records what happened even when
+ * no daemon was there to log it. At 256 KiB the file is renamed to `guardian.log.1` and a new one begins.
+ *
+ * It is written synchronously and without pino, because the guardian must work when memory is short or the installed
+ * package has been replaced.
  */
 import { closeSync, openSync, renameSync, statSync, writeSync } from 'node:fs';
 import type { Problem } from '../core/base/result.ts';
@@ -29,7 +32,7 @@ export function createHostLog(path: string): HostLog {
         closeSync(file);
       }
     } catch {
-      // A full disk must not keep the guardian from its work.
+      // A full disk must not stop the guardian.
     }
   };
 }

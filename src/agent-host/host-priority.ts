@@ -1,7 +1,9 @@
 /**
- * The host goes before the daemon: an operation that it was told of begins while the daemon still says what it has decided, and
- * a daemon that runs in circles cannot keep its guardian waiting. Its rehearsal takes longer than an operation, and goes
- * at the daemon's own priority. From there it also takes real-time priority from a daemon that stays busy (realtime-guard.ts).
+ * Sets the agent host's scheduling priority. With `realtime on`, the host runs one real-time level above the daemon. An
+ * operation then begins as soon as the daemon has sent it, and a daemon in an endless loop cannot starve its guardian.
+ * During the warm-up, which takes longer than an operation, the host stays at the daemon's level.
+ *
+ * The host also takes real-time priority away from a daemon that stays busy (`realtime-guard.ts`).
  */
 
 import { setRealtime } from '../io/system/realtime.ts';
@@ -36,7 +38,7 @@ export function createHostPriority(
       if (!done.ok) return log('warning', done.problem);
       clearInterval(checks);
       checks = setInterval(guard.check, checkIntervalMs).unref();
-      // A user who is allowed just the daemon's priority stays there.
+      // If this user may not exceed the daemon's priority, the call fails and the host stays at that level.
       void warmedUp.then(() => setRealtime(Math.min(highestPriority, realtimePriority + 1)));
     },
   };

@@ -1,6 +1,11 @@
 /**
- * The agent host: a process of its own that runs agents, knows what it started, and outlives the daemon as guardian.
- * It is kept small (its memory is the price of every fork) and imports little. One daemon at a time speaks to it.
+ * The main program of the agent host, the process that runs agents, hooks, respawn programs and fence devices for the
+ * daemon. It records what it has started in an inventory and outlives the daemon, so that its guardian can stop the
+ * resources if the daemon dies or hangs.
+ *
+ * This file creates the components and dispatches the daemon's messages (`src/io/agent-host/host-messages.ts`) to them.
+ * One daemon is served at a time. The process imports little, because its memory size determines the cost of every
+ * fork.
  */
 
 import { randomBytes } from 'node:crypto';
@@ -55,11 +60,14 @@ import { warmUp } from './warm-up.ts';
 
 const lockTimeoutMs = 2000;
 const finalHooksTimeoutMs = 10_000;
-/** Shorter than the next host waits for the lock. */
+/**
+ * How long built-in agents may clean up at exit. It must be shorter than `lockTimeoutMs`, for which the next host
+ * waits.
+ */
 const finalTasksTimeoutMs = 1500;
-/** What a daemon may take that starts again on purpose, as far as the watchdog is concerned. */
+/** The time by which the watchdog's timeout is extended for a planned restart of the daemon. */
 const plannedRestartSeconds = 30;
-/** A stop may take an hour; a host that is broken has not that long. */
+/** After an uncaught error the host waits at most this long for the stops, even if the stop timeout is longer. */
 const faultReleaseTimeoutMaxMs = 60_000;
 
 export async function runAgentHost(runDir: string): Promise<void> {
@@ -139,7 +147,7 @@ function serve(
     marker: files.identity,
     log,
   });
-  /** Attempts end with the daemon that wanted them, also those that it makes itself while there is no host. */
+  /** Ends all fencing attempts when their daemon disconnects, including those that it ran in its own process. */
   const endFencing = (): void => {
     fencer.endAll();
     if ((settings?.fenceDevices ?? []).length > 0) reportReaped(log, reapFencing(daemonMarker(files.identity)));
@@ -158,7 +166,7 @@ function serve(
     log,
     changed: (views) => sessions.current()?.send({ type: 'services', services: views }),
     reboot: (failed) => {
-      // The addresses first: whatever the reboot takes, nobody is served by half a machine.
+      // The addresses are released first, so that no client is served by a broken machine while the reboot is pending.
       guardian.act();
       void failfast.reboot((problem) => {
         log('critical', problem);
@@ -166,14 +174,17 @@ function serve(
       });
     },
   });
-  /** Programs end with their host, unless a daemon comes back meanwhile. */
+  /** Stops the respawn programs and exits, unless a daemon has connected meanwhile. */
   const exitUnless = (isNeeded: () => boolean): void =>
     respawnRunner.stopAll(() => {
       if (isNeeded()) return;
       rmSync(files.socket, { force: true });
       void Promise.race([builtIn.end(), delay(finalTasksTimeoutMs)]).then(() => endProcess(0));
     });
-  /** The last hooks tell of the end itself; a daemon that comes back meanwhile keeps the host. */
+  /**
+   * Exits after the last hooks, which announce the shutdown, have run. If a new daemon connects meanwhile, the host
+   * stays.
+   */
   const exitAfterHooks = (dismissedBy: Session): void => {
     void hooks.idleWithin(finalHooksTimeoutMs).then(() => {
       const isNeeded = (): boolean => ![undefined, dismissedBy].includes(sessions.current());
@@ -205,7 +216,7 @@ function serve(
       return () => clearInterval(timer);
     },
   });
-  /** Of the daemon that introduced itself last. */
+  /** The keepalive timestamp shared with the daemon that connected last. */
   let keepaliveTimestamp: KeepaliveTimestamp | undefined;
   const guardian = createGuardian({
     clock,
@@ -250,7 +261,7 @@ function serve(
   const handle = (session: Session, message: MessageToHost): void => {
     switch (message.type) {
       case 'hello':
-        // Of a daemon that this one supersedes.
+        // Any running attempt belongs to a daemon that this one replaces.
         fencer.endAll();
         formerOrder = storedStopPlan(files.calls);
         settings = withFormerCalls(message.settings);
@@ -328,20 +339,25 @@ function serve(
         if (message.keep) watchdog.extendForRestart(plannedRestartSeconds);
         if (message.keep || !inventory.entries().every((entry) => isLeftRunning(entry, settings?.lettingGo))) break;
         watchdog.release();
-        // A daemon has given up its start. The guardian reports the end of the one before it, and then ends this process.
+        // The daemon has given up before it began to send. The guardian still reports the end of the previous daemon,
+        // and then ends this process.
         if (sender.isForPredecessor()) break;
         sender.stopSending();
         exitAfterHooks(session);
     }
   };
-  /** With a word of its own for this daemon, once that of the one before has been read for the last time. */
+  /**
+   * Sends the hello, with a new keepalive timestamp for this daemon. `hello` reads the previous daemon's timestamp for
+   * the last time.
+   */
   const answerHello = (session: Session, guardianSettings: GuardianSettings, order: StopOrderTable = {}): void => {
     const capabilities = { fences: true, power: true, crm: true, maintenance: true } as const;
     const answer = { type: 'hello', version: hostProtocolVersion, hello: hello(order), ...capabilities } as const;
     keepaliveTimestamp?.close();
     keepaliveTimestamp = createKeepaliveTimestamp();
     guardian.daemonConnected(guardianSettings.deadtimeMs, guardianSettings.marginMs);
-    // Last: the daemon notes its first keepalive as soon as it knows where, and that one counts by these terms.
+    // The answer is sent last. The daemon writes its first keepalive as soon as it knows where, and the new deadtime
+    // must already apply then.
     session.send(keepaliveTimestamp === undefined ? answer : { ...answer, beats: keepaliveTimestamp.location });
   };
   let hasHadDaemon = false;
@@ -370,7 +386,7 @@ function serve(
     exit: endProcess,
   });
   for (const signal of ['SIGHUP', 'SIGINT'] as const) process.on(signal, () => undefined);
-  // Sent to everything when the machine goes down. With a daemon, that one decides.
+  // Every process gets SIGTERM when the machine shuts down. If a daemon is connected, it handles the shutdown.
   process.on('SIGTERM', () => {
     if (sessions.current() === undefined) guardian.act();
   });
@@ -378,7 +394,8 @@ function serve(
     endFencing();
     guardian.disconnected();
   });
-  // Or the first full collection falls into one of the first operations. With something to guard there is no time for it.
+  // Collects garbage after the warm-up, so that the first full collection does not delay an early operation. It is
+  // skipped if there is anything to guard.
   const collectGarbageIfIdle = (): void => (inventory.isEmpty() && !executor.isBusy() ? collectGarbage() : undefined);
   const warmedUp = nativeNetwork()
     ? warmUp(net, clock, initialHostSettings).then(collectGarbageIfIdle)

@@ -1,10 +1,11 @@
 /**
- * Connections of daemons to the agent host. One daemon at a time: a new hello ends the session before it, whose
- * operations are refused from then on. The socket has mode 0600 in a directory of root's: the kernel checks who connects.
+ * The agent host's server socket and its connections from daemons. One daemon is served at a time: a new `hello` ends
+ * the previous session, whose messages are ignored from then on. The socket has mode 0600 in a directory owned by root,
+ * so the kernel controls who can connect.
  *
- * The connection of a daemon that was replaced stays open until that daemon closes it. If it was suspended, the first thing
- * it does is to write, and on a closed socket it would never read that it was replaced: it would take the host for dead, and
- * end it under the new daemon.
+ * The connection of a replaced daemon stays open until that daemon closes it. A suspended daemon writes first when it
+ * wakes up. On a closed socket it would never read the `superseded` message, would take the host for dead, and would
+ * kill it under the new daemon.
  */
 import { chmodSync, rmSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
@@ -22,7 +23,7 @@ import type { Operation } from '../ports/agents.ts';
 export interface Session {
   /** The daemon's process ID, if the kernel reports it. */
   readonly pid: number | undefined;
-  /** Without effect once the session has ended. */
+  /** Has no effect once the session has ended. */
   send(message: MessageFromHost): void;
   refuse(operation: Operation, reason: string, nowUs: number): void;
 }
@@ -33,9 +34,9 @@ export interface Sessions {
 }
 
 const helloTimeoutMs = 5000;
-/** Connections of replaced daemons that are kept; of more the oldest is closed. */
+/** The number of replaced daemons' connections that stay open. Beyond it, the oldest is closed. */
 const replacedLimit = 8;
-/** A daemon that does not read its answers is not waited for (S18). */
+/** A daemon that leaves this much unread is disconnected: S18 (bounded resources). */
 const maximumUnsentBytes = 16 << 20;
 
 export function createSessions(path: string): Sessions {
@@ -56,7 +57,7 @@ export function createSessions(path: string): Sessions {
   ): void => {
     const session = sessionOn(socket);
     let hasGreeted = false;
-    // After a stall of this process the timer runs before the hello is read.
+    // After a stall of this process the timer fires before a pending hello is read, so the socket is read first.
     const helloTimer = setTimeout(() => afterIterations(2, () => hasGreeted || socket.destroy()), helloTimeoutMs);
     const read = lineReader<MessageToHost>((message) => {
       if (message.type === 'hello' && message.version === hostProtocolVersion && current?.session !== session) {
@@ -67,7 +68,7 @@ export function createSessions(path: string): Sessions {
         if (former !== undefined) replace(former);
       }
       if (current?.session === session) handle(session, message);
-      // One that did not introduce itself.
+      // A client that has not sent a valid hello is disconnected.
       else if (!replaced.has(socket)) socket.destroy();
     });
     socket.setEncoding('utf8');

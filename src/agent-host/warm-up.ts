@@ -1,8 +1,8 @@
 /**
- * The first call of a function runs unoptimised code and opens what it needs: milliseconds for a first address start
- * against tenths later. A takeover is always a first start, so the host rehearses while nobody waits: the whole way
- * of an operation on an imaginary network, and the real system calls with a device number that does not exist, which
- * the kernel refuses without changing anything.
+ * Warms up the code path of an address start when the agent host starts. The first run of that code takes milliseconds,
+ * later runs take tenths of one, and a takeover is usually a first run. So the host performs complete operations on a
+ * fake network. It then makes the real system calls with a device index that does not exist, which the kernel refuses
+ * without changing anything.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { AddressFamily, NetworkAddress, NetworkLink, NetworkTools } from '../../resource-agents/context.ts';
@@ -19,7 +19,7 @@ import { createExecutor } from './runners/executor.ts';
 
 const rounds = 60;
 const realRounds = 20;
-/** Of the documentation ranges of RFC 5737 and RFC 3849: on no network. */
+/** Addresses from the documentation ranges of RFC 5737 and RFC 3849, which no real network uses. */
 const address = '192.0.2.1';
 const addresses: Readonly<Record<AddressFamily, string>> = { ipv4: address, ipv6: '2001:db8::1' };
 

@@ -1,6 +1,10 @@
 /**
- * The agent host seen from the daemon. The host is a process of its own that runs agents, keeps what it started
- * (the inventory) and outlives the daemon as its guardian (docs/internals/architecture.md, "Stalls and crashes").
+ * The port through which the daemon uses the agent host. The host is a separate process that runs agents, keeps an
+ * inventory of what it has started, and outlives the daemon. Its guardian stops the resources if the daemon dies or
+ * hangs (docs/internals/architecture.md, "Stalls and crashes"). The adapter is `src/io/agent-host/host-client.ts`.
+ *
+ * The data types here are sent to the host as JSON, and the host may be of an older release, so their property names
+ * must not change.
  */
 
 import type { GroupKey, Microseconds, NodeName } from '../core/base/types.ts';
@@ -39,54 +43,60 @@ export type {
 
 export interface GuardianSettings {
   readonly deadtimeMs: number;
-  /** Acts when `lastBeat + deadtime - margin` passes. */
+  /** The guardian acts this long before the deadtime, counted from the last keepalive, has expired. */
   readonly marginMs: number;
   readonly realtime: boolean;
   readonly realtimePriority: number;
 }
 
-/** With which the guardian speaks for the daemon when that is gone. The keys are in it: it goes to the host and nowhere else. */
+/**
+ * Everything that the guardian needs to send reports to the peer when the daemon is gone. It contains the cluster's
+ * keys, so it goes only to the agent host.
+ */
 export interface GuardianCredentials extends GuardianIdentity {
   readonly authentication: Authentication;
   readonly links: readonly LinkConfiguration[];
-  /** Addresses of the ping nodes; a daemon of an older version does not say them. */
+  /** The addresses of the ping nodes. A daemon of an older release does not send them. */
   readonly pings?: readonly string[];
 }
 
-/** What a reload may change of an agent host that runs. */
+/** The settings of a running agent host that a reload can change. */
 export interface HostChanges {
   readonly guardianSettings?: GuardianSettings;
-  /** Variables for agents, all of them. */
+  /** The complete set of variables for agents. */
   readonly environment?: Readonly<Record<string, string>>;
   readonly conflictCheck?: boolean;
   readonly stopTimeoutMs?: number;
-  /** All of them, with their parameters. */
+  /** The complete list of devices, with their parameters. */
   readonly fenceDevices?: readonly FenceDevice[];
-  /** What resources of a CIB are called with, by name. */
+  /** Crm mode: the agent and parameters of each resource, by call name. */
   readonly calls?: Readonly<Record<string, AgentCall>>;
-  /** Crm mode: how things are let go of when the daemon is gone. */
+  /** Crm mode: the order and timeouts with which the guardian stops resources when the daemon is gone. */
   readonly lettingGo?: StopOrderTable;
 }
 
 export interface HookCall {
   readonly file: string;
   readonly args: readonly string[];
-  /** Beside what every agent gets. */
+  /** Variables in addition to those that every agent gets. */
   readonly environment: Readonly<Record<string, string>>;
   readonly timeoutMs: number;
-  /** For the log, where the file says too little. */
+  /** A name for the log, if the file name is not descriptive. */
   readonly name?: string;
-  /** Hooks of one queue run one after another; the usual one has no name. A host of an older version has only that one. */
+  /**
+   * Hooks of one queue run in sequence. The default queue has no name, and a host of an older release has only that
+   * one.
+   */
   readonly queue?: string;
 }
 
-/** `drbdadm outdate RESOURCE`, for the other node's dopd. */
+/** A request to run `drbdadm outdate RESOURCE` on behalf of the peer (Heartbeat's dopd). */
 export interface OutdateCall {
   readonly id: number;
   readonly resource: string;
 }
 
-/** Put an end to the target with a device of the configuration, by name: its parameters are with the host already. */
+/** A request to fence the target. The device is given by name, because the host already has its parameters. */
 export interface FenceCall {
   readonly attempt: number;
   readonly device: string;
@@ -98,9 +108,9 @@ export interface FenceCall {
 export interface FenceResult {
   readonly attempt: number;
   readonly outcome: FenceOutcome;
-  /** The device's own status said OFF afterwards. */
+  /** The device's status was OFF after the action. */
   readonly verified: boolean;
-  /** Its last words: one line, at most 200 bytes, no secrets. */
+  /** One line of the device's output, at most 200 bytes long and without secrets. */
   readonly detail: string;
 }
 
@@ -108,9 +118,9 @@ export interface FenceProbe {
   readonly device: string;
   readonly target: NodeName;
   readonly timeoutMs: number;
-  /** Only whether the target has power; the answer says it, or `unknown`. */
+  /** Query the target's power state. The result then has `power`, which may be `unknown`. */
   readonly power?: true;
-  /** Not a question: the target is to get power. A host of an older version only asks. */
+  /** Power the target on. A host of an older release only probes the device. */
   readonly switchOn?: true;
 }
 
@@ -118,73 +128,87 @@ export interface FenceProbeResult {
   readonly device: string;
   readonly ok: boolean;
   readonly detail: string;
-  /** Missing where it was not asked, and from a host of an older version. */
+  /** Absent if it was not requested, or if the host is of an older release. */
   readonly power?: FencePower;
 }
 
 export interface AgentHost {
-  /** Connects to a living host or starts one; returns what it holds. */
+  /** Connects to a running host or starts one. Resolves to its hello, which includes the inventory. */
   connect(guardianSettings: GuardianSettings, handlers: AgentHostHandlers): Promise<HostHello>;
   run(operation: Operation): void;
-  /** These run already, and are left alone for now: only the guardian has to know of them. Not answered. */
+  /**
+   * Adds resources that already run to the inventory, so that the guardian knows them. No agent is called, and there is
+   * no result.
+   */
   keep(operations: readonly Operation[]): void;
   /**
-   * Releases every own-agent address this node holds, at once and in one go; then `result` for each.
-   * Works without a living host too (in this process): it is the first act after an own pause.
+   * Releases addresses of built-in agents immediately and together. `result` is called for each. It is the first action
+   * after a stall, and works in the daemon's own process even without a host.
    */
   releaseAddresses(operations: readonly Operation[]): void;
   /**
-   * A hook of the administrator, after those before it. What becomes of it is in the log; `ended` is called when it is
-   * over, however, or when it can no longer be known.
+   * Queues a hook. Its result is logged. `ended` is called when the hook has ended in any way, or when the host is
+   * lost.
    */
   runHook(call: HookCall, ended?: () => void): void;
   /**
-   * The programs of respawn and failfast lines that are to run from now on: what runs already goes on, what is not
-   * listed is stopped. Not said: whatever an earlier daemon wanted goes on.
+   * Sets the `respawn` and `failfast` programs that must run. Running programs in the list continue, and others are
+   * stopped. Until the first call, the programs of an earlier daemon keep running.
    */
   setRespawnPrograms(services: readonly RespawnConfiguration[]): void;
-  /** Programs that were given up are tried again. */
+  /** Starts again the respawn programs that were given up. */
   retryRespawnPrograms(): void;
-  /** Answered by `outdated`; not at all when the host is lost. */
+  /** The result arrives through `outdated`, unless the host is lost meanwhile. */
   outdate(call: OutdateCall): void;
-  /** Answered by `fenced`, always: also when the host is lost (`unknown`), and without a living host (by this process). */
+  /**
+   * The result always arrives through `fenced`. It is `unknown` if the host is lost. Without a host, the daemon runs
+   * the device itself.
+   */
   fence(call: FenceCall): void;
-  /** The target is there: an attempt that has not ended is called back. It is answered all the same. */
+  /** Cancels an attempt because the target is alive. The attempt still gets a result. */
   endFence(attempt: number): void;
-  /** Answered by `fenceDeviceProbed`; not at all when the host is lost or an attempt with the device goes first. */
+  /**
+   * The result arrives through `fenceDeviceProbed`, unless the host is lost or a fencing attempt preempts the probe.
+   */
   probeFenceDevice(probe: FenceProbe): void;
-  /** From now on by these. Another deadtime counts at once, whether it is shorter or longer. */
+  /** Applies changed settings. A shorter deadtime applies at once, and a longer one from the next keepalive. */
   reconfigure(changes: HostChanges): void;
-  /** A group consists of these, in this order: the guardian stops what runs of it from the last to the first. */
+  /** Sets the order of a group's resources. The guardian stops them from the last to the first. */
   reorder(group: GroupKey, resources: readonly ResourceConfiguration[]): void;
-  /** What runs of one group is another one's from now on. Nothing is called for it. */
+  /** Moves the running resources of a group to another group name, without calling an agent. */
   rename(renamed: GroupRenamed): void;
-  /** From now on the guardian speaks like this. A host of an older version stays silent. */
+  /** Sets the credentials with which the guardian reports to the peer. A host of an older release sends no reports. */
   setGuardianCredentials(credentials: GuardianCredentials): void;
-  /** A keepalive was sent, whatever became of it: moves the guardian's deadline. */
+  /** Reports that a keepalive was sent, whether or not it arrives. This moves the guardian's deadline. */
   keepaliveSent(sentUs: Microseconds): void;
-  /** The daemon ends on purpose with nothing held: the host exits too. With `keep` it stays for the next daemon. */
+  /**
+   * Called when the daemon shuts down in order. The host exits too if it holds nothing. With `keep`, it stays for the
+   * next daemon.
+   */
   dismiss(keep: boolean): void;
 }
 
 export interface AgentHostHandlers {
-  /** `isFollowed`: another one has come with it. */
+  /** `isFollowed` means that another message has arrived together with this result. */
   result(result: OperationResult, isFollowed?: boolean): void;
-  /** The host died or was killed for hanging; operations in flight have been answered `unknown`. A new one is being started. */
+  /**
+   * The host has died, or was killed because it hung. Pending operations have received the result `unknown`, and a new
+   * host is being started.
+   */
   lost(reason: string): void;
   ready(hello: HostHello): void;
-  /** The guardian has released and stopped what this daemon held (the daemon was stalled). */
+  /** The guardian has released the addresses and is stopping the other resources, because this daemon stalled. */
   guardianActed(inventory: readonly InventoryEntry[]): void;
-  /** The machine is about to be reset: resolves when what has been logged is on the disk. */
+  /** Called when the machine is about to be reset. It must resolve once the log is on disk. */
   syncLog?(): Promise<void>;
-  /** How the programs are, after each change. Empty: none runs. */
+  /** Called with the state of all respawn programs after each change. */
   services?(services: readonly ServiceView[]): void;
-  /** How the watchdog device is; undefined without one. */
+  /** Called with the state of the watchdog device, or undefined if none is configured. */
   watchdog?(watchdog: WatchdogView | undefined): void;
-  /** What `outdate` ended with; undefined: it did not run to its end. */
+  /** Called with the exit code of `outdate`, or undefined if the command did not finish. */
   outdated?(id: number, exitCode: number | undefined): void;
   fenced?(result: FenceResult): void;
   fenceDeviceProbed?(result: FenceProbeResult): void;
-  /** An alarm for the administrator: two machines use one address. */
+  /** Called when another machine uses one of this node's addresses. */
   conflict?(conflict: AddressConflict): void;
 }

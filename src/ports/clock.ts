@@ -1,9 +1,15 @@
+/**
+ * The port for reading the time. The daemon and the agent host read it and pass the values on in events, because the
+ * pure core has no clock. The adapter is `src/io/system/clock.ts`.
+ */
 import type { Microseconds } from '../core/base/types.ts';
 
-/** Reads time; nothing in the core does. */
 export interface Clock {
-  /** Monotonic, counts suspend (CLOCK_BOOTTIME), integer microseconds. */
+  /** Returns integer microseconds of a monotonic clock that includes suspend (CLOCK_BOOTTIME). */
   nowUs(): Microseconds;
-  /** Seconds since 1970, only for display and for the `ts` field on the wire (S22). */
+  /**
+   * Returns seconds since 1970. They are used only for display and for the `ts` field on the wire, never for a
+   * decision.
+   */
   wallSeconds(): number;
 }

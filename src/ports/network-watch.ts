@@ -1,11 +1,14 @@
+/**
+ * The port through which the daemon observes this machine's network devices, addresses and routes, for example to
+ * notice a lost carrier. A process needs only one instance. The adapter is `src/io/netlink/network-watch.ts`.
+ */
 import type { Result } from '../core/base/result.ts';
 import type { NetworkView } from '../core/network/view.ts';
 
-/** The machine's devices, addresses and routes, and word of every change. One for the whole process. */
 export interface NetworkWatch {
   /**
-   * What is there now. From then on `changed` is called with all of it whenever any of it is another: after the change,
-   * never within this call, and once for changes that come together. Open once.
+   * Returns the current state, and from then on calls `changed` with the complete state after each change. `changed` is
+   * never called within this call, and only once for changes that occur together. `open` may be called only once.
    */
   open(changed: (view: NetworkView) => void): Result<NetworkView>;
   close(): void;

@@ -1,24 +1,36 @@
+/**
+ * The port through which the daemon exchanges packets with the peer. It covers all links, the keepalive paths that
+ * ha.cf configures (`bcast`, `mcast`, `ucast`, `serial`). The adapter is `src/io/network.ts`.
+ */
 import type { Problem, Result } from '../core/base/result.ts';
 import type { LinkId } from '../core/base/types.ts';
 import type { LinkConfiguration } from '../core/config/configuration.ts';
 
-/** Every configured keepalive path of this node. */
 export interface Network {
-  /** Opens all links. A link that cannot be opened is a problem of that link, reported and retried; not fatal unless none opens. */
+  /**
+   * Opens all links. A link that cannot be opened is reported through `linkProblem` and retried. The call fails only if
+   * no link opens.
+   */
   open(handlers: NetworkHandlers): Promise<Result<readonly LinkWarning[]>>;
-  /** `to`: an `address:port` that is reached over whatever route there is; the link is then no configured one. Fire and forget: a full socket buffer or a missing route is counted and reported through `linkProblem`. */
+  /**
+   * Sends a packet without waiting. A full socket buffer or a missing route is reported through `linkProblem`. With
+   * `to` (`address:port`), the packet takes the detour: it goes over any available route instead of a configured link.
+   */
   transmit(link: LinkId, bytes: Uint8Array, to?: string): void;
   /**
-   * Calls back once the sockets were read until a turn of the event loop brought less than a full batch (bounded):
-   * every datagram that had arrived when this was called has been handed to `datagram` before the callback.
+   * Calls `done` after every datagram that had arrived by the time of this call has been passed to `datagram`. The
+   * daemon calls it before it declares the peer silent.
    */
   drain(done: () => void): void;
   /**
-   * Other links from now on: what both lists have goes on without a gap. Of a link that is in both with another port or
-   * address the new one counts. Only after `open`; serial lines stay as they are.
+   * Replaces the list of links, after `open`. Links that are in both lists continue without interruption, and a changed
+   * port or address takes effect. Serial links are not changed.
    */
   change(links: readonly LinkConfiguration[]): readonly LinkWarning[];
-  /** Datagrams that the kernel threw away on these links: of no form known here, or more than the buffer holds. */
+  /**
+   * Returns the number of datagrams that the kernel has dropped, because the packet filter rejected them or the buffer
+   * was full.
+   */
   dropped?(): number;
   close(): void;
 }

@@ -1,21 +1,24 @@
+/**
+ * The port through which the daemon sends ICMP echo requests to ping nodes: addresses outside the cluster, such as a
+ * router, whose replies show that this node has network connectivity. The adapter is `src/io/ping/ping.ts`.
+ */
 import type { Problem } from '../core/base/result.ts';
 import type { PingTarget } from '../core/config/configuration.ts';
 
-/** Echo requests to addresses outside the cluster, and their answers. */
 export interface Ping {
   /**
-   * Opens what is needed for these addresses; others may be asked later. Never fatal: what could not be had is told as
-   * problems, and such addresses are asked by other means, or answer never.
+   * Opens the sockets for these targets; `send` may add others later. It never fails. A socket that cannot be opened is
+   * returned as a problem, and the `ping` command is used instead.
    */
   open(targets: readonly PingTarget[], handlers: PingHandlers): readonly Problem[];
-  /** One echo request to each, fire and forget. */
+  /** Sends one echo request to each target, without waiting. */
   send(targets: readonly PingTarget[]): void;
   close(): void;
 }
 
 export interface PingHandlers {
-  /** A question of this very port was answered by the address it was put to. Once for each question at the most. */
+  /** Called when a target has replied to a request of this instance, at most once per request. */
   answered(address: string): void;
-  /** What could not be had for an address that `open` was not told of. */
+  /** Called when no socket can be opened for a target that was not passed to `open`. */
   problem?(problem: Problem): void;
 }

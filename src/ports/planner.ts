@@ -1,7 +1,10 @@
 /**
- * The planner seen from the daemon: a process of its own, at normal priority, that has the cluster's configuration and the policy.
- * Parsing and deciding take longer there than a keepalive may wait. It remembers nothing that the daemon relies on: when it dies
- * or does not answer, the next one begins anew.
+ * The port through which the daemon uses the planner in crm mode. The planner is a separate process at normal priority
+ * that holds the cluster configuration (CIB) and runs the scheduler, because parsing and scheduling take longer than a
+ * keepalive may be delayed. The daemon relies on nothing that the planner remembers, so a planner that dies or hangs is
+ * simply replaced. The adapter is in `src/io/planner`.
+ *
+ * The data types here are sent between processes and stored as JSON, so their property names must not change.
  */
 
 import type { Problem } from '../core/base/result.ts';
@@ -12,85 +15,93 @@ import type { CrmPlan, CrmQuestion } from '../core/node/crm-plan.ts';
 import type { FenceAction } from '../core/node/fencing/settings.ts';
 import type { PermanentWish } from '../core/node/script-messages.ts';
 
-/** What an agent is called with in crm mode. With passwords: to the agent host, never into a log, a journal or a status. */
+/**
+ * The agent and parameters of one resource in crm mode. They may contain passwords, so they go to the agent host but
+ * never into a log, the journal or a status.
+ */
 export interface AgentCall {
   readonly resource: string;
   readonly class: string;
   readonly provider?: string;
   readonly type: string;
   readonly parameters: Readonly<Record<string, string>>;
-  /** What its agent is told besides, as `OCF_RESKEY_CRM_meta_*`: the node, and of an instance of a clone that. */
+  /**
+   * Meta attributes that the agent gets as `OCF_RESKEY_CRM_meta_*`, such as the node and the details of a clone
+   * instance.
+   */
   readonly told?: Readonly<Record<string, string>>;
-  /** Parameters that go with one operation only, by its name and interval: `monitor 10000`. */
+  /** Parameters that apply to one operation only, by its name and interval, for example `monitor 10000`. */
   readonly operations?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
-/** What the CIB says of fencing; what is absent is for ha.cf and pairbeat.conf to say. */
+/** The fencing settings from the CIB. For an absent setting, ha.cf and pairbeat.conf apply. */
 export interface ConfiguredFencing {
-  /** Those that this node can use against the other one, in the order in which they are tried. With passwords. */
+  /**
+   * The devices that this node can use against the peer, in the order in which they are tried. They include passwords.
+   */
   readonly devices: readonly FenceDevice[];
   readonly peerCanFence: boolean;
   readonly action?: FenceAction;
   readonly timeoutMs?: number;
-  /** How long the node that has less to lose waits before it strikes. */
+  /** How long the node with less to lose waits before it fences, so that the two nodes do not fence each other. */
   readonly delayMs?: number;
-  /** This node always waits so long, and the other one another time. */
+  /** A delay that this node always waits. The peer has a different one. */
   readonly fixedDelayMs?: number;
   readonly probeIntervalMs?: number;
 }
 
 export interface Configured {
   readonly configuration: CrmConfiguration;
-  /** By the names that the resources of `configuration` have for them. */
+  /** The agent calls, by the names that the resources in `configuration` refer to. */
   readonly calls: Readonly<Record<string, AgentCall>>;
   readonly fencing: ConfiguredFencing;
   readonly alerts: readonly AlertAgent[];
 }
 
-/** A permanent attribute that a script has handed over, until it is committed. */
+/** A change of a permanent attribute that an agent has requested and that is not committed yet. */
 export interface PendingAttribute extends PermanentWish {
   readonly id: number;
 }
 
-/** What the configuration store has to know of the pair. */
+/** The state of the pair, as far as the configuration store needs it. */
 export interface PairState {
-  /** Another word for each incarnation of the peer; empty: nobody is there to talk to. */
+  /** The ID of the peer's current incarnation, or an empty string if the peer is not reachable. */
   readonly peerLife: string;
-  /** The key of the cluster is good enough to believe a configuration that came under it. */
+  /** The cluster's authentication is strong enough to accept a configuration from the peer. */
   readonly isStrong: boolean;
-  /** This node has put an end to the other one. */
+  /** This node has fenced the peer. */
   readonly hasFenced: boolean;
-  /** How many resources run here. */
+  /** The number of resources that run on this node. */
   readonly held: number;
 }
 
 export interface PlannerHandlers {
-  /** At the start, and whenever another configuration is in force. */
+  /** Called at the start, and whenever another configuration becomes active. */
   configured(configured: Configured): void;
   planned(plan: CrmPlan): void;
-  /** How things are, for a tool that reads the status; `undefined` before the node has booted. */
+  /** Returns the current cluster state for a command that reads the status, or undefined before the node has booted. */
   situation(): CrmQuestion | undefined;
-  /** The configuration store has something to say to the peer's. */
+  /** Called with a message from the local configuration store to the peer's. */
   toPeer(body: Uint8Array): void;
-  /** Of what was owed: in force, or never will be. */
+  /** Called with the IDs of pending attributes that have been committed or finally rejected. */
   attributesSettled(ids: readonly number[]): void;
-  /** For the log. There may be an answer all the same: from the last good version. */
+  /** Called with a problem for the log. A plan may still follow, based on the last good configuration. */
   problem(problem: Problem): void;
-  /** It is gone, or has not answered in time, and another one is being started. Open questions are not answered any more. */
+  /** The planner has died or hung, and a new one is being started. An outstanding request gets no answer. */
   lost(reason: string): void;
 }
 
 export interface Planner {
   open(handlers: PlannerHandlers): void;
-  /** One at a time; a new question takes the place of an open one. */
+  /** Requests a plan. A new request replaces an outstanding one. */
   requestPlan(question: CrmQuestion): void;
-  /** Look again at the configuration on the disk. */
+  /** Reads the configuration from disk again. */
   reload(): void;
-  /** Whenever it has changed; a new planner is told by itself. */
+  /** Must be called after each change. The adapter repeats the last state to a new planner. */
   setPairState(state: PairState): void;
-  /** Permanent attributes to commit: all that are owed. Whenever that has changed; a new planner is told by itself. */
+  /** Sets the complete list of permanent attributes to commit. The adapter repeats the last list to a new planner. */
   setPendingAttributes(pending: readonly PendingAttribute[]): void;
-  /** What the peer's configuration store has said. */
+  /** Delivers a message from the peer's configuration store. */
   fromPeer(body: Uint8Array): void;
   close(): void;
 }

@@ -1,6 +1,6 @@
 /**
- * The machine's service manager, for resources that are its units (`systemd::nginx` in haresources). Start and stop answer
- * when the job is done, not when it is queued. The adapter is src/io/agents/systemctl.ts.
+ * The port through which the agent host controls resources that are systemd units, such as `systemd::nginx`. `start`
+ * and `stop` resolve when the job has finished, not when it is queued. The adapter is `src/io/agents/systemctl.ts`.
  */
 export interface ServiceManager {
   start(unit: string): Promise<JobResult>;
@@ -10,27 +10,27 @@ export interface ServiceManager {
 
 export interface JobResult {
   readonly ok: boolean;
-  /** The time was up: the job may still be going on. */
+  /** The timeout expired. The job may still be running. */
   readonly timedOut?: true;
-  /** What the service manager said, where it said anything. */
+  /** The most relevant line of the service manager's output, if any. */
   readonly message?: string;
   readonly exitCode?: number;
 }
 
 export interface UnitState {
   readonly kind: 'state';
-  /** loaded, not-found, masked, ... */
+  /** The load state, such as `loaded`, `not-found` or `masked`. */
   readonly load: string;
-  /** active, reloading, inactive, failed, activating, deactivating, ... */
+  /** The active state, such as `active`, `reloading`, `inactive`, `failed`, `activating` or `deactivating`. */
   readonly active: string;
   readonly sub: string;
-  /** success, exit-code, signal, timeout, ...: how its last run ended. */
+  /** How the last run ended, such as `success`, `exit-code`, `signal` or `timeout`. */
   readonly result: string;
-  /** The unit's main or control process is there, whatever its state says. */
+  /** The unit's main or control process exists, whatever the active state is. */
   readonly hasProcess: boolean;
 }
 
-/** No answer: not to be read as "not running". */
+/** The state could not be read. This must not be taken for "not running". */
 export interface UnitUnknown {
   readonly kind: 'unknown';
   readonly timedOut: boolean;

@@ -1,11 +1,14 @@
 /**
- * The guardian speaks for a daemon that is gone (core/transport/liveness/guardian-report.ts): what of its groups is still being stopped,
- * what could not be, and at last that nothing is left. From the first word on that incarnation is over: no start of it is let
- * through any more, by no host. This one holds the lock that makes it the only one, and writes down which incarnation it is;
- * the next one reads that before it takes any order. S2.
+ * Sends the guardian's reports to the peer in place of a daemon that has died or hangs. A report lists the groups that
+ * are still being stopped or whose stop failed. The final report lists none, or only unmanaged ones, which lets the
+ * peer take over safely.
  *
- * Without that certainty (more may run than the record says, the file cannot be written, the lock file is another one) all
- * that it says is that something may still run, and when it has done what it can it falls silent.
+ * The first report ends the daemon's incarnation (one run of the daemon): no agent host may carry out a start for it
+ * afterwards, or a resource could run on both nodes. To guarantee that, this host holds the lock that makes it the only
+ * one, and stores the incarnation in a file that the next host reads before it accepts operations.
+ *
+ * The guarantee fails if the inventory is incomplete, the file cannot be written, or the lock file was replaced. Then
+ * the reports only state that something may still run, and no final report is sent.
  */
 
 import type { GroupKey } from '../../core/base/types.ts';
@@ -22,60 +25,73 @@ import type { Clock } from '../../ports/clock.ts';
 export interface GuardianSenderSystem {
   readonly clock: Clock;
   readonly hashes: Hashes;
-  /** 128 random bits or more, new in each process. */
+  /** At least 128 random bits, new in each process. */
   readonly entropy: string;
-  /** What may still run here, and what of it is being worked on. */
+  /** Returns the groups that may still run here, and those with an operation in progress. */
   held(): { readonly groups: ReadonlySet<GroupKey>; readonly busy: ReadonlySet<GroupKey> };
-  /** The held groups that are unmanaged, and are left running. */
+  /** Returns the held groups that are unmanaged and are left running. */
   leftRunning?(): ReadonlySet<GroupKey>;
-  /** False: more may run than `held` knows. */
+  /** Returns false if more may run than `held` reports. */
   isInventoryComplete(): boolean;
-  /** The incarnation that was ended last, by this host or one before it. */
+  /** Returns the incarnation that this host or an earlier one ended last. */
   endedIncarnation(): string | undefined;
-  /** Writes it down for every later host; false when that, or being the only host, cannot be relied upon. */
+  /**
+   * Stores the incarnation as ended, for all later hosts. Returns false if that failed, or if another host may be
+   * running.
+   */
   endIncarnation(incarnation: string): boolean;
   open(credentials: GuardianCredentials): GuardianSockets;
-  /** Runs it again and again, until what it returns is called. */
+  /** Calls `run` periodically. The returned function cancels the timer. */
   every(intervalMs: number, run: () => void): () => void;
 }
 
 export interface GuardianSockets {
-  /** `encodeForSerial`: the same for serial lines, which carry another form. */
+  /** Sends one report. `encodeForSerial` returns it in the line-based format that serial links use. */
   send(datagrams: readonly Uint8Array[], encodeForSerial: () => Uint8Array): void;
   close(): void;
 }
 
 export interface GuardianSender {
   /**
-   * A daemon has connected. One that has only replaced its agent host brings its `voice`. One that is still starting has none and
-   * may fail to start, so the guardian goes on reporting for its predecessor until `give` is called.
+   * Called when a daemon connects. A daemon that has only replaced its agent host passes its credentials. One that is
+   * still starting has none and may fail to start, so the guardian goes on reporting for its predecessor until
+   * `setCredentials` is called.
    */
   daemonConnected(credentials: GuardianCredentials | undefined): void;
   setCredentials(credentials: GuardianCredentials): void;
-  /** The daemon that connected last has not begun to send, and the guardian is still responsible for the one before it. */
+  /**
+   * Returns true if the connected daemon has not begun to send, so that the guardian is still responsible for the
+   * previous one.
+   */
   isForPredecessor(): boolean;
-  /** No start of the present incarnation may be carried out any more. */
+  /** Returns true if no start of the current incarnation may be carried out any more. */
   isIncarnationEnded(): boolean;
-  /** The guardian acts: from now on, until another incarnation is there. */
+  /**
+   * Ends the incarnation and begins to send reports periodically. It does nothing if the peer does not read guardian
+   * reports.
+   */
   begin(): void;
-  /** Something may have changed: said at once if so. */
+  /** Sends a report at once if its content has changed. */
   sendIfChanged(): void;
-  /** Every attempt to stop something of it has failed. */
+  /** Records that every attempt to stop a resource of the group has failed. */
   stopFailed(group: GroupKey): void;
-  /** Once the last word has been said often enough to arrive; at once when there is none to say. */
+  /** Calls back once the final report has been repeated often enough, or at once if no reports are being sent. */
   afterFinalReport(callback: () => void): void;
-  /** The node has left by itself, or another incarnation speaks. */
+  /** Stops the reports and forgets the credentials, after the daemon has left the cluster in order. */
   stopSending(): void;
 }
 
-/** Of "all stopped": enough to get through on a poor link. */
+/** How often the final report is sent, so that it also arrives over a lossy link. */
 const finalReportCount = 12;
 const longestIntervalMs = 500;
 
 export function createGuardianSender(system: GuardianSenderSystem): GuardianSender {
   let credentials: GuardianCredentials | undefined;
   let isForPredecessor = false;
-  /** The peer as an earlier incarnation knew it. It is used until the present incarnation has heard the peer itself. */
+  /**
+   * The peer as an earlier incarnation knew it. It is used until the current incarnation has received a packet from the
+   * peer.
+   */
   let formerPeer: KnownPeer | undefined;
   let sockets: GuardianSockets | undefined;
   let sealing: NonceSequence | undefined;
@@ -142,7 +158,7 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
       const report = guardianReport(sender, sentHolds, { number: lastNumber, wallSeconds });
       return encodePacket(report, sender.authentication, hashes, format, nextNonce(sealing!));
     };
-    // More groups than a packet holds: that something is still held is what counts.
+    // If the list of groups does not fit into a packet, the report only states that something is still held.
     const sentHolds: readonly GuardianHold[] = seal(holds, 'netstring').ok ? holds : [holdOf(anyGroup, 'stopping')];
     const packet = seal(sentHolds, 'netstring');
     if (!packet.ok) return;
@@ -196,7 +212,7 @@ export function createGuardianSender(system: GuardianSenderSystem): GuardianSend
 
 type KnownPeer = Pick<GuardianCredentials, 'listener' | 'addresses' | 'datagramBytes'>;
 
-/** The facts that an incarnation has learned about the peer; undefined if the peer does not read the guardian's reports. */
+/** Returns what an incarnation has learned about the peer, or undefined if the peer does not read guardian reports. */
 function peerOf({ listener, addresses, datagramBytes }: GuardianCredentials): KnownPeer | undefined {
   if (listener === undefined) return undefined;
   return { listener, addresses, ...(datagramBytes === undefined ? {} : { datagramBytes }) };

@@ -1,6 +1,7 @@
 /**
- * The links as the guardian uses them: it only speaks. Sockets are opened when the daemon hands over the links, not when they
- * are needed; a serial line belongs to the daemon as long as that lives, so it is opened for the first word.
+ * The sockets and serial ports over which the guardian sends its reports to the peer when the daemon is gone
+ * (`guardian-sender.ts`). They only send, and never receive. UDP sockets are opened in advance, when the daemon hands
+ * over its links. A serial port belongs to the daemon while that lives, so it is opened for the first report.
  */
 import type { DatagramLink, SerialLink } from '../../core/config/configuration.ts';
 import { frameForSerial } from '../../core/transport/links/serial-framing.ts';

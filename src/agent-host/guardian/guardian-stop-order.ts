@@ -1,4 +1,8 @@
-/** The order in which the guardian stops resources: groups by their ordering constraints, and each group last resource first. */
+/**
+ * Determines the order in which the guardian stops resources after the daemon has died or hung. Groups follow the
+ * ordering constraints of crm mode; in haresources mode there are none, and all groups stop in parallel. Within a
+ * group, the last resource stops first.
+ */
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import { heldStoppingBefore, inStopOrder, type StopOrderTable } from '../../core/config/resources/stop-order.ts';
 import type { InventoryEntry } from '../../ports/agents.ts';

@@ -1,4 +1,8 @@
-/** The guardian's access to the event loop. The simulator and the in-memory agent host supply virtual timers instead. */
+/**
+ * The timers through which the guardian (`guardian.ts`) uses the event loop, and their real implementation for the
+ * agent host. The simulator and the fake agent host of the tests supply virtual timers instead, so that they can run
+ * the same guardian.
+ */
 import { afterIterations } from '../../io/process/after-iterations.ts';
 
 export interface GuardianTimers {

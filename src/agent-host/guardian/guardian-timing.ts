@@ -1,22 +1,35 @@
-/** When the guardian acts. Pure: the clock and the loop are the caller's. */
+/**
+ * Computes the guardian's deadline: the time of the daemon's last keepalive, plus the deadtime, minus a margin. At that
+ * deadline the guardian (`guardian.ts`) stops this node's resources, shortly before the peer declares the node dead and
+ * takes over. The functions are pure; the caller owns the clock and the timers.
+ */
 import type { Microseconds } from '../../core/base/types.ts';
 
 export interface GuardianTiming {
-  /** When the latest keepalive was sent, by the daemon's word; before the first one: when the latest start began. */
+  /** When the daemon sent its latest keepalive. Before the first keepalive, when the latest start began. */
   readonly lastKeepaliveUs: Microseconds;
   readonly deadtimeMs: number;
   readonly marginMs: number;
-  /** The deadline under the terms before these, until a keepalive has told the peer of the new deadtime. S2. */
+  /**
+   * The deadline under the previous deadtime. It still applies until a keepalive has announced the new deadtime to the
+   * peer.
+   */
   readonly formerDeadlineUs?: Microseconds;
 }
 
-/** The peer counts its deadtime from the last keepalive it received, which is not before it was sent. */
+/**
+ * Returns the deadline. It is safe, because the peer counts its deadtime from the receipt of a keepalive, which cannot
+ * precede its sending.
+ */
 export function guardianDeadlineUs(timing: GuardianTiming): Microseconds {
   const { lastKeepaliveUs, deadtimeMs, marginMs, formerDeadlineUs = Number.POSITIVE_INFINITY } = timing;
   return Math.min(formerDeadlineUs, lastKeepaliveUs + Math.max(0, deadtimeMs - marginMs) * 1000);
 }
 
-/** A restarted daemon's terms: each keepalive carries the deadtime, and the peer counts by the last one it received. */
+/**
+ * Applies a new deadtime and margin. The peer uses the deadtime in the last keepalive that it received, so the old
+ * deadline remains an upper limit for now.
+ */
 export function withNewDeadtime(
   timing: GuardianTiming,
   { deadtimeMs, marginMs }: Pick<GuardianTiming, 'deadtimeMs' | 'marginMs'>,
@@ -25,8 +38,8 @@ export function withNewDeadtime(
 }
 
 /**
- * A report from the future cannot buy time. A beat never moves the deadline back; beats of one session arrive in order,
- * yet the first of a new session may be older than the last of the session before.
+ * Records a keepalive. A time in the future is clamped to now. An earlier time than the recorded one is ignored; the
+ * first keepalive of a new connection can be older than the last of the previous one.
  */
 export function acceptKeepalive(timing: GuardianTiming, sentUs: Microseconds, nowUs: Microseconds): GuardianTiming {
   if (!(Math.min(sentUs, nowUs) > timing.lastKeepaliveUs)) return timing;
@@ -34,7 +47,7 @@ export function acceptKeepalive(timing: GuardianTiming, sentUs: Microseconds, no
   return { ...present, lastKeepaliveUs: Math.min(sentUs, nowUs) };
 }
 
-/** The time until the deadline; 0 when it has passed. */
+/** Returns the time until the deadline, or 0 if it has passed. */
 export function waitUs(timing: GuardianTiming, nowUs: Microseconds): Microseconds {
   return Math.max(0, guardianDeadlineUs(timing) - nowUs);
 }

@@ -1,14 +1,14 @@
 /**
- * The guardian: when the daemon ends or falls silent, this node lets go before the peer takes over. S2, S9.
+ * The guardian: the part of the agent host that stops this node's resources when the daemon dies or hangs, before the
+ * peer takes them over. Each keepalive that the daemon reports as sent moves the deadline (`guardian-timing.ts`). A
+ * mere connection does not, and it does not matter whether the keepalive reached the peer.
  *
- * At the deadline it first reads once more what the daemon may have sent (timers fire before sockets are read), then
- * releases every own address, kills operations in flight, and stops the rest, group by group, last resource first.
- * A connection alone does not move the deadline: only the daemon's word does that it has sent a keepalive. Whether the
- * kernel took the packet (a device that is down refuses it) or the network lost it is not looked at here.
+ * At the deadline the guardian first reads pending messages from the daemon, because timers fire before sockets are
+ * read. If the deadline stands, it releases all addresses, kills running operations, and stops the other resources in
+ * order. Unmanaged resources keep running (`left-running.ts`). Its progress is reported to the peer
+ * (`guardian-sender.ts`).
  *
- * Unmanaged resources are left running (left-running.ts), and the peer is told so.
- *
- * The simulator runs this code too, so it uses no promises and no timers but those of `GuardianSystem`.
+ * The simulator runs this code too, so it uses no promises, and no timers other than those of `GuardianSystem`.
  */
 
 import type { Problem } from '../../core/base/result.ts';
@@ -31,49 +31,66 @@ export interface GuardianSystem {
   readonly inventory: Pick<Inventory, 'entries' | 'isEmpty'>;
   readonly executor: Pick<Executor, 'submit' | 'release' | 'killInFlight' | 'isBusy'>;
   readonly sender: Pick<GuardianSender, 'begin' | 'sendIfChanged' | 'stopFailed' | 'afterFinalReport'>;
-  /** When the daemon last noted a keepalive, beside those that it tells of (`Guardian.beat`). */
+  /**
+   * Returns the time of the last keepalive from the memory shared with the daemon. Only some keepalives are also
+   * reported through `Guardian.keepaliveSent`.
+   */
   sharedKeepaliveUs(): number | undefined;
   isAddress(entry: InventoryEntry): boolean;
   stopTimeoutMs(): number;
-  /** Crm mode: what stops before what. */
+  /** Crm mode: returns the stop order, the stop timeouts, and which resources are unmanaged. */
   lettingGo?(): StopOrderTable | undefined;
   log(level: LogLevel, message: Problem): void;
-  /** Addresses are released; what is listed is still being stopped, or is marked as left running. */
+  /** Called once the addresses are released. `remaining` is still being stopped, or is marked as left running. */
   acted(remaining: readonly InventoryEntry[]): void;
-  /** Something is still held that the peer may be starting by now. */
+  /** Called when a resource could not be stopped, although the peer may be starting it by now. */
   releaseFailed(): void;
-  /** The deadline has passed, whatever is held. */
+  /** Called when the deadline has passed, whether or not resources are held. */
   deadlinePassed(): void;
-  /** No daemon is connected, the deadline has passed, and only unmanaged resources are held. */
+  /**
+   * Called when the deadline has passed, no daemon is connected, and at most unmanaged resources are held. The host may
+   * exit.
+   */
   nothingLeft(): void;
-  /** Everything else has stopped, and unmanaged resources keep running: the machine must not be reset. */
+  /**
+   * Called when everything else has stopped and unmanaged resources keep running. The watchdog must not reset the
+   * machine then.
+   */
   onlyUnmanagedLeft?(): void;
   isConnected(): boolean;
 }
 
 export interface Guardian {
-  /** Sets the deadtime and the margin. Longer ones than those before count from the next keepalive. */
+  /** Sets the deadtime and the margin. A later deadline than before takes effect only with the next keepalive. */
   setDeadtime(deadtimeMs: number, marginMs: number): void;
-  /** A daemon has connected and has been told in the hello whether the guardian has acted. */
+  /** Called when a daemon has connected. The hello has informed it whether the guardian has acted. */
   daemonConnected(deadtimeMs: number, marginMs: number): void;
-  /** What the peer was told last; 0 when nothing. */
+  /** Returns the deadtime that was last announced to the peer, or 0 if no keepalive has been sent. */
   promisedDeadtimeMs(): number;
-  /** A keepalive was sent (`AgentHost.beat`). */
+  /** Records a keepalive that the daemon has reported by a message. */
   keepaliveSent(sentUs: number): void;
-  /** A start of a daemon that is late with its keepalives, or has sent none yet. */
+  /**
+   * Called before each start. It arms the deadline for a daemon that is late with its keepalives or has sent none yet.
+   */
   startBegins(): void;
   disconnected(): void;
   lastKeepaliveUs(): number;
   hasActed(): boolean;
-  /** For the hello. It stays true until a daemon is at work again, because the daemon that was told first may fail to start. */
+  /**
+   * Like `hasActed`, for the hello. It stays true until a daemon sends a keepalive or starts a resource, because the
+   * first daemon to be informed may fail to start.
+   */
   hasActedSinceKeepalive(): boolean;
-  /** The daemon knows: its starts are welcome again. */
+  /** Called when the daemon has acknowledged the guardian's action. Its starts are accepted again. */
   actionAcknowledged(): void;
-  /** At once, without waiting for the deadline. `done`: every stop has been tried as often as it is. */
+  /**
+   * Stops the resources now, without waiting for the deadline. Calls `done` when every stop has succeeded or has used
+   * up its retries.
+   */
   act(done?: () => void): void;
 }
 
-/** As Heartbeat's HA_STOPRETRYMAX: once a second, ten times. */
+/** A failed stop is tried ten times, once a second, as with Heartbeat's HA_STOPRETRYMAX. */
 const stopAttempts = 10;
 const stopRetryUs = 1_000_000;
 const longestTimerUs = 60_000_000;
@@ -85,15 +102,15 @@ export function createGuardian(system: GuardianSystem): Guardian {
   let reportedKeepaliveUs = 0;
   let acted = false;
   let actedPastDeadline = false;
-  /** The deadline has passed; the next keepalive arms it again. */
+  /** The deadline has passed. The next keepalive arms it again. */
   let isPastDeadline = false;
   let cancelTimer = (): void => undefined;
   let operationIds = 0;
-  /** Starts that were let through. */
+  /** The number of starts that were accepted. */
   let starts = 0;
   /** Whether the guardian left an unmanaged resource running when it last acted. */
   let leftUnmanagedRunning = false;
-  /** While it is stopping things. */
+  /** The callbacks that wait for the stops to end. Undefined while the guardian is not stopping anything. */
   let waitingForEnd: (() => void)[] | undefined;
 
   const arm = (): void => {
@@ -106,9 +123,12 @@ export function createGuardian(system: GuardianSystem): Guardian {
     reportedKeepaliveUs = Math.max(reportedKeepaliveUs, timing.lastKeepaliveUs);
   };
 
-  /** Before anything is concluded from the last keepalive, or counted from it. */
+  /**
+   * Updates the time of the last keepalive from shared memory. It must be called before any decision that depends on
+   * that time.
+   */
   const readSharedTimestamp = (): void => {
-    // Without terms it would count by none, and be overdue.
+    // Before a deadtime is set, any keepalive would count as overdue at once.
     const sharedUs = timing.deadtimeMs === 0 ? undefined : system.sharedKeepaliveUs();
     if (sharedUs !== undefined) recordKeepalive(sharedUs);
   };
@@ -120,7 +140,8 @@ export function createGuardian(system: GuardianSystem): Guardian {
   };
 
   const actIfOverdue = (): void => {
-    // Terms that came during the last reading have set the timer once more.
+    // New settings that arrived while pending messages were read have set the timer again, so this can be a second
+    // call.
     if (isPastDeadline) return;
     readSharedTimestamp();
     if (!isDue(timing, system.clock.nowUs())) {
@@ -130,7 +151,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
     isPastDeadline = true;
     system.deadlinePassed();
     if (!isIdle() || !system.inventory.isEmpty()) return act();
-    // A daemon that only hangs, and holds nothing, may go on.
+    // A daemon that only hangs and holds nothing may resume, so its incarnation is not ended.
     if (!system.isConnected()) system.sender.begin();
     endIfIdle();
   };
@@ -155,13 +176,13 @@ export function createGuardian(system: GuardianSystem): Guardian {
     });
   };
 
-  /** Once the operation that has just ended is off the books. */
+  /** Sends a report once the operation that has just ended has left the executor. */
   const reportSoon = (): void => timers.soon(() => system.sender.sendIfChanged());
 
   const act = (done: () => void = () => undefined): void => {
-    // Before anything else: the peer is about to count this node as dead.
+    // The first report goes out before anything else, because the peer is about to declare this node dead.
     system.sender.begin();
-    // Nothing was started since it began, and all that is in flight are its own stops.
+    // The guardian is already stopping resources, and nothing has been started since.
     if (acted && waitingForEnd !== undefined) return void waitingForEnd.push(done);
     acted = true;
     actedPastDeadline = isPastDeadline;
@@ -175,7 +196,7 @@ export function createGuardian(system: GuardianSystem): Guardian {
       if (result.outcome !== 'done') system.releaseFailed();
     });
     system.executor.killInFlight();
-    // Releases run to their end before this callback: they do not wait for anything.
+    // Address releases wait for nothing, so they have finished when this callback runs.
     timers.soon(() => {
       system.log('warning', { code: 'guardian-acted', fields: { held: entries.length, addresses: addresses.length } });
       system.acted(markLeftRunning(system.inventory.entries(), system.lettingGo?.()));
@@ -209,10 +230,12 @@ export function createGuardian(system: GuardianSystem): Guardian {
   };
 
   const stopEntry = (entry: InventoryEntry, startsBefore: number, attempt: number, done: () => void): void => {
-    // A daemon that starts anything again has stopped everything itself before: this may be what it has just started.
+    // If a daemon has started anything since, it has stopped everything itself before that. The entry may now be a
+    // resource that it has just started.
     if (starts !== startsBefore || isUnmanaged(entry)) return done();
     const retry = (): void => {
-      // A daemon that came back takes over from here: it knows the entry from its inventory. One that has only greeted may give up.
+      // A daemon that is active again takes over the stop, since it knows the entry from the inventory. One that has
+      // only connected may still fail to start.
       if (!acted && !isPastDeadline) return done();
       if (attempt < stopAttempts) return stopEntry(entry, startsBefore, attempt + 1, done);
       system.sender.stopFailed(entry.group);
@@ -241,10 +264,10 @@ export function createGuardian(system: GuardianSystem): Guardian {
   };
 
   const setDeadtime = (deadtimeMs: number, marginMs: number): void => {
-    // What was sent before these terms still said the former ones. S2.
+    // Keepalives sent so far announced the previous deadtime, so they are recorded before it changes.
     readSharedTimestamp();
     const next = { deadtimeMs, marginMs };
-    // Before the first keepalive the peer counts nothing.
+    // Before the first keepalive, the peer has no earlier deadtime to count by.
     timing = reportedKeepaliveUs === 0 ? { ...timing, ...next } : withNewDeadtime(timing, next);
     if (!isPastDeadline) arm();
   };
@@ -270,9 +293,9 @@ export function createGuardian(system: GuardianSystem): Guardian {
     },
     disconnected() {
       if (!isPastDeadline) return;
-      // This daemon has ended maintenance and has gone before its first keepalive.
+      // The daemon made an unmanaged resource managed again, and then ended before its first keepalive.
       if (leftUnmanagedRunning && waitingForEnd === undefined && toStop().length > 0) return act();
-      // If a daemon was connected when the deadline passed and nothing was held, the peer has not been told yet.
+      // If a daemon was connected when the deadline passed and nothing was held, no report has been sent yet.
       system.sender.begin();
       endIfIdle();
     },

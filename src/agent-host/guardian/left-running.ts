@@ -1,9 +1,15 @@
-/** Tells which inventory entries the guardian leaves running: those that the cluster configuration leaves unmanaged (S21). */
+/**
+ * Determines which inventory entries the guardian leaves running when the daemon is gone: those that are unmanaged in
+ * the cluster configuration (crm mode). This upholds S21 (unmanaged means untouched).
+ */
 import type { GroupKey } from '../../core/base/types.ts';
 import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
 import type { InventoryEntry } from '../../ports/agents.ts';
 
-/** A failed stop was ordered before maintenance began, and stays a failed stop (S9). */
+/**
+ * A resource whose stop failed is not left running, even if it became unmanaged afterwards: S9 (a failed stop blocks
+ * every start).
+ */
 export const isLeftRunning = ({ group, state }: InventoryEntry, table: StopOrderTable | undefined): boolean =>
   table?.[group]?.isUnmanaged === true && state !== 'stop-failed';
 
@@ -12,7 +18,10 @@ export const groupsLeftRunning = (
   table: StopOrderTable | undefined,
 ): Set<GroupKey> => new Set(entries.filter((entry) => isLeftRunning(entry, table)).map(({ group }) => group));
 
-/** The inventory as the daemon is told it. An older agent host marks nothing, and stops everything. */
+/**
+ * Returns the entries with `isLeftRunning` set, for the daemon. A host of an older release never sets it, and stops
+ * everything.
+ */
 export const markLeftRunning = (
   entries: readonly InventoryEntry[],
   table: StopOrderTable | undefined,

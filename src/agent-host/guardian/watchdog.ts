@@ -1,11 +1,10 @@
 /**
- * The hardware's (or softdog's) last word over this machine. It is kept by the agent host and not by the daemon, because
- * the host knows what is held and outlives a daemon that is restarted within the deadtime: such a restart resets nothing.
+ * Manages the watchdog device (hardware or softdog), which resets the machine unless it is fed in time. The agent host
+ * owns the device because it outlives the daemon, so a quick restart of the daemon causes no reset.
  *
- * There is no timer in here. The device is written to when the daemon reports that a keepalive has gone out, and never
- * else: that takes the daemon's one thread, which runs both machines of the core, the way to this process, and this
- * process. When any of them hangs or is gone, the machine is reset after the device's timeout, whether the guardian let
- * go or not. When the guardian could not let go of something, no keepalive counts any more.
+ * There is no timer here. The device is fed only when the daemon reports a keepalive, which proves that the daemon, the
+ * connection and this process all work. If any of them hangs or dies, the machine is reset after the device's timeout,
+ * even if the guardian has stopped the resources. After a failed stop by the guardian, the device is never fed again.
  */
 import type { Problem, Result } from '../../core/base/result.ts';
 import type { WatchdogSettings, WatchdogView } from '../../core/config/runtime/watchdog.ts';
@@ -21,27 +20,36 @@ export interface WatchdogSystem {
 }
 
 export interface Watchdog {
-  /** Of the daemon that introduces itself; undefined: it wants none (any more). */
+  /** Applies a daemon's settings. Undefined means that no watchdog is wanted. */
   configure(settings: WatchdogSettings | undefined): void;
-  /** As `configure`, but an armed device stays as it is until the next keepalive: a daemon that fails to start must not disarm it. */
+  /**
+   * Like `configure`, but an armed device stays as it is until the next keepalive, because a daemon that fails to start
+   * must not disarm it.
+   */
   configureFromNextKeepalive(settings: WatchdogSettings | undefined): void;
-  /** A keepalive of this node has gone out. */
+  /** Feeds the device, and opens it first if necessary. */
   keepaliveSent(): void;
-  /** Something is still held that should have been let go: let the device do its work. */
+  /**
+   * Stops feeding the device for good, so that it resets the machine. It is called when the guardian could not stop a
+   * resource.
+   */
   stopFeeding(): void;
   /**
-   * The daemon ends on purpose to start again, and what is held goes on: the device is to wait for that long besides.
-   * One that cannot is let go until the next keepalive; the guardian watches meanwhile.
+   * Extends the timeout by `seconds` for a planned restart of the daemon, during which the resources keep running. A
+   * device that does not accept the longer timeout is disarmed until the next keepalive; the guardian still watches
+   * meanwhile.
    */
   extendForRestart(seconds: number): void;
-  /** The daemon ends on purpose, and nothing is held. */
+  /** Disarms the device, when no managed resource is held any more and the daemon has shut down or is gone. */
   release(): void;
   view(): WatchdogView | undefined;
 }
 
-/** A driver may be loaded later than the daemon is started. */
+/**
+ * How long to wait before another attempt to open the device. Its driver may be loaded after the daemon has started.
+ */
 const openAgainUs = 60_000_000;
-/** A device that waits for less time than this many keepalives would reset a healthy machine. */
+/** The timeout must cover at least this many keepalives, or the device would reset a healthy machine. */
 const keepalivesInTimeout = 3;
 
 export function createWatchdog(system: WatchdogSystem): Watchdog {
@@ -85,7 +93,7 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
     if (effective !== undefined && effective * 1000 < keepalivesInTimeout * keepaliveMs) {
       release();
       system.log('error', { code: 'watchdog-too-short', fields: { device: path, seconds: effective, keepaliveMs } });
-      return setView({ device: path, state: 'unavailable', reason: `it waits only ${effective} s` });
+      return setView({ device: path, state: 'unavailable', reason: `its timeout is only ${effective} s` });
     }
     const withTimeout = effective === undefined ? {} : { timeoutSeconds: effective };
     system.log('notice', {
@@ -109,7 +117,7 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
     configure(wanted) {
       deferred = undefined;
       if (wanted?.device !== settings?.device || wanted?.timeoutSeconds !== settings?.timeoutSeconds) {
-        // Another device or another time: the old one is not left to fire.
+        // The device or its timeout has changed. The old one is disarmed, so that it does not reset the machine.
         if (!isFeedingStopped) release();
         openNotBeforeUs = 0;
       }

@@ -1,7 +1,10 @@
 /**
- * What runs is stopped with the parameters of its start, and in the order that held for it, also when the configuration says otherwise or
- * nothing of it since, and both the daemon and the host that knew it are gone. So calls and order of the last settings lie in the run
- * directory, with those of earlier ones that something still runs by.
+ * Remembers how running resources were started in crm mode, in `<run-dir>/host-calls.json`. A "call" is the agent and
+ * the parameters of one resource.
+ *
+ * A resource must be stopped with the parameters of its start and in the order that applied then, even if the
+ * configuration has changed since and both the daemon and the agent host were restarted. So the file holds the calls
+ * and the stop order of the latest settings, plus earlier ones that a running resource still needs.
  */
 import { type StopOrderTable, withRemovedResources } from '../../core/config/resources/stop-order.ts';
 import type { HostSettings } from '../../io/agents/host-settings.ts';
@@ -18,7 +21,10 @@ const nothingStored: StoredCalls = { calls: {}, lettingGo: {} };
 
 const bytesMax = 64 << 20;
 
-/** For each settings that a daemon brings: the same with the calls and the order that it may not know any more. */
+/**
+ * Returns a function that completes a daemon's settings with the calls and stop order of running resources that the
+ * daemon no longer knows, and stores the result.
+ */
 export function createCallStore(
   file: string,
   entries: () => readonly InventoryEntry[],
@@ -28,7 +34,7 @@ export function createCallStore(
   let written = '';
   return (settings) => {
     const held = entries();
-    // A daemon in haresources mode may follow one in crm mode whose resources still run.
+    // Haresources mode needs no calls, unless resources that a daemon in crm mode started are still running.
     if (settings.calls === undefined && !held.some(({ resource }) => resource.kind === 'call')) return settings;
     const former = held.flatMap(({ resource: { kind, args } }) => {
       const call = kind === 'call' && args[0] !== undefined ? stored.calls[args[0]] : undefined;
@@ -51,7 +57,7 @@ export function createCallStore(
   };
 }
 
-/** The table of the last settings that any agent host of this boot was given. */
+/** Returns the stop order that the last agent host of this boot stored. */
 export const storedStopPlan = (file: string): StopOrderTable => readStoredCalls(file).lettingGo;
 
 function readStoredCalls(file: string): StoredCalls {

@@ -1,9 +1,10 @@
 /**
- * What this host started and has not stopped, and what it is doing right now. Every change is written to
- * `<run-dir>/host-inventory.ndjson` before it takes effect, so that the next host knows what a dead one left behind.
- * The file is append-only (one line a change, the last line of a key counts): a line costs a few microseconds, and a
- * line torn by a crash is the last one and stands for a change that had not begun. No fsync: run-dir is a tmpfs, and a
- * record that outlives the process is all that is asked for; after a reboot nothing runs and the file is ignored.
+ * The agent host's inventory: the resources that it has started and not stopped, and the operations in progress. The
+ * guardian stops what is listed here, and a restarted daemon adopts it.
+ *
+ * Every change is appended to `<run-dir>/host-inventory.ndjson` before it takes effect, so that the next host knows
+ * what a crashed one left behind. There is no fsync: the record only has to outlive the process, and after a reboot
+ * nothing runs.
  */
 
 import type { InventoryFile, InventoryRecord } from '../../io/agent-host/inventory-file.ts';
@@ -15,23 +16,32 @@ export interface Inventory {
   entries(): InventoryEntry[];
   entryOf(operation: Pick<Operation, 'group' | 'resource'>): InventoryEntry | undefined;
   holds(operation: Pick<Operation, 'group' | 'resource'>): boolean;
-  /** Its status has told the truth once: "running" of what runs. */
+  /**
+   * Returns whether the resource's status action has reported "running" at least once, which makes its later "stopped"
+   * credible.
+   */
   statusSeenRunning(operation: Pick<Operation, 'group' | 'resource'>): boolean;
   isEmpty(): boolean;
-  /** A reload has put other resources between those that run. */
+  /** Updates the positions of a group's resources after a reload has changed its list. */
   reorder(group: string, resources: readonly string[]): void;
-  /** What is held of a group belongs to another one from now on. Returns the former key of each entry, and the present one. */
+  /** Moves the entries of a group to its new name. Returns the former and the present key of each entry. */
   rename(renamed: GroupRenamed): readonly (readonly [former: string, present: string])[];
-  /** Found running, and left alone until it is decided what becomes of it, or adopted without a start. */
+  /**
+   * Records a resource that already runs: one that a probe found and that awaits a decision, or one that was adopted
+   * without a start.
+   */
   keep(operation: Operation): void;
-  /** Before an operation begins. */
+  /** Records that an operation is about to begin. */
   begin(operation: Operation, token: string): void;
   processStarted(operation: Operation, token: string, process: ProcessIdentity): void;
-  /** After it ended. `gone`: the agent made sure that a failed start left nothing behind, or a failed stop. */
+  /**
+   * Records the result of an operation. `gone`: it is certain that the resource does not run, although a start or an
+   * earlier stop has failed.
+   */
   end(operation: Operation, outcome: OperationOutcome, gone: boolean): void;
 }
 
-/** `changed` is called after each change, before anything else is done. */
+/** `changed` is called synchronously after each change. */
 export function createInventory(
   file: InventoryFile,
   initial: readonly InventoryEntry[],
@@ -68,7 +78,8 @@ export function createInventory(
       return renamed.map(([former, entry]) => {
         const present = { ...entry, group, resource: resources[entry.index] ?? entry.resource };
         const key = inventoryKey(present);
-        // First the new line: a host that dies between the two knows it twice, and not at all otherwise.
+        // The new entry is written first. If the host dies in between, its successor sees the resource twice instead of
+        // not at all.
         entries.set(key, present);
         write(key);
         entries.delete(former);
@@ -86,10 +97,11 @@ export function createInventory(
     },
     begin(operation, token) {
       const key = inventoryKey(operation);
-      // A start in flight counts as held: it may have done half its work when the host dies.
+      // A resource counts as held from the beginning of its start, because the start may be half done when the host
+      // dies.
       if (isStarting(operation))
         entries.set(key, { ...entryOf(operation, 'unknown'), ...seenRunning(entries.get(key)) });
-      // A stop in flight as well: a daemon that connects meanwhile must not adopt what is about to be gone.
+      // During a stop its state is `unknown`, so that a daemon that connects meanwhile does not adopt it.
       if (operation.action === 'stop' && entries.get(key)?.state === 'running')
         entries.set(key, { ...entryOf(operation, 'unknown'), ...seenRunning(entries.get(key)) });
       inFlight.set(key, { token });
@@ -107,7 +119,7 @@ export function createInventory(
       if (operation.action === 'status' && outcome === 'running' && held !== undefined)
         entries.set(key, { ...held, statusSeenRunning: true });
       if (operation.action === 'status' && gone) entries.delete(key);
-      // It is to be stopped with the parameters that it has now.
+      // After a reload, the resource must be stopped with its new parameters.
       if (operation.action === 'reload-agent' && outcome === 'done' && held !== undefined)
         entries.set(key, { ...held, resource: operation.resource });
       if (isStarting(operation) || operation.action === 'stop') {
@@ -122,7 +134,10 @@ export function createInventory(
 
 const isStarting = ({ action }: Operation): boolean => action === 'start' || action === 'migrate_from';
 
-/** What ran under a dead host runs perhaps; a failed stop stays one (S9). */
+/**
+ * Converts an entry of a crashed host. Its state becomes `unknown`, except that a failed stop stays one: S9 (a failed
+ * stop blocks every start).
+ */
 function inheritedEntry(entry: InventoryEntry): InventoryEntry {
   if (entry.state === 'stop-failed') return entry;
   return { ...entry, state: 'unknown', ...(entry.state === 'running' ? { wasRunning: true } : {}) };
@@ -135,7 +150,7 @@ function stateAfter(
 ): InventoryEntry['state'] | undefined {
   if (operation.action === 'stop') return outcome === 'done' ? undefined : 'stop-failed';
   if (outcome === 'done') return 'running';
-  // Half started: only a successful stop makes sure (S9).
+  // A failed start may have started part of the resource. Only a successful stop removes the entry then.
   return gone ? undefined : 'unknown';
 }
 

@@ -1,4 +1,7 @@
-/** What an agent host finds of the one before it. */
+/**
+ * Takes over the inventory of the previous agent host when a new host starts. Processes of operations that were still
+ * in progress are killed first, so that they cannot run in parallel with new ones.
+ */
 import type { Problem } from '../../core/base/result.ts';
 import type { HostFiles } from '../../io/agent-host/host-files.ts';
 import { currentRecords, type InventoryRecord, readInventoryFile } from '../../io/agent-host/inventory-file.ts';
@@ -8,11 +11,10 @@ import { reap, waitUntilEnded } from './reaper.ts';
 
 export interface InheritedInventory {
   readonly entries: readonly InventoryEntry[];
-  /** More may run than that. */
+  /** The inventory file is damaged, so more resources may run than `entries` lists. */
   readonly lost: boolean;
 }
 
-/** What the host before this one held; what it had in flight is ended first. */
 export async function takeOverFromPredecessor(
   files: HostFiles,
   log: (level: LogLevel, message: Problem) => void,

@@ -1,7 +1,9 @@
 /**
- * Ends what a dead host had in flight, before anything is tried again: otherwise the old `start` and a new one would
- * run side by side. A process is killed only if it is proven to be ours: the recorded process with the recorded start
- * time, a member of its session that is not older, or one that carries the operation's marker in its environment.
+ * Kills the processes of operations that were in progress when the previous agent host died. Otherwise an old `start`
+ * could run in parallel with a new operation on the same resource.
+ *
+ * A process is killed only if it provably belongs to the operation. It is the recorded process with the recorded start
+ * time, a member of its process group that is not older, or a process with the operation's token in its environment.
  */
 import { readFileSync } from 'node:fs';
 import type { InventoryRecord } from '../../io/agent-host/inventory-file.ts';
@@ -13,7 +15,7 @@ export interface Reaped {
   readonly pids: readonly number[];
 }
 
-/** Kills at once: what half an operation left behind is repaired by the stop that follows. */
+/** Sends SIGKILL at once. The stop that follows cleans up after the half-finished operation. */
 export function reap(
   records: readonly InventoryRecord[],
   processes: () => readonly ProcessRecord[] = allProcesses,
@@ -29,7 +31,10 @@ export function reap(
   });
 }
 
-/** A killed process ends when it gets its turn, which a busy machine may take long to give it. One that hangs in the kernel is not waited for. */
+/**
+ * Waits until the killed processes have exited, which can take a while on a busy machine. One that hangs in the kernel
+ * is given up at the timeout.
+ */
 export async function waitUntilEnded(reaped: readonly Reaped[], timeoutMs = 1000): Promise<void> {
   const isRunning = (pid: number): boolean => (processRecord(pid)?.state ?? 'Z') !== 'Z';
   const endMs = performance.now() + timeoutMs;
@@ -44,8 +49,8 @@ function belongsTo(process: ProcessRecord, { process: leader }: InventoryRecord,
   if (leader !== undefined && process.pid === leader.pid) return process.startTime === leader.startTime;
   const inGroup = leader !== undefined && process.processGroup === leader.pid && process.session === leader.pid;
   if (inGroup && process.startTime >= leader.startTime) return true;
-  // Killed between the fork and its record: the group is not known, so only the marker can tell; a daemon that an
-  // earlier, finished operation started carries that one's marker and is left alone.
+  // If the host died between the fork and the record, the process group is unknown and only the token identifies the
+  // process. A service that an earlier operation started has a different token, and is not killed.
   return leader === undefined && carriesMarker(process.pid, token);
 }
 

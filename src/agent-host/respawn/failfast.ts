@@ -1,22 +1,25 @@
-/** The reboot after a failfast program's death. It syncs nothing, so the daemon is first given time to save the reason in its log. */
+/**
+ * Reboots the machine after a `failfast` program of ha.cf has died. The reboot does not sync any disk, so the agent
+ * host first asks the daemon to write its log, which names the reason, and waits briefly for that.
+ */
 import type { Problem, Result } from '../../core/base/result.ts';
 
-/** For the guardian to release the addresses and tell the peer, and for syslog. */
+/** The minimum wait, in which the guardian releases the addresses and informs the peer, and syslog gets the message. */
 const minimumDelayMs = 200;
-/** A daemon or a disk that hangs does not keep the machine. */
+/** The maximum wait, so that a hung daemon or disk cannot prevent the reboot. */
 const maximumDelayMs = 2000;
 
 export interface FailfastSystem {
-  /** False: no daemon is there. */
+  /** Asks the daemon to write its log to disk. Returns false if no daemon is connected. */
   requestLogSync(): boolean;
   rebootMachine(): Result<void>;
 }
 
 export interface Failfast {
-  /** `failed`: this machine cannot be rebooted. */
+  /** Calls `failed` if the machine cannot be rebooted. */
   reboot(failed: (problem: Problem) => void): Promise<void>;
   logSaved(): void;
-  /** Nothing may be started meanwhile: it would go down with the machine. */
+  /** Returns whether a reboot is imminent. No resource may be started then. */
   isPending(): boolean;
 }
 

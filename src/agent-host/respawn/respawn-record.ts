@@ -1,6 +1,6 @@
 /**
- * Which processes are programs of `respawn` and `failfast` lines: written down in `<run-dir>/host-services.json`, so that
- * a new agent host ends what a dead one left running before it starts the same programs again.
+ * Records the processes of `respawn` and `failfast` programs in `<run-dir>/host-services.json`. A new agent host
+ * terminates the processes that a crashed one left running, before it starts the same programs again.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { readPlainFile, replacePlainFile } from '../../io/files/plain-file.ts';
@@ -8,9 +8,9 @@ import { isStillRunning, type ProcessIdentity, processRecord, signal } from '../
 import { bootId } from '../../io/system/boot-id.ts';
 
 export interface RespawnRecord {
-  /** With the processes that run now. A disk that is full costs the record, never the program. */
+  /** Stores the processes that run now. A write error is ignored, so that a full disk does not affect the programs. */
   write(pids: readonly number[]): void;
-  /** Ends what the host before this one left. Resolves at once when there is nothing. */
+  /** Terminates the processes of the previous host, and resolves to their number. */
   endLeftovers(): Promise<number>;
 }
 
@@ -30,7 +30,7 @@ export function createRespawnRecord(path: string): RespawnRecord {
       try {
         replacePlainFile(path, JSON.stringify({ boot: bootId(), processes } satisfies Content), 0o600);
       } catch {
-        // The next change tries again.
+        // The next change writes the file again.
       }
     },
     async endLeftovers() {

@@ -1,7 +1,9 @@
 /**
- * Runs the programs of `respawn` and `failfast` lines in the agent host, by the rules of core/node/helpers: started here
- * because a fork of this small process is cheap, and because it outlives the daemon, so that a restarted daemon finds
- * them running. Each has a session of its own, no terminal, /dev/null for input and output, and its user's identity.
+ * Runs the programs of the `respawn` and `failfast` lines of ha.cf. The pure state machine in the core decides when to
+ * start, signal or give up a program, and this file performs its effects. The programs run in the agent host because it
+ * forks cheaply and outlives the daemon, so they keep running through a restart of the daemon.
+ *
+ * Each program runs as its configured user in its own session, with /dev/null for input and output.
  */
 import type { ChildProcess } from 'node:child_process';
 import type { Problem } from '../../core/base/result.ts';
@@ -26,12 +28,12 @@ import type { RespawnRecord } from './respawn-record.ts';
 export interface RespawnSystem {
   readonly clock: Clock;
   readonly record: RespawnRecord;
-  /** What agents get; the user's own variables are added. */
+  /** Returns the environment of agents. The user's own variables are added to it. */
   environment(): Readonly<Record<string, string>>;
   log(level: LogLevel, message: Problem): void;
-  /** Something has changed. */
+  /** Called after every step, with the state of all programs. */
   changed(programs: readonly ServiceView[]): void;
-  /** A failfast program died. `failed`: this machine cannot be rebooted. */
+  /** Called when a failfast program has died. `failed` must be called if the machine cannot be rebooted. */
   reboot(failed: () => void): void;
   readonly findUser?: (name: string) => Promise<User | undefined>;
 }
@@ -40,13 +42,16 @@ export interface RespawnRunner {
   configure(programs: readonly RespawnConfiguration[]): void;
   retry(): void;
   views(): readonly ServiceView[];
-  /** Stops all, last first; `done` when none is left, at once if there is none. A configuration meanwhile forgets it. */
+  /**
+   * Stops all programs in reverse order, and calls `done` when none is left. A call of `configure` in the meantime
+   * drops `done`.
+   */
   stopAll(done: () => void): void;
 }
 
 export function createRespawnRunner(system: RespawnSystem): RespawnRunner {
   const state = createServices();
-  /** Ids of what has been told to start, and its process once it has one. */
+  /** The programs that are starting or running, by ID. The value is undefined until the process exists. */
   const processes = new Map<string, ChildProcess | undefined>();
   const pendingSignals = new Map<string, 'SIGTERM' | 'SIGKILL'>();
   let timer: NodeJS.Timeout | undefined;
@@ -78,7 +83,7 @@ export function createRespawnRunner(system: RespawnSystem): RespawnRunner {
         return;
       case 'signal': {
         const pid = processes.get(effect.id)?.pid;
-        // It waits for its user to be looked up: it gets the signal as soon as it lives.
+        // The program is still waiting for the lookup of its user. It gets the signal as soon as it has started.
         if (pid === undefined) pendingSignals.set(effect.id, effect.signal);
         else signal(-pid, effect.signal);
         return;
@@ -95,7 +100,7 @@ export function createRespawnRunner(system: RespawnSystem): RespawnRunner {
     if (end !== undefined) onEnded(id, end);
   };
 
-  /** Undefined when it runs. */
+  /** Starts the program. Returns a result only if the start failed synchronously. */
   const start = (id: string, configuration: RespawnConfiguration, user: User): ServiceEnd | undefined => {
     try {
       const { child, withGroups } = spawnAs(user, configuration.file, configuration.args, {

@@ -1,6 +1,7 @@
 /**
- * `drbdadm outdate RESOURCE` for the other node's dopd. The core has checked the name; it is an argument of its own and
- * no shell sees it.
+ * Runs `drbdadm outdate RESOURCE` in the agent host when the peer requests it (Heartbeat's dopd protocol). This marks
+ * the local DRBD replica as out of date, so that it cannot be promoted. The core has validated the resource name, and
+ * no shell is involved. The command runs like an agent, in its own process group.
  */
 
 import { agentEnvironment } from '../../io/agents/agent-environment.ts';
@@ -9,10 +10,10 @@ import { runAgentProcess } from '../../io/process/agent-process.ts';
 import { resetOutOfMemoryScore } from '../../io/process/oom-score.ts';
 import type { OutdateCall } from '../../ports/agents.ts';
 
-/** DRBD's own patience with its handlers is about as long. */
+/** DRBD waits about this long for its handlers. */
 const timeoutMs = 60_000;
 
-/** The exit code; undefined when it did not run to its end. */
+/** Returns the exit code, or undefined if the command could not be run or was killed. */
 export async function runOutdate({ resource }: OutdateCall, settings: HostSettings): Promise<number | undefined> {
   const end = await runAgentProcess({
     file: 'drbdadm',

@@ -1,6 +1,10 @@
 /**
- * Takes operations in, gives results out. Operations on one resource run one after another, resources run beside each
- * other, and no more than a few processes begin at a time. Own agents run in this process and wait for nobody.
+ * Executes the operations (start, stop, status and so on) that the daemon or the guardian submits to the agent host,
+ * and records them in the inventory. Operations on one resource run in sequence, and different resources run in
+ * parallel.
+ *
+ * Scripts and installed agents are child processes, of which only a few start at a time (`process-slots.ts`). Built-in
+ * agents run in this process and need no slot.
  */
 
 import type { GroupKey } from '../../core/base/types.ts';
@@ -24,9 +28,9 @@ export interface ExecutorSystem {
   readonly inventory: Inventory;
   readonly builtIn: BuiltInRunner;
   settings(): HostSettings;
-  /** Prefix that makes operation tokens unique beyond this process. */
+  /** A prefix that makes operation tokens unique across agent host processes. */
   readonly tokenPrefix: string;
-  /** A process that has run for so long holds up no other. */
+  /** After this time a running process gives up its slot, so that it no longer delays others. */
   readonly longAfterMs?: number;
 }
 
@@ -34,12 +38,14 @@ export type ResultCallback = (result: OperationResult) => void;
 
 export interface Executor {
   submit(operation: Operation, onResult: ResultCallback): void;
-  /** Overtakes everything else on these resources; own agents only. */
+  /** Stops resources ahead of every other operation on them. Only for built-in agents. */
   release(operations: readonly Operation[], onResult: ResultCallback): void;
-  /** Drops what waits and kills what runs (`releaseAll` of own agents goes first, it is quicker). */
+  /**
+   * Refuses all waiting operations and kills the running ones. The guardian calls it after `release`, which is quicker.
+   */
   killInFlight(): void;
   isBusy(): boolean;
-  /** Groups of which anything waits or runs. */
+  /** Returns the groups that have a waiting or running operation. */
   busyGroups(): ReadonlySet<GroupKey>;
 }
 
@@ -55,23 +61,26 @@ interface ResourceQueue {
 
 interface RunningOperation {
   readonly operation: Operation;
-  /** The resource was held already as this operation began. */
+  /** The resource was already in the inventory when this operation began. */
   readonly heldBefore: boolean;
-  /** By its status alone: nothing has started it here. */
+  /** The resource was only found running by a probe; this node has not started it. */
   readonly wasFound: boolean;
   script?: ScriptRun;
-  /** A release has overtaken it. */
+  /** An address release has taken precedence over this operation. */
   superseded: boolean;
-  /** Why what still waits for a process must not run any more: the guardian has acted (S2), or a change goes first. */
+  /**
+   * Why the operation must not run any more if it is still waiting for a slot: the guardian has acted, or it is a
+   * status query and a state change has precedence.
+   */
   cancelled: string | undefined;
 }
 
 const maximumProcesses = 8;
 const defaultLongAfterMs = 1000;
-/** Bounds a mad caller; a real daemon has at most one operation a resource outstanding. */
+/** The limit on waiting operations per resource. A correct daemon has at most one outstanding. */
 const maximumWaiting = 64;
 const cancelledByGuardian = 'stopped by the guardian';
-const cancelledByChange = 'overtaken by another call';
+const cancelledByChange = 'cancelled in favour of another operation';
 
 export function createExecutor(system: ExecutorSystem): Executor {
   const queues = new Map<string, ResourceQueue>();
@@ -128,7 +137,10 @@ export function createExecutor(system: ExecutorSystem): Executor {
     return result;
   };
 
-  /** `undefined`: nobody knows with which parameters it runs. */
+  /**
+   * Returns the names of the parameters that have changed since the start, or undefined if those of the start are not
+   * known.
+   */
   const changedSinceStart = (operation: Operation): readonly string[] | undefined => {
     const held = system.inventory.entryOf(operation);
     const { calls = {} } = system.settings();
@@ -141,12 +153,14 @@ export function createExecutor(system: ExecutorSystem): Executor {
 
   const callAgent = async (current: RunningOperation, operation: Operation, token: string): Promise<BuiltInResult> => {
     const changed = operation.action === 'reload-agent' ? changedSinceStart(operation) : [];
-    if (changed === undefined) return { outcome: 'failed', reason: 'it is not known what runs', gone: false };
-    // The configuration says the same in other words.
+    if (changed === undefined)
+      return { outcome: 'failed', reason: 'the parameters of the running resource are not known', gone: false };
+    // No parameter has changed, so there is nothing to reload.
     if (operation.action === 'reload-agent' && changed.length === 0) return { outcome: 'done', gone: false };
     if (system.builtIn.serves(operation)) return system.builtIn.run(operation);
     if (operation.action === 'announce') return { outcome: 'done', gone: false } as const;
-    // One that was overtaken has nothing left to do, and what overtook it waits behind it.
+    // A status query may wait for a slot. A cancelled one must finish at once, because the operation that cancelled it
+    // is queued behind it.
     const canWait = (): boolean => operation.action === 'status' && current.cancelled === undefined;
     const releaseSlot = await slots.acquire(canWait);
     try {
@@ -173,7 +187,10 @@ export function createExecutor(system: ExecutorSystem): Executor {
       onResult(refusedResult(system.clock, operation, reason));
   };
 
-  /** Nobody waits for a script's status that is asked now and then: whatever else its agent is called for goes first. */
+  /**
+   * Cancels the waiting and running status queries of a script, so that an operation that changes its state does not
+   * wait for a periodic monitor.
+   */
   const cancelMonitors = (queue: ResourceQueue): void => {
     const statuses = queue.waiting.filter(({ operation }) => operation.action === 'status');
     queue.waiting.splice(0, queue.waiting.length, ...queue.waiting.filter((waiting) => !statuses.includes(waiting)));
@@ -201,8 +218,9 @@ export function createExecutor(system: ExecutorSystem): Executor {
     release(operations, onResult) {
       for (const operation of operations) {
         const queue = queueOf(operation);
-        refuseWaiting(queue, 'overtaken by a release');
-        // What is under way can no longer touch the network, and must not write its end over that of the release.
+        refuseWaiting(queue, 'cancelled because the address is being released');
+        // The running operation is cancelled below, and must not overwrite the release's entry in the inventory when it
+        // ends.
         if (queue.current !== undefined) queue.current.superseded = true;
         system.builtIn.cancel(operation);
         void releaseOne(queue, operation, onResult);
@@ -214,7 +232,7 @@ export function createExecutor(system: ExecutorSystem): Executor {
         refuseWaiting(queue, cancelledByGuardian);
         if (queue.current === undefined) continue;
         cancel(queue.current, cancelledByGuardian);
-        // Addresses have been released by now; what of the others still starts must not go on.
+        // Addresses have already been released. Operations of the other built-in agents are cancelled here.
         const { operation } = queue.current;
         if (system.builtIn.serves(operation) && !system.builtIn.isAddress(operation)) system.builtIn.cancel(operation);
       }
@@ -237,13 +255,14 @@ export function createExecutor(system: ExecutorSystem): Executor {
     const { gone, ...result } = await catchingFaults(operation, () => system.builtIn.run(operation, true));
     system.inventory.end(operation, result.outcome, gone);
     onResult({ id: operation.id, ...result, startedUs, finishedUs: system.clock.nowUs() });
-    // A command that was already running (fallback without netlink) may have configured the address after all.
+    // Without netlink, an `ip` command that was already running may have added the address after all. So the stop is
+    // repeated after it.
     if (overtook) queue.waiting.unshift({ operation, answer: () => undefined });
     void runQueue(queue, queueKey(operation));
   }
 }
 
-/** An agent is called once at a time, for an instance and for its role. */
+/** An instance and its Promoted role share one queue, so that their agent is never called twice at a time. */
 const queueKey = ({ group, resource }: Operation): string =>
   `${instanceOf(group)} ${resource.kind === 'call' ? instanceOf(resource.written) : resource.written}`;
 
@@ -252,23 +271,26 @@ function refusedResult(clock: Clock, operation: Operation, reason: string): Oper
   return { id: operation.id, ...notRunResult(operation, reason), startedUs: nowUs, finishedUs: nowUs };
 }
 
-/** An operation that the guardian has ended is `unknown`: it is no failure of the resource, and must not be counted as one. */
+/**
+ * Returns the result of an operation that did not run. One that the guardian ended is `unknown`, so that it does not
+ * count as a failure of the resource.
+ */
 function notRunResult(operation: Operation, reason: string): Pick<OperationResult, 'outcome' | 'reason'> {
   return { outcome: operation.action === 'status' || reason === cancelledByGuardian ? 'unknown' : 'failed', reason };
 }
 
-/** A fault in one operation is that operation's failure: everything else here must go on, above all releases. */
+/** Turns an exception into the failure of this one operation, so that the others go on, above all address releases. */
 async function catchingFaults(operation: Operation, work: () => Promise<BuiltInResult>): Promise<BuiltInResult> {
   try {
     return await work();
   } catch (error) {
-    return { ...notRunResult(operation, `fault in the agent host: ${String(error)}`), gone: false };
+    return { ...notRunResult(operation, `internal error in the agent host: ${String(error)}`), gone: false };
   }
 }
 
 /**
- * An agent that could not be called started nothing: the resource is not held, and a stop of what is not held has
- * nothing to do. A missing agent of something that runs is another matter: that stop has failed (S9).
+ * Adjusts the result if the agent could not be called. If the resource was not held before, nothing has been started,
+ * and a stop succeeds. If it was held, the stop stays failed: S9 (a failed stop blocks every start).
  */
 function adjustForMissingAgent(
   { operation, heldBefore }: RunningOperation,

@@ -1,6 +1,10 @@
 /**
- * What stands in for a missing script may stop, and be asked about, only what it has started itself. Somebody may have removed the
- * script of a service that runs: the stand-in would call stopped what it never saw, and the other node would start it too (S9).
+ * Restricts a fallback agent, which replaces a missing haresources script, to the resources that it has started itself.
+ * A marker file in the agents' state directory records each such start.
+ *
+ * An administrator may delete the script of a running service. The fallback knows nothing of that service and would
+ * report it as stopped, and the peer would then start it a second time. So its stop fails instead: S9 (a failed stop
+ * blocks every start).
  */
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +12,8 @@ import type { Operation } from '../../ports/agents.ts';
 import type { ScriptResult } from './script-runner.ts';
 
 /**
- * Undefined: go on. `wasStartedHere`: it runs here by a start, and has not merely been found running; whose start that was the mark tells.
+ * Returns the result with which the operation is refused, or undefined if it may run. For a start, it creates the
+ * marker. `wasStartedHere` means that this node has started the resource, and has not merely found it running.
  */
 export function checkFallbackOperation(
   directory: string,
@@ -22,11 +27,11 @@ export function checkFallbackOperation(
     writeFileSync(marker, '');
   }
   if (mayManage || (action !== 'stop' && action !== 'status')) return undefined;
-  const reason = `The script with which ${resource.written} was started is gone. Put it back, or stop the service by hand.`;
+  const reason = `The script that started ${resource.written} no longer exists. Restore it, or stop the service manually.`;
   return { outcome: action === 'stop' ? 'failed' : 'unknown', reason };
 }
 
-/** After a stop that has succeeded. */
+/** Removes the marker after a successful stop. */
 export const removeFallbackMarker = (directory: string, { resource }: Operation): void =>
   rmSync(markerPath(directory, resource.written), { force: true });
 

@@ -1,6 +1,7 @@
 /**
- * Runs the administrator's hooks (rc.d) one after another, beside whatever agents do: a hook that takes its time holds
- * up other hooks of its queue and nothing else. What becomes of a hook is logged; it never has a consequence for a resource.
+ * Runs hooks for the daemon: the administrator's scripts in `rc.d`, and alert programs. Hooks of one queue run in
+ * sequence, in parallel with other queues and with agents, so a slow hook delays only its own queue. The result of a
+ * hook is logged and never affects a resource.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Problem } from '../../core/base/result.ts';
@@ -14,11 +15,11 @@ import type { LogLevel } from '../../ports/log.ts';
 
 export interface HookRunner {
   submit(call: HookCall, ended?: () => void): void;
-  /** Resolves when nothing runs and nothing waits, or when the time is over. At once if there is nothing. */
+  /** Resolves when no hook is running or waiting, or when the time is up. */
   idleWithin(milliseconds: number): Promise<void>;
 }
 
-/** Hooks that may wait in one queue. A takeover is told in less than ten events. */
+/** The limit on waiting hooks per queue. A takeover produces fewer than ten. */
 export const hooksWaitingMax = 64;
 const idlePollMs = 20;
 
@@ -31,7 +32,7 @@ export function createHookRunner(
   settings: () => HostSettings,
   log: (level: LogLevel, message: Problem) => void,
 ): HookRunner {
-  /** Only those in which something runs; what waits is behind it. */
+  /** The waiting hooks of each queue. A queue is in the map only while one of its hooks is running. */
   const queues = new Map<string, WaitingHook[]>();
 
   const runQueue = async (name: string, waiting: WaitingHook[]): Promise<void> => {
@@ -84,7 +85,7 @@ function logResult(call: HookCall, result: ProcessResult, log: (level: LogLevel,
       : result.kind === 'signalled'
         ? `ended by ${result.signal}`
         : result.kind === 'timeout'
-          ? `no end within ${call.timeoutMs} ms, killed`
+          ? `timed out after ${call.timeoutMs} ms and was killed`
           : 'it could not be run';
   log('warning', { code: 'hook-failed', fields: { hook, how, said } });
 }

@@ -1,6 +1,7 @@
 /**
- * Debian's init scripts hand every action on to systemctl, and end with 0 without doing anything when the unit is masked:
- * a stop would count as done while the service runs on. For such a one the service manager is asked itself.
+ * Detects an init script whose systemd unit is masked, and returns the unit's name. Debian's init scripts pass every
+ * action on to systemctl, but exit with 0 and do nothing if the unit is masked. A stop would then seem to succeed while
+ * the service keeps running, so `script-runner.ts` calls systemctl directly for such a script.
  */
 import { readFileSync, readlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';

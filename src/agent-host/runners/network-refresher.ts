@@ -1,7 +1,9 @@
 /**
- * Keeps in order what runs here and depends on the machine's network: whenever devices, addresses or routes change, agents
- * that have a `refresh` look again. At once where nothing has changed for a moment, else no more often than the looking
- * costs little. Nothing is listened to while no such resource runs.
+ * Calls the `refresh` action of built-in agents whenever devices, addresses, routes or packet filter rules change, so
+ * that they can repair what their running resources depend on. The first change is handled at once, and further ones at
+ * a rate that keeps the cost low. The agent host subscribes to changes only while such a resource runs.
+ *
+ * This file also gives the agents the addresses of the peer and of the ping nodes.
  */
 import { derived } from '../../core/base/derived.ts';
 import type { BuiltInRunner } from '../../io/agents/built-in/runner.ts';
@@ -11,21 +13,21 @@ import type { Inventory } from '../inventory/inventory.ts';
 export interface NetworkRefresherSystem {
   readonly inventory: Pick<Inventory, 'entries'>;
   readonly builtIn: Pick<BuiltInRunner, 'wantsRefresh' | 'refresh'>;
-  /** Calls back after each change until closed. */
+  /** Calls `changed` after each change of the network, until it is closed. */
   listen(changed: () => void): { close(): void };
   nowMs(): number;
 }
 
 export interface NetworkRefresher {
-  /** Something was started, adopted or stopped. */
+  /** Called when a resource has been started, adopted or stopped. */
   inventoryChanged(): void;
-  /** Who the other node is, and where it lives, as far as the daemon knows. */
+  /** Takes the peer's addresses and the ping nodes from the credentials that the daemon sends for the guardian. */
   setCredentials(credentials: GuardianCredentials | undefined): void;
   peerAddresses(): readonly string[];
   pingAddresses(): readonly string[];
 }
 
-/** Of the time at most this part is spent on looking. */
+/** At most this share of the time is spent on refreshing. */
 const shareOfTime = 1 / 20;
 const minimumPauseMs = 10;
 
@@ -34,11 +36,11 @@ export function createNetworkRefresher(system: NetworkRefresherSystem): NetworkR
   let pending: NodeJS.Timeout | undefined;
   let credentials: GuardianCredentials | undefined;
   let busy = false;
-  /** A change came while the last one was being followed. */
+  /** A change arrived while a refresh was running. */
   let changedWhileBusy = false;
   let lastRefresh = { atMs: Number.NEGATIVE_INFINITY, tookMs: 0 };
 
-  /** Asked of all that is held with each change of one. */
+  /** The answer is cached per entry, because every change of the inventory asks it for all entries. */
   const needsRefresh = derived((entry: InventoryEntry) => isRunning(entry) && system.builtIn.wantsRefresh(entry));
   const entriesToRefresh = (): InventoryEntry[] => system.inventory.entries().filter(needsRefresh);
 
@@ -80,10 +82,10 @@ export function createNetworkRefresher(system: NetworkRefresherSystem): NetworkR
   };
 }
 
-/** What ran when the host before this one died runs on until somebody decides otherwise. */
+/** A resource that was running when the previous agent host died still counts as running. */
 const isRunning = ({ state, wasRunning }: InventoryEntry): boolean => state === 'running' || wasRunning === true;
 
-/** Its own addresses, as it has told them, and those that the unicast links name. */
+/** Returns the addresses that the peer has advertised, and those that the unicast links name. */
 function addressesOfPeer(credentials: GuardianCredentials | undefined): readonly string[] {
   const advertised = (credentials?.addresses ?? []).map((address) => address.replace(/^\[?([^\]]+)\]?:\d+$/, '$1'));
   const configured = (credentials?.links ?? []).flatMap((link) => ('peerAddress' in link ? [link.peerAddress] : []));

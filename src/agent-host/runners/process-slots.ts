@@ -1,10 +1,16 @@
 /**
- * Who may begin a process now. A few at a time, so that hundreds of agents do not run into their time limits together; but
- * whoever takes long waits for something else than the processor, and holds up nobody: eight file servers that do not answer must
- * not keep a database from stopping. A status that is asked now and then lets everything else go first.
+ * Limits how many agent processes the executor runs at a time, so that hundreds of agents do not compete for the CPU
+ * and time out together.
+ *
+ * A process gives up its slot after a while even if it is still running, because it is then probably waiting for
+ * something other than the CPU. Eight unreachable file servers must not keep a database from stopping. Periodic status
+ * queries wait behind all other operations.
  */
 export interface ProcessSlots {
-  /** Resolves when it is its turn, to the function that ends the turn. `canWait` may cease to hold: then it is the next. */
+  /**
+   * Waits for a slot, and resolves to the function that releases it. While `canWait` returns true, the request has low
+   * priority. If it later returns false, the request is served next.
+   */
   acquire(canWait: () => boolean): Promise<() => void>;
 }
 

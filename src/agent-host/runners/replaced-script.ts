@@ -1,17 +1,20 @@
 /**
- * A status that says "running" of a resource makes its later "stopped" count. That holds for the script that said it: an
- * administrator or an upgrade may put another one in its place, whose words nobody has heard yet. Of such a one only a
- * plain "stopped" counts; silence, other words or its usage are no answer, or a healthy service would be restarted for
- * them, and a stop that failed be taken for done (S9).
+ * Guards against misreading the status of a script that was replaced while its resource runs, for example by an
+ * upgrade.
+ *
+ * A script that has reported "running" is trusted when its output later stops matching. A replacement may phrase its
+ * output differently, so only a clear "stopped" from it counts, and anything else is `unknown`. Otherwise a healthy
+ * service would be restarted, or a failed stop would count as successful, against S9 (a failed stop blocks every
+ * start).
  */
 import { statSync } from 'node:fs';
 import { inventoryKey } from '../../io/agents/inventory-key.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { StatusVerdict } from './script-status.ts';
 
-/** Resource to the script that said "running" of it last. */
+/** For each resource, the version of the script (path, inode, size and time) that last reported it as running. */
 const trustedScripts = new Map<string, string>();
-/** Far more than a pair has; the oldest is forgotten. */
+/** The limit is far above any real number of resources. Beyond it, the oldest entry is dropped. */
 const trustedScriptsMax = 2000;
 
 export interface StatusAnswer {
@@ -34,7 +37,10 @@ export function verdictForScriptVersion(file: string, operation: Operation, answ
   return isClearlyStopped(answer) ? 'not-running' : 'unknown';
 }
 
-/** In words, or with the exit code that LSB has for it; 3 is also how many a script ends that knows no status. */
+/**
+ * Recognizes "stopped" in the output, or LSB's exit code 3. Many scripts without a status action also exit with 3,
+ * after a usage message.
+ */
 function isClearlyStopped({ exitCode, output }: StatusAnswer): boolean {
   if (/\b(not\s+running|stopped|dead|inactive|down)\b/i.test(output)) return true;
   return exitCode === 3 && !/usage/i.test(output);

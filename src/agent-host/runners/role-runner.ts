@@ -5,9 +5,9 @@ import type { ScriptResult } from './script-runner.ts';
 
 export type CallAgent = (action: 'promote' | 'demote' | 'monitor') => Promise<ProcessResult>;
 
-/** Running promoted, also degraded. */
+/** The OCF exit codes for "promoted" and "promoted but degraded". */
 const promotedCodes: readonly (number | undefined)[] = [8, 191];
-/** Running without the role, also degraded; not running. */
+/** The OCF exit codes for "running", "running but degraded" and "not running". */
 const unpromotedCodes: readonly (number | undefined)[] = [0, 190, 7];
 
 export async function runRole(

@@ -1,6 +1,8 @@
 /**
- * Runs an administrator's script or a stock OCF agent for one operation: finds the file, asks `status` before an R1 or
- * LSB start (as Heartbeat does), judges the answer. Everything within one deadline.
+ * Performs one operation on a resource that an external program serves: a Heartbeat resource script ("R1"), an LSB init
+ * script, an OCF agent or a systemd unit. The executor calls it. It finds the program, runs it, and interprets the
+ * result, all within the operation's timeout. As in Heartbeat, the status of an R1 or LSB script is queried before a
+ * start, and a running resource is not started again.
  */
 import { basename } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -28,13 +30,13 @@ export interface ScriptResult {
   readonly outcome: OperationOutcome;
   readonly exitCode?: number;
   readonly reason?: string;
-  /** Nothing was done: there is no agent to call, it cannot or may not be called, or its service is not installed. */
+  /** Nothing was done: the agent is missing or cannot be run, or it reports that its software is not installed. */
   readonly notCalled?: true;
 }
 
 export interface ScriptRun {
   readonly result: Promise<ScriptResult>;
-  /** Ends it now, with its process group. */
+  /** Kills the running program with its process group. */
   kill(): void;
 }
 
@@ -46,7 +48,7 @@ interface Agent {
   readonly found: AgentFile;
   readonly environment: Readonly<Record<string, string>>;
   readonly operation: Operation;
-  /** Before the action, for scripts that take arguments. */
+  /** The arguments before the action, for R1 scripts. */
   readonly args: readonly string[];
 }
 
@@ -56,14 +58,17 @@ export function runScript(
   token: string,
   statusSeenRunning: boolean,
   started: (pid: number) => void,
-  /** With `reload-agent`: the parameters that are not what they were. */
+  /** For `reload-agent`: the names of the changed parameters. */
   changed: readonly string[] = [],
 ): ScriptRun {
   let current: AgentProcess | undefined;
   let killed = false;
   const deadline = performance.now() + operation.timeoutMs;
 
-  /** A machine that cannot make a process now can do so later: neither a start nor a stop is given up before its time. */
+  /**
+   * Runs the agent. If the machine temporarily cannot create a process, every action but a status query is retried
+   * until the timeout.
+   */
   const call: Call = async (agent, action) => {
     for (;;) {
       const end = await callOnce(agent, action);
@@ -78,7 +83,7 @@ export function runScript(
   const callOnce: Call = async (agent, action) => {
     if (killed) return { kind: 'timeout', output: '', errorOutput: '' };
     current = runAgentProcess({
-      // `systemctl` is looked for in the PATH of the agents.
+      // `systemctl` is searched for in the agents' PATH.
       file: agent.found.convention === 'unit' ? 'systemctl' : agent.found.file,
       args: typeof action === 'string' ? argumentsFor(agent, action) : action,
       environment: agent.environment,
@@ -97,7 +102,7 @@ export function runScript(
   };
 }
 
-/** `action`: an agent's, or the arguments of another command. */
+/** `action` is an action of the agent, or the complete argument list for systemctl. */
 type Call = (agent: Agent, action: string | readonly string[]) => Promise<ProcessResult>;
 
 async function perform(
@@ -122,7 +127,7 @@ async function perform(
   const agent: Agent = { found: found.value, environment: environment.variables, operation, args };
   const { convention } = agent.found;
   if (operation.action === 'reload-agent') {
-    if (convention !== 'ocf') return { outcome: 'failed', reason: 'its script takes in no parameters while it runs' };
+    if (convention !== 'ocf') return { outcome: 'failed', reason: 'its script cannot reload parameters' };
     return runReload(
       changed,
       (action) => call(agent, action),
@@ -148,13 +153,13 @@ async function perform(
     return runRole(operation, asRole, (end) => actionResult(operation, end));
   }
   if (operation.action === 'status') return statusOf(agent, call);
-  // Only OCF agents know that action.
+  // Only OCF agents have the `notify` action.
   if (operation.action === 'notify' && convention !== 'ocf') return { outcome: 'done' };
   if (operation.action === 'start' && convention !== 'ocf') {
     const before = await statusOf(agent, call);
     if (before.outcome === 'running') return { outcome: 'done', reason: 'it was running already' };
     if (before.outcome === 'timeout')
-      return { ...before, reason: `its status did not answer in time. ${before.reason ?? ''}`.trim() };
+      return { ...before, reason: `its status action timed out. ${before.reason ?? ''}`.trim() };
   }
   const result = actionResult(operation, await call(agent, operation.action));
   if (convention === 'ocf' && result.exitCode === notInstalled) return { ...result, notCalled: true };
@@ -163,14 +168,15 @@ async function perform(
 }
 
 /**
- * Many a script fails to stop what has died already. Heartbeat lets its status decide then; here only a status that has
- * been seen to say "running" while it ran (S9).
+ * Queries the status after a failed stop, because many scripts fail to stop a service that has already died. Heartbeat
+ * always trusts that status. Pairbeat does so only if the status has reported "running" before, to uphold S9 (a failed
+ * stop blocks every start).
  */
 async function recheckFailedStop(agent: Agent, failed: ScriptResult, call: Call): Promise<ScriptResult> {
   const status = await statusOf(agent, call);
   if (status.outcome !== 'not-running') return failed;
   const suffix = failed.reason === undefined ? '' : `: ${failed.reason}`;
-  return { ...failed, outcome: 'done', reason: `its stop failed, but its status says that it is stopped${suffix}` };
+  return { ...failed, outcome: 'done', reason: `its stop action failed, but its status is "stopped"${suffix}` };
 }
 
 async function statusOf(agent: Agent, call: Call): Promise<ScriptResult> {
@@ -189,7 +195,7 @@ async function statusOf(agent: Agent, call: Call): Promise<ScriptResult> {
     return {
       outcome: verdict,
       exitCode,
-      reason: `its script is another one now, and its words are not known: ${reason ?? 'none'}`,
+      reason: `its script has been replaced, and the new status output is not recognized: ${reason ?? 'none'}`,
     };
   return withReason({ outcome: verdict, exitCode: end.exitCode }, reason);
 }
@@ -202,16 +208,19 @@ function actionResult(operation: Operation, end: ProcessResult): ScriptResult {
   const reason = summarizeOutput(end.output, end.errorOutput);
   if (end.kind === 'signalled') return { outcome: 'failed', reason: `ended by ${end.signal}` };
   if (end.kind === 'timeout') {
-    const suffix = reason === undefined ? '' : ` Last words: ${reason}`;
-    return { outcome: 'timeout', reason: `no end of ${operation.action} within ${operation.timeoutMs} ms.${suffix}` };
+    const suffix = reason === undefined ? '' : `Last output: ${reason}`;
+    return { outcome: 'timeout', reason: `${operation.action} timed out after ${operation.timeoutMs} ms.${suffix}` };
   }
   const { exitCode } = end;
-  // Found running with the role: that is more than was asked for.
+  // A start also succeeds if the instance is already running promoted.
   const isDone = exitCode === 0 || (exitCode === runningPromoted && operation.action === 'start');
   return withReason({ outcome: isDone ? 'done' : 'failed', exitCode }, reason);
 }
 
-/** An agent that cannot be called: only a start is certain not to have happened. */
+/**
+ * Returns the result for an agent that cannot be called. The resource's status is then unknown, and every other action
+ * fails.
+ */
 function notCallable(operation: Operation, problem: Problem): ScriptResult {
   const outcome = operation.action === 'status' ? 'unknown' : 'failed';
   return { outcome, reason: explainLookupFailure(problem), notCalled: true };
@@ -221,14 +230,17 @@ function argumentsFor({ found, args }: Agent, action: string): string[] {
   return found.convention === 'r1' ? [...args, action] : [action];
 }
 
-/** `undefined`: a word of haresources, which says everything itself. */
+/**
+ * Looks up the agent and parameters of a crm-mode resource. The value is undefined for a haresources entry, which
+ * contains its own arguments.
+ */
 function callOf({ resource }: Operation, { calls }: HostSettings): Result<AgentCall | undefined> {
   if (resource.kind !== 'call') return success(undefined);
   const call = calls?.[resource.args[0] ?? ''];
   return call === undefined ? failure('agent-call-unknown', { resource: resource.written }) : success(call);
 }
 
-/** Scripts of Heartbeat have parameters without names: `1`, `2`, ... */
+/** Returns the arguments of a `heartbeat` class script, which are configured as parameters named `1`, `2` and so on. */
 function positional({ parameters }: AgentCall): string[] {
   const args: string[] = [];
   for (let number = 1; parameters[number] !== undefined; number++) args.push(parameters[number]!);
@@ -250,7 +262,10 @@ function environmentFor(
   return { variables: ocfEnvironment(settings, token, operation, parameters.value) };
 }
 
-/** Agents make file names of the instance, and the word of haresources may be a path. */
+/**
+ * Builds the call of a fallback OCF agent. The instance name is sanitized, because agents use it in file names and a
+ * haresources entry may contain a path.
+ */
 function fallbackCall({ file, parameters }: AgentFile, { resource }: Operation): AgentCall | undefined {
   if (parameters === undefined) return undefined;
   const instance = resource.written.replace(/[^A-Za-z0-9_.-]+/g, '_');

@@ -1,7 +1,7 @@
 /**
- * What an agent's `status` means. Heartbeat judges R1 scripts by what they print, not by their exit code; some print it
- * on standard error. Of LSB scripts of init.d the exit code counts; only what ends with 0 may still say "not running", as
- * old ones do. OCF agents have exit codes.
+ * Interprets the result of an agent's status action, for `script-runner.ts`. A Heartbeat resource script ("R1") is
+ * judged by its output, on either stream, and not by its exit code. An LSB init script is judged by its exit code,
+ * except that old scripts print "not running" and exit with 0. An OCF agent is judged by its exit code alone.
  */
 import type { AgentFile } from '../../io/agents/script-lookup.ts';
 
@@ -25,23 +25,27 @@ export function judgeStatus(
   }
 }
 
-/** Upper and lower case exactly where Heartbeat accepts both. */
+/** Matches the output with exactly the upper and lower case variants that Heartbeat accepts. */
 function judgeText(output: string): StatusVerdict | undefined {
   if (/[nN][oO][tT]\s+[rR]unning/.test(output)) return 'not-running';
   if (/[rR]unning/.test(output) || output.includes('OK')) return 'running';
   return undefined;
 }
 
-/** 0 running, 7 not running, 8 running promoted, 190 and 191 the same but degraded; else a running resource in trouble. */
+/**
+ * 0 is running, 8 is promoted, 190 and 191 are the same but degraded, and 7 is not running. Every other code is a
+ * failure.
+ */
 function judgeOcf(exitCode: number): StatusVerdict {
   if ([0, 8, 190, 191].includes(exitCode)) return 'running';
   return exitCode === 7 ? 'not-running' : 'failed';
 }
 
-/** LSB: 1 and 2 are dead with a pid or lock file left, 3 is stopped. */
+/** In LSB, 1 and 2 mean dead with a PID or lock file left behind, and 3 means stopped. */
 function judgeLsb(exitCode: number, output: string): StatusVerdict {
   if (exitCode >= 1 && exitCode <= 3) return 'not-running';
-  // Debian's scripts hand the question on to systemctl, which shows lines of the log: their words are about anything.
+  // Debian's scripts pass the query on to systemctl, whose output includes arbitrary log lines. That text is not
+  // interpreted.
   const textVerdict = /^\s*Active: /m.test(output) ? undefined : judgeText(output);
   return exitCode === 0 ? (textVerdict ?? 'running') : (textVerdict ?? 'unknown');
 }

@@ -26,7 +26,10 @@ async function startUnit(unit: string, manager: ServiceManager): Promise<ScriptR
   return { outcome: 'failed', reason: `${unit} was started and is ${describeState(state)}${hint}` };
 }
 
-/** What counts is what is left, not how the job ended: a service that dies of its stop is stopped. */
+/**
+ * The unit's final state decides, not the result of the job. A service that crashes while it is being stopped is
+ * stopped.
+ */
 async function stopUnit(unit: string, manager: ServiceManager): Promise<ScriptResult> {
   const job = await manager.stop(unit);
   const state = await manager.state(unit);
@@ -41,7 +44,7 @@ function statusOf(state: UnitState | UnitUnknown): ScriptResult {
   const reason = describeState(state);
   if (isRunning(state)) return { outcome: 'running', reason };
   if (isStopped(state)) return { outcome: 'not-running', reason };
-  // A failed unit of which something is left.
+  // The unit has failed and still has a process, or it is in transition.
   return { outcome: state.active === 'failed' ? 'failed' : 'unknown', reason };
 }
 

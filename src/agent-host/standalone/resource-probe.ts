@@ -1,6 +1,7 @@
 /**
- * Asks resources for their status, and stops them, without a daemon: for `ResourceManager` by hand. The executor is the
- * agent host's own, so an answer means the same here and there. It never starts anything: that is the ownership gate's.
+ * Queries the status of resources, and stops them, without a daemon or an agent host. The `ResourceManager` command
+ * uses it. It runs the agent host's executor in the command's own process, so a result means the same as in the
+ * cluster. It never starts a resource, because every start must pass the daemon's ownership gate.
  */
 
 import { type GroupKey, groupKey } from '../../core/base/types.ts';
@@ -20,7 +21,10 @@ export interface ResourceProbe {
 }
 
 const statusTimeoutMs = 30_000;
-/** As long as an administrator at a terminal waits for one script. */
+/**
+ * The timeout of a stop. It is generous, because an administrator is waiting at a terminal and can interrupt the
+ * command.
+ */
 const stopTimeoutMs = 600_000;
 
 export function createResourceProbe({
@@ -43,7 +47,10 @@ export function createResourceProbe({
   };
 }
 
-/** A resource as haresources names it, or any other word that could stand there; `undefined` when it could not. */
+/**
+ * Returns the resource that `text` denotes: a configured one, or else `text` parsed as a resource entry of haresources.
+ * Returns undefined if it is not a valid entry.
+ */
 export function resourceNamed(text: string, groups: readonly GroupConfiguration[]): ResourceConfiguration | undefined {
   const known = groups.flatMap(({ resources }) => resources).find(({ written }) => written === text);
   if (known !== undefined) return known;

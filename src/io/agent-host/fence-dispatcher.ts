@@ -1,6 +1,7 @@
 /**
- * Attempts to fence as the daemon sees them: handed to the agent host, or, when there is none that can, run by the daemon
- * itself (its forks are dearer, and a takeover that waits for nothing else is worth it). Each is answered exactly once.
+ * Decides where the daemon's fencing attempts and device probes run. They go to the agent host if one is connected and
+ * supports them. Otherwise the daemon runs the fence program itself: forking costs it more, but a takeover must not
+ * wait for a new host. Every attempt gets exactly one result.
  */
 import type { FenceCall, FenceProbe, FenceProbeResult, FenceResult } from '../../ports/agents.ts';
 import type { Fencer } from '../fencing/fencer.ts';
@@ -10,9 +11,11 @@ export interface FenceDispatcher {
   fence(call: FenceCall): void;
   endFence(attempt: number): void;
   probe(probe: FenceProbe): void;
-  /** By the host. */
+  /** Takes a result that the agent host has sent. */
   answered(result: FenceResult): void;
-  /** What it had under way is unknown: it may have happened, or may not. */
+  /**
+   * Reports every attempt that was running in the lost host as `unknown`, since it may or may not have taken effect.
+   */
   hostLost(reason: string): void;
 }
 

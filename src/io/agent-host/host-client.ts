@@ -1,6 +1,8 @@
 /**
- * The daemon's side of the agent host: finds a living one or starts one, sends it operations, notices at once when it
- * dies and soon when it hangs, and releases addresses without it if need be. Implements the port `AgentHost`.
+ * The daemon's client of the agent host, the separate process that runs agents (`src/agent-host`). It implements the
+ * `AgentHost` port: it connects to a running host or starts one, forwards operations, and replaces a host that dies or
+ * hangs. Two things must work even without a host, so the client can do them in the daemon's own process: releasing
+ * addresses and fencing.
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -40,7 +42,7 @@ export interface AgentHostOptions {
   readonly runDir: string;
   readonly haDir: string;
   readonly stateDir: string;
-  /** Variables for agents, with the names that the agents see (`HA_LOGFILE`, ...). */
+  /** Environment variables for agents, under the names that the agents see (`HA_LOGFILE` and so on). */
   readonly environment: Readonly<Record<string, string>>;
   readonly log: Log;
   readonly conflictCheck?: boolean;
@@ -49,15 +51,18 @@ export interface AgentHostOptions {
   readonly stopTimeoutMs?: number;
   readonly watchdog?: WatchdogSettings;
   readonly fenceDevices?: readonly FenceDevice[];
-  /** Of crm mode, by name. */
+  /** Crm mode: the agent and parameters of each resource, by call name. */
   readonly calls?: Readonly<Record<string, AgentCall>>;
-  /** Crm mode: how things are let go of when the daemon is gone. */
+  /** Crm mode: the order and timeouts with which the guardian stops resources when the daemon is gone. */
   readonly lettingGo?: StopOrderTable;
-  /** The built entry of the host process. */
+  /** The path of the built program that the host process runs. */
   readonly hostEntry?: string;
 }
 
-/** Answers of the host to a release come within a millisecond; then this process's own release counts. */
+/**
+ * How long to wait for the host's result of an address release, which normally takes a millisecond. After that, the
+ * result of the local release is reported.
+ */
 const releaseTimeoutMs = 50;
 /** The pause before a lost host is replaced. The first replacements are immediate, because nothing is guarded meanwhile. */
 const relaunchPauseMs = { none: 0, first: 250, most: 10_000, free: 3, quietMs: 30_000 };
@@ -85,9 +90,13 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   );
   let connected: { readonly terms: GuardianSettings; readonly handlers: AgentHostHandlers } | undefined;
   let connection: HostConnection | undefined;
-  /** The one that `line` led to last: another that is recorded now obeys another daemon. */
+  /**
+   * The host process that this daemon connected to last. If the identity file names a different process, that host
+   * serves another daemon.
+   */
   let hostProcess: ProcessIdentity | undefined;
-  // Where there is no host that can: by this process. The next host leaves its attempts alone, the next daemon ends them.
+  // Runs fence devices in this process while no host is available. The next host leaves these attempts alone; the next
+  // daemon kills them.
   const localFencer = createFencer({
     nowMs: () => clock.nowUs() / 1000,
     devices: () => options.fenceDevices ?? [],
@@ -113,11 +122,11 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     slowReportedUs = clock.nowUs();
     options.log.write('warning', { code: 'host-slow', fields: {} });
   };
-  /** The starts and announcements that were sent to the host. Answered ones are removed when the next is added. */
+  /** The starts and announcements that were sent to the host. Completed ones are removed when the next is added. */
   let starts: readonly Operation[] = [];
   let replaced: ProcessIdentity | undefined;
   let credentials: GuardianCredentials | undefined;
-  /** Hooks whose end somebody waits for. */
+  /** The callbacks that wait for the end of a hook, by hook number. */
   const hooks = new Map<number, () => void>();
   let hookNumber = 0;
   const hookEnded = (number: number): void => {
@@ -125,12 +134,12 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     hooks.delete(number);
   };
 
-  /** A host that takes the place of a lost one starts them anew. */
+  /** Sends the list of respawn programs. A host that replaces a lost one needs it again. */
   const sendRespawnPrograms = (): void => {
     if (respawnPrograms !== undefined) connection?.send({ type: 'services', services: respawnPrograms });
   };
 
-  /** Reaches a host, starting one if none is there, and introduces this daemon. */
+  /** Connects to a host, starting one if necessary, and exchanges the hello messages. */
   const open = async (guardianSettings: GuardianSettings, handlers: AgentHostHandlers): Promise<HostHello> => {
     mkdirSync(options.runDir, { recursive: true });
     return connectHost<HostHello>({
@@ -166,7 +175,10 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     });
   };
 
-  /** Before this daemon has made any attempt: all that run are of one that is gone. */
+  /**
+   * Kills fence programs that an earlier daemon ran in its own process. It must be called before this daemon's first
+   * fencing attempt.
+   */
   const reapForeignFencing = (): void => {
     if ((options.fenceDevices ?? []).length === 0) return;
     const processes = reapFencing(daemonMarker(files.identity));
@@ -193,7 +205,10 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     closed: (reason: string, superseded: boolean) => void onHostLost(reason, superseded, handlers),
   });
 
-  /** This daemon was suspended, say: meanwhile another one took its place, its host ended, and the next one was started. */
+  /**
+   * Returns whether another daemon's host is running. This happens if this daemon was suspended, another daemon
+   * replaced it, and that one started a new host.
+   */
   const belongsToAnotherDaemon = (recorded: ProcessIdentity | undefined): boolean =>
     recorded !== undefined && recorded.pid !== hostProcess?.pid && isStillRunning(recorded);
 
@@ -203,13 +218,13 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     fences.hostLost(reason);
     if (dismissed || connected === undefined) return;
     if (superseded || belongsToAnotherDaemon(recordedHost(files))) {
-      // The host obeys another daemon of this node now: this one must neither kill it nor take it back.
+      // The host now serves another daemon of this node, so this daemon must neither kill it nor reconnect.
       dismissed = true;
       localFencer.endAll();
       pending.answerAll('unknown', reason);
       return handlers.lost(reason);
     }
-    // It may only hang, or be stopped: what it would do when it wakes up must not happen any more.
+    // The host may only be hung or stopped. It is killed so that it cannot carry out old operations when it wakes up.
     killHost(hostProcess);
     pending.answerAll('unknown', reason);
     handlers.lost(reason);
@@ -315,9 +330,13 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     killHost(hostProcess);
   }
 
-  /** In this process and at once, whatever the host does; its answer only decides what is reported. */
+  /**
+   * Releases the addresses in this process at once, in parallel with the host. The host's result, if it arrives in
+   * time, is the one that is reported.
+   */
   async function releaseLocally(operations: readonly Operation[]): Promise<void> {
-    // Which other parts of a shared address run here only the host knows; this process would take all of them away.
+    // Only the host knows which other buckets of a shared cluster address run here. A local release would remove all of
+    // them.
     const isLeftToHost = ({ resource }: Operation): boolean =>
       connection !== undefined && resource.type === clusterAddressType;
     const outcomes = await Promise.all(

@@ -1,6 +1,7 @@
 /**
- * Connects to the agent host, and starts one if none is running. A host that is slow to start or to answer is waited for without
- * a timeout. One that hangs (hang-watch.ts) or has ended is replaced, a limited number of times.
+ * Connects the daemon to the agent host, and starts a host if none is running (for `host-client.ts`). A host that is
+ * slow to start or to answer is waited for without a timeout. One that hangs (`hang-watch.ts`) or has exited is
+ * replaced, a limited number of times.
  */
 import type { Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -14,9 +15,12 @@ export interface ConnectOptions<Line> {
   readonly entry: string;
   readonly runDir: string;
   readonly files: HostFiles;
-  /** `closed`: the host has closed the connection. `unusable`: it hangs, or it speaks another protocol. */
+  /**
+   * Exchanges the hello messages. `closed`: the host has closed the connection. `unusable`: it hangs, or uses another
+   * protocol.
+   */
   greet(socket: Socket): Promise<Line | 'closed' | 'unusable'>;
-  /** The factor by which the limits for a hang are extended at present. */
+  /** Returns the factor by which the limits for a hang are currently extended. */
   hangFactor(): number;
   /** A host that was starting has been killed because it hung. */
   hung(): void;

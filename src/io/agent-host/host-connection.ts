@@ -1,6 +1,7 @@
 /**
- * One connection of this daemon to its agent host, with the watch over it. The host answers pings. One that does not is waited
- * for while it is only slow, and given up when it hangs (hang-watch.ts).
+ * One connection from the daemon to the agent host: it sends the hello, dispatches incoming messages to handlers, and
+ * pings the host. A host that does not answer is waited for while it is only slow. If it hangs (`hang-watch.ts`), the
+ * connection is closed, and `host-client.ts` replaces the host.
  */
 import type { Socket } from 'node:net';
 import type { Problem } from '../../core/base/result.ts';
@@ -42,38 +43,44 @@ export interface HostConnectionHandlers {
   watchdog(watchdog: WatchdogView | undefined): void;
   log(level: LogLevel, message: Problem): void;
   syncLog(): Promise<void>;
-  /** An answer is overdue, but the host is alive. */
+  /** Called when an answer is overdue but the host is alive. */
   slow(): void;
-  /** The host hangs, before or after its hello. The connection is closed next. */
+  /** Called when the host hangs, before or after its hello. The connection is closed next. */
   hung(): void;
-  /** Once, and not before a hello has been answered. `superseded`: the host lives and serves another daemon. */
+  /** Called once, and only after a completed hello. `superseded`: the host is alive and now serves another daemon. */
   closed(reason: string, superseded: boolean): void;
 }
 
 export interface HostConnection {
-  /** `closed`: the host has closed the connection instead. `unusable`: it hangs, or it speaks another protocol. */
+  /**
+   * Resolves to the host's hello. `closed`: the host closed the connection instead. `unusable`: it hangs, or uses
+   * another protocol.
+   */
   readonly hello: Promise<HostHello | 'closed' | 'unusable'>;
   isOpen(): boolean;
-  /** The host can run fence devices (one of an older version cannot). */
+  /** Returns whether the host can run fence devices. Hosts of older releases cannot. */
   canFence(): boolean;
-  /** It can ask them whether a machine has power, too. */
+  /** Returns whether the host can query a fence device for the target's power state. */
   canQueryPower(): boolean;
   send(message: MessageToHost): void;
-  /** A keepalive has left. */
+  /** Reports a keepalive to the guardian. */
   keepaliveSent(sentUs: Microseconds): void;
-  /** False for an older agent host, whose guardian stops unmanaged resources too. */
+  /** Returns false for a host of an older release, whose guardian also stops unmanaged resources. */
   supportsUnmanaged(): boolean;
-  /** Says a last word and closes; `closed` is not called. */
+  /** Sends a final message and closes the connection. The `closed` handler is not called. */
   end(message: MessageToHost): void;
 }
 
 const shortestLimitMs = 1000;
 const longestLimitMs = 5000;
 const closedByHost = 'the agent host ended';
-/** What the daemon says of them at once the other node may have to start in one step. */
+/**
+ * The maximum number of results that the daemon settles together. It reports them to the peer at once, which may then
+ * have to start that many resources in one step.
+ */
 export const resultBatchMax = 16;
 
-/** `patience`: the factor by which the limits for a hang are extended. */
+/** `hangFactor` is the factor by which the limits for a hang are extended. */
 export function openHostConnection(
   socket: Socket,
   guardianSettings: GuardianSettings,
@@ -123,9 +130,10 @@ export function openHostConnection(
   const read = lineReader<MessageFromHost>((message, isFollowed) => {
     switch (message.type) {
       case 'hello':
-        if (message.version !== hostProtocolVersion) return close('the agent host speaks another version');
-        // It would find no agent, and after a change of names say that something has stopped which has not.
-        if (settings.calls !== undefined && message.crm !== true) return close('the agent host knows no crm mode');
+        if (message.version !== hostProtocolVersion) return close('the agent host uses another protocol version');
+        // A host without crm mode would find no agents, and after a rename would report a running resource as stopped.
+        if (settings.calls !== undefined && message.crm !== true)
+          return close('the agent host does not support crm mode');
         watch.stop();
         greeted = true;
         canFence = message.fences === true;
@@ -145,7 +153,8 @@ export function openHostConnection(
         return handlers.result(message.result, batchPosition > 0);
       case 'guardianActed':
         handlers.guardianActed(message.inventory);
-        // Here, since it may have come with the hello: until this is said the host refuses every start.
+        // The acknowledgement is sent here because this message may arrive together with the hello. Until it gets it,
+        // the host refuses every start.
         return send({ type: 'guardianSeen' });
       case 'saveLog':
         return void handlers.syncLog().then(() => send({ type: 'logSaved' }));
@@ -167,7 +176,7 @@ export function openHostConnection(
   });
   socket.setEncoding('utf8');
   socket.on('data', (chunk: string) => {
-    if (!read(chunk)) close('the agent host sent something that is not a message');
+    if (!read(chunk)) close('the agent host sent an invalid message');
   });
   socket.on('error', () => undefined);
   socket.once('close', () => close(closedByHost));

@@ -1,4 +1,7 @@
-/** Files of the agent host in the run directory, and the lock that makes it the only one there. */
+/**
+ * The paths of the agent host's files in the run directory, which both the daemon and the host use, and the lock that
+ * allows only one host per run directory.
+ */
 import { fstatSync, openSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -8,14 +11,14 @@ import { libc } from '../system/libc.ts';
 export interface HostFiles {
   readonly socket: string;
   readonly lock: string;
-  /** Who the host is: process id and start time. */
+  /** The host's process ID and start time. */
   readonly identity: string;
   readonly inventory: string;
-  /** With which parameters things run. */
+  /** The parameters with which running resources were started (crm mode). */
   readonly calls: string;
-  /** Programs of respawn and failfast lines. */
+  /** The processes of `respawn` and `failfast` programs. */
   readonly services: string;
-  /** The incarnation of this node that the guardian ended last. */
+  /** The incarnation of the daemon that the guardian ended last. */
   readonly ended: string;
   readonly log: string;
 }
@@ -33,13 +36,16 @@ export function hostFiles(runDir: string): HostFiles {
   };
 }
 
-/** flock(2) */
+/** Operations of flock(2). */
 const LOCK_EX = 2;
 const LOCK_NB = 4;
 
 let lockDescriptor: number | undefined;
 
-/** Whether the lock still keeps every other host out: somebody may have deleted its file, and a new one locks nothing here. */
+/**
+ * Returns whether this process's lock still excludes other hosts. It does not if the lock file has been deleted or
+ * replaced.
+ */
 export function isLockIntact(path: string): boolean {
   try {
     return lockDescriptor !== undefined && libc() !== undefined && fstatSync(lockDescriptor).ino === statSync(path).ino;
@@ -48,18 +54,18 @@ export function isLockIntact(path: string): boolean {
   }
 }
 
-/** Held until this process ends, however it ends. False: another host has it. */
+/** Takes the lock, which is held until this process ends in any way. Returns false if another host holds it. */
 export function takeLock(path: string): boolean {
   const descriptor = openSync(path, appendingFlags, 0o600);
   lockDescriptor = descriptor;
   const system = libc();
-  // Without native calls the listening socket is the only, weaker, lock.
+  // Without native calls there is no flock, and the listening socket is the only, weaker, exclusion.
   return system === undefined || system.flock(descriptor, LOCK_EX | LOCK_NB) === 0;
 }
 
 const lockPollMs = 10;
 
-/** The host before this one may still be dying. */
+/** Tries to take the lock until the timeout, because the previous host may still be exiting. */
 export async function lockWithin(path: string, timeoutMs: number): Promise<boolean> {
   for (let waitedMs = 0; waitedMs <= timeoutMs; waitedMs += lockPollMs) {
     if (takeLock(path)) return true;

@@ -1,7 +1,7 @@
 /**
- * Starting an agent host, reaching a living one, and ending one that hangs. The host gets a session of its own, no
- * terminal and no pipe to the daemon, so that it survives the daemon. `--single-threaded`: V8's helper threads have
- * normal priority, and a real-time thread must not wait for them.
+ * Starts the agent host process, opens a socket to a running one, and kills one that hangs (for `host-connect.ts` and
+ * the client). The host must outlive the daemon, so it is started with `node:child_process` in its own session, without
+ * a terminal and without a pipe to the daemon.
  */
 import { spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
@@ -13,7 +13,11 @@ import { productFile } from '../system/product-files.ts';
 import { raiseStartPriority } from '../system/start-priority.ts';
 import { type HostFiles, hostFiles } from './host-files.ts';
 
-/** As the daemon's (replace-process.ts), with a heap that is kept as small as can be: its size is the price of every fork. */
+/**
+ * The host's V8 flags. As in the daemon (`replace-process.ts`), V8 uses no helper threads, because they run at normal
+ * priority and a real-time thread must not wait for them. The heap is kept as small as possible, because its size
+ * determines the cost of every fork.
+ */
 const nodeFlags = [
   '--single-threaded',
   '--no-opt',
@@ -29,7 +33,9 @@ const nodeFlags = [
   '--no-warnings',
 ];
 
-/** The built file, also when this runs from source (tests): Node 20 cannot start a child from TypeScript. */
+/**
+ * The built program is used even when the daemon runs from source, as in tests, because Node 20 cannot run TypeScript.
+ */
 export const builtHostEntry = productFile('dist/bin/agent-host.js');
 
 /** Returns the process ID. `ended` is called when the process cannot be started or has ended. */
@@ -57,7 +63,9 @@ export function launchHost(
   }
 }
 
-/** A host without a log file of its own is better than none; what it has to say reaches the daemon all the same. */
+/**
+ * Returns undefined if the log cannot be opened. The host is started anyway, and its messages still reach the daemon.
+ */
 function openLog(path: string): number | undefined {
   try {
     return openSync(path, appendingFlags, 0o600);
@@ -66,7 +74,7 @@ function openLog(path: string): number | undefined {
   }
 }
 
-/** Undefined when nobody listens. */
+/** Connects to the host's socket. Resolves to undefined if no trusted process listens there. */
 export function reachHost(files: HostFiles): Promise<Socket | undefined> {
   return new Promise((resolve) => {
     const socket = connect(files.socket);
@@ -79,7 +87,10 @@ export function reachHost(files: HostFiles): Promise<Socket | undefined> {
   });
 }
 
-/** Agents run as whoever answers here: only root, or the user of this daemon, may. Unknown where the kernel does not say. */
+/**
+ * Returns whether the listener is root or this daemon's user, since agents run with its rights. It is also trusted if
+ * the kernel does not report credentials.
+ */
 function isTrustedPeer(socket: Socket): boolean {
   const peer = credentialsOf(socket);
   return peer === undefined || peer.uid === 0 || peer.uid === process.geteuid?.();
@@ -95,13 +106,16 @@ export function recordedHost(files: HostFiles): ProcessIdentity | undefined {
   }
 }
 
-/** One of an earlier daemon, which may hold something; nothing is said to it. */
+/**
+ * Returns whether an agent host is running, without contacting it. One that an earlier daemon started may still hold
+ * resources.
+ */
 export function isHostRunning(runDir: string): boolean {
   const host = recordedHost(hostFiles(runDir));
   return host !== undefined && isStillRunning(host);
 }
 
-/** Only the very process that was recorded: a reused process id is left alone. */
+/** Kills exactly the recorded process. Another process that has reused its ID is not touched. */
 export function killHost(identity: ProcessIdentity | undefined): boolean {
   return identity !== undefined && isStillRunning(identity) && signal(identity.pid, 'SIGKILL');
 }

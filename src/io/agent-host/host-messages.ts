@@ -1,6 +1,10 @@
 /**
- * What daemon and agent host say to each other: one JSON object a line over `<run-dir>/host.sock`. Both ends come from
- * one installation, yet after an upgrade a new daemon may find an old host: the version in `hello` decides.
+ * The protocol between the daemon and the agent host: one JSON object per line over `<run-dir>/host.sock`.
+ *
+ * An agent host outlives an upgrade, so a new daemon may find a host of an older release. Message types and property
+ * names therefore never change, and new capabilities are announced by flags in the host's `hello`. Some names are
+ * historical: `terms` are the guardian's settings, `voice` is its credentials for reporting to the peer, `beat` is a
+ * keepalive, and `services` are respawn programs.
  */
 
 import type { Problem } from '../../core/base/result.ts';
@@ -29,7 +33,7 @@ import type { HostSettings } from '../agents/host-settings.ts';
 import type { TimestampLocation } from './keepalive-timestamp.ts';
 
 export const hostProtocolVersion = 1;
-/** Longer lines end the connection. The largest real message is an inventory of some hundred entries. */
+/** A longer line ends the connection. The largest real message is an inventory of some hundred entries. */
 export const maximumLineBytes = 4 << 20;
 
 export type MessageToHost =
@@ -38,7 +42,7 @@ export type MessageToHost =
       readonly version: number;
       readonly terms: GuardianSettings;
       readonly settings: HostSettings;
-      /** Of a daemon that has lost the host before this one. */
+      /** Sent by a running daemon that has replaced a lost host. */
       readonly voice?: GuardianCredentials;
     }
   | { readonly type: 'voice'; readonly voice: GuardianCredentials }
@@ -48,36 +52,39 @@ export type MessageToHost =
   | { readonly type: 'hook'; readonly call: HookCall; readonly number?: number }
   | { readonly type: 'outdate'; readonly call: OutdateCall }
   | { readonly type: 'fence'; readonly call: FenceCall }
-  /** A host of an older version does not know it, and lets the attempt run. */
+  /** Cancels a fencing attempt. A host of an older release ignores this message and lets the attempt run. */
   | { readonly type: 'endFence'; readonly attempt: number }
   | { readonly type: 'probeFenceDevice'; readonly probe: FenceProbe }
   | { readonly type: 'services'; readonly services: readonly RespawnConfiguration[] }
   | { readonly type: 'retryServices' }
-  /** A reload: these from now on. */
+  /** New settings after a reload. */
   | { readonly type: 'terms'; readonly terms: GuardianSettings; readonly settings: HostSettings }
-  /** The order of a group, as resources are written. */
+  /** The new order of a group's resources, each as it is written in haresources. */
   | { readonly type: 'order'; readonly group: GroupKey; readonly resources: readonly string[] }
   | { readonly type: 'rename'; readonly renamed: GroupRenamed }
   | { readonly type: 'beat'; readonly sentUs: number }
   | { readonly type: 'ping'; readonly number: number }
-  /** The daemon knows that the guardian acted: starts are welcome again. */
+  /** The daemon acknowledges `guardianActed`. The host accepts starts again. */
   | { readonly type: 'guardianSeen' }
   | { readonly type: 'logSaved' }
   | { readonly type: 'dismiss'; readonly keep: boolean };
 
 export type MessageFromHost =
-  /** `fences`, `power`, `crm` and `beats` are missing in a host of an older version. */
+  /**
+   * The optional properties are capabilities that hosts of older releases lack. `fences`: it runs fence devices.
+   * `power`: it can query the target's power state.
+   */
   | {
       readonly type: 'hello';
       readonly version: number;
       readonly hello: HostHello;
       readonly fences?: true;
       readonly power?: true;
-      /** It can do what crm mode asks of it: calls by name, new names, new parameters. */
+      /** It supports crm mode: agent calls by name, renames, and reloads of parameters. */
       readonly crm?: true;
       /** Its guardian leaves unmanaged resources running. */
       readonly maintenance?: true;
-      /** Where keepalives are to be noted (keepalive-timestamp.ts). */
+      /** Where the daemon writes the time of each keepalive (`keepalive-timestamp.ts`). */
       readonly beats?: TimestampLocation;
     }
   | { readonly type: 'result'; readonly result: OperationResult }
@@ -89,11 +96,14 @@ export type MessageFromHost =
   | { readonly type: 'services'; readonly services: readonly ServiceView[] }
   | { readonly type: 'watchdog'; readonly watchdog?: WatchdogView }
   | { readonly type: 'log'; readonly level: LogLevel; readonly message: Problem }
-  /** The machine is about to be reset. A daemon of an older version does not answer. */
+  /**
+   * The machine is about to be reset, and the daemon should write its log to disk. A daemon of an older release does
+   * not answer.
+   */
   | { readonly type: 'saveLog' }
-  /** Another daemon has introduced itself: the last message of this session. */
+  /** Another daemon has connected. This is the last message of the session. */
   | { readonly type: 'superseded' }
-  /** The hook of that number is over. */
+  /** The hook with this number has ended. */
   | { readonly type: 'hookEnded'; readonly number: number }
   | { readonly type: 'pong'; readonly number: number };
 
@@ -102,8 +112,9 @@ export function encodeLine(message: MessageToHost | MessageFromHost): string {
 }
 
 /**
- * Cuts a byte stream into messages. `false` when the other side broke the rules (no JSON, line too long): the caller
- * closes the connection. `isFollowed`: more has come with it.
+ * Returns a function that takes chunks of the stream and calls `handle` for each complete message. `isFollowed` means
+ * that more data has already arrived. The function returns false for an invalid or overlong line, and the caller then
+ * closes the connection.
  */
 export function lineReader<Message>(
   handle: (message: Message, isFollowed: boolean) => void,

@@ -1,8 +1,12 @@
 /**
- * An append-only file of JSON lines, bounded: when it grows, it is replaced by the present state (write, rename). Every
- * line carries its checksum. A file in which something is missing or does not verify never counts as one that says that
- * nothing runs: it says that it is not complete. So does one that could not be written for a while (a full run
- * directory): its first byte is overwritten, which takes no room, until the whole of it could be written anew.
+ * Reads and writes the agent host's inventory file, `<run-dir>/host-inventory.ndjson`. The next host reads it after a
+ * crash, and the daemon reads it to show the operations in progress. It has a header line and then one JSON line per
+ * change, each with a checksum; the last line for a key counts. When it grows too large, it is replaced by the current
+ * state.
+ *
+ * A damaged file must never be read as "nothing runs", so it is reported as incomplete. If a write fails, for example
+ * in a full run directory, the file's first byte is overwritten, which needs no space and makes it incomplete until it
+ * can be rewritten.
  */
 
 import { closeSync, constants, openSync, renameSync, writeFileSync, writeSync } from 'node:fs';
@@ -12,11 +16,11 @@ import { readPlainFile } from '../files/plain-file.ts';
 import { type ProcessIdentity, processRecord } from '../process/process-identity.ts';
 import { bootId } from '../system/boot-id.ts';
 
-/** One line of the file. */
+/** One line of the file. Without `entry`, the resource is not held. */
 export interface InventoryRecord {
   readonly key: string;
   readonly entry?: InventoryEntry;
-  /** An operation is in flight, and its process if it has one. */
+  /** Present while an operation is in progress. `process` is added once the operation has one. */
   readonly token?: string;
   readonly process?: ProcessIdentity;
 }
@@ -26,7 +30,7 @@ export interface InventoryFile {
 }
 
 export interface InventoryHeader {
-  /** /proc/sys/kernel/random/boot_id: records of another boot describe nothing that still runs. */
+  /** The kernel's boot ID. Records of another boot describe nothing that still runs. */
   readonly boot: string;
   readonly hostPid: number;
   readonly hostStartTime: number;
@@ -34,16 +38,18 @@ export interface InventoryHeader {
 
 export interface InventoryFileContent {
   readonly records: readonly InventoryRecord[];
-  /** False: more may run than the records say. */
+  /** False if more resources may run than the records list. */
   readonly complete: boolean;
 }
 
 const maximumBytes = 256 * 1024;
-/** A file grows to twice its limit and the present state; this is far more than any can have. */
+/** The read limit. It is far above the size that a file can reach, which is its current state plus `maximumBytes`. */
 const readableBytes = 16 * 1024 * 1024;
 const incompleteByte = '!';
 
-/** Undefined when there is none of this boot. A torn last line is dropped: it stands for a change that had not begun. */
+/**
+ * Returns undefined if there is no file from this boot. A torn last line is dropped, because its change had not begun.
+ */
 export function readInventoryFile(path: string, boot: string = bootId()): InventoryFileContent | undefined {
   const text = textOf(path);
   if (text === undefined) return undefined;
@@ -51,21 +57,24 @@ export function readInventoryFile(path: string, boot: string = bootId()): Invent
   const header = readHeader(lines[0]);
   if (header === undefined) return { records: [], complete: false };
   if (header.boot !== boot) return undefined;
-  // A host of an earlier version wrote no checksums.
+  // Hosts of earlier releases wrote no checksums.
   const read = header.checked ? (line: string) => parse(verifiedJson(line)) : parse;
   const records = lines.slice(1).map((line) => read(line) as InventoryRecord | undefined);
   const valid = records.filter((record) => typeof record?.key === 'string') as InventoryRecord[];
   return { records: valid, complete: valid.length === records.length && valid.length >= header.atFirst };
 }
 
-/** Reads what an earlier host wrote: the entries it held, and operations that were in flight. */
+/** Returns the last record of each key, if it describes a held resource or an operation in progress. */
 export function currentRecords(records: readonly InventoryRecord[]): InventoryRecord[] {
   const last = new Map<string, InventoryRecord>();
   for (const record of records) last.set(record.key, record);
   return [...last.values()].filter((record) => record.entry !== undefined || record.token !== undefined);
 }
 
-/** `problem`: the file cannot be written (disk full). Agents go on: stopping must never wait for a disk. */
+/**
+ * Replaces the file with `present`, and opens it for appending. A failed append only calls `onWriteError`, because a
+ * stop must never depend on a disk.
+ */
 export function openInventoryFile(
   path: string,
   present: readonly InventoryRecord[],
@@ -111,16 +120,19 @@ export function openInventoryFile(
   };
 }
 
-/** In place, so that even a full disk takes it. */
+/** Overwrites the first byte in place, which works even on a full disk. */
 function markIncomplete(descriptor: number): void {
   try {
     writeSync(descriptor, incompleteByte, 0);
   } catch {
-    // A disk that takes nothing at all: the caller has reported it.
+    // The disk accepts no writes at all. The caller reports the error.
   }
 }
 
-/** The old file stays open until the new one is in place: without a free descriptor or room it goes on. */
+/**
+ * Writes a new file and renames it into place. The old descriptor is closed only afterwards, so that it stays usable if
+ * this fails.
+ */
 function replace(
   path: string,
   header: InventoryHeader,
@@ -143,7 +155,7 @@ function replace(
 
 const lineOf = (record: object): string => `${withChecksum(JSON.stringify(record))}\n`;
 
-/** Undefined: no file. Empty: one that says nothing, or something else in its place. */
+/** Returns undefined if there is no file, and an empty text if it is unreadable or not a regular file. */
 function textOf(path: string): string | undefined {
   try {
     return readPlainFile(path, readableBytes)?.toString();
@@ -152,14 +164,17 @@ function textOf(path: string): string | undefined {
   }
 }
 
-/** `atFirst`: how many records the file began with. */
+/**
+ * Parses the header line. `atFirst` is the number of records that the file was created with. `checked` means that its
+ * lines have checksums.
+ */
 function readHeader(
   line: string | undefined,
 ): (InventoryHeader & { readonly checked: boolean; readonly atFirst: number }) | undefined {
   const verified = line === undefined ? undefined : verifiedJson(line);
   const header = parse(verified ?? line) as Partial<InventoryHeader & { readonly atFirst: number }> | undefined;
   if (typeof header?.boot !== 'string' || !Number.isInteger(header.hostPid)) return undefined;
-  // Changed: it says that it has been checked, and does not verify.
+  // A header with a checksum that does not verify is damaged.
   if (verified === undefined && 'crc' in header) return undefined;
   return { ...(header as InventoryHeader), checked: verified !== undefined, atFirst: header.atFirst ?? 0 };
 }

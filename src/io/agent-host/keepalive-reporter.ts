@@ -1,14 +1,18 @@
 /**
- * The daemon's side of what the guardian lives by: each keepalive is noted in the shared word (keepalive-timestamp.ts), and told in a
- * message four times a second, by which the host writes to the watchdog, and whenever the guardian may have given this daemon
- * up: it sleeps then, and only a message wakes it. A host of an older version has no such word and is told of each one.
+ * Reports the daemon's keepalives to the agent host, whose guardian stops the resources if they cease. Every keepalive
+ * is written to the shared timestamp (`keepalive-timestamp.ts`), which does not wake the host. A message is sent in
+ * addition:
+ *
+ *  - four times a second, because the host feeds the watchdog on these messages;
+ *  - after a late keepalive, because a guardian whose deadline has passed is re-armed only by a message;
+ *  - for every keepalive if there is no shared timestamp, as with a host of an older release.
  */
 import type { Microseconds } from '../../core/base/types.ts';
 import type { GuardianSettings } from '../../ports/agents.ts';
 import { openKeepaliveTimestamp, type TimestampLocation, type TimestampWriter } from './keepalive-timestamp.ts';
 
 const messageIntervalUs = 250_000;
-/** Of the guardian's patience: a keepalive later than that is told. */
+/** A keepalive counts as late after this share of the time that the guardian waits. */
 const lateShare = 0.75;
 
 export class KeepaliveReporter {
@@ -23,7 +27,7 @@ export class KeepaliveReporter {
     this.#lateUs = lateAfterUs(settings);
   }
 
-  /** The host has said where its word is. */
+  /** Opens the timestamp whose location the host has sent in its hello. */
   useSharedTimestamp(location: TimestampLocation): void {
     this.#timestamp = openKeepaliveTimestamp(location);
   }

@@ -1,13 +1,18 @@
 /**
- * When the last keepalive left, in memory that the daemon and its host share: the daemon writes it with each one, and the
- * guardian reads it when its deadline comes. So a keepalive does not wake the host. Each session has a word of its own: a
- * daemon that another one has taken the place of may wake up and write, and nobody reads it.
+ * The time of the last keepalive, in memory that the daemon and the agent host share (a memfd). The daemon writes it at
+ * every keepalive, and the guardian reads it when its deadline comes, so a keepalive does not have to wake the host.
+ *
+ * The host creates a new timestamp for each daemon that connects. If a replaced daemon wakes up and writes to its own,
+ * that has no effect.
  */
 import { closeSync, fstatSync, openSync, readSync, writeSync } from 'node:fs';
 import type { Microseconds } from '../../core/base/types.ts';
 import { libc } from '../system/libc.ts';
 
-/** Where the daemon finds it, and what it must find there: once closed, the same number may be another file of the host. */
+/**
+ * Where the daemon finds the timestamp. The inode identifies the file, because the host may reuse the descriptor number
+ * after closing it.
+ */
 export interface TimestampLocation {
   readonly path: string;
   readonly inode: number;
@@ -15,24 +20,24 @@ export interface TimestampLocation {
 
 export interface KeepaliveTimestamp {
   readonly location: TimestampLocation;
-  /** `undefined`: nothing yet, or just being written. */
+  /** Returns undefined if nothing has been written yet, or if a write is in progress. */
   read(): Microseconds | undefined;
   close(): void;
 }
 
 export interface TimestampWriter {
-  /** `false`: the host must be told otherwise. */
+  /** Returns false if the write failed. The keepalive must then be reported by a message. */
   write(sentUs: Microseconds): boolean;
   close(): void;
 }
 
-/** Number of memfd_create(2). */
+/** The system call number of memfd_create(2) for each architecture. */
 const memfdCreateNumbers: Readonly<Record<string, number>> = { x64: 319, arm64: 279 };
 const MFD_CLOEXEC = 1;
-/** The number twice: two that differ are half of a write. */
+/** The value is stored twice. If the two copies differ, the reader has seen half of a write. */
 const timestampBytes = 16;
 
-/** `undefined` where there is no such memory. */
+/** Creates the timestamp in the agent host. Returns undefined if memfd_create(2) is not available. */
 export function createKeepaliveTimestamp(): KeepaliveTimestamp | undefined {
   const fd = anonymousFile();
   if (fd === undefined) return undefined;
@@ -56,7 +61,9 @@ function anonymousFile(): number | undefined {
   return fd < 0 ? undefined : fd;
 }
 
-/** `undefined` when it cannot be reached: the host is seen from another pid namespace, say. */
+/**
+ * Opens the timestamp in the daemon. Returns undefined if it cannot be reached, for example from another PID namespace.
+ */
 export function openKeepaliveTimestamp({ path, inode }: TimestampLocation): TimestampWriter | undefined {
   if (!/^\/proc\/\d+\/fd\/\d+$/.test(path)) return undefined;
   let fd: number;

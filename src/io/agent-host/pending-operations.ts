@@ -1,4 +1,7 @@
-/** Operations that have been asked for and not answered: each is answered exactly once, whatever becomes of the host. */
+/**
+ * Tracks the operations that the daemon has sent to the agent host and that have no result yet. It guarantees exactly
+ * one result for each operation, even if the host dies, or if both the host and the daemon release an address.
+ */
 
 import type { Operation, OperationOutcome, OperationResult } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -7,7 +10,7 @@ export interface PendingOperations {
   add(operation: Operation): void;
   has(operation: Operation): boolean;
   isEmpty(): boolean;
-  /** Answers nobody waits for (any more) are dropped. */
+  /** Delivers a result, unless the operation is unknown or already has one. */
   answer(result: OperationResult, isFollowed?: boolean): void;
   answerOne(operation: Operation, outcome: OperationOutcome, reason: string): void;
   answerAll(outcome: OperationOutcome, reason: string): void;

@@ -1,4 +1,7 @@
-/** Resource agents of this machine, own and installed ones, as programs that can be called. */
+/**
+ * Lists and finds the OCF agents of this machine, both installed and built in, each with the command line that runs it.
+ * The `pairbeat ra` commands use it to show and test agents outside the cluster.
+ */
 import { readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -7,17 +10,17 @@ import { failure, type Result, success } from '../../core/base/result.ts';
 import { nearestWord } from '../../core/config/syntax/nearest.ts';
 
 export interface CallableAgent {
-  /** `ocf:heartbeat:IPaddr2`, or the path as it was given. */
+  /** A name such as `ocf:heartbeat:IPaddr2`, or the path as the user gave it. */
   readonly name: string;
   readonly provider: string;
   readonly type: string;
-  /** Before the action. */
+  /** The command line, to which the action is appended. */
   readonly command: readonly [file: string, ...args: string[]];
 }
 
 export interface AgentSearch {
   readonly ocfRoot: string;
-  /** The program that own agents are called through; it lies in `dist/bin`, as all programs do. */
+  /** The program in `dist/bin` that runs a built-in agent as an executable. */
   readonly builtInProgram: string;
 }
 
@@ -39,7 +42,10 @@ export function listAgents(search: AgentSearch): CallableAgent[] {
   return [...builtIn, ...installed];
 }
 
-/** By path, `TYPE`, `PROVIDER:TYPE` or `ocf:PROVIDER:TYPE`. A bare name is the agent that a cluster would run. */
+/**
+ * Finds an agent by path, `TYPE`, `PROVIDER:TYPE` or `ocf:PROVIDER:TYPE`. A bare type means the agent that the cluster
+ * would run.
+ */
 export function findAgent(wanted: string, search: AgentSearch): Result<CallableAgent> {
   if (wanted.includes('/')) {
     const file = resolve(wanted);
@@ -59,7 +65,10 @@ export function findAgent(wanted: string, search: AgentSearch): Result<CallableA
   return failure('ra-unknown', { agent: wanted, ...(nearest === undefined ? {} : { nearest }) });
 }
 
-/** What runs under this name: own agents serve `heartbeat` too, where no other one of the name is installed. */
+/**
+ * Returns the agent that runs under this provider and type. Built-in agents also serve the provider `heartbeat` if no
+ * agent of that name is installed.
+ */
 export function agentNamed(provider: string, type: string, search: AgentSearch): CallableAgent | undefined {
   if (!isName(provider) || !isName(type)) return undefined;
   if (isProgram(join(search.ocfRoot, 'resource.d', provider, type))) return installedCall(provider, type, search);
@@ -72,7 +81,7 @@ const isName = (name: string): boolean => /^[\w-][\w.-]*$/.test(name);
 const builtInCall = (type: string, { builtInProgram }: AgentSearch): CallableAgent => ({
   name: `ocf:${builtInProvider}:${type}`,
   provider: builtInProvider,
-  // Heartbeat's other names for the address agent are the same one.
+  // Heartbeat's other names for the address agent are aliases of one built-in agent.
   type: (ownAgent(type) ?? spareAgent(type))!.description.name,
   command: [process.execPath, '--no-warnings', builtInProgram, type],
 });

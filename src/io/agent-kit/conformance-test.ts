@@ -1,4 +1,8 @@
-/** Calls an agent as a cluster manager would, one action after another, and collects what is wrong with its answers. */
+/**
+ * Runs the conformance test of `pairbeat ra test`. It calls an OCF agent as a cluster manager would, one action after
+ * another, and collects the violations of the OCF API. The steps and their expected exit codes are defined in
+ * `src/core/agent-kit`. The test really starts and stops the resource.
+ */
 import { mkdirSync } from 'node:fs';
 import {
   ending,
@@ -19,7 +23,7 @@ import { runAgentProcess } from '../process/agent-process.ts';
 import { summarizeOutput } from '../process/output-summary.ts';
 import type { CallableAgent } from './callable-agents.ts';
 
-/** As the agents of the distribution expect it. */
+/** The state directory that the distribution's agents expect. */
 const stateDirectory = '/run/resource-agents';
 const defaultTimeoutMs = 20_000;
 const slowMonitorMs = 2000;
@@ -61,7 +65,7 @@ async function call(
   return { exitCode: end.kind === 'exited' ? end.exitCode : undefined, said, tookMs, output: end.output };
 }
 
-/** Problem code: ra-no-meta-data. */
+/** Runs `meta-data` and parses its output. Fails with the problem code `ra-no-meta-data`. */
 export async function fetchMetadata(agent: CallableAgent): Promise<Result<AgentSheet>> {
   const { exitCode = 0, output, said } = await call(agent, 'meta-data', {}, defaultTimeoutMs);
   const sheet = exitCode === 0 ? readSheet(output) : undefined;

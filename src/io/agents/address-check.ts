@@ -1,16 +1,22 @@
-/** Asks the own address agent whether it could put an address somewhere on this machine; nothing is changed. */
+/**
+ * Checks whether the built-in address agent could place an IP address on a device of this machine, without changing
+ * anything. `pairbeat check` and a reload use it to report an address that could not be started.
+ */
 import { parametersFromArguments, requestFromParameters } from '../../../resource-agents/ipaddr/parameters.ts';
 import { place } from '../../../resource-agents/ipaddr/placement.ts';
 import { reasonFor } from '../../../resource-agents/ipaddr/reasons.ts';
 import { openRouteSocket } from '../netlink/route-socket.ts';
 import { libc } from '../system/libc.ts';
 
-/** The answer of a start that would be refused, in words; undefined also where the kernel cannot be asked. */
+/**
+ * Returns the reason why a start with these haresources arguments would be refused. Returns undefined if it would
+ * succeed, or if the kernel cannot be queried.
+ */
 export function addressRefusal(args: readonly string[]): string | undefined {
   const parameters = parametersFromArguments(args);
   const request = parameters.ok ? requestFromParameters(parameters.value) : parameters;
   const system = libc();
-  // What is wrong with the words themselves is a finding of the parser.
+  // Malformed arguments are reported by the configuration parser, not here.
   if (!request.ok || system === undefined) return undefined;
   const socket = openRouteSocket(system);
   if (!socket.ok) return undefined;

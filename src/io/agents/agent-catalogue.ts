@@ -1,4 +1,7 @@
-/** Which agents are installed here, by class and provider: names only. */
+/**
+ * Lists the agents that are available on this machine by class and provider, and fetches their XML metadata. Commands
+ * such as `crm ra list` and `crm_resource --list-agents` use it. The lists include Pairbeat's built-in agents.
+ */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,7 +14,7 @@ const timeoutMs = 10_000;
 const outputBytesMax = 4 << 20;
 const namePattern = /^[A-Za-z0-9_][A-Za-z0-9_.@-]{0,127}$/;
 
-/** By whose names the agent host serves own agents, where no other one of the name is installed. */
+/** The OCF providers under which built-in agents are available, unless an agent of the same name is installed. */
 const builtInProviders = ['heartbeat', 'pairbeat'];
 
 const namesIn = (folder: string): string[] =>
@@ -21,12 +24,15 @@ const namesIn = (folder: string): string[] =>
         .sort()
     : [];
 
-/** Of the class `ocf` without a provider: the providers. */
+/**
+ * Returns the names of the agents of a class (`standard`). For the class `ocf` without a provider, returns the names of
+ * the providers.
+ */
 export function installedAgents(standard: string, provider?: string, ocfRoot = defaultOcfRoot): readonly string[] {
   switch (standard) {
     case 'ocf': {
       const directory = join(ocfRoot, 'resource.d', provider ?? '');
-      // A link whose end is gone is neither.
+      // A provider is a directory and an agent is a file. A dangling symbolic link is neither.
       const hasExpectedType = (name: string): boolean =>
         statSync(join(directory, name), { throwIfNoEntry: false })?.isDirectory() === (provider === undefined);
       const installed = namesIn(directory).filter(hasExpectedType);
@@ -67,7 +73,7 @@ function installedUnits(): string[] {
   return [...(stdout ?? '').matchAll(/^(\S+)\.service\s/gm)].map((match) => match[1]!);
 }
 
-/** All that an OCF agent or a fence agent says of itself, as XML. `undefined`: it is not there, or says nothing. */
+/** Returns the XML metadata of an OCF agent or a fence agent, or undefined if the agent is missing or fails. */
 export function agentMetadata(
   standard: string,
   provider: string,

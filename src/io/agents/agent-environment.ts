@@ -1,6 +1,8 @@
 /**
- * The environment of an agent: nothing is inherited. Names as in the OCF Resource Agent API 1.1 and as Heartbeat's
- * scripts know them (HA_*). A marker names the operation, so that a restarted host recognises what it left behind.
+ * Builds the environment in which agents, hooks and respawn programs run. Nothing is inherited from the agent host. The
+ * variable names are those of the OCF Resource Agent API 1.1, and the `HA_*` names that Heartbeat's scripts use.
+ * `PAIRBEAT_OPERATION` holds a token for the operation, by which the next agent host recognizes processes that a
+ * crashed one left behind.
  */
 import { join } from 'node:path';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
@@ -26,7 +28,7 @@ export function agentEnvironment(
     HA_RCDIR: join(settings.haDir, 'rc.d'),
     HA_SBIN_DIR: '/usr/sbin',
     HA_RSCTMP: settings.agentStateDir,
-    // As the stock agents have it: they make directories only below it, and their paths begin with this spelling.
+    // The stock agents create directories only below this path, and their paths begin with exactly this spelling.
     HA_VARRUN: '/var/run',
     HA_debug: '0',
     ...settings.environment,
@@ -46,7 +48,8 @@ export function ocfEnvironment(
   const operationParameters = call?.operations?.[`${name} ${intervalMs}`] ?? {};
   const checkLevel = operationParameters['OCF_CHECK_LEVEL'];
   const { kind, written, args, type } = operation.resource;
-  // As it was started: what has another name by now has its notes under the former one.
+  // The instance name is the one that the resource was started with. A resource that was renamed since keeps its state
+  // files under that name.
   const instance = kind === 'call' ? instanceOf(written) : (call?.resource ?? args[0] ?? type);
   return {
     ...agentEnvironment(settings, token),
@@ -58,10 +61,10 @@ export function ocfEnvironment(
     OCF_RESOURCE_PROVIDER: call?.provider ?? 'heartbeat',
     OCF_EXIT_REASON_PREFIX: 'ocf-exit-reason:',
     OCF_OUTPUT_FORMAT: 'text',
-    // Below this version agents would call crm_master, which only crm mode has.
+    // Below this version agents would call `crm_master`, which exists only in crm mode.
     OCF_RESKEY_crm_feature_set: '3.10.0',
     OCF_RESKEY_CRM_meta_timeout: String(timeoutForAgents(operation.timeoutMs)),
-    // 0 tells an agent that it is only asked whether something runs: many look less closely then.
+    // An interval of 0 marks a probe. Many agents check less thoroughly then.
     OCF_RESKEY_CRM_meta_interval: String(intervalMs),
     [actionVariable]: name,
     ...(checkLevel === undefined ? {} : { OCF_CHECK_LEVEL: checkLevel }),

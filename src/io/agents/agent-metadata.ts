@@ -1,4 +1,7 @@
-/** What an installed OCF agent says of itself: its parameters, and what it advises for its actions. */
+/**
+ * Reads the parameters and advised timeouts of a resource agent from its OCF metadata. The crm shell uses them to
+ * validate primitives. An installed agent is run with `meta-data`; a built-in agent is described in this process.
+ */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,11 +16,11 @@ export interface AgentMetadata {
     readonly name: string;
     readonly required: boolean;
     readonly unique?: boolean;
-    /** The agent takes in another value while the resource runs. */
+    /** The agent can apply a new value while the resource runs. */
     readonly reloadable?: boolean;
   }[];
   readonly actions: readonly { readonly name: string; readonly timeout: string; readonly interval?: string }[];
-  /** What an own agent has against these values, in words. */
+  /** Built-in agents only: validates parameter values, and returns the error text or undefined. */
   readonly faultIn?: (values: Readonly<Record<string, string>>) => string | undefined;
 }
 
@@ -25,7 +28,7 @@ const outputBytesMax = 4 << 20;
 const timeoutMs = 10_000;
 const namePattern = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}$/;
 
-/** `undefined`: there is no such agent, or it does not say. */
+/** Returns undefined if the OCF agent does not exist or prints no usable metadata. */
 export function readAgentMetadata(provider: string, type: string, ocfRoot = '/usr/lib/ocf'): AgentMetadata | undefined {
   if (!namePattern.test(provider) || !namePattern.test(type)) return undefined;
   const file = join(ocfRoot, 'resource.d', provider, type);
@@ -44,16 +47,19 @@ export function readAgentMetadata(provider: string, type: string, ocfRoot = '/us
   }
 }
 
-/** The agent host serves these where no other one of the name is installed. */
+/** Returns the metadata of the built-in agent that the agent host uses when no agent of this name is installed. */
 function builtInMetadata(provider: string, type: string): AgentMetadata | undefined {
   const agent = provider === 'pairbeat' || provider === 'heartbeat' ? (ownAgent(type) ?? spareAgent(type)) : undefined;
   return agent === undefined ? undefined : parseAgentMetadata(metaData(agent.description));
 }
 
-/** As the agent host looks for them. */
+/** The directories in which the agent host searches by default. */
 const defaultDirectories = { ocfRoot: '/usr/lib/ocf', initDir: '/etc/init.d', haDir: '/etc/ha.d' };
 
-/** An agent of any class. Those that are no OCF agents are there or not, and tell nothing. Fence devices are looked for elsewhere. */
+/**
+ * Looks up an agent of any class, and returns undefined if it is missing. Only OCF agents have metadata; for other
+ * classes the result is empty. Fence agents are not looked up here, and always count as present.
+ */
 export function installedAgent(standard: string, provider: string, type: string): Partial<AgentMetadata> | undefined {
   if (standard === 'ocf') return withParameterCheck(readAgentMetadata(provider, type), provider, type);
   if (standard === 'stonith') return {};
@@ -64,7 +70,7 @@ export function installedAgent(standard: string, provider: string, type: string)
   return convention === 'unit' && isUnknownUnit(file) ? undefined : {};
 }
 
-/** Of the own agents that serve their name also where another one is installed. */
+/** Adds the parameter check of a built-in address agent, also where an agent of the same name is installed. */
 function withParameterCheck(
   metadata: AgentMetadata | undefined,
   provider: string,
@@ -84,7 +90,10 @@ function isUnknownUnit(unit: string): boolean {
   return refusedLoadState(stdout ?? '') !== undefined;
 }
 
-/** Descriptions in it are prose with whatever their authors wrote: only the tags of parameters and actions are looked at. */
+/**
+ * Parses OCF metadata. It reads only the `parameter` and `action` tags and uses no XML parser, because the descriptions
+ * between them are free text that is often not well-formed.
+ */
 export function parseAgentMetadata(text: string): AgentMetadata | undefined {
   const uncommented = text.replace(/<!--[\s\S]*?-->/g, '');
   if (!/<resource-agent\b/.test(uncommented)) return undefined;
@@ -114,6 +123,6 @@ export function parseAgentMetadata(text: string): AgentMetadata | undefined {
 
 const isTrue = (text: string): boolean => /^(1|true|yes)$/i.test(text);
 
-/** Old agents leave the unit out. */
+/** Converts a timeout to seconds with a unit. Old agents omit the unit. */
 const inSeconds = (text: string): string =>
   /^\d+$/.test(text) ? `${text}s` : `${(parseDurationMs(text) ?? 0) / 1000}s`;

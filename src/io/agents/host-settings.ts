@@ -3,30 +3,30 @@ import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
 import type { WatchdogSettings } from '../../core/config/runtime/watchdog.ts';
 import type { AgentCall } from '../../ports/planner.ts';
 
-/** What the host needs to know about this installation; a restarted daemon may bring other values. */
+/** A restarted daemon may send different values. */
 export interface HostSettings {
   readonly haDir: string;
   readonly initDir: string;
   readonly ocfRoot: string;
-  /** Directory for agents' own state files (HA_RSCTMP). */
+  /** The directory for the agents' state files (HA_RSCTMP). */
   readonly agentStateDir: string;
-  /** Variables for agents beside PATH, LANG and the OCF ones; names as they appear to the agent. */
+  /** Variables for agents in addition to PATH, LANG and the OCF variables, under the names that the agents see. */
   readonly environment: Readonly<Record<string, string>>;
   readonly conflictCheck: boolean;
-  /** The guardian's patience with one stop of one resource. */
+  /** The guardian's timeout for one stop of one resource. */
   readonly stopTimeoutMs: number;
   readonly watchdog?: WatchdogSettings;
-  /** Passwords included: over a socket that only root can open, and nowhere else. */
+  /** These include passwords. They travel only over the host's socket, which only root can open. */
   readonly fenceDevices?: readonly FenceDevice[];
-  /** Of crm mode, passwords included. */
+  /** Crm mode: the agent and parameters of each resource, by call name. They may include passwords. */
   readonly calls?: Readonly<Record<string, AgentCall>>;
-  /** Crm mode: how things are let go of when the daemon is gone. */
+  /** Crm mode: the order and timeouts with which the guardian stops resources when the daemon is gone. */
   readonly lettingGo?: StopOrderTable;
-  /** Directory for the tools that fence scripts expect; programs can be run from there. */
+  /** The directory for the helper tools that fence scripts expect. It must allow execution. */
   readonly fenceToolsDir?: string;
 }
 
-/** Of a host to which no daemon has spoken yet. */
+/** The settings of a host to which no daemon has connected yet. */
 export const initialHostSettings: HostSettings = {
   haDir: '',
   initDir: '',

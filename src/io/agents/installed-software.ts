@@ -1,9 +1,12 @@
-/** Which agents and units this machine has, by their files: nothing is run, and no service manager asked. */
+/**
+ * Determines from files alone which OCF agents and systemd units this machine has. It runs nothing and does not query
+ * systemd. The result decides which agent or unit can replace a haresources script that is missing (a fallback agent).
+ */
 import { existsSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Installed } from '../../core/config/resources/fallback-agent.ts';
 
-/** systemd.unit(5), those that are searched first in front. */
+/** The unit search path of systemd.unit(5), in order of precedence. */
 const unitDirectories = [
   '/etc/systemd/system',
   '/run/systemd/system',
@@ -11,12 +14,12 @@ const unitDirectories = [
   '/usr/lib/systemd/system',
   '/lib/systemd/system',
 ];
-/** Made by systemd as soon as it manages the machine (sd_booted(3)). */
+/** This directory exists if systemd manages the machine, see sd_booted(3). */
 const systemdMarkerDirectory = '/run/systemd/system';
 
 /**
- * The package resource-agents brings an agent for each of these, whether the program is there or not: without it a start would fail,
- * and the check would have called everything well.
+ * The programs that some agents need; any one of each list is enough. The resource-agents package installs these agents
+ * even if the program is missing, so the agent file alone does not show that a start could succeed.
  */
 const programsOfAgents: Readonly<Record<string, readonly string[]>> = {
   apache: ['httpd', 'apache2', 'httpd2'],
@@ -31,7 +34,7 @@ const programsOfAgents: Readonly<Record<string, readonly string[]>> = {
 };
 const programDirectories = ['/usr/sbin', '/usr/bin', '/sbin', '/bin', '/usr/local/sbin', '/usr/local/bin'];
 
-/** One of its programs, where the agent is there and none of them. */
+/** Returns the name of the program that an installed agent needs, if that program is missing. */
 export function missingProgram(ocfRoot: string, type: string, directories = programDirectories): string | undefined {
   const names = Object.hasOwn(programsOfAgents, type) && isAgentInstalled(ocfRoot, type) ? programsOfAgents[type]! : [];
   const isInstalled = names.some((name) => directories.some((directory) => existsSync(join(directory, name))));

@@ -1,6 +1,7 @@
 /**
- * Parameters of `OCF::type::instance`: lines `name=value` in `<ha-dir>/conf/OCF/type/instance`, or in every file of a
- * directory of that name. Values may be quoted as for a shell, but nothing in them is expanded.
+ * Reads the parameters of the haresources entry `OCF::type::instance`. They are `name=value` lines in the file
+ * `<ha-dir>/conf/OCF/type/instance`, or in all files of a directory of that name. Values may be quoted as in a shell,
+ * but nothing is expanded.
  */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +13,7 @@ const pathPattern = /^[A-Za-z0-9_][A-Za-z0-9_.:-]*$/;
 const maximumBytes = 128 * 1024;
 const maximumFiles = 64;
 
-/** Only a name: what an instance without parameters needs. A missing file is not an error. */
+/** A missing file is not an error; the instance then has no parameters. */
 export function readOcfParameters(haDir: string, type: string, instance: string): Result<Record<string, string>> {
   if (!pathPattern.test(type) || !pathPattern.test(instance))
     return failure('agent-name-invalid', { name: `${type}::${instance}` });

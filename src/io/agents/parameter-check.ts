@@ -1,4 +1,8 @@
-/** What an own agent thinks of the parameters that `OCF::TYPE::INSTANCE` has in its file; nothing is started. */
+/**
+ * Checks haresources entries against the built-in agents, without starting anything. The configuration check uses it to
+ * report invalid parameters in the file of `OCF::TYPE::INSTANCE`, and to name the fallback agent that would run for a
+ * missing script.
+ */
 import { ownAgent, spareAgent } from '../../../resource-agents/registry.ts';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import type { FallbackAgentFacts, ParameterFault } from '../../core/config/host-facts.ts';
@@ -27,7 +31,10 @@ export function parameterFaults(haDir: string, type: string, instance: string): 
   return valid.ok ? faults : [...faults, { kind: 'invalid', reason: agent.explain(valid.problem) }];
 }
 
-/** Where the script of a resource is missing. As the host does it: an own agent first, then what is installed. */
+/**
+ * Describes the fallback for a resource whose script is missing. Like the agent host, it prefers a built-in agent to an
+ * installed agent or unit.
+ */
 export function installedFallbackFor(
   resource: ResourceConfiguration,
   ocfRoot = '/usr/lib/ocf',
@@ -41,7 +48,7 @@ export function installedFallbackFor(
   }
   const found = fallbackAgentFor(resource, installedSoftware(ocfRoot));
   if (found !== undefined) return { runs: fallbackAgentText(found) };
-  // A word with arguments can be no unit: it means that agent and nothing else.
+  // An entry with arguments cannot be a unit, so it means this agent, even though the agent's program is not installed.
   const [parameters, lacks] = [wrappedParameters(resource), missingProgram(ocfRoot, resource.type)];
   if (parameters === undefined || lacks === undefined || resource.args.length === 0) return undefined;
   return { runs: fallbackAgentText({ kind: 'agent', type: resource.type, parameters }), lacks };

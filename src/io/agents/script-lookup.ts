@@ -1,12 +1,11 @@
 /**
- * Which file runs for a resource: `<ha-dir>/resource.d/NAME`, then `/etc/init.d/NAME` for R1 words of haresources, and
- * `<ocf-root>/resource.d/heartbeat/TYPE` for `OCF::type::instance`; `systemd::UNIT` is a unit of systemd. Where there is no
- * script any more, the agent or unit that does the same stands in for it (core/config/resources/fallback-agent.ts). The host runs as root, so a
- * name cannot leave its directory and a file that somebody else may write to is refused (security: agent path and parameters).
+ * Finds the file or systemd unit that serves a resource. For a haresources entry, it tries `<ha-dir>/resource.d/NAME`,
+ * then `/etc/init.d/NAME`, then a fallback agent or unit of the same purpose. `OCF::type::instance` means
+ * `<ocf-root>/resource.d/heartbeat/TYPE`, and `systemd::UNIT` means a unit. In crm mode the agent's class decides.
+ * Agents run as root, so a name cannot leave its directory, and a file that other users may write to is refused.
  *
- * IPaddr, IPaddr2 and IPv6addr never come here: the own agent serves them even where an installation of Heartbeat left
- * its wrappers of these names in resource.d, because those take a hundred times as long. A changed wrapper is used by
- * giving it another name.
+ * In haresources mode IPaddr, IPaddr2 and IPv6addr are never looked up here. The built-in agents serve them even if
+ * Heartbeat's much slower scripts are installed. To use a modified script, give it another name.
  */
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -26,26 +25,26 @@ export interface AgentDirectories {
 export interface AgentFile {
   readonly file: string;
   /**
-   * `r1`: `script args action`; `lsb`: `script action`; `ocf`: `agent action` with parameters in the environment;
-   * `unit`: of the service manager, and `file` is its name.
+   * How the file is called. `r1`: `script ARGS ACTION`. `lsb`: `script ACTION`. `ocf`: `agent ACTION`, with parameters
+   * in the environment. `unit`: through systemctl, and `file` is the unit's name.
    */
   readonly convention: 'r1' | 'lsb' | 'ocf' | 'unit';
-  /** Of an agent that runs in the place of a missing script; else they are where the resource has them. */
+  /** The parameters of a fallback agent, derived from the arguments of the missing script. */
   readonly parameters?: Readonly<Record<string, string>>;
-  /** It runs in the place of a script that is not there. */
+  /** This agent or unit is a fallback for a missing script. */
   readonly isFallback?: true;
 }
 
 const namePattern = /^[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}$/;
 
-/** Of a resource of a CIB: by its class, and with any provider. */
+/** Finds the agent of a crm-mode resource by its class, provider and type. */
 export function findCalledAgent(
   resource: ResourceConfiguration,
   call: AgentCall,
   { ocfRoot, initDir, haDir }: AgentDirectories,
 ): Result<AgentFile> {
   const { class: standard, provider = 'heartbeat', type } = call;
-  // No script has a name like `getty@tty1`.
+  // A `service` with a name like `getty@tty1` cannot be a script, so it is a unit.
   const isUnit = standard === 'systemd' || (standard === 'service' && !namePattern.test(type));
   if (isUnit && unitName(type) !== undefined) return success({ file: type, convention: 'unit' });
   if (!namePattern.test(type) || !namePattern.test(provider))
@@ -93,7 +92,10 @@ function findFallback(resource: ResourceConfiguration, ocfRoot: string): Result<
   return checkFile(resource, { file, convention: 'ocf', parameters: found.parameters, isFallback: true });
 }
 
-/** Somebody's own script of that name goes before, so that an old haresources goes on meaning what it meant. */
+/**
+ * Resolves `systemd::UNIT`. The caller prefers a script called `systemd`, so that an existing haresources file keeps
+ * its meaning.
+ */
 function unitOf(resource: ResourceConfiguration): Result<AgentFile> {
   const file = unitName(resource.args[0]);
   return file === undefined || resource.args.length > 1
@@ -101,7 +103,10 @@ function unitOf(resource: ResourceConfiguration): Result<AgentFile> {
     : success({ file, convention: 'unit' });
 }
 
-/** Undefined when there is no executable regular file of the name, so that the next place is tried. */
+/**
+ * Checks that the file is safe to run. Returns undefined if it is not an executable regular file, so that the next
+ * candidate is tried.
+ */
 function checkFile(resource: ResourceConfiguration, found: AgentFile): Result<AgentFile> | undefined {
   const status = statSync(found.file, { throwIfNoEntry: false });
   if (status === undefined || !status.isFile() || (status.mode & 0o111) === 0) return undefined;

@@ -1,13 +1,16 @@
-/** What the first line of a script asks of the kernel, which names neither the line nor the reason when it refuses. */
+/**
+ * Diagnoses the `#!` line of a script. If that line has a Windows line ending or names a missing interpreter, the
+ * kernel reports only "no such file". The agent host and the configuration check use this file to name the real cause.
+ */
 import { existsSync } from 'node:fs';
 import { readStart } from '../files/file-start.ts';
 
-/** What Linux reads of it. */
+/** The number of bytes of the first line that Linux reads. */
 const firstLineBytes = 256;
 const commandDirectories = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
 
 export type ShebangFault =
-  /** Saved with CR before each line end: the CR belongs to the name of the interpreter. */
+  /** The file has CRLF line endings, so the kernel takes the CR as part of the interpreter's name. */
   { readonly kind: 'line-ends' } | { readonly kind: 'interpreter'; readonly interpreter: string };
 
 export function shebangFault(file: string): ShebangFault | undefined {
@@ -22,13 +25,13 @@ export function shebangFault(file: string): ShebangFault | undefined {
   return { kind: 'interpreter', interpreter: program };
 }
 
-/** Undefined when the first line is no reason. */
+/** Returns a sentence that explains the fault, or undefined if the `#!` line is in order. */
 export function explainShebangFault(file: string): string | undefined {
   const fault = shebangFault(file);
   if (fault === undefined) return undefined;
   return fault.kind === 'line-ends'
-    ? `${file} was saved with the line ends of Windows. ${lineEndsAdvice(file)}`
-    : `${file} needs ${fault.interpreter}, which this machine does not have`;
+    ? `${file} has Windows line endings. Run: ${lineEndsAdvice(file)}`
+    : `${file} needs ${fault.interpreter}, which is not installed`;
 }
 
 export const lineEndsAdvice = (file: string): string => `sed -i 's/\\r$//' ${file}`;

@@ -1,6 +1,8 @@
 /**
- * systemd through its own command. `systemctl start` and `stop` come back when the job is done, and their exit code is
- * the job's; states are read with `show`, whose output is made for programs. No shell, a unit name can be no option.
+ * Implements the `ServiceManager` port with the `systemctl` command, for resources that are systemd units. `systemctl
+ * start` and `stop` return when the job has finished, with the job's result as the exit code. States are read with
+ * `systemctl show`, whose output is meant for programs. No shell is involved, and `--` keeps a unit name from being
+ * read as an option.
  */
 import { isUnitName } from '../../core/config/parse/resource.ts';
 import type { JobResult, ServiceManager, UnitState, UnitUnknown } from '../../ports/service-manager.ts';
@@ -10,7 +12,7 @@ import { summarizeOutput } from '../process/output-summary.ts';
 const nonInteractive = ['--no-ask-password', '--no-pager'] as const;
 const properties = ['LoadState', 'ActiveState', 'SubState', 'Result', 'MainPID', 'ControlPID'] as const;
 
-/** `run` calls `systemctl` with these arguments and sees to deadline and environment. */
+/** `run` calls `systemctl` with the given arguments, and is responsible for the timeout and the environment. */
 export function createSystemctl(run: (args: readonly string[]) => Promise<ProcessResult>): ServiceManager {
   const job = async (verb: 'start' | 'stop', unit: string, options: readonly string[] = []): Promise<JobResult> => {
     const end = await run([...nonInteractive, verb, ...options, '--', unit]);
@@ -24,8 +26,8 @@ export function createSystemctl(run: (args: readonly string[]) => Promise<Proces
   return {
     start: (unit) => job('start', unit),
     /**
-     * While the machine goes down, systemd has a stop job for every unit, and that of this one waits for the end of
-     * heartbeat.service, which waits for this stop: only a job that heeds no order gets through.
+     * During a system shutdown, systemd has queued a stop job for the unit that waits for heartbeat.service, which in
+     * turn waits for this stop. Only a job that ignores dependencies avoids that deadlock.
      */
     async stop(unit) {
       const system = await run([...nonInteractive, 'show', '--property=SystemState']);
@@ -43,7 +45,7 @@ export function createSystemctl(run: (args: readonly string[]) => Promise<Proces
   };
 }
 
-/** `Name=value` lines in any order; one that lacks the state is no answer. */
+/** Parses `Name=value` lines in any order. Without `ActiveState` the state is unknown. */
 function parseUnitState(output: string): UnitState | UnitUnknown {
   const values = new Map<string, string>();
   for (const line of output.split('\n')) {
@@ -51,7 +53,7 @@ function parseUnitState(output: string): UnitState | UnitUnknown {
     if (equals > 0) values.set(line.slice(0, equals), line.slice(equals + 1).trim());
   }
   const active = values.get('ActiveState') ?? '';
-  if (active === '') return { kind: 'unknown', timedOut: false, reason: 'systemctl show named no ActiveState' };
+  if (active === '') return { kind: 'unknown', timedOut: false, reason: 'systemctl show printed no ActiveState' };
   return {
     kind: 'state',
     load: values.get('LoadState') ?? '',
@@ -62,10 +64,16 @@ function parseUnitState(output: string): UnitState | UnitUnknown {
   };
 }
 
-/** For `systemctl`: what it knows of a unit, instances of templates and generated ones too. */
+/**
+ * Returns the systemctl arguments that print a unit's load state. This also works for template instances and generated
+ * units.
+ */
 export const loadStateArguments = (unit: string): string[] => ['show', '--property=LoadState', '--value', '--', unit];
 
-/** Why it would not start it. A service manager that does not answer has not said no. */
+/**
+ * Returns the load state if it prevents a start. Empty output, as from a systemd that does not answer, is not a
+ * refusal.
+ */
 export function refusedLoadState(output: string): string | undefined {
   const state = output.trim();
   return /^(not.found|bad.setting|error|masked)$/.test(state) ? state.replace('-', ' ') : undefined;
@@ -73,7 +81,10 @@ export function refusedLoadState(output: string): string | undefined {
 
 const unitSuffixPattern = /\.(?:service|socket|mount|target|timer|path|swap|automount|slice|scope|device)$/;
 
-/** With `.service` where no kind is named; `undefined`: no name for a unit. */
+/**
+ * Returns the full unit name, with `.service` added if it has no suffix. Returns undefined if the argument is not a
+ * valid unit name.
+ */
 export function unitName(argument: string | undefined): string | undefined {
   if (argument === undefined || !isUnitName(argument)) return undefined;
   return unitSuffixPattern.test(argument) ? argument : `${argument}.service`;

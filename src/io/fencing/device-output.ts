@@ -1,15 +1,18 @@
 /**
- * The one line of a device's output that logs and `status` may show: bounded, without control characters, and without
- * anything that the device was told in confidence.
+ * Picks the one line of a fence program's output that the log and the status show. The line is limited to 200 bytes,
+ * and has no control characters and none of the device's passwords.
  */
 import { isIP } from 'node:net';
 import { type FenceDevice, isSecretName } from '../../core/config/fencing/fence-device.ts';
 
 const maximumBytes = 200;
-/** Shorter values would blank out half of every line. */
+/** Shorter secrets are not masked, because they would match all over the line. */
 const minimumSecretLength = 3;
 
-/** Of a failure the last line that speaks of one (agents are written in Python, which warns at length), else the last. */
+/**
+ * Returns the last line that mentions an error, or else the last line. Interpreter warnings are skipped, since fence
+ * agents in Python print many.
+ */
 export function summarizeDeviceOutput(device: FenceDevice, output: string, errorOutput: string): string {
   const lines = [...withoutWarnings(output), ...withoutWarnings(errorOutput)].map(clean).filter((line) => line !== '');
   const errorLine = lines.findLast((line) =>
@@ -18,7 +21,7 @@ export function summarizeDeviceOutput(device: FenceDevice, output: string, error
   return shorten(withoutSecrets(device, errorLine ?? lines.at(-1) ?? ''));
 }
 
-/** What an interpreter says of the program, and not the program of the device: Python, Perl, the shell. */
+/** Warnings of Python, Perl and the shell, which are about the program and not about the device. */
 const interpreterWarnings = [
   /^(\S+:\d+: )?\w*Warning: /,
   /^(perl|bash|sh|python3?): warning: /,
@@ -27,7 +30,7 @@ const interpreterWarnings = [
   /^(\S+: )?warning: setlocale: /,
 ];
 
-/** Python shows the line of source behind it, indented. */
+/** Also removes the indented source line that Python prints after a warning. */
 function withoutWarnings(text: string): string[] {
   let isWarning = false;
   return text.split('\n').filter((line) => {
@@ -47,11 +50,16 @@ export function withoutSecrets({ parameters, pair }: FenceDevice, text: string):
     .reduce((shown, value) => shown.replaceAll(value, '***'), text);
 }
 
-/** Positional parameters have no names here, and any word may be a password: but for addresses and the pair's own names. */
+/**
+ * Positional parameters have no names, so any of them may be a password. Only IP addresses and the two node names are
+ * not masked.
+ */
 const isHarmless = (word: string, nodes: readonly (string | undefined)[]): boolean =>
   isIP(word) !== 0 || nodes.includes(word.toLowerCase());
 
-/** Without the time that agents put before a line: the log has its own. */
+/**
+ * Removes control characters, and the timestamp and level that agents put before a line, because the log adds its own.
+ */
 function clean(line: string): string {
   const printable = Array.from(line, (character) => (isControl(character) ? ' ' : character)).join('');
   return printable

@@ -1,7 +1,10 @@
 /**
- * A script of cluster-glue, `external/NAME`: called as `SCRIPT ACTION [HOST]` with its parameters as plain environment
- * variables, exit 0 or not. Before it acts it must list the target (S8: a device that does not know it proves nothing).
- * Its `status` tells of the device and not of the target's power, so its success is confirmed and never verified.
+ * The fence adapter for an `external/NAME` script of cluster-glue. The script is called as `SCRIPT ACTION [HOST]`, gets
+ * its parameters as environment variables, and reports success by exit code 0.
+ *
+ * The script must list the target (`gethosts`) before it is asked to act, because success from a device that does not
+ * know the target proves nothing. Its `status` action describes the device and not the target's power, so a success is
+ * reported as confirmed but never as verified.
  */
 
 import { nodeName } from '../../core/base/types.ts';
@@ -23,7 +26,7 @@ export function createExternalPlugin(device: FenceDevice, file: string): FenceAd
   const callScript = (run: FenceRun, environment: NamedParameters, ...args: string[]): Promise<ProcessResult> =>
     run.call({ file, args, environment });
 
-  /** The host argument for the target, or why there is none. */
+  /** Returns the host argument for the target, or a failure report if the device does not list it. */
   async function hostArgumentFor(
     run: FenceRun,
     environment: NamedParameters,
@@ -73,14 +76,17 @@ export function createExternalPlugin(device: FenceDevice, file: string): FenceAd
 const parametersUnknown: FenceReport = {
   outcome: 'failed',
   verified: false,
-  detail: 'it does not name its parameters (getconfignames), or there are fewer than it names',
+  detail: 'the script does not list its parameter names (getconfignames), or too few parameters are configured',
 };
 
-/** Names do not change while a script is installed. */
+/** The parameter names of each script. They do not change while it is installed. */
 const parameterNamesCache = new Map<string, readonly string[]>();
 const cacheSizeMax = 32;
 
-/** Positional parameters get their names from the script; the last one goes to the end of the line. */
+/**
+ * Returns the parameters by name. Positional parameters get their names from the script, and the last one takes the
+ * rest of the line.
+ */
 async function parametersOf(device: FenceDevice, file: string, run: FenceRun): Promise<NamedParameters | undefined> {
   const { parameters } = device;
   if (parameters.form === 'named') return parameters.values;

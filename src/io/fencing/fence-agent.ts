@@ -1,11 +1,11 @@
 /**
- * A fence agent (fence-agents API): no arguments, `name=value` lines on standard input. Exit 0 is success, and of
- * `status` ON; 2 is OFF; 1 is every failure.
+ * The fence adapter for an agent of the fence-agents package, such as `fence_ipmilan`. The agent takes no arguments and
+ * reads `name=value` lines from standard input. Exit code 0 means success (for `status`: ON), 2 means OFF, and 1 means
+ * failure.
  *
- * A reset is done as off, status, on: the answer goes out when the status says OFF, which is proof, and power is given
- * back afterwards. An agent without a status can say no more than "done".
- *
- * An attempt that is ended because nobody wants it any more may have cut the power already: it is given back as well.
+ * A reset is performed as off, status, on. The result is reported as soon as the status is OFF, which proves the
+ * fencing, and power is restored afterwards. With an agent that has no `status` action, the result is confirmed but not
+ * verified. An attempt that is cancelled may already have cut the power, so power is restored then too.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { nodeName } from '../../core/base/types.ts';
@@ -23,28 +23,31 @@ import {
 import type { FenceRun } from './fence-run.ts';
 
 const statusIsOff = 2;
-/** Between two looks at a device that still says ON. */
+/** The pause between two status queries while the device still reports ON. */
 const statusPollMs = 500;
-/** A device that says ON for so long after it said that it had switched off has not. */
+/** If the device still reports ON after this many queries, the power-off has failed. */
 const statusPollsMax = 6;
 
-/** What an agent's metadata say that it can do. */
+/** The capabilities that an agent declares in its metadata. */
 interface Capabilities {
   readonly actions: ReadonlySet<string>;
-  /** Parameter for the outlet: `plug`, or `port` of older agents. */
+  /** The name of the parameter that selects the outlet: `plug`, or `port` in older agents. */
   readonly plug: string | undefined;
-  /** `off` takes storage or network from the target, which lives on with its addresses. */
+  /**
+   * Fabric fencing: `off` only cuts the target off from storage or a network. The target keeps running with its
+   * addresses.
+   */
   readonly fabric: boolean;
 }
 
-/** Of an agent that does not tell. */
+/** The capabilities assumed for an agent without usable metadata. */
 const defaultCapabilities: Capabilities = {
   actions: new Set(['on', 'off', 'reboot', 'status', 'monitor']),
   plug: 'port',
   fabric: false,
 };
 
-/** The metadata of an agent do not change while it is installed. */
+/** The capabilities of each agent. They do not change while it is installed. */
 const capabilitiesCache = new Map<string, Capabilities>();
 const cacheSizeMax = 32;
 
@@ -57,7 +60,7 @@ export function createFenceAgent(device: FenceDevice, file: string): FenceAdapte
     const capabilities = await capabilitiesOf(file, run);
     if (capabilities.fabric) return refused(noProof);
     const switchesOff = capabilities.actions.has('off');
-    if (!switchesOff && action === 'off') return refused('the agent cannot switch off');
+    if (!switchesOff && action === 'off') return refused('the fence agent has no "off" action');
     const verb = switchesOff ? 'off' : 'reboot';
     const restoresPower = switchesOff && action === 'reset' && !staysOff && capabilities.actions.has('on');
     const restorePower = restoresPower
@@ -65,8 +68,8 @@ export function createFenceAgent(device: FenceDevice, file: string): FenceAdapte
       : {};
     const restoringIfCancelled = (report: FenceReport): FenceReport =>
       run.isEnded() ? { ...report, ...restorePower } : report;
-    // Ended while it waited for its turn, or while the agent told of itself: nothing has been switched.
-    if (run.isEnded()) return { outcome: 'unknown', verified: false, detail: 'nobody wants it any more' };
+    // The attempt was cancelled while it was queued or while the metadata was read. Nothing has been switched.
+    if (run.isEnded()) return { outcome: 'unknown', verified: false, detail: 'the attempt was cancelled' };
     const end = await callAgent(run, verb, target, capabilities);
     if (exitCodeOf(end) !== 0) return restoringIfCancelled(unconfirmedReport(device, verb, end));
     const done = { detail: describeResult(device, verb, end) };
@@ -96,7 +99,7 @@ export function createFenceAgent(device: FenceDevice, file: string): FenceAdapte
     const list = await callAgent(run, 'list', target, capabilities);
     const rows = list.kind === 'exited' && list.exitCode === 0 ? parseOutletList(list.output) : [];
     const outlet = outletOf(device, target) ?? target;
-    // An agent without a list of its own prints nothing and ends with 0.
+    // An agent that does not implement `list` prints nothing and exits with 0.
     if (rows.length === 0 || rows.includes(outlet.toLowerCase()))
       return { ok, detail: describeResult(device, verb, end) };
     return { ok: false, detail: `it does not list ${outlet}` };
@@ -114,11 +117,15 @@ const noProof = `${noProofTexts.fabric}: no proof; use a device that cuts its po
 
 const refused = (detail: string): FenceReport => ({ outcome: 'failed', verified: false, detail });
 
-/** Off was said and cannot be seen: a part of it done is not done. */
+/** Returns the report for a power-off that the agent acknowledged but that its status does not confirm. */
 function notVerifiedOff(device: FenceDevice, status: ProcessResult): FenceReport {
   if (exitCodeOf(status) === 0)
-    return { outcome: 'failed', verified: false, detail: 'it said that it switched off, and its status says ON' };
-  const detail = `it said that it switched off, and its status is not known: ${describeResult(device, 'status', status)}`;
+    return {
+      outcome: 'failed',
+      verified: false,
+      detail: 'the device acknowledged the power-off, but its status is still ON',
+    };
+  const detail = `the device acknowledged the power-off, but its status is unknown: ${describeResult(device, 'status', status)}`;
   return { outcome: 'unknown', verified: false, detail };
 }
 
@@ -126,7 +133,7 @@ async function pollUntilOff(run: FenceRun, queryStatus: () => Promise<ProcessRes
   let lastOnResult: ProcessResult | undefined;
   for (let polls = 1; ; polls += 1) {
     const end = await queryStatus();
-    // A look for which no time was left takes nothing back of what the one before it saw.
+    // If this query ran out of time, the ON that the previous query saw still stands.
     if (end.kind !== 'exited' && lastOnResult !== undefined) return lastOnResult;
     if (exitCodeOf(end) !== 0 || polls >= statusPollsMax || run.remainingMs() <= statusPollMs) return end;
     lastOnResult = end;
@@ -138,10 +145,13 @@ function parameterOf({ parameters }: FenceDevice, name: string): string | undefi
   return parameters.form === 'named' ? parameters.values[name] : undefined;
 }
 
-/** What the cluster consumes itself is not for the agent. */
+/** Configured parameters that are not passed to the agent, because the cluster interprets or sets them. */
 const notForAgents = /^(pcmk_|action$|nodename$)/;
 
-/** `pcmk_host_argument` names the parameter for the outlet, and `pcmk_off_action` what the agent calls switching off. */
+/**
+ * Builds the agent's standard input. `pcmk_host_argument` overrides the name of the outlet parameter, and
+ * `pcmk_off_action` and the like override the names of actions.
+ */
 function inputOf(device: FenceDevice, verb: string, target: string, defaultPlug: string | undefined): string {
   const values = device.parameters.form === 'named' ? device.parameters.values : {};
   const argument = values['pcmk_host_argument'];
@@ -157,13 +167,13 @@ function inputOf(device: FenceDevice, verb: string, target: string, defaultPlug:
     .join('');
 }
 
-/** Of the map, or as the line itself names it. */
+/** Returns the target's outlet from the host map, or else from the `plug` or `port` parameter. */
 function outletOf({ parameters }: FenceDevice, target: string): string | undefined {
   if (parameters.form !== 'named') return undefined;
   return plugOf(parameters, nodeName(target)) ?? parameters.values['plug'] ?? parameters.values['port'];
 }
 
-/** Rows of `list`: `outlet,alias`, one a line. */
+/** Parses the output of `list`, which has one `outlet,alias` per line, into lower-case names. */
 function parseOutletList(output: string): string[] {
   return output
     .split('\n')
@@ -186,7 +196,7 @@ export function readMetadata(text: string): Capabilities | undefined {
   const actions = new Set([...text.matchAll(/<action\b[^>]*\bname="([^"]+)"/g)].map((match) => match[1]!));
   if (actions.size === 0) return undefined;
   const parameters = new Set([...text.matchAll(/<parameter\b[^>]*\bname="([^"]+)"/g)].map((match) => match[1]!));
-  // fence-agents print `automatic="1"` for every agent of theirs that has the option fabric_fencing.
+  // The fence-agents package prints `automatic="1"` for every agent that has the option `fabric_fencing`.
   const on = /<action\b[^>]*\bname="on"[^>]*>/.exec(text)?.[0] ?? '';
   return {
     actions,

@@ -1,6 +1,7 @@
 /**
- * Several devices that count as one, as where a machine has two power supplies: it is off when each of them has said OFF. One after
- * the other rebooting its outlet would never leave it without power, so each must be seen to be off before the next one counts.
+ * The fence adapter for a fencing level: several devices that must all succeed, for example the two power supplies of
+ * one machine. The devices are powered off one after the other, and power is restored only after the last. Rebooting
+ * each outlet in turn would never leave the machine without power, so in a reset every device must be verified as OFF.
  */
 import { exitCodeOf, type FenceAdapter, type FenceReport, type ProbeReport } from './fence-report.ts';
 import type { FenceRun } from './fence-run.ts';
@@ -21,17 +22,17 @@ export function createFenceLevel(
         return withRestoreSteps({
           outcome: 'failed',
           verified: false,
-          detail: `${name}: rebooted, and not seen to be off`,
+          detail: `${name}: rebooted, but not verified as off`,
         });
     }
     return withRestoreSteps({
       outcome: 'confirmed',
       verified: true,
-      detail: `off by ${parts.map(({ name }) => name).join(', ')}`,
+      detail: `powered off by ${parts.map(({ name }) => name).join(', ')}`,
     });
   }
 
-  /** The first that has something to say against it. */
+  /** Runs the query on each device in sequence, and prefixes each report with the device's name. */
   async function queryAll(query: (adapter: FenceAdapter) => Promise<ProbeReport>): Promise<ProbeReport[]> {
     const reports: ProbeReport[] = [];
     for (const { name, adapter } of parts) {

@@ -1,4 +1,7 @@
-/** What an attempt, or a question whether a device could act, ends with; and how programs' ends are read. */
+/**
+ * The interface of a fence adapter, which drives one kind of fence device for `fencer.ts`, and the reports that it
+ * returns. It also has the helpers with which the adapters turn a program's exit status into a report.
+ */
 import type { FenceDevice } from '../../core/config/fencing/fence-device.ts';
 import type { FenceAction, FenceOutcome, FencePower } from '../../core/node/fencing/settings.ts';
 import type { ProcessResult } from '../process/agent-process.ts';
@@ -7,10 +10,13 @@ import type { FenceRun } from './fence-run.ts';
 
 export interface FenceReport {
   readonly outcome: FenceOutcome;
-  /** The device's own status said OFF afterwards. */
+  /** The device's status was OFF after the action. */
   readonly verified: boolean;
   readonly detail: string;
-  /** Best effort, after the answer has gone out: power is given back. */
+  /**
+   * Powers the target on again. It is run after the result has been reported, and its failure does not change the
+   * result.
+   */
   readonly restorePower?: (run: FenceRun) => Promise<ProcessResult>;
 }
 
@@ -20,16 +26,16 @@ export interface ProbeReport {
   readonly power?: FencePower;
 }
 
-/** How a kind of device is driven. Each is told to act, or only asked. */
+/** Drives one kind of device. `probe` checks that the device works, without affecting the target. */
 export interface FenceAdapter {
   fence(run: FenceRun, action: FenceAction, target: string): Promise<FenceReport>;
   probe(run: FenceRun, target: string): Promise<ProbeReport>;
-  /** Whether the target has power; absent where such a device cannot tell. */
+  /** Queries whether the target has power. Absent if this kind of device cannot report that. */
   power?(run: FenceRun, target: string): Promise<ProbeReport>;
   switchOn(run: FenceRun, target: string): Promise<ProbeReport>;
 }
 
-/** It ended by itself with this code; undefined when it was killed, or died, or never ran. */
+/** Returns the exit code, or undefined if the program was killed or never ran. */
 export function exitCodeOf(end: ProcessResult): number | undefined {
   return end.kind === 'exited' ? end.exitCode : undefined;
 }
@@ -37,9 +43,9 @@ export function exitCodeOf(end: ProcessResult): number | undefined {
 export function describeResult(device: FenceDevice, action: string, end: ProcessResult): string {
   switch (end.kind) {
     case 'not-started':
-      return `${action}: it could not be run (${end.reason})`;
+      return `${action}: the program could not be run (${end.reason})`;
     case 'timeout':
-      return `${action}: no end in time, killed`;
+      return `${action}: timed out and was killed`;
     case 'signalled':
       return `${action}: ended by ${end.signal}`;
     default: {
@@ -50,8 +56,8 @@ export function describeResult(device: FenceDevice, action: string, end: Process
 }
 
 /**
- * S8: an action that did not end with success. What said "no" by itself has failed; of what was killed or died nobody
- * knows whether it had done its work.
+ * Returns the report for an action that did not succeed. A program that exited with an error or never ran has `failed`.
+ * If it was killed, the outcome is `unknown`, because it may have acted. Neither counts as a confirmation.
  */
 export function unconfirmedReport(device: FenceDevice, action: string, end: ProcessResult): FenceReport {
   const outcome = end.kind === 'exited' || end.kind === 'not-started' ? 'failed' : 'unknown';

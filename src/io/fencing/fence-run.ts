@@ -1,7 +1,7 @@
 /**
- * One call of a device's program, within what is left of the attempt's time. Its environment is made anew, no shell sees
- * a word of it, and secrets go to its standard input or its environment. It runs in a process group of its own, which
- * gets TERM and then KILL when the time is over or when something more urgent must be done with the device.
+ * Runs the programs of one fencing attempt or probe, one after the other, within one shared timeout. Each program gets
+ * a fresh environment and its own process group, and no shell is involved. Secrets are passed on standard input or in
+ * the environment, never as arguments. A program is terminated when the time is up, or when the run is cancelled.
  */
 import { mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,24 +11,27 @@ import { resetOutOfMemoryScore } from '../process/oom-score.ts';
 export interface DeviceCommand {
   readonly file: string;
   readonly args: readonly string[];
-  /** Beside what every device gets. */
+  /** Variables in addition to the base environment. */
   readonly environment?: Readonly<Record<string, string>>;
   readonly input?: string;
 }
 
-/** Runs one program after the other for one attempt; what is running when it is ended is killed. */
+/** The sequence of programs of one attempt or probe. */
 export interface FenceRun {
   call(call: DeviceCommand): Promise<ProcessResult>;
   remainingMs(): number;
   isEnded(): boolean;
-  /** What runs is killed, and nothing is run any more. */
+  /** Cancels the run: kills the running program and refuses further calls. */
   end(): void;
 }
 
 export interface FenceEnvironment {
-  /** Directory for the tools that scripts of cluster-glue expect in their PATH. */
+  /** The directory of the helper tools that cluster-glue scripts expect in their PATH. */
   readonly toolsDir: string;
-  /** Marks the processes of this host, so that its successor finds what it left behind. */
+  /**
+   * The value of `PAIRBEAT_FENCING` in each program's environment, by which a successor of this process finds leftover
+   * programs.
+   */
   readonly marker: string;
   readonly nowMs: () => number;
 }
@@ -70,7 +73,10 @@ function baseEnvironment({ toolsDir, marker }: FenceEnvironment): Record<string,
   return { PATH: `${toolsDir}:${systemPath}`, LANG: 'C', LC_ALL: 'C', HOME: '/root', [fenceMarker]: marker };
 }
 
-/** Scripts of cluster-glue log through `ha_log.sh LEVEL words`: here to their standard error, from where we log. */
+/**
+ * Scripts of cluster-glue log by calling `ha_log.sh LEVEL text`. This replacement writes to standard error, which
+ * Pairbeat collects.
+ */
 const logTool = '#!/bin/sh\nlevel=$1\n[ $# -gt 0 ] && shift\nprintf "%s: %s\\n" "$level" "$*" >&2\n';
 
 export function installTools(toolsDir: string): void {

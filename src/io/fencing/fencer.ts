@@ -1,7 +1,10 @@
 /**
- * Runs fence devices: told to act, or asked whether they could. A device does one thing at a time, and what is urgent goes
- * first: a probe, or power that is being given back, is broken off for an attempt. Nothing is remembered; an attempt whose
- * host dies is unknown. An attempt ends with the daemon that wants it: it must not hit a node that has been heard since.
+ * Runs fencing attempts and device probes, with the adapter that fits each device. It normally runs in the agent host,
+ * and in the daemon while no host is available.
+ *
+ * A device does one thing at a time. An attempt preempts a probe, and also the restoring of power. Nothing is stored,
+ * so the outcome of an attempt whose process dies is unknown. An attempt must end with the daemon that requested it,
+ * because it could otherwise hit a peer that has come back since.
  */
 import { readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -25,28 +28,31 @@ export interface FencerSystem {
   readonly devices: () => readonly FenceDevice[];
   readonly haDir: () => string;
   readonly toolsDir: () => string;
-  /** Where a parameter file lies while a plugin reads it. */
+  /** The directory for the temporary parameter file of a stonith plugin. */
   readonly secretsDir: string;
   readonly marker: string;
   readonly log: (level: LogLevel, message: Problem) => void;
 }
 
 export interface Fencer {
-  /** Answers always, and within the call's time and a moment. */
+  /** Always resolves, at the latest shortly after the call's timeout. */
   fence(call: FenceCall): Promise<FenceResult>;
-  /** Its target is there after all: what runs for it is killed. */
+  /** Cancels an attempt because the target is alive after all, and kills its program. */
   end(attempt: number): void;
-  /** Undefined when an attempt with the device went first. */
+  /** Resolves to undefined if an attempt on the same device preempted the probe. */
   probe(probe: FenceProbe): Promise<FenceProbeResult | undefined>;
-  /** Whoever asked is gone: ends every attempt and question, running or waiting; those who wait are answered. Kills at once. */
+  /**
+   * Cancels all running and waiting attempts and probes, because the daemon that requested them is gone. Their programs
+   * are killed at once, and their promises still resolve.
+   */
   endAll(): void;
 }
 
-/** Attempts under way at once, over all devices; and as many questions, which take no attempt's place. */
+/** The limit on concurrent attempts over all devices. Probes have a separate limit of the same size. */
 const runsMax = 8;
 const powerOnTimeoutMs = 60_000;
 
-/** After an attempt was called back: how often and for how long its late effect is looked for. */
+/** After a cancelled power-off, the target's power is checked at this interval, in case the device acts late. */
 const lateCheckMs = 2000;
 const lateChecksMax = 10;
 
@@ -56,9 +62,9 @@ interface DeviceWithAdapter {
 }
 
 interface DeviceQueue {
-  /** Resolves when nothing runs on the device any more. */
+  /** Resolves when everything queued so far has finished. */
   free: Promise<void>;
-  /** What gives way, running or waiting for its turn. */
+  /** The running and waiting work that an attempt cancels. */
   readonly preemptible: Set<FenceRun>;
 }
 
@@ -66,7 +72,10 @@ export function createFencer(system: FencerSystem): Fencer {
   const queues = new Map<string, DeviceQueue>();
   const attempts = { running: 0 };
   const probes = { running: 0 };
-  /** What somebody waits for. Power that is being given back is not among them: it harms nobody. */
+  /**
+   * The attempts and probes that a daemon waits for. Restoring power is not included, because it is harmless and need
+   * not be cancelled.
+   */
   const activeRuns = new Set<FenceRun>();
   const byAttempt = new Map<number, FenceRun>();
 
@@ -76,7 +85,10 @@ export function createFencer(system: FencerSystem): Fencer {
     return queue;
   };
 
-  /** One after the other on a device, whatever becomes of them. One that was ended meanwhile runs nothing in its turn. */
+  /**
+   * Runs `work` after all earlier work on the device, whether that succeeded or not. A run that was cancelled meanwhile
+   * starts no program.
+   */
   async function enqueue<Value>(
     queue: DeviceQueue,
     run: FenceRun,
@@ -102,7 +114,7 @@ export function createFencer(system: FencerSystem): Fencer {
 
   function adapterOf(name: string, target: NodeName): DeviceWithAdapter | string {
     const device = system.devices().find((candidate) => candidate.name === name);
-    if (device === undefined) return 'this node has no such device any more';
+    if (device === undefined) return 'this device is no longer configured on this node';
     if (device.parts === undefined) return adapterFor(device, target);
     const parts: { readonly name: string; readonly adapter: FenceAdapter }[] = [];
     for (const part of device.parts) {
@@ -120,7 +132,7 @@ export function createFencer(system: FencerSystem): Fencer {
     if (ownOutlet !== undefined)
       return `its parameters name ${ownOutlet}, which is this machine itself: not used against ${target}`;
     const file = findFenceProgram(device.type, system.haDir());
-    if (file === undefined) return 'its program is not installed, or others may write to it';
+    if (file === undefined) return 'its program is not installed, or is writable by other users';
     if (device.kind === 'agent') return { device, adapter: createFenceAgent(device, file) };
     if (device.kind === 'plugin') return { device, adapter: createStonithPlugin(device, file, system.secretsDir) };
     installTools(system.toolsDir());
@@ -137,7 +149,7 @@ export function createFencer(system: FencerSystem): Fencer {
     return answer;
   }
 
-  /** Best effort: the target is off, which is all that was promised. */
+  /** Restores power and logs the result. A failure does not affect the fencing, which has succeeded. */
   async function powerOn(
     queue: DeviceQueue,
     { device }: DeviceWithAdapter,
@@ -154,8 +166,8 @@ export function createFencer(system: FencerSystem): Fencer {
   }
 
   /**
-   * Off was said, and is wanted no more: the device may have done it, may do it yet, or never. Power is given back at once,
-   * and once more if it goes after all.
+   * Handles an attempt that was cancelled after the power-off was requested. The device may have acted, may still act,
+   * or may never act. So power is restored at once, and once more if the target goes off later.
    */
   async function undoCancelledPowerOff(
     queue: DeviceQueue,
@@ -170,7 +182,7 @@ export function createFencer(system: FencerSystem): Fencer {
       await delay(lateCheckMs, undefined, { ref: false });
       const run = createFenceRun(fenceEnvironment(), powerOnTimeoutMs);
       const report = await enqueue(queue, run, true, () => power(run, target));
-      // Another attempt has gone first: what it does is wanted.
+      // A new attempt has preempted this check, and its power-off must not be undone.
       if (run.isEnded()) return;
       if (report.power === 'off') return powerOn(queue, found, target, restorePower);
     }
@@ -204,7 +216,7 @@ export function createFencer(system: FencerSystem): Fencer {
       const report = await withinLimit<FenceReport>(
         attempts,
         run,
-        { outcome: 'failed', verified: false, detail: 'too many attempts are under way' },
+        { outcome: 'failed', verified: false, detail: 'too many fencing attempts are in progress' },
         (detail) => ({ outcome: 'unknown', verified: false, detail }),
         () => {
           for (const preemptible of queue.preemptible) preemptible.end();
@@ -234,7 +246,7 @@ export function createFencer(system: FencerSystem): Fencer {
       const report = await withinLimit<ProbeReport>(
         probes,
         preemptible,
-        { ok: false, detail: 'too many devices are being asked' },
+        { ok: false, detail: 'too many device probes are in progress' },
         (detail) => ({ ok: false, detail }),
         () =>
           enqueue(queue, preemptible, true, async () => {
@@ -256,22 +268,26 @@ export function createFencer(system: FencerSystem): Fencer {
   };
 }
 
-/** A device that cannot tell is no worse for it: whether it works is another question. */
+/** Queries the target's power. A device that cannot report it is probed instead, and does not count as broken. */
 async function powerOf(adapter: FenceAdapter, run: FenceRun, target: string): Promise<ProbeReport> {
   return adapter.power === undefined ? adapter.probe(run, target) : adapter.power(run, target);
 }
 
-/** One that forks while it is being ended leaves a child that was not there when the processes were listed. */
+/** The search is repeated, because a process that forks while it is being killed leaves a child that was not listed. */
 const reapRoundsMax = 10;
 
-/** What a process that is gone left running must not switch anything off later, when nobody expects it any more. */
+/**
+ * Kills the fence programs that carry `marker`, and returns their process IDs. A program left by a dead daemon or agent
+ * host must not power off the peer later, when that is no longer expected.
+ */
 export function reapFencing(marker: string): number[] {
   const markerVariable = `${fenceMarker}=${marker}`;
   const reaped = new Set<number>();
   for (let round = 0; round < reapRoundsMax; round += 1) {
     const present = allProcesses().filter(({ pid, state }) => pid !== process.pid && state !== 'Z' && !reaped.has(pid));
     const marked = new Set(present.map(({ pid }) => pid).filter((pid) => environmentOf(pid).includes(markerVariable)));
-    // A device leads a session of its own. What is in it may show no mark: no process does in the middle of an exec.
+    // A fence program leads its own session. The whole session is killed, because a process shows no environment, and
+    // so no marker, during an exec.
     const pids = present
       .filter(({ pid, session }) => marked.has(pid) || marked.has(session) || reaped.has(session))
       .map(({ pid }) => pid);
@@ -284,7 +300,9 @@ export function reapFencing(marker: string): number[] {
   return [...reaped];
 }
 
-/** Of attempts that a daemon makes itself. The next daemon of this node finds by it what became nobody's. */
+/**
+ * Returns the marker for fence programs that a daemon runs itself. The next daemon of this node finds leftovers by it.
+ */
 export const daemonMarker = (hostIdentityFile: string): string => `${hostIdentityFile} daemon`;
 
 function environmentOf(pid: number): string[] {

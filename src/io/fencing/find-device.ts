@@ -1,7 +1,7 @@
 /**
- * Where the program of a fence device lies: own ones in `<ha-dir>/stonith`, agents of fence-agents in /usr/sbin, scripts
- * and plugins of cluster-glue below /usr/lib/stonith/plugins. The host runs it as root, so a file that somebody else
- * may write to is refused.
+ * Finds the program of a fence device. The administrator's own programs are in `<ha-dir>/stonith`, agents of the
+ * fence-agents package in /usr/sbin, and scripts and plugins of cluster-glue below /usr/lib/stonith/plugins. The
+ * program runs as root, so a file that other users may write to is refused.
  */
 import { type Stats, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,10 +9,10 @@ import { type FenceDeviceKind, fenceKindOf, fenceProgramOf } from '../../core/co
 
 const agentDirectories = ['/usr/sbin', '/sbin', '/usr/local/sbin'];
 const pluginDirectories = ['/usr/lib/stonith/plugins', '/usr/lib64/stonith/plugins', '/usr/local/lib/stonith/plugins'];
-/** The command of cluster-glue that loads a plugin. */
+/** The cluster-glue command that loads a plugin. */
 export const stonithCommand = '/usr/sbin/stonith';
 
-/** The executable to run, or undefined. Of a plugin: the `stonith` command. */
+/** Returns the executable to run, or undefined if there is none. For a plugin, this is the `stonith` command. */
 export function findFenceProgram(type: string, haDir: string): string | undefined {
   const kind = fenceKindOf(type);
   if (kind === undefined) return undefined;
@@ -21,7 +21,10 @@ export function findFenceProgram(type: string, haDir: string): string | undefine
   return places.find((file) => isTrusted(file) && isExecutable(file));
 }
 
-/** Undefined when the device can be run. */
+/**
+ * Returns the places where the program is expected, for an error message. Returns undefined if it is installed or the
+ * type is unknown.
+ */
 export function missingFenceProgram(
   type: string,
   haDir: string,

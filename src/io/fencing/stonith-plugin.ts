@@ -1,6 +1,7 @@
 /**
- * A plugin of cluster-glue, through its `stonith` command: positional parameters in a file that only root can read, named
- * ones in the environment (`-E`). Its exit code is all there is: confirmed, never verified.
+ * The fence adapter for a compiled plugin of cluster-glue, which is driven through the `stonith` command. To keep
+ * passwords off the command line, positional parameters are passed in a temporary file that only root can read, and
+ * named ones in the environment (`-E`). The exit code is the only result, so a success is confirmed but never verified.
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

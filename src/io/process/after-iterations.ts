@@ -1,6 +1,7 @@
 /**
- * Lets the event loop read its sockets before silence is believed: timers fire before sockets are read, so after a
- * pause a deadline passes although the word that moves it has already arrived.
+ * Calls `done` after some iterations of the event loop, so that sockets and pipes are read first. Code that handles a
+ * timeout uses it. Node runs expired timers before it reads sockets, so after a stall of this process a timeout fires
+ * although the awaited message has already arrived.
  */
 export function afterIterations(iterations: number, done: () => void): void {
   if (iterations === 0) done();

@@ -1,9 +1,13 @@
 /**
- * Runs one command of an agent: own session and process group, no terminal, bounded output, a deadline.
+ * Runs one invocation of a resource agent, fence agent or hook: in its own session and process group, without a
+ * terminal, with bounded output and a timeout. At the timeout the whole group gets SIGTERM, and SIGKILL two seconds
+ * later. Nothing is killed after a normal exit.
  *
- * Whatever an agent does must not hold the host up (F9): output is kept up to 64 KiB and read no faster than a limit;
- * a service that inherits the pipes does not delay the end, and its pipes are read on, so that it is not killed by
- * writing; at the deadline the whole group gets TERM, and KILL two seconds later. Nothing is killed on success.
+ * A service that the agent started may inherit its pipes. That does not delay the result, and the pipes are still read
+ * afterwards, so that the service is not killed by SIGPIPE.
+ *
+ * This file uses `node:child_process` and not execa, because it manages the process group itself, and because the
+ * guardian must be able to stop resources without loading a library.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { afterIterations } from './after-iterations.ts';
@@ -15,11 +19,11 @@ export interface AgentCommand {
   readonly args: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
   readonly timeoutMs: number;
-  /** Written to its standard input, which is then closed; without it there is none. */
+  /** Text for standard input, which is closed afterwards. Without it, standard input is /dev/null. */
   readonly input?: string;
-  /** How long a group that got TERM may take before it gets KILL. */
+  /** The time between SIGTERM and SIGKILL. */
   readonly killAfterMs?: number;
-  /** Called at once with the id, which is also that of its process group. */
+  /** Called immediately with the process ID, which is also the ID of the process group. */
   started(pid: number): void;
 }
 
@@ -27,24 +31,28 @@ export type ProcessResult =
   | { readonly kind: 'exited'; readonly exitCode: number; readonly output: string; readonly errorOutput: string }
   | { readonly kind: 'signalled'; readonly signal: string; readonly output: string; readonly errorOutput: string }
   | { readonly kind: 'timeout'; readonly output: string; readonly errorOutput: string }
-  /** Never ran: no process, no memory, no interpreter. */
+  /**
+   * The program never ran, for example for lack of memory or of its interpreter. `isTransient`: a retry may succeed.
+   */
   | { readonly kind: 'not-started'; readonly reason: string; readonly isTransient: boolean };
 
 export interface AgentProcess {
   readonly ended: Promise<ProcessResult>;
-  /** Ends it now, with its group; `ended` answers `timeout`. */
+  /** Kills the process group now. `ended` then resolves with `timeout`. */
   kill(): void;
 }
 
 const defaultKillAfterMs = 2000;
-/** Looks at every process of the machine, so ever more rarely. */
+/** The poll for the end of a process group reads every process of the machine, so its interval doubles each time. */
 const firstPollMs = 10;
 const longestPollMs = 320;
-/** A process in uninterruptible sleep does not even die of KILL: the result must not wait for it. */
+/** How long to wait after SIGKILL. A process in uninterruptible sleep survives it, and must not delay the result. */
 const afterKillMs = 500;
-/** Turns of the event loop without a byte after which the pipes of an ended agent count as read. */
+/**
+ * After this many iterations of the event loop without new output, the pipes of an exited process count as fully read.
+ */
 const quietIterations = 2;
-/** A service that goes on writing is not waited for. */
+/** The limit on those iterations, in case a started service keeps writing. */
 const maximumIterations = 64;
 
 export function runAgentProcess(command: AgentCommand): AgentProcess {
@@ -71,7 +79,7 @@ export function runAgentProcess(command: AgentCommand): AgentProcess {
   return supervise(child, pid, output, command);
 }
 
-/** One that does not read, or is gone, is judged by how it ends. */
+/** Writes the input. A write error is ignored, because only the exit status decides the result. */
 function writeInput(child: ChildProcess, input: string | undefined): void {
   child.stdin?.on('error', () => undefined);
   if (input !== undefined) child.stdin?.end(input);
@@ -93,7 +101,8 @@ function supervise(child: ChildProcess, pid: number, output: ProcessOutput, comm
   const expire = (): void => {
     if (child.exitCode === null && child.signalCode === null) endGroup('SIGTERM');
   };
-  // After a stall of this process the timer runs before the exit of an agent is noticed that has finished in time.
+  // After a stall of this process, the timer fires before the exit of a child that finished in time is noticed. So
+  // pending events are handled first.
   const timer = setTimeout(() => afterIterations(quietIterations, expire), command.timeoutMs);
   child.once('exit', (exitCode, signalName) => {
     clearTimeout(timer);
@@ -104,7 +113,7 @@ function supervise(child: ChildProcess, pid: number, output: ProcessOutput, comm
   return { ended, kill: () => endGroup('SIGKILL') };
 }
 
-/** Done when nobody of the group runs any more, or a moment after KILL. */
+/** Terminates a process group. Calls `done` when none of its processes runs any more, or shortly after SIGKILL. */
 function endProcessGroup(pid: number, killAfterMs: number, done: () => void): void {
   signal(-pid, killAfterMs === 0 ? 'SIGKILL' : 'SIGTERM');
   const beganAt = performance.now();
@@ -122,15 +131,15 @@ function endProcessGroup(pid: number, killAfterMs: number, done: () => void): vo
   setTimeout(() => poll(firstPollMs), firstPollMs);
 }
 
-/** Ended processes stay in their group until somebody collects them, which in a container may be never. */
+/** Returns whether the group has a process that is not a zombie. In a container, zombies may never be reaped. */
 function groupRuns(group: number): boolean {
   if (!signal(-group, 0)) return false;
   return allProcesses().some((process) => process.processGroup === group && process.state !== 'Z');
 }
 
 /**
- * What the agent wrote lies in the pipes when it has ended, so a few turns of the event loop read it all. Waiting for
- * the pipes to close instead would wait for every service that was started and kept them.
+ * Calls `done` once the output of an exited process has been read, which takes a few iterations of the event loop.
+ * Waiting for the pipes to close would mean waiting for every service that inherited them.
  */
 function afterOutputRead(output: ProcessOutput, done: () => void): void {
   let seen = output.bytesSeen();
@@ -156,7 +165,7 @@ function outputTexts(output: ProcessOutput): { readonly output: string; readonly
   return { output: output.stdout(), errorOutput: output.stderr() };
 }
 
-/** The machine has run out of something, or the file is being written: a moment later it may be different. */
+/** Errors that may go away: the machine has run out of a resource, or the file is being written. */
 const transientErrorCodes: ReadonlySet<string> = new Set(['EAGAIN', 'EMFILE', 'ENFILE', 'ENOMEM', 'ETXTBSY']);
 
 function notStarted(error: unknown): ProcessResult {

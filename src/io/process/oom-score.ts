@@ -1,4 +1,7 @@
-/** The daemon and this host may be protected from the out-of-memory killer; what agents start must not be (proc(5)). */
+/**
+ * Resets the out-of-memory score of a child process (`oom_score_adj` in proc(5)). The daemon and the agent host may be
+ * protected from the OOM killer. Agents, and the services that they start, must not inherit that protection.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 
 let ownScore: string | undefined;
@@ -8,6 +11,6 @@ export function resetOutOfMemoryScore(pid: number): void {
     ownScore ??= readFileSync('/proc/self/oom_score_adj', 'latin1').trim();
     if (ownScore !== '0') writeFileSync(`/proc/${pid}/oom_score_adj`, '0');
   } catch {
-    // It has ended already, or /proc says no: it keeps the score.
+    // The process has already exited, or the write is not permitted. It keeps its score.
   }
 }

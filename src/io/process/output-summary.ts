@@ -1,20 +1,26 @@
-/** The one line of an agent's output that an administrator should see. */
+/**
+ * Picks the one line of an agent's or hook's output that best explains its result. The line becomes the reason of the
+ * operation in the log and the status.
+ */
 
 const maximumLength = 300;
 const exitReasonPrefix = 'ocf-exit-reason:';
 
-/** Programs name the grave ones themselves; what they print afterwards is mostly that they end. The first is the cause. */
+/**
+ * Severity labels, the most severe first. The first line with such a label is usually the cause; later lines mostly
+ * report the exit.
+ */
 const severityPatterns = [
   /\b(?:FATAL|PANIC|EMERG)\b|\[emerg\]/,
   /\b(?:CRITICAL|CRIT)\b|\[crit\]/,
   /\bERROR\b|\[error\]/,
 ];
-/** What the functions of init scripts print behind every failure. */
+/** The bare "failed" that init script functions print after every failure. It explains nothing. */
 const bareFailurePattern = /^[\s.]*(?:\[\s*)?fail(?:ed|ure)?(?:\s*\])?[\s.!]*$/i;
 
 /**
- * The last `ocf-exit-reason:` of standard error (OCF API 1.1), else the first line that calls itself fatal or an error, else
- * the last line that says something, of standard error before that of output.
+ * Returns the first of these that exists: the last `ocf-exit-reason:` on standard error (OCF API 1.1), the first line
+ * of the highest severity, the last informative line of standard error, or that of standard output.
  */
 export function summarizeOutput(output: string, errorOutput: string): string | undefined {
   const [errors, others] = [errorOutput.split('\n'), output.split('\n')];
@@ -37,7 +43,7 @@ function lastLine(lines: readonly string[]): string {
   return clean(nonEmpty.findLast((line) => !bareFailurePattern.test(line)) ?? nonEmpty.at(-1) ?? '');
 }
 
-/** Agents' words end up in logs and on terminals: no control characters, bounded. */
+/** Removes control characters and limits the length, because the line ends up in logs and on terminals. */
 function clean(line: string): string {
   const printable = Array.from(line, (character) => (isControl(character) ? ' ' : character))
     .join('')

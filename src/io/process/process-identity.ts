@@ -1,12 +1,13 @@
 /**
- * Which process a process id means. Ids are reused, so whoever kills later than at once compares the start time
- * (field 22 of /proc/PID/stat, proc(5)) and kills only what it recorded.
+ * Identifies, lists and signals processes through /proc. The kernel reuses process IDs, so a process is identified by
+ * its ID together with its start time (field 22 of /proc/PID/stat). Code that kills a recorded process later compares
+ * both.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 
 export interface ProcessIdentity {
   readonly pid: number;
-  /** Clock ticks after boot. */
+  /** In clock ticks since boot. */
   readonly startTime: number;
 }
 
@@ -24,7 +25,7 @@ export function processRecord(pid: number): ProcessRecord | undefined {
   }
 }
 
-/** The name in parentheses may contain anything, also parentheses: fields count from the last one. */
+/** Parses /proc/PID/stat. The command name may itself contain parentheses, so fields are counted from the last one. */
 export function parseStat(stat: string): ProcessRecord | undefined {
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   const pid = Number.parseInt(stat, 10);
@@ -46,7 +47,10 @@ export function allProcesses(): ProcessRecord[] {
     .filter((record) => record !== undefined);
 }
 
-/** Sends the signal; false when there is nobody (any more). */
+/**
+ * Sends a signal to a process, or to a process group if `target` is negative. Returns false if that failed, usually
+ * because the target is gone.
+ */
 export function signal(target: number, name: NodeJS.Signals | 0): boolean {
   try {
     process.kill(target, name);

@@ -1,6 +1,7 @@
 /**
- * Standard output and error of one agent, bounded: the first and the last 32 KiB are kept. A pipe that pours without
- * end is read at a limited rate, because the host runs at real-time priority and must not be kept busy by it (S18).
+ * Collects the standard output and standard error of a child process for `agent-process.ts`. Of each stream it keeps
+ * the first and the last 32 KiB. A stream that produces output endlessly is read at a limited rate, because the agent
+ * host runs at real-time priority and must not be kept busy: S18 (bounded resources).
  */
 import type { ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
@@ -8,19 +9,24 @@ import type { Readable } from 'node:stream';
 export interface ProcessOutput {
   stdout(): string;
   stderr(): string;
-  /** Grows with every byte: unchanged over a turn of the event loop means that the pipes were empty. */
+  /**
+   * The number of bytes read so far. If it does not change during an iteration of the event loop, the pipes were empty.
+   */
   bytesSeen(): number;
   closed(): boolean;
-  /** The agent has ended: what is left in the pipes is read without pause. */
+  /** Reads what is left in the pipes without throttling. It is called when the process has exited. */
   readRemainder(): void;
 }
 
 const bytesKeptAtEachEnd = 32 * 1024;
-/** Read without pause up to here, afterwards one burst a pause: about 25 MB/s at most. */
+/**
+ * Up to this many bytes are read without throttling. After that, reading pauses after each burst, which limits it to
+ * about 25 MB/s.
+ */
 const unthrottledBytes = 1 << 20;
 const burstBytes = 256 * 1024;
 const pauseMs = 10;
-/** Capacity of a pipe, pipe(7). */
+/** The capacity of a pipe, see pipe(7). */
 const pipeBytes = 64 * 1024;
 
 export function collectOutput(child: ChildProcess): ProcessOutput {
@@ -66,7 +72,7 @@ function collectStream(stream: Readable | null): StreamCollector {
   stream?.once('close', () => {
     closed = true;
   });
-  // A pipe that breaks says nothing about the agent; its exit does.
+  // A pipe error is ignored, because only the exit status decides the result.
   stream?.on('error', () => undefined);
   return {
     text() {

@@ -1,14 +1,18 @@
 /**
- * Starting a program as another user, with that user's supplementary groups. Node's own `uid` and `gid` options drop all
- * of those, so the calling thread takes the user's identity for the moment of the fork: on Linux each thread has its own
- * (credentials(7)), the C library only pretends otherwise, so the raw system calls are used. The child inherits it; the
- * saved user id by which this thread finds back is overwritten in the child by exec, so there is no way back from there.
+ * Starts a program as another user, with that user's supplementary groups. The agent host uses it for respawn programs
+ * and for programs of built-in agents. It uses `node:child_process`, because the fork must happen synchronously inside
+ * this function.
+ *
+ * Node's `uid` and `gid` options drop all supplementary groups. So the calling thread takes the user's identity for the
+ * moment of the fork, and the child inherits it. On Linux each thread has its own credentials (credentials(7)), but the
+ * C library changes them for all threads, so raw system calls are used. The thread returns to root through its saved
+ * user ID. In the child, exec overwrites that ID, so the child cannot regain root.
  */
 import { type ChildProcess, type SpawnOptions, spawn } from 'node:child_process';
 import { libc } from '../system/libc.ts';
 import type { User } from '../system/users.ts';
 
-/** setgroups, setresuid, setresgid (the kernel's system call tables). */
+/** The system call numbers for each architecture. */
 const systemCalls: Readonly<Record<string, readonly [setgroups: number, setresuid: number, setresgid: number]>> = {
   x64: [116, 117, 119],
   arm64: [159, 147, 149],
@@ -16,11 +20,11 @@ const systemCalls: Readonly<Record<string, readonly [setgroups: number, setresui
 
 export interface SpawnedAsUser {
   readonly child: ChildProcess;
-  /** False where the supplementary groups of the user could not be given. */
+  /** False if the user's supplementary groups could not be set. */
   readonly withGroups: boolean;
 }
 
-/** Throws what `spawn` throws, and when this process may not become that user. */
+/** Throws if `spawn` throws, or if this process is not allowed to become that user. */
 export function spawnAs(user: User, file: string, args: readonly string[], options: SpawnOptions): SpawnedAsUser {
   const effectiveUid = process.geteuid?.();
   if (user.uid === effectiveUid) return { child: spawn(file, args, options), withGroups: true };
@@ -54,7 +58,8 @@ function spawnWithIdentity(
       throw new Error(`the kernel does not let this process become ${name}`);
     return start();
   } finally {
-    // With root's saved user id this cannot be refused; a host without its rights could not release an address.
+    // With root as the saved user ID this cannot fail. If it does, the process aborts, because a host without root
+    // rights could not release an address.
     const isRestored = setIds(setresuid, 0, 0, 0) && setIds(setresgid, 0, 0, 0) && setGroups(originalGroups);
     if (!isRestored) process.abort();
   }

@@ -1,7 +1,8 @@
 /**
- * An own agent as an OCF executable, for other cluster managers and for use by hand: parameters from OCF_RESKEY_*, the
- * action as the only argument, the answer as exit code. A process that ends at once cannot announce again later or
- * watch for conflicts, so a start here announces once.
+ * Runs a built-in agent as a standard OCF executable, for other cluster managers and for manual use
+ * (`src/bin/agent-face.ts`). Parameters come from the `OCF_RESKEY_*` variables, the action is the only argument, and
+ * the result is the exit code. The process exits right after the action, so an address is announced only once and
+ * conflicts are not monitored.
  */
 import {
   type AgentAnswer,
@@ -109,7 +110,10 @@ function contextFor(parameters: Readonly<Record<string, string>>, system: Execut
   };
 }
 
-/** With the environment that it was given: another manager has its own. */
+/**
+ * Commands that the agent runs inherit the caller's environment, because another cluster manager sets its own
+ * variables.
+ */
 function machineFor({ environment }: ExecutableSystem): MachineTools {
   const variables = Object.entries(environment).flatMap(([name, value]) =>
     value === undefined ? [] : [[name, value]],

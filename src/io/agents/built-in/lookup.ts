@@ -1,6 +1,8 @@
 /**
- * Which resources are served by own agents, and with what parameters. Addresses always are. The others stand back: whatever script or
- * installed agent has the name goes before, as it did when they were not there yet.
+ * Decides whether a built-in agent serves a resource, and with which parameters. In haresources mode the built-in
+ * address agents always serve their names. The other built-in agents are fallbacks, used only if no script or agent of
+ * that name is installed. In crm mode (`kind: 'call'`), `ocf:pairbeat:*` is always built in, and `ocf:heartbeat:*` only
+ * if it is not installed.
  */
 
 import { statSync } from 'node:fs';
@@ -41,7 +43,9 @@ export function builtInAgentFor(
   return installedPaths.some(isProgram) ? undefined : fallback;
 }
 
-/** What serves it here is not what its words name: that one is missing. */
+/**
+ * Returns whether a fallback serves the resource, because the script or agent that its configuration names is missing.
+ */
 export function usesFallbackAgent(resource: ResourceConfiguration, settings: AgentLookupSettings): boolean {
   const builtIn = builtInAgentFor(resource, settings);
   if (builtIn !== undefined) {
@@ -66,7 +70,7 @@ export function parametersOf(
   return call === undefined ? failure('agent-call-unknown', { resource: resource.written }) : success(call.parameters);
 }
 
-/** The name under which an agent keeps its notes. The Promoted role shares the notes of its instance. */
+/** Returns the name under which an agent keeps its state file. The Promoted role shares that of its instance. */
 export function instanceOf({ kind, written, args, type }: ResourceConfiguration): string {
   if (kind === 'call') return instanceOfRole(written);
   return kind === 'ocf' ? `${type}-${args[0]}` : written;

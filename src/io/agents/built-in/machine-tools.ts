@@ -1,4 +1,9 @@
-/** What own agents may do beside the network: notes, commands, programs of their own, one question over HTTP. */
+/**
+ * Implements `MachineTools`, through which a built-in agent uses the machine apart from its network. The agent can keep
+ * a small state file (`note`), run a command, launch and terminate a long-running program, and make an HTTP request.
+ *
+ * A launched program needs its own session and must outlive the agent host, so it is started with `node:child_process`.
+ */
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
@@ -16,9 +21,9 @@ import { spawnAs } from '../../process/spawn-as-user.ts';
 import { findUser, type User } from '../../system/users.ts';
 
 export interface MachineToolsOptions {
-  /** Goes with the boot. */
+  /** The directory for state files. It is emptied by a reboot. */
   readonly directory: string;
-  /** Names the resource: equal for its start, its monitor and its stop. */
+  /** Identifies the resource. It is the same for its start, monitor and stop. */
   readonly instance: string;
   readonly environment: Readonly<Record<string, string>>;
 }
@@ -54,7 +59,10 @@ export function createMachineTools({ directory, instance, environment }: Machine
   };
 }
 
-/** A word of haresources may be longer than a file name, and has signs that none can have: what it loses is in the digest. */
+/**
+ * Turns an instance name into a file name. A haresources entry may be too long or contain slashes, so a digest keeps
+ * altered names distinct.
+ */
 function fileNameOf(instance: string): string {
   const readable = instance.replace(/[^A-Za-z0-9_.-]+/g, '_').slice(0, 160);
   if (readable === instance) return instance;
@@ -107,10 +115,10 @@ async function launch(
       );
     child.on('error', () => undefined);
     resetOutOfMemoryScore(child.pid);
-    // A stand-alone agent ends, and leaves it behind.
+    // An agent that runs as an executable must be able to exit while the program goes on.
     child.unref();
     const name = `${child.pid}.${processRecord(child.pid)?.startTime ?? 0}`;
-    // In the same breath: a stop must find it, whatever becomes of this start.
+    // The process is recorded synchronously, so that a stop finds it even if this start is cancelled.
     recordProcess(name);
     child.once('exit', () => ended(name));
     return success(name);
@@ -129,7 +137,10 @@ function identityOf(name: string): { readonly pid: number; readonly startTime: n
   return { pid, startTime };
 }
 
-/** Its group has its number. One that was reused is somebody else's. */
+/**
+ * Terminates the program's process group, and returns whether it has ended. A process that has only reused the ID is
+ * not touched.
+ */
 async function terminate(identity: ReturnType<typeof identityOf>, timeoutMs: number): Promise<boolean> {
   const { pid } = identity;
   if (!(pid > 1)) return true;
@@ -146,7 +157,9 @@ async function terminate(identity: ReturnType<typeof identityOf>, timeoutMs: num
   return endsWithin(1000, isGroupRunning);
 }
 
-/** Most programs end at once, and somebody waits for the service: looked at after 1, 2, 4 and 8 ms, then every 10. */
+/**
+ * Polls after 1, 2, 4 and 8 ms and then every 10 ms, because most programs exit at once and a failover may be waiting.
+ */
 async function endsWithin(timeoutMs: number, isRunning: () => boolean): Promise<boolean> {
   for (let waitedMs = 0, stepMs = 1; waitedMs < timeoutMs; waitedMs += stepMs, stepMs = Math.min(pollMs, 2 * stepMs)) {
     await delay(stepMs);
@@ -155,13 +168,13 @@ async function endsWithin(timeoutMs: number, isRunning: () => boolean): Promise<
   return !isRunning();
 }
 
-/** The modules are loaded when somebody asks: this process is small, and most have no such resource. */
+/** Makes a GET request. The HTTP modules are loaded on first use, to keep the agent host small. */
 async function httpGet(
   url: string,
   timeoutMs: number,
 ): Promise<Result<{ readonly status: number; readonly body: string }>> {
   const refused = (reason: string) => failure('no-answer', { url, reason });
-  if (!/^https?:\/\//i.test(url) || !URL.canParse(url)) return refused('it is no address of HTTP');
+  if (!/^https?:\/\//i.test(url) || !URL.canParse(url)) return refused('it is not an HTTP URL');
   const { get } = url.toLowerCase().startsWith('https:') ? await import('node:https') : await import('node:http');
   return new Promise((resolve) => {
     const request = get(url, { agent: false, headers: { connection: 'close' } }, (response) => {

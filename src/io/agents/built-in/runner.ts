@@ -1,7 +1,9 @@
 /**
- * Runs own agents in this process. An operation can be cancelled at any moment (a release overtakes it, the deadline
- * passes): from then on everything it touches refuses, so that a start that was waiting cannot configure an address
- * after the release.
+ * Runs built-in agents (`resource-agents/`) inside the calling process, and provides their `AgentContext`. The agent
+ * host uses it for every operation of such an agent, and the daemon for releasing addresses without a host.
+ *
+ * An operation can be cancelled at any moment, by an address release or by its timeout. From then on every tool in its
+ * context throws, so that a start that was waiting cannot add an address after the release.
  */
 
 import {
@@ -35,11 +37,11 @@ export interface BuiltInRunnerSystem {
   readonly net: NetworkTools;
   nowUs(): number;
   haDir(): string;
-  /** Without them: where they usually are. */
+  /** If absent, the default directories are used. */
   settings?(): Pick<HostSettings, 'initDir' | 'ocfRoot' | 'agentStateDir' | 'environment' | 'calls'>;
   conflictCheck(): boolean;
   readonly filter?: PacketFilter;
-  /** What the inventory says; nothing is held where there is none. */
+  /** Returns the inventory. If absent, no resource counts as held. */
   entries?(): readonly InventoryEntry[];
   peerAddresses?(): readonly string[];
   pingAddresses?(): readonly string[];
@@ -51,31 +53,34 @@ export type BuiltInResult = Pick<
   OperationResult,
   'outcome' | 'reason' | 'exitCode' | 'announcedUs' | 'conflictWith'
 > & {
-  /** A failed start left nothing behind. */
+  /** The start failed and left nothing running. */
   readonly gone: boolean;
 };
 
 export interface BuiltInRunner {
   serves(operation: Pick<Operation, 'resource'>): boolean;
-  /** Lets go of it within a moment, before anything else is stopped: what the network would see twice. */
+  /**
+   * Returns whether an address agent serves the resource. Addresses are released at once, before anything else is
+   * stopped, because the network would otherwise see them on both nodes.
+   */
   isAddress(operation: Pick<Operation, 'resource'>): boolean;
-  /** `urgent`: a stop that must not wait for anything. */
+  /** `urgent` marks a stop that must not wait for anything. */
   run(operation: Operation, urgent?: boolean): Promise<BuiltInResult>;
-  /** Ends what an operation on the resource left to do later, and what is under way. */
+  /** Cancels the running start or stop of the resource, and the background tasks that it scheduled. */
   cancel(operation: Pick<Operation, 'group' | 'resource'>): void;
-  /** What is still to be done for it later (by `inventoryKey`) is known by another name. */
+  /** Moves the background tasks and the released flag of a resource to its new `inventoryKey`. */
   renamed(former: string, present: string): void;
-  /** Whether the resource's agent wants to know of changes of the network. */
+  /** Returns whether the resource's agent must be called when the network changes. */
   wantsRefresh(entry: Pick<InventoryEntry, 'resource'>): boolean;
-  /** The network has changed. A start or a stop that comes meanwhile goes first. */
+  /** Lets the agent adapt to a change of the network. A start or stop that arrives meanwhile cancels it. */
   refresh(entry: InventoryEntry): Promise<void>;
-  /** Before this process ends on purpose. */
+  /** Runs the agents' exit tasks, before this process exits normally. */
   end(): Promise<void>;
 }
 
 const refreshTimeoutMs = 20_000;
 
-/** Thrown into an agent that is no longer wanted. */
+/** Thrown inside an agent whose operation has been cancelled. */
 class Cancelled extends Error {
   override readonly name = 'Cancelled';
 }
@@ -115,7 +120,8 @@ export function createBuiltInRunner(system: BuiltInRunnerSystem): BuiltInRunner 
       const parameters = agent === undefined ? undefined : parametersOf(operation.resource, agent, lookupSettings());
       if (agent === undefined || parameters === undefined || !parameters.ok)
         return refusedParameters(agent, operation, parameters);
-      // Asking and announcing again leave the second and third announcement of a start alone.
+      // Only a start or a stop cancels earlier work. A status query or an announcement leaves the repeated
+      // announcements of a start in place.
       const changesState = operation.action === 'start' || operation.action === 'stop';
       if (changesState) cancel(operation);
       const attempt: Attempt = { cancelled: false, timers: new Set(), wake: new Set() };
@@ -166,9 +172,9 @@ async function withDeadline(
     const gone = operation.action === 'start' && answer.exitCode !== ocf.success && (await leftNothing(agent, context));
     return { ...resultOf(operation, answer), gone };
   } catch (error) {
-    // A fault of the agent, not of the resource: its caller may be a release, which must come to its end.
+    // An exception in the agent becomes a failed result, because the caller may be releasing addresses and must go on.
     if (!(error instanceof Cancelled))
-      return { outcome: 'failed', reason: `fault in the agent: ${error}`, gone: false };
+      return { outcome: 'failed', reason: `internal error in the built-in agent: ${error}`, gone: false };
     return { outcome: timedOut ? 'timeout' : 'failed', reason: 'cancelled', gone: false };
   } finally {
     clearTimeout(timer);
@@ -177,7 +183,7 @@ async function withDeadline(
 
 async function invoke(agent: OwnAgent, operation: Operation, context: AgentContext): Promise<AgentAnswer> {
   const { action } = operation;
-  // Own agents have nothing to learn of other instances, take in no parameters while they run, and an address does not migrate.
+  // Built-in agents ignore clone notifications, and support neither live migration nor reloading.
   if (action === 'notify') return { exitCode: ocf.success };
   if (action === 'migrate_to' || action === 'migrate_from' || action === 'reload-agent')
     return { exitCode: ocf.unimplemented };
@@ -185,7 +191,10 @@ async function invoke(agent: OwnAgent, operation: Operation, context: AgentConte
   return action === 'status' ? agent.monitor(context) : agent[action](context);
 }
 
-/** The Promoted role is taken up and given up by actions of its own, and `monitor` says who has it. */
+/**
+ * Performs an operation on the Promoted role: a start promotes, a stop demotes, and the role counts as running if
+ * `monitor` reports the instance as promoted.
+ */
 async function invokeRole(
   agent: OwnAgent,
   action: Exclude<Operation['action'], 'notify'>,
@@ -194,9 +203,12 @@ async function invokeRole(
   if (action === 'announce') return { exitCode: ocf.success };
   if (action !== 'status') {
     const change = agent.more?.[action === 'start' ? 'promote' : 'demote'];
-    const changed = (await change?.(context)) ?? { exitCode: ocf.unimplemented, reason: 'It has no Promoted role.' };
+    const changed = (await change?.(context)) ?? {
+      exitCode: ocf.unimplemented,
+      reason: 'The agent has no Promoted role.',
+    };
     if (action === 'start' || changed.exitCode === ocf.success) return changed;
-    // As for installed agents (role-runner.ts), a demotion has succeeded if the instance does not have the role afterwards.
+    // As for installed agents, a demotion has succeeded if the instance does not have the role afterwards.
     const { exitCode } = await invokeRole(agent, 'status', context);
     return exitCode === ocf.notRunning ? { exitCode: ocf.success } : changed;
   }
@@ -228,9 +240,9 @@ function outcomeOf(operation: Operation, exitCode: number): OperationOutcome {
 }
 
 /**
- * A stop that is refused for the words of the resource, `300.1.1.1` say: no start can have succeeded with the same words,
- * and a failed stop would keep the whole group where it is. OCF parameters are read from a file each time, which may
- * have said something else at the start.
+ * Returns whether a stop was refused for invalid haresources arguments, such as `300.1.1.1`. No start can have
+ * succeeded with the same arguments, so the stop counts as done and does not block the group. This does not apply to
+ * OCF parameters, which are read from a file that may have changed since the start.
  */
 function neverStarted({ action, resource }: Operation, exitCode: number): boolean {
   return action === 'stop' && resource.kind === 'script' && exitCode === ocf.configured;
@@ -254,7 +266,7 @@ function contextFor(
   shared: SharedAgentState,
   urgent: boolean,
 ): AgentContext {
-  // An address needs neither, and a client waits for it.
+  // Both are created on first use. An address start needs neither, and it is time-critical.
   let machine: MachineTools | undefined;
   let filter: PacketFilter | undefined;
   return {
@@ -263,7 +275,8 @@ function contextFor(
       machine ??= cancellableMachine(machineFor(operation, system), attempt);
       return machine;
     },
-    // After the answer: starting a command takes this process some milliseconds.
+    // The task runs after the result has been sent, because starting a command blocks this process for some
+    // milliseconds.
     aside: async (task) => void setImmediate(() => void runLater(attempt, () => logTaskProblem(task, system), system)),
     careful: operation.careful === true,
     conflictCheck: system.conflictCheck(),
@@ -300,7 +313,7 @@ function contextFor(
   };
 }
 
-/** For systems that say nothing of it: tests, and the way without a host. */
+/** The settings for callers that pass none: the daemon without a host, commands, and tests. */
 const defaultSettings = {
   initDir: '/etc/init.d',
   ocfRoot: '/usr/lib/ocf',
@@ -349,7 +362,10 @@ function sleep(milliseconds: number, attempt: Attempt): Promise<void> {
   });
 }
 
-/** What has been started is ended by a stop, which must find it noted: only what begins something is refused. */
+/**
+ * Only the tools that begin something throw after a cancellation. Recording and terminating processes must still work,
+ * so that a stop finds what was started.
+ */
 function cancellableMachine(machine: MachineTools, attempt: Attempt): MachineTools {
   const guarded = cancellationGuard(attempt);
   return { ...machine, run: guarded(machine.run), launch: guarded(machine.launch), ask: guarded(machine.ask) };

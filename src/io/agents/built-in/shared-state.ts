@@ -1,4 +1,8 @@
-/** What the operations of own agents have in common in one process: their turns, what is held, and what they remember. */
+/**
+ * The state that all operations of built-in agents share within one process: queues that serialize their work, the set
+ * of held resources, and values that agents keep between operations. `runner.ts` exposes it to the agents through their
+ * `AgentContext`.
+ */
 import type { AgentContext } from '../../../../resource-agents/context.ts';
 import type { InventoryEntry, Operation } from '../../../ports/agents.ts';
 import { inventoryKey } from '../inventory-key.ts';
@@ -9,7 +13,10 @@ type Resource = Pick<Operation, 'group' | 'resource'>;
 export interface SharedAgentState {
   readonly exclusive: AgentContext['exclusive'];
   readonly inTurn: AgentContext['inTurn'];
-  /** A stop has begun: whatever comes late must not bring anything of it back. */
+  /**
+   * The resources whose stop has begun, by `inventoryKey`. They no longer count as held, so that a late background task
+   * does not restore them.
+   */
   readonly released: Set<string>;
   isKept(operation: Resource): boolean;
   heldOf(type: string): Readonly<Record<string, string>>[];
@@ -50,7 +57,10 @@ export function createSharedAgentState(system: {
   };
 }
 
-/** One after another, in the order of asking; a failure of one does not stop the next. */
+/**
+ * Returns a function that runs tasks one after another, in the order of submission. A failed task does not block the
+ * next.
+ */
 export function createSerialQueue(): AgentContext['exclusive'] {
   let last: Promise<unknown> = Promise.resolve();
   return (work) => {
