@@ -28,6 +28,7 @@ import { peerStatementOf } from './ownership/facts.ts';
 import { isHeld } from './ownership/ownership-state.ts';
 import { whyNotSaid } from './script-messages.ts';
 import { type NodeState, stageOf } from './state.ts';
+import { traitsOf } from './traits.ts';
 
 type CommandEvent = Extract<NodeEvent, { type: 'command' }>;
 
@@ -108,13 +109,15 @@ export function cleanup(
   });
   // That node is there: only it can say whether the group has stopped.
   const problem = { code: 'cleanup-at-peer', fields: { group: stuckThere ?? '', peer: state.options.peer } };
-  const isAsked = state.options.crm !== undefined;
+  const isAsked = traitsOf(state).forwardsCleanup(state);
   replyToCommand(state, requestId, stuckThere === undefined || isAsked ? undefined : problem);
 }
 
 /** In crm mode resources have agents whose monitor can be relied on; of a role, only its instance can tell. */
-function canTell({ options }: NodeState, { configuration: { resources, roleOf } }: GroupState): boolean {
-  return options.crm !== undefined && roleOf === undefined && resources.every(({ kind }) => kind === 'call');
+function canTell(state: NodeState, { configuration: { resources, roleOf } }: GroupState): boolean {
+  return (
+    traitsOf(state).probesOnCleanup(state) && roleOf === undefined && resources.every(({ kind }) => kind === 'call')
+  );
 }
 
 /** What runs here is asked whether it does, and what does not, as at the start of a node: somebody may have been at it by hand. */

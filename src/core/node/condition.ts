@@ -13,6 +13,7 @@ import { peerStatementOf } from './ownership/facts.ts';
 import { isHeld } from './ownership/ownership-state.ts';
 import { mayRunUnmanagedAtPeer } from './ownership/unmanaged-at-peer.ts';
 import { isClassic, type NodeState, stageOf } from './state.ts';
+import { traitsOf } from './traits.ts';
 
 /** `down`: at least one group serves nobody, as far as this node knows. `degraded`: everything serves, and something is wrong. */
 export type ConditionState = 'healthy' | 'degraded' | 'down';
@@ -71,17 +72,16 @@ function troubleWith(state: NodeState, group: GroupState): Trouble | undefined {
   if (crmResource(state.options.crm, key)?.isSwitchedOff === true) return undefined;
   const former = runningUnderName(state, group);
   if (former !== undefined) return say('degraded', 'condition-other-name', { former });
-  const why = whyIdle(state, key) ?? (ownership === 'startFailed' || state.crm !== undefined ? reason : '');
+  const why =
+    whyIdle(state, key) ?? (ownership === 'startFailed' || traitsOf(state).explainsIdleResources ? reason : '');
   const beside = why === '' ? { node: self, other: peer } : { toCleanUp: key };
-  const next = state.crm === undefined ? beside : { toExplain: instanceOf(key) };
+  const next = traitsOf(state).explainsIdleResources ? { toExplain: instanceOf(key) } : beside;
   return say('down', 'condition-nowhere', { reason: why.replace(/\.$/, ''), ...next });
 }
 
 /** In the words of the planner, which only the coordinator has heard. Of a clone it names the instances. */
-export function whyIdle({ crm }: NodeState, key: string): string | undefined {
-  return crm?.idle.find(
-    ({ resource, why }) => why !== '' && (resource === key || resource.replace(/:\d+$/, '') === key),
-  )?.why;
+export function whyIdle(state: NodeState, key: string): string | undefined {
+  return traitsOf(state).idleReason(state, key);
 }
 
 type Say = (word: Trouble['state'], code: string, fields?: Problem['fields']) => Trouble;

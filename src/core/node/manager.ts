@@ -3,14 +3,16 @@
  * let go of in one way, and the ownership gate judges each start. A manager says which groups are to run where. Its functions
  * are plain, and what it knows is in the node's state; managers.ts picks them.
  */
+
 import type { Problem } from '../base/result.ts';
 import type { Operation, OperationResult } from './agents.ts';
 import type { NodeCommand } from './events.ts';
 import type { GroupState } from './groups/group-state.ts';
+import type { ManagerTraits } from './manager-traits.ts';
 import type { CrmReport } from './ownership/report-state.ts';
 import type { NodeState } from './state.ts';
 
-export interface Manager {
+export interface Manager extends ManagerTraits {
   /** Its rules, in every round; they end when nothing follows any more. */
   readonly settle: (state: NodeState) => void;
   /** For each group in every round, before `settle`: what does not run here may be started. */

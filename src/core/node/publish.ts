@@ -26,6 +26,7 @@ import type { CrmReport, GroupStatement, Report } from './ownership/report-state
 import { servedHere } from './ping/carrier-view.ts';
 import { reachReport } from './ping/reach.ts';
 import { isClassic, type NodeState, stageOf } from './state.ts';
+import { traitsOf } from './traits.ts';
 
 export function publish(state: NodeState, manager: Manager): void {
   const word = manager.crmReport(state);
@@ -111,7 +112,8 @@ function isSameReach(said: Report['pings'], now: Report['pings']): boolean {
  * Crm mode plans nothing before all is known that runs, and hundreds of agents may be asked at the start. As long as more of them are yet
  * to answer than one could wait for in vain, the next keepalive is soon enough for each answer.
  */
-const isLookingAround = ({ crm, probes }: NodeState): boolean => crm !== undefined && probes.size >= manyProbes;
+const isLookingAround = (state: NodeState): boolean =>
+  traitsOf(state).batchesProbeReports && state.probes.size >= manyProbes;
 const manyProbes = 8;
 
 /**
@@ -120,7 +122,8 @@ const manyProbes = 8;
  */
 function isReleasingAddresses(state: NodeState, before: Report | undefined): boolean {
   const { groups } = state;
-  if (state.crm !== undefined || isClassic(state) || before?.groups.length !== groups.length) return false;
+  if (!traitsOf(state).skipsReportOfAddressRelease || isClassic(state) || before?.groups.length !== groups.length)
+    return false;
   const changed = groups.filter(({ ownership }, at) => ownership !== before.groups[at]!.ownership);
   return (
     changed.length > 0 &&

@@ -5,7 +5,7 @@
  */
 import type { Microseconds, NodeName } from '../../base/types.ts';
 import type { CrmFailure, CrmPlan } from '../crm-plan.ts';
-import type { UnmanagedAtPeer } from '../ownership/report-state.ts';
+import type { UnmanagedAtPeerStore } from '../ownership/report-state.ts';
 
 /** What has failed here, and still counts. */
 export interface OwnFailure extends Omit<CrmFailure, 'ageMs'> {
@@ -46,7 +46,7 @@ export interface AddressCarrier {
   readonly lostOn: readonly NodeName[];
 }
 
-export interface CrmState {
+export interface CrmState extends UnmanagedAtPeerStore {
   coordinator: NodeName | undefined;
   nextQuestionId: number;
   /** The question that the planner has not answered. */
@@ -84,9 +84,6 @@ export interface CrmState {
   readonly peerFailureSeenUs: Map<string, Microseconds>;
   /** For a node to come back (shutdown-lock.ts). */
   shutdownLocks?: readonly ShutdownLock[] | undefined;
-  unmanagedAtPeer?: UnmanagedAtPeer | undefined;
-  /** As last written, as text. Absent as long as there was nothing to write. */
-  unmanagedAtPeerRecorded?: string;
   /** By resource. */
   carriers?: Readonly<Record<string, AddressCarrier>>;
 }

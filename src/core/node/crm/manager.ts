@@ -47,6 +47,7 @@ import { basisOf, isQuiet, questionFor, situationOf } from './question.ts';
 import { settleShutdownLocks } from './shutdown-lock.ts';
 import { setStandby } from './standby.ts';
 import { instancesToSuspend, suspendedMonitorsOn, suspendMonitors } from './suspended-monitors.ts';
+import { crmTraits } from './traits.ts';
 
 const recheckTimer = 'crm recheck';
 /** OCF's words for what no exit code says. */
@@ -54,6 +55,7 @@ const notRunning = 7;
 const genericError = 1;
 
 export const crm: Manager = {
+  ...crmTraits,
   settle,
   settleGroup: () => {},
   decisionSummary,

@@ -18,6 +18,7 @@ import { changeOwnership, unpublished } from '../ownership/ownership-record.ts';
 import { isOffered } from '../ownership/ownership-state.ts';
 import { decodeOwnership } from '../ownership/state-letters.ts';
 import type { NodeState } from '../state.ts';
+import { traitsOf } from '../traits.ts';
 import { countAttempt, endBackOff } from './back-off.ts';
 import { clearLeftOut, finishChange, leaveOut, sameResource, setAgentName } from './change.ts';
 import {
@@ -150,8 +151,8 @@ export function adoptInventory(state: NodeState, group: GroupState, inventory: r
 export function operationFor(state: NodeState, group: GroupState, index: number, action: AgentAction): Operation {
   const resource = group.configuration.resources[index];
   assert(resource !== undefined, `group ${group.configuration.key} has a resource ${index}`);
-  const { crm, statusTimeoutMs } = state.options;
-  const { startTimeoutMs, stopTimeoutMs } = crmResource(crm, group.key) ?? state.options;
+  const { statusTimeoutMs } = state.options;
+  const { startTimeoutMs, stopTimeoutMs } = crmResource(state.options.crm, group.key) ?? state.options;
   const timeoutMs = action === 'start' ? startTimeoutMs : action === 'stop' ? stopTimeoutMs : statusTimeoutMs;
   const variables = group.notifyVariables === undefined || action === 'status' ? {} : { told: group.notifyVariables };
   return {
@@ -289,12 +290,12 @@ export function persistFailedStops(state: NodeState): void {
  * Nobody waits for a cold start: an address is first looked for on the network. That also keeps a node that boots cut
  * off from its peer from taking an address that is alive.
  */
-function isColdStart({ crm, nowUs }: NodeState, { evidence, ranUntilUs }: GroupState): boolean {
+function isColdStart(state: NodeState, { evidence, ranUntilUs }: GroupState): boolean {
   if (evidence?.kind !== 'peerConfirmedStopped') return evidence?.kind === 'unprotected' && !evidence.peerSeen;
   // It has just run on a node of this pair: somebody waits for it, and nobody else can have taken it meanwhile.
-  const ranRecently = ranUntilUs !== undefined && nowUs - ranUntilUs < recentRunUs;
+  const ranRecently = ranUntilUs !== undefined && state.nowUs - ranUntilUs < recentRunUs;
   // In crm mode whatever is to start on the other node is offered.
-  return !ranRecently && (decodeOwnership(evidence.letter) === 'stopped' || crm !== undefined);
+  return !ranRecently && (decodeOwnership(evidence.letter) === 'stopped' || traitsOf(state).ordersStartsByOffer);
 }
 
 function resetAfterStop(state: NodeState, group: GroupState): void {

@@ -1,9 +1,11 @@
 /** What an earlier daemon has left running, as groups of this one. */
+
 import { isNonEmpty, mapNonEmpty } from '../../base/non-empty.ts';
 import { groupKey } from '../../base/types.ts';
 import { instanceOf } from '../../config/crm-configuration.ts';
 import type { InventoryEntry } from '../agents.ts';
 import type { NodeState } from '../state.ts';
+import { traitsOf } from '../traits.ts';
 import { sameResource, setResources } from './change.ts';
 import { findGroup } from './find-group.ts';
 import { createGroup, type GroupState } from './group-state.ts';
@@ -43,7 +45,7 @@ export function addLeftoverResources(state: NodeState, inventory: readonly Inven
     }
   }
   for (const group of state.groups) narrowToRunningPart(state, group, inventory);
-  if (state.crm === undefined) for (const group of state.groups) waitForFormerGroup(state, group, inventory);
+  if (traitsOf(state).regroupsResources) for (const group of state.groups) waitForFormerGroup(state, group, inventory);
 }
 
 /** What runs as part of another group, which is to lose it, is neither looked for nor started before that has let go: as by a reload. */

@@ -3,15 +3,15 @@
  * `is-managed=false`. Such a resource keeps running when its daemon stops, crashes or stalls (S21), so the peer must not conclude
  * from any of these that it has stopped (core/node/ownership/unmanaged-at-peer.ts).
  */
-import { isUnmanagedIn } from '../../config/crm-configuration.ts';
+
 import type { InventoryEntry } from '../agents.ts';
 import type { NodeState } from '../state.ts';
+import { traitsOf } from '../traits.ts';
 import type { GroupState } from './group-state.ts';
 
 /** Until the configuration is known, the table that the previous daemon gave to the agent host applies. */
-export function isUnmanaged({ options, formerOrder }: NodeState, { key }: Pick<GroupState, 'key'>): boolean {
-  if (options.crm !== undefined) return isUnmanagedIn(options.crm, key);
-  return options.unmanaged === true && formerOrder?.[key]?.isUnmanaged === true;
+export function isUnmanaged(state: NodeState, { key }: Pick<GroupState, 'key'>): boolean {
+  return traitsOf(state).isUnmanaged(state, key);
 }
 
 /**
@@ -19,8 +19,7 @@ export function isUnmanaged({ options, formerOrder }: NodeState, { key }: Pick<G
  * commit that began the maintenance.
  */
 export function wasLeftRunning(state: NodeState, group: GroupState, entries: readonly InventoryEntry[]): boolean {
-  if (state.crm === undefined) return false;
-  return isUnmanaged(state, group) || entries.some(({ isLeftRunning }) => isLeftRunning === true);
+  return isUnmanaged(state, group) || traitsOf(state).wasLeftUnmanaged(entries);
 }
 
 /** The resource runs here or is being probed, and neither this daemon nor its guardian will stop it. */

@@ -5,6 +5,7 @@ import type { Microseconds } from '../../base/types.ts';
 import { crmResource } from '../../config/crm-configuration.ts';
 import { isDegraded, type OperationResult } from '../agents.ts';
 import { type NodeState, stageOf } from '../state.ts';
+import { traitsOf } from '../traits.ts';
 import { operationFor } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
 import { intervalOf, selectDueMonitor, type Watch } from './monitor-state.ts';
@@ -19,18 +20,15 @@ export function runDueChecks(state: NodeState): void {
 }
 
 /** A check says what the last one said, that all is well, and no rule waits for that or reads more into it. */
-export function isRepeatedSuccess({ groups, crm }: NodeState, result: OperationResult): boolean {
+export function isRepeatedSuccess(state: NodeState, result: OperationResult): boolean {
   if (result.outcome !== 'running' || isDegraded(result)) return false;
-  const group = groups.find(({ monitor }) => monitor.watches.some(({ check }) => check?.id === result.id));
+  const group = state.groups.find(({ monitor }) => monitor.watches.some(({ check }) => check?.id === result.id));
   if (group === undefined || group.monitor.recheck !== undefined) return false;
   const { lastResult, proven, unreliable, degraded } = group.monitor.watches.find(
     ({ check }) => check?.id === result.id,
   )!;
   if (lastResult !== 'running' || !proven || unreliable || degraded !== undefined) return false;
-  if (crm === undefined) return true;
-  const { key } = group;
-  const isDown = crm.failures.some(({ resource, isPresent }) => resource === key && isPresent === true);
-  return !isDown && !groups.some(({ configuration }) => configuration.roleOf === key);
+  return !traitsOf(state).needsEveryMonitorResult(state, group);
 }
 
 const mayCheck = (state: NodeState): boolean =>

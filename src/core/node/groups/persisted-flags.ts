@@ -5,6 +5,7 @@
 
 import { unpublished } from '../ownership/ownership-record.ts';
 import type { NodeState } from '../state.ts';
+import { traitsOf } from '../traits.ts';
 import { persistFailedStops } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
 
@@ -38,8 +39,7 @@ export function writeRecordsAgain(state: NodeState): void {
   state.persisted.takenUnfenced = undefined;
   state.persisted.stopFailedAtPeer = undefined;
   state.persisted.unmanaged = '';
-  if (state.crm !== undefined) state.crm.failuresRecorded = '';
-  if (state.crm?.unmanagedAtPeerRecorded !== undefined) state.crm.unmanagedAtPeerRecorded = '';
+  traitsOf(state).invalidatePersisted(state);
   state.fencing.recorded = '';
   state.fencing.ruleRecorded = '';
   state.fencing.contactRecorded = '';

@@ -27,6 +27,7 @@ import { effectiveOwner, evidenceForFound } from '../ownership/gate.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import type { ProbeResult } from '../ownership/report-state.ts';
 import { isClassic, type NodeState, stageOf } from '../state.ts';
+import { traitsOf } from '../traits.ts';
 import { isAddress, releaseAddresses } from './addresses.ts';
 import { isOutdated, sameResource } from './change.ts';
 import { findGroup } from './find-group.ts';
@@ -165,7 +166,8 @@ function decideVerdict(state: NodeState, group: GroupState, probe: Probe): Verdi
   const { peer } = state;
   if (stageOf(state) === 'leaving') return isUnmanaged(state, group) ? 'wait' : 'release';
   if (probe.conflict) return 'release';
-  if (group.wanted === undefined && state.crm !== undefined && !survivesRemoval(state, group)) return 'release';
+  if (group.wanted === undefined && traitsOf(state).stopsProbedOrphans && !survivesRemoval(state, group))
+    return 'release';
   const mayStillWait = state.nowUs < probe.sinceUs + peerWaitUs(state);
   // The gate has the last word. An instance takes its new name first, which waits for the end of its demotion.
   if (group.isShared) return group.wanted === undefined && isBeingRenamed(state, group) ? 'wait' : 'keep';
@@ -197,7 +199,7 @@ function mayKeepAddedGroup(state: NodeState, group: GroupState): boolean {
 function verdictFromPeerReport(state: NodeState, group: GroupState, probe: Probe): Verdict {
   const peerStatement = peerStatementOf(state, group) ?? peerHoldOfSameResource(state, group);
   // In crm mode it has not read of it yet.
-  if (peerStatement === undefined) return state.crm === undefined ? 'release' : 'wait';
+  if (peerStatement === undefined) return traitsOf(state).replicatesConfiguration ? 'wait' : 'release';
   if (peerStatement.probeResult === 'probing' || peerStatement.probeResult === 'nothing') return 'wait';
   // It read what both have found before this node did, and has decided.
   if (peerStatement.probeResult !== undefined && peerStatement.ownership === 'stopping') return 'wait';
@@ -268,7 +270,7 @@ function findMissingDependency(
 /** S10. True: something rests on it, and ends first. */
 function stopDependentsFirst(state: NodeState, base: GroupState): boolean {
   const { groups, options } = state;
-  if (options.crm === undefined) {
+  if (!traitsOf(state).hasStopOrder(state)) {
     // Without a configuration only that is known.
     const role = findHeldRole(state, base);
     if (role !== undefined) markForStop(state, role);
@@ -278,7 +280,7 @@ function stopDependentsFirst(state: NodeState, base: GroupState): boolean {
     !isUnmanaged(state, group) &&
     (group.ownership === 'running' ? group.unmanaged === undefined : group.probe !== undefined);
   const up = new Map<string, GroupState>(groups.flatMap((group) => (isUp(group) ? [[group.key, group]] : [])));
-  const dependents = heldStoppingBefore(base.key, new Set(up.keys()), options.crm.lettingGo);
+  const dependents = heldStoppingBefore(base.key, new Set(up.keys()), options.crm?.lettingGo);
   for (const name of dependents) markForStop(state, up.get(name)!);
   return dependents.length > 0;
 }

@@ -27,6 +27,7 @@ import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import { changePingNodes } from '../ping/reach.ts';
 import type { NodeSettings } from '../settings.ts';
 import { type NodeState, stageOf, waitsUntilUs } from '../state.ts';
+import { traitsOf } from '../traits.ts';
 import { armPeriodicAnnounce, isAddress } from './addresses.ts';
 import { isBackingOff } from './back-off.ts';
 import { clearLeftOut, isOutdated, setResources } from './change.ts';
@@ -48,7 +49,7 @@ import { confirmRunning } from './monitor.ts';
 import { applyDeferredFailedStops } from './persisted-flags.ts';
 import { probeIfNew } from './probe.ts';
 import { reloadParameters } from './reload-parameters.ts';
-import { settleRemoved, withFormerOrder } from './removed.ts';
+import { settleRemoved } from './removed.ts';
 import { isAgentNameInUse } from './renaming/agent-names.ts';
 import { applyFormerNames, recordFormerNames } from './renaming/former-names.ts';
 import {
@@ -65,9 +66,7 @@ import { recordIdenticalResources } from './resource-lists.ts';
 
 export function reconfigure(state: NodeState, settings: NodeSettings): void {
   const before = state.options;
-  const formerOrder = before.crm === undefined ? state.formerOrder : before.crm.lettingGo;
-  const crm = settings.crm === undefined ? {} : { crm: withFormerOrder(state, settings.crm, formerOrder) };
-  state.options = { ...before, ...settings, ...crm };
+  state.options = { ...before, ...traitsOf(state).completeSettings(state, settings) };
   recordIdenticalResources(state, before.groups);
   recordIdenticalResources(state, settings.groups);
   recordFormerNames(state, before.groups, settings.groups);
@@ -111,7 +110,8 @@ export function settleResources(state: NodeState): void {
     if (group.leftOut !== leftOut || !isContextStillValid(group, ownership, before)) context = undefined;
   }
   // What is offered under its former name is there until the other node has read the offer.
-  const isOnOffer = ({ ownership }: GroupState): boolean => ownership === 'offered' && state.crm === undefined;
+  const isOnOffer = ({ ownership }: GroupState): boolean =>
+    ownership === 'offered' && traitsOf(state).regroupsResources;
   const stays = (group: GroupState): boolean =>
     group.wanted !== undefined ||
     mayRunHere(group) ||
@@ -164,7 +164,7 @@ function applyGroups(state: NodeState, configured: readonly GroupConfiguration[]
     const group = createGroup({ ...configuration }, state.options.stopRetryMax);
     group.wanted = configuration;
     group.isPending = true;
-    if (state.crm !== undefined) group.isNew = true;
+    if (traitsOf(state).probesAddedGroups) group.isNew = true;
     // It may have been offered before it was forgotten: the other node must have read that this is over.
     else group.withdrawnAtVersion = unpublished;
     state.groups.push(group);
@@ -184,7 +184,7 @@ function dropGroup(state: NodeState, group: GroupState): false {
 function settleList(context: ListContext, group: GroupState, wanted: GroupConfiguration): void {
   const { state } = context;
   // When it may stop, and what stops before it, is for the planner to say.
-  if (state.crm !== undefined && mayRunHere(group) && isOutdated(group)) {
+  if (traitsOf(state).restartsOnChangedParameters && mayRunHere(group) && isOutdated(group)) {
     const isManaged = group.unmanaged === undefined && !isUnmanaged(state, group);
     if (group.ownership === 'running' && isManaged) reloadParameters(state, group, wanted);
     return;
@@ -289,7 +289,7 @@ function isActiveAndHeld(group: GroupState, resource: ResourceConfiguration): bo
  * names, and settled like any other split.
  */
 function mustYieldResource(state: NodeState, group: GroupState, resource: ResourceConfiguration): boolean {
-  if (!state.peer.fresh || state.crm !== undefined) return false;
+  if (!state.peer.fresh || !traitsOf(state).regroupsResources) return false;
   const otherGroup = otherGroupAtPeer(state, group, resource);
   if (
     otherGroup === undefined ||

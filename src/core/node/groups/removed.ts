@@ -2,10 +2,11 @@
  * What the configuration does not name any more is stopped; that needs nobody's permission. In crm mode what rests on it by the
  * configuration that named both goes first, on whichever node it is.
  */
-import type { CrmConfiguration } from '../../config/crm-configuration.ts';
-import { type StopOrderTable, withRemovedResources } from '../../config/resources/stop-order.ts';
+
+import type { StopOrderTable } from '../../config/resources/stop-order.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
+import { traitsOf } from '../traits.ts';
 import type { GroupState } from './group-state.ts';
 import { runsUntilPeerReloads } from './renaming/haresources-line.ts';
 import { applyRenames, isBeingRenamed } from './renaming/rename-group.ts';
@@ -21,7 +22,7 @@ export function settleRemoved(state: NodeState): void {
     group.awaitsPeerReload = runsUntilPeerReloads(state, group, state.options.groups);
     return !group.awaitsPeerReload;
   });
-  const waiting = waitingAmong(removed.filter(canStop), state.options.crm, removedAtPeer(state));
+  const waiting = waitingAmong(state, removed.filter(canStop), removedAtPeer(state));
   for (const group of removed) if (!waiting.has(group.key)) stopRemoved(state, group);
 }
 
@@ -29,8 +30,9 @@ const canStop = ({ ownership, unmanaged }: GroupState): boolean =>
   isHeld(ownership) && ownership !== 'stopFailed' && unmanaged === undefined;
 
 /** It has not read that they are gone, or is stopping them. */
-function removedAtPeer({ peer, groups, options }: NodeState): string[] {
-  if (options.crm === undefined || peer.presence !== 'up' || !peer.fresh) return [];
+function removedAtPeer(state: NodeState): string[] {
+  const { peer, groups } = state;
+  if (!traitsOf(state).hasStopOrder(state) || peer.presence !== 'up' || !peer.fresh) return [];
   const configuredKeys = new Set<string>(groups.flatMap(({ key, wanted }) => (wanted === undefined ? [] : [key])));
   return (peer.report?.groups ?? []).flatMap(({ key, ownership, unmanaged }) =>
     isHeld(ownership) && ownership !== 'stopFailed' && unmanaged !== true && !configuredKeys.has(key) ? [key] : [],
@@ -53,18 +55,5 @@ function stopRemoved(state: NodeState, group: GroupState): void {
 export function adoptStopOrder(state: NodeState, former: StopOrderTable | undefined): void {
   if (former === undefined) return;
   state.formerOrder = former;
-  const { crm } = state.options;
-  if (crm !== undefined) state.options = { ...state.options, crm: withFormerOrder(state, crm, former) };
-}
-
-/** A new configuration, with the order in which that stops what it does not name any more. */
-export function withFormerOrder(
-  { groups }: Pick<NodeState, 'groups'>,
-  crm: CrmConfiguration,
-  former: StopOrderTable | undefined,
-): CrmConfiguration {
-  const named = new Set(crm.resources.map(({ id }) => id));
-  const gone = new Set<string>(groups.flatMap(({ key }) => (named.has(key) ? [] : [key])));
-  if (gone.size === 0 || crm.lettingGo === undefined) return crm;
-  return { ...crm, lettingGo: withRemovedResources(crm.lettingGo, former, gone) };
+  traitsOf(state).stopOrderAdopted(state);
 }

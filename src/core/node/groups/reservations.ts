@@ -4,6 +4,7 @@
  *
  * There may be hundreds of groups, and this is asked for in every step: what holds for all of them is a `Look`, found out once.
  */
+
 import { derived } from '../../base/derived.ts';
 import { compareText } from '../../base/types.ts';
 import type { ResourceConfiguration } from '../../config/configuration.ts';
@@ -11,6 +12,7 @@ import { isHeld } from '../ownership/ownership-state.ts';
 import { guardianHasStoppedAll } from '../ownership/peer-guardian.ts';
 import type { ReportedResource } from '../ownership/report-state.ts';
 import { type NodeState, needsProof } from '../state.ts';
+import { traitsOf } from '../traits.ts';
 import { sameResource } from './change.ts';
 import { activeResources, type GroupState, isListSettled } from './group-state.ts';
 import {
@@ -70,7 +72,8 @@ export function reportedLists(state: NodeState): {
 }
 
 /** A peer that is not heard may hear us all the same, and know what runs here by another name: it has to give way (split-brain.ts). */
-const peerMayBeListening = ({ peer, crm }: NodeState): boolean => crm !== undefined && peer.presence !== 'up';
+const peerMayBeListening = (state: NodeState): boolean =>
+  traitsOf(state).renamesRunningResources && state.peer.presence !== 'up';
 
 const activeLists = derived(
   ({ present }: NonNullable<NodeState['listsMemo']>): readonly (readonly ReportedResource[])[] =>
@@ -112,7 +115,7 @@ export function otherGroupAtPeer(
   resource: ResourceConfiguration,
 ): ReturnType<typeof firstPlaceAtPeer> {
   // What may run on both nodes may be called otherwise on the other one as well.
-  if (state.peer.presence !== 'up' || (state.crm !== undefined && group.isShared)) return undefined;
+  if (state.peer.presence !== 'up' || (traitsOf(state).renamesRunningResources && group.isShared)) return undefined;
   return firstPlaceAtPeer(state, group.configuration.key, resourceId(resource));
 }
 
@@ -160,7 +163,7 @@ function peerHasAcknowledged(state: NodeState): boolean {
 /** Whether the peer has something by another name can be told: in crm mode, once it is known what its groups consist of. */
 export function knowsPeerLists(state: NodeState): boolean {
   const { report } = state.peer;
-  if (state.crm === undefined || report?.lists === undefined) return true;
+  if (!traitsOf(state).renamesRunningResources || report?.lists === undefined) return true;
   return (
     report.groups.every(({ resources }) => resources !== undefined) || report.lists === reportedLists(state).digest
   );

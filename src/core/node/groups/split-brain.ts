@@ -18,6 +18,7 @@ import type { GroupStatement } from '../ownership/report-state.ts';
 import { betterReach, freezeReach, thawReach } from '../ping/reach.ts';
 import type { NodeState } from '../state.ts';
 import { isClassic } from '../state.ts';
+import { traitsOf } from '../traits.ts';
 import { announceAddresses, isAddress, releaseAddresses } from './addresses.ts';
 import { sendToGroup, stopGroup } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
@@ -121,7 +122,7 @@ function yieldGroups(state: NodeState, groups: readonly GroupState[]): void {
   for (const group of groups) {
     const fields = { group: group.configuration.key, peer: state.options.peer };
     state.effects.push({ type: 'log', level: 'critical', message: { code: 'split-yielded', fields } });
-    if (state.crm === undefined) stopGroup(state, group, 'stopped');
+    if (!traitsOf(state).yieldsInStopOrder) stopGroup(state, group, 'stopped');
     // One after the other, together with what rests on them (stop-order.ts).
     else sendToGroup(state, group, { type: 'suspect' });
   }

@@ -2,9 +2,10 @@
  * What may run here against everybody's will is stopped without a plan: after a pause of this node, or because it was found running.
  * The order is that of the guardian: from the end of each chain, and a role before its instance (S10).
  */
-import type { CrmConfiguration } from '../../config/crm-configuration.ts';
+
 import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
 import type { NodeState } from '../state.ts';
+import { traitsOf } from '../traits.ts';
 import { findGroup } from './find-group.ts';
 import { sendToGroup } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
@@ -13,7 +14,7 @@ import { isUnmanaged } from './maintenance.ts';
 /** What rests on something that is about to be stopped ends as well, and before it. */
 export function stopDependents(state: NodeState): void {
   const { groups, options } = state;
-  if (options.crm === undefined) return;
+  if (!traitsOf(state).hasStopOrder(state)) return;
   const awaitsStop = ({ ownership, probe }: GroupState): boolean => ownership === 'unknown' && probe === undefined;
   const stopping = new Set<string>(groups.filter(awaitsStop).map(({ key }) => key));
   if (stopping.size === 0) return;
@@ -21,7 +22,7 @@ export function stopDependents(state: NodeState): void {
     group.ownership === 'running' && group.unmanaged === undefined && !isUnmanaged(state, group);
   const held = new Set<string>(groups.filter(isUp).map(({ key }) => key));
   for (const key of stopping)
-    for (const dependent of heldStoppingBefore(key, held, options.crm.lettingGo)) stopping.add(dependent);
+    for (const dependent of heldStoppingBefore(key, held, options.crm?.lettingGo)) stopping.add(dependent);
   for (const group of groups)
     if (isUp(group) && stopping.has(group.key)) sendToGroup(state, group, { type: 'suspect' });
 }
@@ -54,24 +55,21 @@ export function dependencyStatus(
 const noGroups: ReadonlySet<string> = new Set();
 
 /** The groups that something else has to stop before. What runs, or could not be stopped, is not waited for. */
-export function waitingToStop({ groups, options }: NodeState): ReadonlySet<string> {
-  if (options.crm === undefined) return noGroups;
-  return waitingAmong(
-    groups.filter(
-      ({ ownership, probe }) => (ownership === 'unknown' && probe?.wasUnmanaged !== true) || ownership === 'stopping',
-    ),
-    options.crm,
-  );
+export function waitingToStop(state: NodeState): ReadonlySet<string> {
+  if (!traitsOf(state).hasStopOrder(state)) return noGroups;
+  const isAboutToStop = ({ ownership, probe }: GroupState): boolean =>
+    (ownership === 'unknown' && probe?.wasUnmanaged !== true) || ownership === 'stopping';
+  return waitingAmong(state, state.groups.filter(isAboutToStop));
 }
 
 /** Of these, whoever has to stop later than another one of them, or than what is `elsewhere`. */
 export function waitingAmong(
+  state: NodeState,
   stopping: readonly GroupState[],
-  crm: CrmConfiguration | undefined,
   stoppingAtPeer: readonly string[] = [],
 ): ReadonlySet<string> {
-  if (crm === undefined || stopping.length + stoppingAtPeer.length < 2) return noGroups;
-  const { lettingGo } = crm;
+  if (!traitsOf(state).hasStopOrder(state) || stopping.length + stoppingAtPeer.length < 2) return noGroups;
+  const lettingGo = state.options.crm?.lettingGo;
   const isUnordered = ({ key, configuration: { roleOf } }: GroupState): boolean =>
     roleOf === undefined && (lettingGo?.[key]?.after.length ?? 0) === 0;
   if (stopping.every(isUnordered)) return noGroups;

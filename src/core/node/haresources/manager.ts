@@ -18,8 +18,10 @@ import { settleLegacyFailback } from './heartbeat3/legacy-failback.ts';
 import { settleOrphanedClass } from './heartbeat3/orphaned-class.ts';
 import { settleIpfail } from './ipfail.ts';
 import { askTakeover, settleTakeoverRequest } from './takeover.ts';
+import { haresourcesTraits } from './traits.ts';
 
 export const haresources: Manager = {
+  ...haresourcesTraits,
   settle(state) {
     settleHandover(state);
     settleFailback(state);

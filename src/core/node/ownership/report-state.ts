@@ -99,3 +99,10 @@ export interface CrmReport {
   /** A stop has failed here, and the plan of this node says that the other one is to fence it. */
   readonly requestsFencing?: true;
 }
+
+/** The part of a manager's state that remembers the peer's unmanaged resources. */
+export interface UnmanagedAtPeerStore {
+  unmanagedAtPeer?: UnmanagedAtPeer | undefined;
+  /** The record as it was last written to disk. It is absent as long as there has been nothing to write. */
+  unmanagedAtPeerRecorded?: string;
+}

@@ -81,7 +81,7 @@ export function decodeReport(message: Message): Report | undefined {
   if (lists !== undefined && !/^[0-9a-f]{16}$/.test(lists)) return undefined;
   const groups = groupsIn([body, ...['pbres', 'pbcar', 'pbfnd', 'pbunm'].map((name) => textOf(message, name) ?? '')]);
   if (groups === undefined) return undefined;
-  const crm = decodeCrmReport(message);
+  const crmReport = decodeCrmReport(message);
   return {
     version: Number(match[1]),
     ack: Number(match[2]),
@@ -89,7 +89,7 @@ export function decodeReport(message: Message): Report | undefined {
     stage,
     groups,
     ...(lists === undefined ? {} : { lists }),
-    ...(crm === undefined ? {} : { crm }),
+    ...(crmReport === undefined ? {} : { crm: crmReport }),
     ...decodePings(message),
   };
 }

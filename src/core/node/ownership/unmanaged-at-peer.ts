@@ -3,17 +3,21 @@
  * guardian's last message, nor silence shows that they have stopped (S2). The record is on disk and does not depend on the
  * configuration of this node. Only a newer statement of the peer, fencing, or the administrator's confirmation ends it.
  */
+
 import { derived } from '../../base/derived.ts';
 import { isUnmanagedIn } from '../../config/crm-configuration.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeState } from '../state.ts';
+import { traitsOf } from '../traits.ts';
 import type { OwnershipRecord } from './ownership-record.ts';
-import type { GroupStatement, Report, UnmanagedAtPeer } from './report-state.ts';
+import type { GroupStatement, Report, UnmanagedAtPeer, UnmanagedAtPeerStore } from './report-state.ts';
 
 export const unmanagedAtPeerFile = 'unmanaged-at-peer.json';
 const none: readonly string[] = [];
 
-export const unmanagedAtPeer = ({ crm }: NodeState): readonly string[] => crm?.unmanagedAtPeer?.groups ?? none;
+const storeOf = (state: NodeState): UnmanagedAtPeerStore | undefined => traitsOf(state).unmanagedAtPeerStore(state);
+
+export const unmanagedAtPeer = (state: NodeState): readonly string[] => storeOf(state)?.unmanagedAtPeer?.groups ?? none;
 
 const findGroup = ({ groups }: NodeState, name: string): NodeState['groups'][number] | undefined =>
   groups.find(({ key }) => key === name);
@@ -29,19 +33,20 @@ export function noteUnmanagedIn(state: NodeState, report: Report | undefined): v
 
 /** `groups` replaces what was known. */
 export function noteUnmanaged(state: NodeState, groups: readonly string[], report = state.peer.report): void {
-  const { crm, options } = state;
-  if (crm === undefined || (groups.length === 0 && crm.unmanagedAtPeer === undefined)) return;
+  const { options } = state;
+  const store = storeOf(state);
+  if (store === undefined || (groups.length === 0 && store.unmanagedAtPeer === undefined)) return;
   const held = new Set(groups);
   const others = (report?.groups ?? []).flatMap(({ key }) => (held.has(key) ? [] : [key]));
-  crm.unmanagedAtPeer = groups.length === 0 ? undefined : { node: options.peer, groups, others };
-  crm.unmanagedAtPeerRecorded ??= '';
+  store.unmanagedAtPeer = groups.length === 0 ? undefined : { node: options.peer, groups, others };
+  store.unmanagedAtPeerRecorded ??= '';
 }
 
 const setsOf = derived(({ groups, others }: UnmanagedAtPeer) => ({ held: new Set(groups), free: new Set(others) }));
 
 /** For the gate. A clone instance may run on both nodes, so the peer's instance does not block the one here. */
 export function mayRunUnmanagedAtPeer(state: NodeState, { key, isShared }: OwnershipRecord): boolean {
-  const record = state.crm?.unmanagedAtPeer;
+  const record = storeOf(state)?.unmanagedAtPeer;
   if (record === undefined || isShared || state.peer.presence === 'up') return false;
   const { held, free } = setsOf(record);
   const { rivals: exclusiveKeys = [] } = findGroup(state, key)?.configuration ?? {};
@@ -51,11 +56,13 @@ export function mayRunUnmanagedAtPeer(state: NodeState, { key, isShared }: Owner
 }
 
 /** By the configuration of this node, the cluster must leave this resource alone on the peer. */
-export function isUnmanagedOnPeer({ options: { crm, peer } }: NodeState, key: string): boolean {
-  if (crm === undefined) return true;
-  const { maintenance } = crm;
+export function isUnmanagedOnPeer({ options }: NodeState, key: string): boolean {
+  const { crm: configuration, peer } = options;
+  // Until a configuration arrives, nothing shows that the maintenance has ended.
+  if (configuration === undefined) return true;
+  const { maintenance } = configuration;
   if (maintenance?.nodes.includes(peer) === true) return true;
-  return maintenance?.onlyHere?.includes(key) !== true && isUnmanagedIn(crm, key);
+  return maintenance?.onlyHere?.includes(key) !== true && isUnmanagedIn(configuration, key);
 }
 
 /** Those of the peer's unmanaged resources that the cluster is to manage again. */
@@ -63,22 +70,25 @@ export const managedAgainAtPeer = (state: NodeState): string[] =>
   unmanagedAtPeer(state).filter((key) => !isUnmanagedOnPeer(state, key));
 
 /** The record also holds for a peer with another name, because a renamed machine still runs what it left running. */
-export function adoptUnmanagedAtPeer({ crm, options }: NodeState, record: UnmanagedAtPeer | undefined): void {
-  if (crm === undefined || record === undefined || record.groups.length === 0) return;
-  crm.unmanagedAtPeer = { ...record, node: options.peer };
-  crm.unmanagedAtPeerRecorded = textOf(record);
+export function adoptUnmanagedAtPeer(state: NodeState, record: UnmanagedAtPeer | undefined): void {
+  const { options } = state;
+  const store = storeOf(state);
+  if (store === undefined || record === undefined || record.groups.length === 0) return;
+  store.unmanagedAtPeer = { ...record, node: options.peer };
+  store.unmanagedAtPeerRecorded = textOf(record);
 }
 
 const textOf = derived((record: UnmanagedAtPeer) => JSON.stringify(record));
 
 /** The last part of a step: updates the alarm and the file. */
 export function recordUnmanagedAtPeer(state: NodeState): void {
-  const { crm, options } = state;
-  if (crm?.unmanagedAtPeerRecorded === undefined) return;
+  const { options } = state;
+  const store = storeOf(state);
+  if (store?.unmanagedAtPeerRecorded === undefined) return;
   settleAlarm(state);
-  const content = textOf(crm.unmanagedAtPeer ?? { node: options.peer, groups: none, others: none });
-  if (content === crm.unmanagedAtPeerRecorded) return;
-  crm.unmanagedAtPeerRecorded = content;
+  const content = textOf(store.unmanagedAtPeer ?? { node: options.peer, groups: none, others: none });
+  if (content === store.unmanagedAtPeerRecorded) return;
+  store.unmanagedAtPeerRecorded = content;
   state.effects.push({ type: 'persist', recordId: state.nextRecordId++, name: unmanagedAtPeerFile, content });
 }
 

@@ -3,9 +3,11 @@
  * it. Those of a clone also look for one another's attributes by that name, and say by it who may be promoted: an instance that starts
  * beside one with a former name is called by that too, and a role is called like its instance.
  */
+
 import { promotedSuffix } from '../../../config/crm-configuration.ts';
 import { isHeld } from '../../ownership/ownership-state.ts';
 import type { NodeState } from '../../state.ts';
+import { traitsOf } from '../../traits.ts';
 import { setAgentName } from '../change.ts';
 import { findGroup } from '../find-group.ts';
 import type { GroupState } from '../group-state.ts';
@@ -17,8 +19,11 @@ function formerNameOf({ key, configuration }: GroupState): string | undefined {
 }
 
 /** Its agent would call it as it calls something else that runs here, and is told apart by nothing but that name. */
-export function isAgentNameInUse({ crm, groups }: NodeState, { key }: GroupState): boolean {
-  return crm !== undefined && groups.some((group) => isHeld(group.ownership) && formerNameOf(group) === key);
+export function isAgentNameInUse(state: NodeState, { key }: GroupState): boolean {
+  return (
+    traitsOf(state).renamesRunningResources &&
+    state.groups.some((group) => isHeld(group.ownership) && formerNameOf(group) === key)
+  );
 }
 
 /** Something else has the name by now with which this was started: it has to be started anew. */
@@ -31,7 +36,7 @@ const isConfigured = (state: NodeState, name: string): boolean => findGroup(stat
 
 /** Nothing of it runs here, and it is about to start. */
 export function chooseAgentName(state: NodeState, group: GroupState): void {
-  if (state.crm !== undefined) setAgentName(group, nameForStart(state, group));
+  if (traitsOf(state).renamesRunningResources) setAgentName(group, nameForStart(state, group));
 }
 
 function nameForStart(state: NodeState, { key, configuration: { roleOf }, isShared }: GroupState): string {

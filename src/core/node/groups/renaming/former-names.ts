@@ -5,6 +5,7 @@
  * For a resource that is renamed while the peer cannot stop it, or is still stopping it, is there under its former name. A peer that died
  * before it could read of the new one has never said what the former one consists of.
  */
+
 import type { GroupConfiguration } from '../../../config/configuration.ts';
 import { anyGroup } from '../../../transport/liveness/guardian-report.ts';
 import type { GuardianHold } from '../../../transport/liveness/guardian-state.ts';
@@ -12,6 +13,7 @@ import { peerStatementOf } from '../../ownership/facts.ts';
 import { isHeld } from '../../ownership/ownership-state.ts';
 import type { GroupStatement } from '../../ownership/report-state.ts';
 import type { NodeState } from '../../state.ts';
+import { traitsOf } from '../../traits.ts';
 import { findGroup } from '../find-group.ts';
 import { activeResources, type FormerGroup, type GroupState } from '../group-state.ts';
 import { areIdenticalResources, firstPlaceAtPeer, isSameList, placesAtPeer, resourceId } from '../resource-lists.ts';
@@ -29,7 +31,7 @@ export function recordFormerNames(
   const supersededKeys = new Set<string>([...present, ...gone.map(({ key }) => key)]);
   const earlier = (state.formerGroups ?? []).filter(({ key }) => !supersededKeys.has(key));
   if (gone.length === 0 && earlier.length === (state.formerGroups?.length ?? 0)) return;
-  const names = state.crm === undefined ? noNames : matchNames(before, gone, next);
+  const names = traitsOf(state).renamesRunningResources ? matchNames(before, gone, next) : noNames;
   const named = gone.map(({ key, resources }) => withName({ key, ids: resources.map(resourceId) }, names.get(key)));
   const updated = earlier.map((former): FormerGroup => {
     if (former.name === undefined || present.has(former.name)) return former;
@@ -114,7 +116,7 @@ export function resolveGuardianHolds(state: NodeState, holds: readonly GuardianH
  * that runs gets another name before the other node has read of it.
  */
 function isUnknownName(state: NodeState, key: string): boolean {
-  if (state.crm === undefined || key === anyGroup || findGroup(state, key) !== undefined) return false;
+  if (!traitsOf(state).renamesRunningResources || key === anyGroup || findGroup(state, key) !== undefined) return false;
   if (state.formerGroups?.some((former) => former.key === key) === true) return false;
   return state.peer.report?.groups.some((statement) => statement.key === key) !== true;
 }
@@ -133,7 +135,7 @@ export function resolveFailedStops(state: NodeState): void {
 /** Crm mode: the other node holds it by another name, since only one of the two has read the configuration that says so. */
 export function peerHoldOfSameResource(state: NodeState, group: GroupState): GroupStatement | undefined {
   const [resource] = activeResources(group);
-  if (state.crm === undefined || group.isShared || resource === undefined) return undefined;
+  if (!traitsOf(state).renamesRunningResources || group.isShared || resource === undefined) return undefined;
   const places = placesAtPeer(state, group.key, resourceId(resource));
   const place = places.find(({ ownership, reserved }) => !reserved && isHeld(ownership));
   return place === undefined ? undefined : peerStatementOf(state, place);
@@ -148,7 +150,11 @@ export function splitBrainOfSameResource(state: NodeState, group: GroupState): G
 /** The same for what a peer says that does not hear us: by a name that this node has given up, or by one that it has never read of. */
 export function isSameResourceAs(state: NodeState, group: GroupState, peerStatement: GroupStatement): boolean {
   const [resource] = activeResources(group);
-  if (state.crm === undefined || resource === undefined || !(peerStatement.takenUnfenced || group.takenUnfenced))
+  if (
+    !traitsOf(state).renamesRunningResources ||
+    resource === undefined ||
+    !(peerStatement.takenUnfenced || group.takenUnfenced)
+  )
     return false;
   if (findGroup(state, peerStatement.key)?.wanted !== undefined) return false;
   const id = resourceId(resource);

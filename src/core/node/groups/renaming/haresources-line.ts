@@ -3,12 +3,14 @@
  * before both nodes know it. What runs goes on under its old name until the peer has read of the new one, so that a typing error in the
  * file of one node stops nothing.
  */
+
 import type { GroupConfiguration } from '../../../config/configuration.ts';
 import { factsFor } from '../../ownership/facts.ts';
 import { evidenceFor } from '../../ownership/gate.ts';
 import { createOwnershipRecord } from '../../ownership/ownership-record.ts';
 import type { Report } from '../../ownership/report-state.ts';
 import { isClassic, type NodeState } from '../../state.ts';
+import { traitsOf } from '../../traits.ts';
 import type { GroupState } from '../group-state.ts';
 import { firstPlaceAtPeer, resourceId } from '../resource-lists.ts';
 
@@ -19,7 +21,11 @@ export function runsUntilPeerReloads(
   configured: readonly GroupConfiguration[],
 ): boolean {
   const { peer } = state;
-  if (state.crm !== undefined || isClassic(state) || (group.ownership !== 'running' && group.ownership !== 'starting'))
+  if (
+    !traitsOf(state).regroupsResources ||
+    isClassic(state) ||
+    (group.ownership !== 'running' && group.ownership !== 'starting')
+  )
     return false;
   const successors = configured.filter(({ key, resources }) => key !== group.key && sharesResource(group, resources));
   if (successors.length === 0) return false;
@@ -48,7 +54,7 @@ function sharesResource({ configuration }: GroupState, resources: GroupConfigura
 
 /** The name under which a group serves meanwhile, on either node. */
 export function runningUnderName(state: NodeState, { key, ownership, wanted }: GroupState): string | undefined {
-  if (state.crm !== undefined || ownership !== 'stopped' || wanted === undefined) return undefined;
+  if (!traitsOf(state).regroupsResources || ownership !== 'stopped' || wanted === undefined) return undefined;
   const here = state.groups.find(
     (other) => other.wanted === undefined && other.ownership === 'running' && sharesResource(other, wanted.resources),
   );

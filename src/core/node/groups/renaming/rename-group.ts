@@ -6,6 +6,7 @@
  * Agents keep notes under the name with which they started something. They go on hearing that one (`written`) until it stops; the names
  * that clones are called by are in agent-names.ts.
  */
+
 import { mapNonEmpty } from '../../../base/non-empty.ts';
 import type { GroupRenamed, InventoryEntry } from '../../agents.ts';
 import { renameAlarms } from '../../alarms.ts';
@@ -14,13 +15,14 @@ import { unpublished } from '../../ownership/ownership-record.ts';
 import { isHeld } from '../../ownership/ownership-state.ts';
 import type { GroupStatement } from '../../ownership/report-state.ts';
 import type { NodeState } from '../../state.ts';
+import { traitsOf } from '../../traits.ts';
 import { findGroup } from '../find-group.ts';
 import type { GroupState } from '../group-state.ts';
 import { isSameButForName, isSameList } from '../resource-lists.ts';
 
 /** Called before anything is stopped because nothing names it any more. */
 export function applyRenames(state: NodeState): void {
-  if (state.crm === undefined || !state.hostReady) return;
+  if (!traitsOf(state).renamesRunningResources || !state.hostReady) return;
   for (const former of state.groups) {
     if (former.wanted !== undefined || former.configuration.roleOf !== undefined) continue;
     const renames = renamesOf(state, former);
@@ -48,7 +50,7 @@ const noRenames: readonly Rename[] = [];
 /** An instance, and its role where it has that. */
 function renamesOf(state: NodeState, former: GroupState): readonly Rename[] {
   if (
-    state.crm === undefined ||
+    !traitsOf(state).renamesRunningResources ||
     (former.ownership !== 'running' && former.ownership !== 'starting' && !isBeingProbed(former))
   )
     return noRenames;
@@ -130,10 +132,7 @@ function renameGroup(state: NodeState, former: GroupState, { key, wanted, owner 
   state.groups = state.groups.flatMap((candidate) =>
     candidate === former ? [] : candidate.key === key ? [group] : [candidate],
   );
-  if (state.crm !== undefined)
-    state.crm.failures = state.crm.failures.map((failure) =>
-      failure.resource === former.key ? { ...failure, resource: key } : failure,
-    );
+  traitsOf(state).groupRenamed(state, former.key, key);
   const from = former.configuration.key;
   for (const [id, probedKey] of state.probes) if (probedKey === from) state.probes.set(id, key);
   renameAlarms(state, from, key);
@@ -147,8 +146,8 @@ function renameGroup(state: NodeState, former: GroupState, { key, wanted, owner 
  * resource can be meant, on either side.
  */
 function findInventoryRenames(state: NodeState, inventory: readonly InventoryEntry[]): GroupRenamed[] {
-  const { crm, groups } = state;
-  if (crm === undefined) return [];
+  const { groups } = state;
+  if (!traitsOf(state).renamesRunningResources) return [];
   const known = new Set<string>(groups.map(({ key }) => key));
   const unconfigured = inventory.filter(({ group }) => !known.has(group));
   return unconfigured.flatMap(({ group: from, resource }) => {
