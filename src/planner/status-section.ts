@@ -1,4 +1,5 @@
 /** What the daemon knows of both nodes as the status section of a CIB, which is what the policy reads. */
+
 import type { Attributes, Cib, NodeState, NvPair, Primitive, ResourceHistory } from '../core/cib/model.ts';
 import { infinity } from '../core/cib/values.ts';
 import { instanceOf } from '../core/config/crm-configuration.ts';
@@ -9,10 +10,10 @@ import {
   type CrmQuestion,
   isDegradedResult,
 } from '../core/node/crm-plan.ts';
+import { attributesUnderCurrentNames } from '../core/node/groups/renaming/attribute-names.ts';
 import { noCarrierAttribute } from '../core/scheduler/cluster-state/carrier.ts';
 import { formerNodeAttribute } from '../core/scheduler/cluster-state/nodes.ts';
 import { StatusEditor } from '../core/scheduler/simulation/status-editor.ts';
-import { attributesUnderCurrentNames } from './present-names.ts';
 import { isRole, roleKey } from './resource-keys.ts';
 
 export interface StatusOptions {

@@ -37,8 +37,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'other parameters restart a resource of the CIB under what stands on it',
     file: 'src/core/node/groups/reconfigure.ts',
-    find: 'if (state.crm !== undefined && mayRunHere(group) && isOutdated(group)) {',
-    replace: 'if (state.crm !== undefined && mayRunHere(group) && isOutdated(group) && state.nowUs < 0) {',
+    find: 'mayRunHere(group) && isOutdated(group)) {',
+    replace: 'mayRunHere(group) && isOutdated(group) && state.nowUs < 0) {',
     test: 'test/core/node/crm/pair.test.ts',
   },
   {
@@ -121,8 +121,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'what the boot has started is kept beside a peer that holds it',
     file: 'src/core/node/groups/probe.ts',
-    find: "return isHeld(peerStatement.ownership) ? 'release' : 'tryKeep';",
-    replace: "return 'tryKeep';",
+    find: "return isHeld(peerStatement.ownership) ? 'release' : 'keep';",
+    replace: "return 'keep';",
     test: 'test/core/node/groups/probe.test.ts',
   },
   {
@@ -173,8 +173,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a group that the peer is stopping counts as stopped',
     file: 'src/core/node/ownership/ownership-state.ts',
-    find: "new Set(['starting', 'running', 'stopping', 'stopFailed', 'unknown', 'migrating', 'migrated'])",
-    replace: "new Set(['starting', 'running', 'stopFailed', 'unknown', 'migrating', 'migrated'])",
+    find: '=> heldStates.has(ownership)',
+    replace: "=> ownership !== 'stopping' && heldStates.has(ownership)",
   },
   {
     name: 'an operation lost with its host counts as done',
@@ -305,8 +305,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a restart in place lets go of the group',
     file: 'src/core/node/groups/group-machine.ts',
-    find: "trimming: 's',",
-    replace: "trimming: '-',",
+    find: "trimming: 'starting',",
+    replace: "trimming: 'stopped',",
   },
   {
     name: 'what this node slept counts against its ping nodes',
@@ -325,14 +325,14 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'what the peer runs in another group is started here as well',
     file: 'src/core/node/groups/reconfigure.ts',
-    find: 'return !isBlockedByPeer(context.state, group, resource) && !isStillInOtherGroup(context, group, resource) && areReservationsAcknowledged(context);',
-    replace: 'return true;',
+    find: 'if (isAgentNameInUse(context.state, group)) return false;',
+    replace: 'return !isAgentNameInUse(context.state, group);',
   },
   {
     name: 'a reload does not stop what is taken out',
     file: 'src/core/node/groups/change-plan.ts',
-    find: 'stops: indexes.filter((index) => isRemoved(merged[index]!) || ',
-    replace: 'stops: indexes.filter((index) => ',
+    find: 'isRemoved(merged[index]!) || (!isAdded(',
+    replace: '(!isAdded(',
   },
   {
     name: 'a longer deadtime counts before the peer has heard of it',

@@ -45,3 +45,30 @@ describe('code that both modes share', () => {
     },
   );
 });
+
+describe('renaming of resources', () => {
+  const folder = 'src/core/node/groups/renaming/';
+  const outside = files.filter((file) => !file.startsWith(folder));
+  /** The state declares the table, the journal translates its field names, and the planner has an entry point of its own. */
+  const exceptions: readonly (readonly [file: RegExp, text: RegExp])[] = [
+    [/^src\/core\/node\/state\.ts$/, /formerGroups|former-group\.ts/],
+    [/^src\/core\/journal\//, /formerGroups/],
+    [/^src\/planner\//, /attribute-names\.ts/],
+  ];
+  const leaksIn = (file: string, code: string): string[] =>
+    (code.match(/\bformerGroups\b|\/renaming\/(?!identity\.ts)[\w-]+\.ts/g) ?? [])
+      .filter((leak) => !exceptions.some(([path, text]) => path.test(file) && text.test(leak)))
+      .map((leak) => `${file}: ${leak}`);
+
+  it('is used only through identity.ts', () => {
+    expect(files).toContain(`${folder}identity.ts`);
+    expect(outside.flatMap((file) => leaksIn(file, codeOf(file)))).toEqual([]);
+  });
+
+  it.each([
+    "import { renamesOf } from './groups/renaming/rename-group.ts';",
+    'const former = state.formerGroups?.[0];',
+  ])('detects a planted leak: %s', (code) => {
+    expect(leaksIn('src/core/node/planted.ts', code)).toHaveLength(1);
+  });
+});

@@ -8,7 +8,7 @@ import type { Problem } from '../base/result.ts';
 import { crmResource, instanceOf } from '../config/crm-configuration.ts';
 import type { GroupState } from './groups/group-state.ts';
 import { runsUnconfirmed } from './groups/maintenance.ts';
-import { runningUnderName } from './groups/renaming/haresources-line.ts';
+import { runningUnderName } from './groups/renaming/identity.ts';
 import { peerStatementOf } from './ownership/facts.ts';
 import { isHeld } from './ownership/ownership-state.ts';
 import { mayRunUnmanagedAtPeer } from './ownership/unmanaged-at-peer.ts';

@@ -27,7 +27,7 @@ import { adoptStopFailedAtPeer, adoptTakenUnfenced } from './groups/persisted-fl
 import { endProbe, handleProbeResult, repeatProbes, startProbe } from './groups/probe.ts';
 import { handleReloadResult } from './groups/reload-parameters.ts';
 import { adoptStopOrder } from './groups/removed.ts';
-import { resolveInventory } from './groups/renaming/rename-group.ts';
+import { isAgentNameInInventory, resolveInventory } from './groups/renaming/identity.ts';
 import { reprobe } from './groups/reprobe.ts';
 import { adoptUnmanaged } from './groups/unmanage.ts';
 import type { Manager } from './manager.ts';
@@ -121,8 +121,7 @@ function isOpen(state: NodeState, group: NodeState['groups'][number], hello: Hos
     return group.ownership === 'unknown' && wasGuarded(state, hello) && hasRun(entriesOf(group, hello));
   if (!isListSettled(group)) return false;
   const entries = entriesOf(group, hello);
-  if (entries.length === 0)
-    return group.ownership === 'stopped' && !hello.inventory.some((entry) => isCalled(entry, group.key));
+  if (entries.length === 0) return group.ownership === 'stopped' && !isAgentNameInInventory(hello.inventory, group.key);
   if (hello.guardianActed || group.ownership === 'stopFailed') return false;
   if (group.ownership === 'running' && wasGuarded(state, hello)) return false;
   return hasRun(entries);
@@ -142,10 +141,6 @@ const isStoppedByGuardian = ({ key }: GroupState, inventory: readonly InventoryE
 
 const hasRun = (entries: readonly InventoryEntry[]): boolean =>
   entries.every((entry) => entry.state === 'running' || entry.wasRunning === true);
-
-/** Another resource, started by a name that is this one's by now: its agent would answer for that one. */
-const isCalled = ({ group, resource }: InventoryEntry, key: string): boolean =>
-  group !== key && resource.kind === 'call' && resource.written === key;
 
 const entriesOf = (
   { configuration }: NodeState['groups'][number],

@@ -14,13 +14,8 @@ import { createDopd, type DopdState } from './dopd-state.ts';
 import type { NodeEffect } from './effects.ts';
 import { createFencing, type FencingState } from './fencing/fencing-state.ts';
 import type { StandbyRequest } from './groups/command-types.ts';
-import {
-  createGroup,
-  type FormerGroup,
-  type GroupState,
-  type Handover,
-  type PendingTakeover,
-} from './groups/group-state.ts';
+import { createGroup, type GroupState, type Handover, type PendingTakeover } from './groups/group-state.ts';
+import type { FormerGroup } from './groups/renaming/former-group.ts';
 import { handoverMachine } from './haresources/handover-machine.ts';
 import { createMeaningExchange, type MeaningExchange } from './membership/exchange-state.ts';
 import { lifeMachine } from './membership/life-machine.ts';

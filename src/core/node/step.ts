@@ -38,7 +38,7 @@ import { sendToGroup } from './groups/group-driver.ts';
 import { checkResourceNow, settleMonitoring } from './groups/monitor.ts';
 import { persistGroupFlags, writeRecordsAgain } from './groups/persisted-flags.ts';
 import { reconfigure, settleResources } from './groups/reconfigure.ts';
-import { resolveFailedStops, resolveGuardianHolds } from './groups/renaming/former-names.ts';
+import { resolveFailedStops, resolveGuardianHolds } from './groups/renaming/identity.ts';
 import { reprobeManagedAgain } from './groups/reprobe.ts';
 import { announceAfterReconnect, handlePeerGone, settleGroups } from './groups/settle.ts';
 import { republishHolds, settleDisputes } from './groups/split-brain.ts';

@@ -4,7 +4,7 @@ import type { GroupConfiguration, ResourceConfiguration } from '../../core/confi
 import type { Engine } from '../../core/engine.ts';
 import { planChange } from '../../core/node/groups/change-plan.ts';
 import { activeResources } from '../../core/node/groups/group-state.ts';
-import { runsUntilPeerReloads } from '../../core/node/groups/renaming/haresources-line.ts';
+import { runsUntilPeerReloads } from '../../core/node/groups/renaming/identity.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import type { GroupPlanReport } from '../../protocol/schemas.ts';
 

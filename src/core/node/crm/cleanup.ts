@@ -3,6 +3,7 @@
 import { crmResource } from '../../config/crm-configuration.ts';
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
 import type { NodeCommand } from '../events.ts';
+import { resolveName } from '../groups/renaming/identity.ts';
 import type { NodeState } from '../state.ts';
 
 const messageType = 'pbcleanup';
@@ -45,9 +46,9 @@ export function readCleanupRequest(
  * Whether `key` is what somebody means by `wanted`: the resource itself, its role, or the group or clone that it belongs to. What
  * could not be stopped before it was renamed has its former name here, which nobody finds in the configuration any more.
  */
-export function matchesResourceName({ options, formerGroups }: NodeState, key: string, requestedName: string): boolean {
-  const name = formerGroups?.find((former) => former.key === key)?.name ?? key;
+export function matchesResourceName(state: NodeState, key: string, requestedName: string): boolean {
+  const name = resolveName(state, key);
   if (key === requestedName || name === requestedName) return true;
-  const resource = crmResource(options.crm, name);
+  const resource = crmResource(state.options.crm, name);
   return resource?.roleOf === requestedName || resource?.within?.includes(requestedName) === true;
 }

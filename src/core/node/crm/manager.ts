@@ -7,7 +7,7 @@ import type { CrmPlan } from '../crm-plan.ts';
 import { sendToGroup } from '../groups/group-driver.ts';
 import { isUnmanaged } from '../groups/maintenance.ts';
 import { needsRestart } from '../groups/reload-parameters.ts';
-import { formerAgentNames } from '../groups/renaming/agent-names.ts';
+import { formerAgentNames } from '../groups/renaming/identity.ts';
 import { stopRoleFirst } from '../groups/roles.ts';
 import { type Manager, replyToCommand } from '../manager.ts';
 import { digestDigits, failuresMax } from '../ownership/crm-report.ts';

@@ -3,12 +3,14 @@
  * report until the other node says that it is over; one that comes twice is carried out once. What agents are told of the other
  * instances goes with it, and with whatever else happens to the clone.
  */
+
 import { compareText } from '../../base/types.ts';
 import type { OperationResult } from '../agents.ts';
 import { type CrmNotification, type CrmTask, notificationKinds } from '../crm-plan.ts';
 import { findGroup } from '../groups/find-group.ts';
 import { operationFor, postponeChecks } from '../groups/group-driver.ts';
-import { agentNameOf } from '../groups/renaming/agent-names.ts';
+import type { GroupState } from '../groups/group-state.ts';
+import { instanceNameForAgent } from '../groups/renaming/identity.ts';
 import type { CrmReport, NotifyCall } from '../ownership/report-state.ts';
 import type { NodeState } from '../state.ts';
 import type { CrmState, RunningPlan } from './crm-state.ts';
@@ -108,7 +110,7 @@ export function setNotifyVariables(state: NodeState, notices: Readonly<Record<st
     group.notifyVariables =
       notification === undefined
         ? undefined
-        : { ...variablesOf(notification, agentNameOf(state, group)), notify_all_uname: allNodes };
+        : { ...variablesOf(state, group, notification), notify_all_uname: allNodes };
   }
 }
 
@@ -121,12 +123,8 @@ const oldNames: Partial<Record<(typeof notificationKinds)[number], string>> = {
 };
 
 /** An agent that is called by a former name hears that of the other instances too. */
-function variablesOf(
-  notification: CrmNotification,
-  [key, agentName]: readonly [string, string],
-): Record<string, string> {
-  const nameOf = (instance = ''): string =>
-    key !== agentName && instance.startsWith(key) ? `${agentName}${instance.slice(key.length)}` : instance;
+function variablesOf(state: NodeState, group: GroupState, notification: CrmNotification): Record<string, string> {
+  const nameOf = (instance = ''): string => instanceNameForAgent(state, group, instance);
   const variables: Record<string, string> = {};
   for (const kind of notificationKinds) {
     const entries = (notification[kind] ?? []).map((entry) => entry.split('@'));

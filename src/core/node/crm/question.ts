@@ -4,7 +4,7 @@ import { type CrmNode, type CrmPresence, type CrmQuestion, isDegradedResult } fr
 import type { GroupState } from '../groups/group-state.ts';
 import { runsUnconfirmed } from '../groups/maintenance.ts';
 import { isReloading, needsRestart } from '../groups/reload-parameters.ts';
-import { formerAgentNames } from '../groups/renaming/agent-names.ts';
+import { formerAgentNames } from '../groups/renaming/identity.ts';
 import { competingPeerStatement } from '../groups/split-brain.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import type { OwnershipState } from '../ownership/ownership-state.ts';

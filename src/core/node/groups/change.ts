@@ -5,7 +5,7 @@
  * comes up beside its missing file system writes to the wrong disk.
  */
 
-import { isNonEmpty, mapNonEmpty } from '../../base/non-empty.ts';
+import { isNonEmpty } from '../../base/non-empty.ts';
 import type { ResourceConfiguration, ResourceList } from '../../config/configuration.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeState } from '../state.ts';
@@ -61,18 +61,6 @@ export function setResources(group: GroupState, resources: ResourceList): void {
   syncWatches(group.monitor, resources);
   const { value, context } = group.snapshot;
   group.snapshot = { value, context: { ...context, size: resources.length } };
-}
-
-/** Its agent is called by that name from now on (agent-names.ts). */
-export function setAgentName(group: GroupState, name: string): void {
-  const { resources } = group.configuration;
-  const hasOtherName = ({ kind, written }: ResourceConfiguration): boolean => kind === 'call' && written !== name;
-  if (!resources.some(hasOtherName)) return;
-  const named = mapNonEmpty(resources, (resource) =>
-    hasOtherName(resource) ? { ...resource, written: name } : resource,
-  );
-  if (group.wanted?.resources === resources) group.wanted = { ...group.wanted, resources: named };
-  setResources(group, named);
 }
 
 /** The configuration names something that is not in force, such as the same thing with other parameters. */

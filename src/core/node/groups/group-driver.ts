@@ -20,7 +20,7 @@ import { decodeOwnership } from '../ownership/state-letters.ts';
 import type { NodeState } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import { countAttempt, endBackOff } from './back-off.ts';
-import { clearLeftOut, finishChange, leaveOut, sameResource, setAgentName } from './change.ts';
+import { clearLeftOut, finishChange, leaveOut, sameResource } from './change.ts';
 import {
   type AfterStop,
   type GroupChange,
@@ -30,7 +30,7 @@ import {
 } from './group-machine.ts';
 import type { GroupState } from './group-state.ts';
 import { syncWatches } from './monitor-state.ts';
-import { chooseAgentName } from './renaming/agent-names.ts';
+import { chooseAgentName, resetAgentName } from './renaming/identity.ts';
 
 const recentRunUs = 10 * usPerSecond;
 
@@ -302,7 +302,7 @@ function resetAfterStop(state: NodeState, group: GroupState): void {
   group.takenUnfenced = false;
   group.evidence = undefined;
   group.disputedSinceUs = undefined;
-  setAgentName(group, group.key);
+  resetAgentName(group);
   // A stop that succeeded in the end, or a failure that an operator has dealt with, is over.
   if (group.ownership !== 'startFailed') group.lastFailure = undefined;
   endAlarm(state, 'address-in-use', group.configuration.key);

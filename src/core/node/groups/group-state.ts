@@ -95,15 +95,6 @@ export interface GroupState extends OwnershipRecord {
   unmanaged: Unmanaged | undefined;
 }
 
-/** Of a configuration that named it. */
-export interface FormerGroup {
-  readonly key: string;
-  /** What it consisted of, as short words (resource-lists.ts). */
-  readonly ids: readonly string[];
-  /** Crm mode: what the configuration calls the same thing now. */
-  readonly name?: string;
-}
-
 /** What the handshake that is under way is about; its phase is the state of the handover machine. */
 export interface Handover {
   readonly reason: 'standby' | 'failback' | 'ipfail' | 'carrier' | 'peer';

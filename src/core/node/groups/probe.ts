@@ -36,8 +36,7 @@ import type { GroupState, Probe } from './group-state.ts';
 import { isGivingAway } from './handover-phase.ts';
 import { isUnmanaged } from './maintenance.ts';
 import { hasStandardStatus } from './monitor-state.ts';
-import { peerHoldOfSameResource } from './renaming/former-names.ts';
-import { isBeingRenamed } from './renaming/rename-group.ts';
+import { isBeingRenamed, peerHoldOfSameResource } from './renaming/identity.ts';
 import { findHeldRole, stopRoleFirst } from './roles.ts';
 import { dependencyStatus } from './stop-order.ts';
 

@@ -50,8 +50,7 @@ import { applyDeferredFailedStops } from './persisted-flags.ts';
 import { probeIfNew } from './probe.ts';
 import { reloadParameters } from './reload-parameters.ts';
 import { settleRemoved } from './removed.ts';
-import { isAgentNameInUse } from './renaming/agent-names.ts';
-import { applyFormerNames, recordFormerNames } from './renaming/former-names.ts';
+import { isAgentNameInUse, resolveConfiguration } from './renaming/identity.ts';
 import {
   areReservationsAcknowledged,
   createListContext,
@@ -69,9 +68,7 @@ export function reconfigure(state: NodeState, settings: NodeSettings): void {
   state.options = { ...before, ...traitsOf(state).completeSettings(state, settings) };
   recordIdenticalResources(state, before.groups);
   recordIdenticalResources(state, settings.groups);
-  recordFormerNames(state, before.groups, settings.groups);
-  applyGroups(state, settings.groups);
-  applyFormerNames(state, before.groups);
+  resolveConfiguration(state, before.groups, () => applyGroups(state, settings.groups));
   for (const group of state.groups) {
     const { value, context } = group.snapshot;
     group.snapshot = { value, context: { ...context, stopRetryMax: settings.stopRetryMax } };

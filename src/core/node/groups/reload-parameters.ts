@@ -9,7 +9,7 @@ import { isOutdated, sameResource, setResources } from './change.ts';
 import { findGroup } from './find-group.ts';
 import { operationFor, postponeChecks } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
-import { hasAgentNameConflict } from './renaming/agent-names.ts';
+import { hasAgentNameConflict } from './renaming/identity.ts';
 
 /** It runs with parameters that are not those of the configuration, and its agent does not take in the new ones. */
 export function needsRestart(state: NodeState, group: GroupState): boolean {

@@ -8,8 +8,7 @@ import { isHeld } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import type { GroupState } from './group-state.ts';
-import { runsUntilPeerReloads } from './renaming/haresources-line.ts';
-import { applyRenames, isBeingRenamed } from './renaming/rename-group.ts';
+import { applyRenames, isBeingRenamed, runsUntilPeerReloads } from './renaming/identity.ts';
 import { stopRoleFirst } from './roles.ts';
 import { waitingAmong } from './stop-order.ts';
 

@@ -22,7 +22,7 @@ import { traitsOf } from '../traits.ts';
 import { announceAddresses, isAddress, releaseAddresses } from './addresses.ts';
 import { sendToGroup, stopGroup } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
-import { isSameResourceAs, splitBrainOfSameResource } from './renaming/former-names.ts';
+import { isSameResourceAs, peerHoldOfSameResource } from './renaming/identity.ts';
 import { knowsPeerLists } from './reservations.ts';
 
 /** A group whose stop failed may still run there, so a node that took it over without fencing must stop it (S9). */
@@ -76,6 +76,16 @@ export function competingPeerStatement(state: NodeState, group: GroupState): Gro
   return exclusive ?? splitBrainOfSameResource(state, group) ?? own;
 }
 
+/**
+ * Returns the peer's statement about an identical resource that it holds under another key. That is a split brain only if one of the nodes
+ * took it over without fencing. Otherwise they are two resources of the same kind.
+ */
+function splitBrainOfSameResource(state: NodeState, group: GroupState): GroupStatement | undefined {
+  const statement = isHeld(group.ownership) ? peerHoldOfSameResource(state, group) : undefined;
+  return statement?.takenUnfenced === true || group.takenUnfenced ? statement : undefined;
+}
+
+/** Returns whether the peer has acknowledged the report that first showed this node holding the group. */
 export const peerHasAcknowledgedHold = ({ peer }: NodeState, { heldAtVersion }: GroupState): boolean =>
   (peer.report?.ack ?? 0) >= heldAtVersion;
 

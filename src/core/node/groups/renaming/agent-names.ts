@@ -4,11 +4,14 @@
  * beside one with a former name is called by that too, and a role is called like its instance.
  */
 
+import { mapNonEmpty } from '../../../base/non-empty.ts';
+import type { ResourceConfiguration } from '../../../config/configuration.ts';
 import { promotedSuffix } from '../../../config/crm-configuration.ts';
+import type { InventoryEntry } from '../../agents.ts';
 import { isHeld } from '../../ownership/ownership-state.ts';
 import type { NodeState } from '../../state.ts';
 import { traitsOf } from '../../traits.ts';
-import { setAgentName } from '../change.ts';
+import { setResources } from '../change.ts';
 import { findGroup } from '../find-group.ts';
 import type { GroupState } from '../group-state.ts';
 
@@ -60,8 +63,32 @@ export function formerAgentNames({ groups }: NodeState): Readonly<Record<string,
   return formerNames;
 }
 
-/** What stands for the name of an instance in what its agent, or that of its role, is told. */
-export function agentNameOf(state: NodeState, group: GroupState): readonly [key: string, heard: string] {
+/** Gives the agent of a stopped group its current name again. */
+export function resetAgentName(group: GroupState): void {
+  setAgentName(group, group.key);
+}
+
+/** The agent host passes `written` to the agent as the name of the resource. */
+function setAgentName(group: GroupState, name: string): void {
+  const { resources } = group.configuration;
+  const hasOtherName = ({ kind, written }: ResourceConfiguration): boolean => kind === 'call' && written !== name;
+  if (!resources.some(hasOtherName)) return;
+  const named = mapNonEmpty(resources, (resource) =>
+    hasOtherName(resource) ? { ...resource, written: name } : resource,
+  );
+  if (group.wanted?.resources === resources) group.wanted = { ...group.wanted, resources: named };
+  setResources(group, named);
+}
+
+/** Returns the name of a clone instance, such as `db:1`, as the agent of `group` knows it. `group` is an instance or its role. */
+export function instanceNameForAgent(state: NodeState, group: GroupState, instanceName: string): string {
   const instance = findGroup(state, group.configuration.roleOf) ?? group;
-  return [instance.key, formerNameOf(instance) ?? instance.key];
+  const former = formerNameOf(instance);
+  if (former === undefined || !instanceName.startsWith(instance.key)) return instanceName;
+  return `${former}${instanceName.slice(instance.key.length)}`;
+}
+
+/** Returns whether another group in the inventory was started under this name. A probe would then report on that group instead. */
+export function isAgentNameInInventory(inventory: readonly InventoryEntry[], key: string): boolean {
+  return inventory.some(({ group, resource }) => group !== key && resource.kind === 'call' && resource.written === key);
 }

@@ -15,13 +15,33 @@ import type { GroupStatement } from '../../ownership/report-state.ts';
 import type { NodeState } from '../../state.ts';
 import { traitsOf } from '../../traits.ts';
 import { findGroup } from '../find-group.ts';
-import { activeResources, type FormerGroup, type GroupState } from '../group-state.ts';
+import { activeResources, type GroupState } from '../group-state.ts';
 import { areIdenticalResources, firstPlaceAtPeer, isSameList, placesAtPeer, resourceId } from '../resource-lists.ts';
+import type { FormerGroup } from './former-group.ts';
 
 const formerGroupsMax = 1000;
 
+/**
+ * Resolves the names of a new configuration, which is already in `state.options`. It records which groups of `before` were renamed, calls
+ * `applyGroups` to update `state.groups`, and carries over what is known about the peer before any new group can start.
+ */
+export function resolveConfiguration(
+  state: NodeState,
+  before: readonly GroupConfiguration[],
+  applyGroups: () => void,
+): void {
+  recordFormerNames(state, before, state.options.groups);
+  applyGroups();
+  applyFormerNames(state, before);
+}
+
+/** Returns the name that the group `key` has in the current configuration, which is `key` itself unless it was renamed. */
+export function resolveName({ formerGroups }: NodeState, key: string): string {
+  return formerGroups?.find((former) => former.key === key)?.name ?? key;
+}
+
 /** Before the groups are those of `next`. */
-export function recordFormerNames(
+function recordFormerNames(
   state: NodeState,
   before: readonly GroupConfiguration[],
   next: readonly GroupConfiguration[],
@@ -69,7 +89,7 @@ const noNames: ReadonlyMap<string, string> = new Map();
 const keysOf = (groups: readonly GroupConfiguration[]): ReadonlySet<string> => new Set(groups.map(({ key }) => key));
 
 /** The groups are those of a new configuration: what was known of the former names holds for them, before any of them can start. */
-export function applyFormerNames(state: NodeState, before: readonly GroupConfiguration[]): void {
+function applyFormerNames(state: NodeState, before: readonly GroupConfiguration[]): void {
   const { guardian } = state.peer;
   if (guardian !== undefined) state.peer.guardian = { ...guardian, holds: resolveGuardianHolds(state, guardian.holds) };
   const stopFailed = state.groups.filter(({ wanted, stopFailedAtPeer }) => wanted === undefined && stopFailedAtPeer);
@@ -139,12 +159,6 @@ export function peerHoldOfSameResource(state: NodeState, group: GroupState): Gro
   const places = placesAtPeer(state, group.key, resourceId(resource));
   const place = places.find(({ ownership, reserved }) => !reserved && isHeld(ownership));
   return place === undefined ? undefined : peerStatementOf(state, place);
-}
-
-/** That, after a split: the mark tells it from another resource of the same kind. */
-export function splitBrainOfSameResource(state: NodeState, group: GroupState): GroupStatement | undefined {
-  const statement = isHeld(group.ownership) ? peerHoldOfSameResource(state, group) : undefined;
-  return statement?.takenUnfenced === true || group.takenUnfenced ? statement : undefined;
 }
 
 /** The same for what a peer says that does not hear us: by a name that this node has given up, or by one that it has never read of. */
