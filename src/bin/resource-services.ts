@@ -13,7 +13,10 @@ export async function resourceServices(): Promise<ResourceServices> {
     async loadGroups({ haDir }) {
       const { configuration, findings } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
       if (configuration !== undefined)
-        return { ok: true, value: { self: configuration.localNode, groups: configuration.groups } };
+        return {
+          ok: true,
+          value: { self: configuration.localNode, nodes: configuration.nodes, groups: configuration.groups },
+        };
       const errors = findings.filter(({ severity }) => severity === 'error').length;
       return failure('groups-not-known', { directory: haDir, errors });
     },

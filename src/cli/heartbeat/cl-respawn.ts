@@ -3,9 +3,11 @@
  * with the magic exit code. Its input and output are those of this command. A program that does not live long is started
  * again after a second, so that a mistake does not keep the machine busy; it is never given up.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { describeLine } from '../../messages/catalogue.ts';
+import { type OptionTable, optionWarnings, parseOptions, wholeNumberBetween } from '../common/options.ts';
 import type { Terminal } from '../common/terminal.ts';
 
 export interface RespawnOptions {
@@ -40,7 +42,7 @@ export async function runClRespawn(
   terminal: Terminal,
   signals: Pick<NodeJS.Process, 'on'> = process,
 ): Promise<number> {
-  const options = readOptions(argv);
+  const options = readOptions(argv, terminal);
   if (options === 'help') {
     terminal.out(usageText);
     return exit.done;
@@ -59,32 +61,40 @@ export async function runClRespawn(
   return code;
 }
 
-/** Options end at the program: what follows is the program's. */
-function readOptions(argv: readonly string[]): RespawnOptions | 'help' | string {
-  let magicExitCode = 100;
-  let pidFile: string | undefined;
-  let index = 0;
-  for (; argv[index]?.startsWith('-') === true; index++) {
-    const letter = argv[index]![1] ?? '';
-    if (argv[index] === '--') {
-      index++;
-      break;
-    }
-    if (letter === 'h') return 'help';
-    if (letter === 'r' || letter === 'l')
-      return `-${letter} is not built in: there is no recovery manager that would need it`;
-    if (!'miwp'.includes(letter) || letter === '') return `unknown option ${argv[index]}`;
-    const value = argv[index]!.slice(2) || argv[++index];
-    if (value === undefined) return `option -${letter} needs a value`;
-    if (letter === 'p') pidFile = value;
-    else if (!/^\d{1,9}$/.test(value) || (letter === 'm' && Number(value) > 255))
-      return `option -${letter} needs a number${letter === 'm' ? ' from 0 to 255' : ''}, not "${value}"`;
-    else if (letter === 'm') magicExitCode = Number(value);
-  }
-  const [program, ...args] = argv.slice(index);
-  return program === undefined
-    ? 'name the program that is to be kept running'
-    : { magicExitCode, pidFile, program, args };
+const interval = { isShortOnly: true, value: 'MS', check: wholeNumberBetween(0, 999_999_999), noEffect: true } as const;
+
+const optionTable: OptionTable = [
+  { long: 'help', short: 'h', help: 'print the usage' },
+  {
+    long: 'magic-exit-code',
+    short: 'm',
+    isShortOnly: true,
+    value: 'CODE',
+    check: wholeNumberBetween(0, 255),
+    help: 'do not restart after this exit code',
+  },
+  { long: 'pid-file', short: 'p', isShortOnly: true, value: 'FILE', help: 'write the process ID to FILE' },
+  { long: 'interval', short: 'i', ...interval, help: "interval of Heartbeat's application heartbeat" },
+  { long: 'warntime', short: 'w', ...interval, help: "warning time of Heartbeat's application heartbeat" },
+  { long: 'recovery', short: 'rl', isShortOnly: true, help: "for Heartbeat's recovery manager; refused" },
+];
+
+/** Returns the options, 'help', or the text of a usage error. Everything from the program's name on belongs to the program. */
+function readOptions(argv: readonly string[], terminal: Terminal): RespawnOptions | 'help' | string {
+  const parsed = parseOptions(argv, optionTable, { stopsAtFirstWord: true });
+  if (!parsed.ok) return String(parsed.problem.fields['reason']);
+  const options = parsed.value;
+  if (options.has('help')) return 'help';
+  if (options.has('recovery')) return '-r and -l are not supported: Pairbeat has no recovery manager';
+  const [program, ...args] = options.words;
+  if (program === undefined) return 'the program to run is missing';
+  for (const warning of optionWarnings(optionTable, options)) terminal.error(`cl_respawn: warning: ${warning}\n`);
+  return {
+    magicExitCode: Number(options.get('magic-exit-code') ?? 100),
+    pidFile: options.get('pid-file'),
+    program,
+    args,
+  };
 }
 
 /** In the form of the original: the number in ten columns. Undefined when it is ours now. */

@@ -2,6 +2,7 @@
  * `cl_status`: Heartbeat's status tool. Words, layout and exit codes are those of 3.0.6, observed on a running node,
  * because monitoring plug-ins parse them; only the error texts on stderr are our own.
  */
+
 import { ask } from '../../client/connection.ts';
 import type { Problem, Result } from '../../core/base/result.ts';
 import { nearestWord } from '../../core/config/syntax/nearest.ts';
@@ -11,9 +12,10 @@ import { directoriesFrom } from '../../protocol/directories.ts';
 import { clStatus } from '../../protocol/exit-codes.ts';
 import type { VerbResults } from '../../protocol/schemas.ts';
 import type { StatusReport } from '../../protocol/status.ts';
-import { type ClassicOptions, readClassicOptions } from '../common/classic-options.ts';
+import type { OptionTable } from '../common/options.ts';
 import type { Terminal } from '../common/terminal.ts';
 import { clStatusUsage, type ListedNode, links, listedNodes, nodeBlock, nodeNamed } from './cl-status-text.ts';
+import { parseToolOptions, type ToolOptions } from './tool-options.ts';
 
 /** The original gives up after 5 s (its own alarm). */
 const answerTimeoutMs = 5000;
@@ -26,15 +28,44 @@ export async function runClStatus(argv: readonly string[], terminal: Terminal): 
   }
   const subcommand = Object.hasOwn(subcommands, name) ? subcommands[name] : undefined;
   if (subcommand === undefined) return printError(terminal, clStatus.badParameter, unknownSubcommand(name));
-  const letters = letterOptions[name] ?? 'm';
-  const grammar = name === 'hbparameter' ? { letters, lettersWithValue: 'p' } : { letters };
-  const options = readClassicOptions(argv.slice(1), grammar, terminal.environment);
-  if (!options.ok) return badOption(`${name}: ${options.problem.fields['reason']}`, terminal);
-  return subcommand({ terminal, options: options.value, human: options.value.letters.has('m') });
+  const parsed = parseToolOptions(
+    'cl_status',
+    argv.slice(1),
+    [humanOption, ...(subcommandOptions[name] ?? [])],
+    terminal,
+  );
+  if (!parsed.ok) return badOption(`${name}: ${parsed.problem.fields['reason']}`, terminal);
+  const options = parsed.value;
+  const surplus = options.words[parameterCounts[name] ?? 0];
+  if (surplus !== undefined) return badOption(`${name}: unexpected parameter "${plainText(surplus)}"`, terminal);
+  return subcommand({ terminal, options, human: options.has('human') });
 }
 
-/** What each takes beside `-m`, and refuses otherwise. */
-const letterOptions: Readonly<Record<string, string>> = { hbstatus: 'mv', listnodes: 'mvpn', listhblinks: 'mv' };
+const humanOption = { long: 'human', short: 'm', isShortOnly: true, help: 'print sentences' } as const;
+const verboseOption = { long: 'verbose', short: 'v', isShortOnly: true, help: 'print more detail' } as const;
+
+/** The options that a subcommand accepts in addition to `-m`. */
+const subcommandOptions: Readonly<Record<string, OptionTable>> = {
+  hbstatus: [verboseOption],
+  listnodes: [
+    verboseOption,
+    { long: 'ping-nodes', short: 'p', isShortOnly: true, help: 'list only ping nodes' },
+    { long: 'cluster-nodes', short: 'n', isShortOnly: true, help: 'list only cluster nodes' },
+  ],
+  listhblinks: [verboseOption],
+  hbparameter: [{ long: 'parameter', short: 'p', isShortOnly: true, value: 'NAME', help: 'the directive to print' }],
+};
+
+/** The largest number of parameters of each subcommand. The others take none. */
+const parameterCounts: Readonly<Record<string, number>> = {
+  nodestatus: 1,
+  nodetype: 1,
+  nodeweight: 1,
+  nodesite: 1,
+  listhblinks: 1,
+  hblinkstatus: 2,
+  clientstatus: 3,
+};
 
 /** The original signs on before it looks at its options: without a daemon it says that first. */
 async function badOption(reason: string, terminal: Terminal): Promise<number> {
@@ -46,7 +77,7 @@ async function badOption(reason: string, terminal: Terminal): Promise<number> {
 
 interface Call {
   readonly terminal: Terminal;
-  readonly options: ClassicOptions;
+  readonly options: ToolOptions;
   readonly human: boolean;
 }
 
@@ -74,7 +105,7 @@ const subcommands: Readonly<Record<string, Subcommand>> = {
       (node, status) => {
         if (call.human) call.terminal.out('\tthis node has the following heartbeat links:\n');
         for (const link of links(status, node)) {
-          call.terminal.out(call.options.letters.has('v') ? `\t${link.name}\t${link.state}\n` : `\t${link.name}\n`);
+          call.terminal.out(call.options.has('verbose') ? `\t${link.name}\t${link.state}\n` : `\t${link.name}\n`);
         }
         return clStatus.ok;
       },
@@ -102,10 +133,10 @@ async function hbstatus(call: Call): Promise<number> {
   if (!status.ok) {
     if (!meansStopped(status.problem)) return failWithProblem(terminal, status.problem);
     terminal.out('Heartbeat is stopped on this machine.\n');
-    if (options.letters.has('v')) terminal.out(`(${describeLine(status.problem)})\n`);
+    if (options.has('verbose')) terminal.out(`(${describeLine(status.problem)})\n`);
     return clStatus.negative;
   }
-  if (!options.letters.has('v')) {
+  if (!options.has('verbose')) {
     terminal.out('Heartbeat is running on this machine.\n');
     return clStatus.ok;
   }
@@ -123,9 +154,9 @@ async function hbstatus(call: Call): Promise<number> {
 function listNodes({ terminal, options, human }: Call, status: StatusReport): number {
   if (human) terminal.out('The nodes are as follow:\n');
   for (const node of listedNodes(status)) {
-    if (options.letters.has('p') && node.type !== 'ping') continue;
-    if (options.letters.has('n') && node.type !== 'normal') continue;
-    terminal.out(options.letters.has('v') ? nodeBlock(status, node, human) : `${node.name}\n`);
+    if (options.has('ping-nodes') && node.type !== 'ping') continue;
+    if (options.has('cluster-nodes') && node.type !== 'normal') continue;
+    terminal.out(options.has('verbose') ? nodeBlock(status, node, human) : `${node.name}\n`);
   }
   return clStatus.ok;
 }
@@ -152,15 +183,18 @@ function linkStatus(call: Call): Promise<number> {
 /** The helpers that a `respawn` line of ha.cf asks for: ipfail, dopd, pingd. */
 function clientStatus(call: Call): Promise<number> {
   const { words, directories } = call.options;
-  const given = Number(words[2] ?? answerTimeoutMs);
-  const timeoutMs = Number.isInteger(given) && given > 0 ? Math.min(given, 60_000) : answerTimeoutMs;
+  const requestedMs = Number(words[2] ?? answerTimeoutMs);
+  if (!Number.isInteger(requestedMs) || requestedMs < 0)
+    return badOption(`clientstatus: the timeout must be a number of milliseconds, not "${words[2]}"`, call.terminal);
+  const timeoutMs = requestedMs > 0 ? Math.min(requestedMs, 60_000) : answerTimeoutMs;
   return withStatus(
     call,
     async (status) => {
       const [node, client] = words;
       if (node === undefined || client === undefined) return missingParameter(call, 'a node name and a client name');
-      if (nodeNamed(status, node) === undefined) return unknownNode(call, status, node, clStatus.otherError);
-      const answer = await ask(directories.runDir, 'clientStatus', { node, client, timeoutMs });
+      const known = nodeNamed(status, node);
+      if (known === undefined) return unknownNode(call, status, node, clStatus.otherError);
+      const answer = await ask(directories.runDir, 'clientStatus', { node: known.name, client, timeoutMs });
       if (!answer.ok) return failWithProblem(call.terminal, answer.problem);
       call.terminal.out(`${answer.value.state}\n`);
       return answer.value.state === 'online' ? clStatus.ok : clStatus.negative;
@@ -170,7 +204,7 @@ function clientStatus(call: Call): Promise<number> {
 }
 
 async function hbparameter(call: Call): Promise<number> {
-  const parameter = call.options.letters.get('p');
+  const parameter = call.options.get('parameter');
   const { terminal } = call;
   if (parameter === undefined) return badOption('hbparameter: parameter name required (-p NAME)', terminal);
   const { runDir } = call.options.directories;
@@ -245,12 +279,9 @@ function meansStopped(problem: Problem): boolean {
 }
 
 function failWithProblem(terminal: Terminal, problem: Problem): number {
-  const code = meansStopped(problem)
-    ? clStatus.negative
-    : problem.code === 'answer-timeout'
-      ? clStatus.timeout
-      : clStatus.otherError;
-  return printError(terminal, code, describeWithAdvice(problem));
+  const text = describeWithAdvice(problem);
+  if (meansStopped(problem)) return printError(terminal, clStatus.negative, text);
+  return printError(terminal, problem.code === 'answer-timeout' ? clStatus.timeout : clStatus.otherError, text);
 }
 
 function describeWithAdvice(problem: Problem): string {

@@ -2,12 +2,13 @@
  * `drbd-peer-outdater`: DRBD's fence-peer handler. Asks the daemon to have the other node's copy marked outdated, and
  * ends with the code that DRBD understands: 3 inconsistent, 4 outdated, 5 not reachable, 6 primary, 20 failed.
  */
-import { parseArgs } from 'node:util';
+
 import { ask } from '../../client/connection.ts';
 import type { Problem } from '../../core/base/result.ts';
 import { describeLine } from '../../messages/catalogue.ts';
-import { directoriesFrom } from '../../protocol/directories.ts';
+import { type OptionTable, wholeNumberBetween } from '../common/options.ts';
 import type { Terminal } from '../common/terminal.ts';
+import { helpOption, parseToolOptions } from './tool-options.ts';
 
 const outdated = 4;
 const unreachable = 5;
@@ -19,18 +20,36 @@ const longestSeconds = 3600;
 /** The daemon answers when its own time is over; a little more for the way. */
 const extraMs = 5000;
 
+const optionTable: OptionTable = [
+  helpOption,
+  { long: 'resource', short: 'r', value: 'RESOURCE', help: 'the DRBD resource' },
+  { long: 'peer', short: 'p', value: 'PEER', help: 'the name of the peer' },
+  {
+    long: 'timeout',
+    short: 't',
+    value: 'SECONDS',
+    check: wholeNumberBetween(1, longestSeconds),
+    help: 'how long to wait for the peer',
+  },
+];
+
 export async function runDrbdPeerOutdater(argv: readonly string[], terminal: Terminal): Promise<number> {
-  const options = readOptions(argv);
-  if (options === undefined) return usage(terminal, 1);
-  if (options.help) return usage(terminal, 0);
+  const refuse = (reason: string): number => {
+    terminal.error(`drbd-peer-outdater: ${reason}\n`);
+    return usage(terminal, 1);
+  };
+  const parsed = parseToolOptions('drbd-peer-outdater', argv, optionTable, terminal);
+  if (!parsed.ok) return refuse(String(parsed.problem.fields['reason']));
+  const options = parsed.value;
+  if (options.has('help')) return usage(terminal, 0);
+  if (options.words.length > 0) return refuse(`Unexpected argument "${options.words[0]}"`);
   const { environment } = terminal;
-  const resource = options.resource ?? environment['DRBD_RESOURCE'] ?? '';
-  const peer = options.peer ?? environment['DRBD_PEER'] ?? environment['DRBD_PEERS'] ?? '';
-  const seconds = Number(options.timeout ?? defaultSeconds);
-  if (resource === '' || peer === '') return usage(terminal, 1);
-  if (!Number.isInteger(seconds) || seconds < 1 || seconds > longestSeconds) return usage(terminal, 1);
-  const { runDir } = directoriesFrom(options.runDir === undefined ? {} : { runDir: options.runDir }, environment);
-  const timeoutMs = seconds * 1000;
+  const resource = options.get('resource') ?? environment['DRBD_RESOURCE'] ?? '';
+  // DRBD passes the host name as drbd.conf spells it, and node names are in lower case.
+  const peer = (options.get('peer') ?? environment['DRBD_PEER'] ?? environment['DRBD_PEERS'] ?? '').toLowerCase();
+  if (resource === '' || peer === '') return refuse(`The ${resource === '' ? 'resource' : 'peer'} is missing`);
+  const { runDir } = options.directories;
+  const timeoutMs = Number(options.get('timeout') ?? defaultSeconds) * 1000;
   const answer = await ask(runDir, 'outdatePeer', { resource, peer, timeoutMs }, { timeoutMs: timeoutMs + extraMs });
   if (answer.ok) return outdated;
   terminal.error(`drbd-peer-outdater: ${describeLine(answer.problem)}\n`);
@@ -41,33 +60,6 @@ function codeOf({ code, fields }: Problem): number {
   if (code === 'node-unknown') return unreachable;
   const peerCode = Number(fields['code']);
   return code === 'dopd-answer' && refusals.includes(peerCode) ? peerCode : failed;
-}
-
-interface Options {
-  readonly resource?: string | undefined;
-  readonly peer?: string | undefined;
-  readonly timeout?: string | undefined;
-  readonly runDir?: string | undefined;
-  readonly help: boolean;
-}
-
-function readOptions(argv: readonly string[]): Options | undefined {
-  try {
-    const { values } = parseArgs({
-      args: [...argv],
-      options: {
-        resource: { type: 'string', short: 'r' },
-        peer: { type: 'string', short: 'p' },
-        timeout: { type: 'string', short: 't' },
-        'run-dir': { type: 'string' },
-        help: { type: 'boolean', short: 'h', default: false },
-      },
-    });
-    const { resource, peer, timeout, help } = values;
-    return { resource, peer, timeout, runDir: values['run-dir'], help };
-  } catch {
-    return undefined;
-  }
 }
 
 function usage(terminal: Terminal, code: number): number {

@@ -24,6 +24,7 @@ export interface ResourceServices {
 
 export interface ConfiguredGroups {
   readonly self: string;
+  readonly nodes: readonly string[];
   readonly groups: readonly GroupConfiguration[];
 }
 

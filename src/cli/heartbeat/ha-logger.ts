@@ -2,10 +2,12 @@
  * `ha_logger`: a line in the log of heartbeat, for scripts. Where that is, ha.cf says; the caller brings the logger,
  * since tools know nothing of files.
  */
+
 import type { Result } from '../../core/base/result.ts';
-import { readClassicOptions } from '../common/classic-options.ts';
+import { type OptionTable, oneOf } from '../common/options.ts';
 import { printProblem } from '../common/report.ts';
 import type { Terminal } from '../common/terminal.ts';
+import { helpOption, parseToolOptions } from './tool-options.ts';
 
 export interface ScriptLogLine {
   /** The name before the process id. */
@@ -24,20 +26,30 @@ const usageText = `usage: ha_logger [-t TAG] [-D ha-log|ha-debug] MESSAGE ...
 Exit: 0 written, 1 wrong use or not written.
 `;
 
+const optionTable: OptionTable = [
+  helpOption,
+  { long: 'tag', short: 't', isShortOnly: true, value: 'TAG', help: 'the program name in the log line' },
+  {
+    long: 'log',
+    short: 'D',
+    isShortOnly: true,
+    value: 'LOG',
+    check: oneOf('ha-log', 'ha-debug'),
+    help: 'the log to write to',
+  },
+];
+
 export async function runHaLogger(argv: readonly string[], terminal: Terminal, write: WriteScriptLog): Promise<number> {
-  const options = readClassicOptions(
-    argv,
-    { letters: 'h', lettersWithValue: 'tD', longs: ['help'] },
-    terminal.environment,
-  );
-  if (!options.ok) return usage(terminal, String(options.problem.fields['reason']));
-  const { words, letters, longs, directories } = options.value;
-  if (letters.has('h') || longs.has('help')) return usage(terminal);
-  const log = letters.get('D') ?? 'ha-log';
-  if (log !== 'ha-log' && log !== 'ha-debug') return usage(terminal, `-D knows ha-log and ha-debug, not "${log}"`);
-  if (words.length === 0) return usage(terminal, 'there is no message');
-  const tag = letters.get('t') ?? 'ha_logger';
-  const written = await write(directories.haDir, { tag, debug: log === 'ha-debug', message: words.join(' ') });
+  const parsed = parseToolOptions('ha_logger', argv, optionTable, terminal);
+  if (!parsed.ok) return usage(terminal, String(parsed.problem.fields['reason']));
+  const options = parsed.value;
+  if (options.has('help')) return usage(terminal);
+  if (options.words.length === 0) return usage(terminal, 'the message is missing');
+  const written = await write(options.directories.haDir, {
+    tag: options.get('tag') ?? 'ha_logger',
+    debug: options.get('log') === 'ha-debug',
+    message: options.words.join(' '),
+  });
   if (written.ok) return 0;
   printProblem(terminal, 'ha_logger', written.problem);
   return 1;

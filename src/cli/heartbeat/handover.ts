@@ -1,16 +1,12 @@
-/**
- * `hb_standby` and `hb_takeover`: give groups to the other node, or fetch them. As the originals do, they return once
- * the daemon has begun; `--wait` stays until it is done and says how long it took.
- */
 import { ask } from '../../client/connection.ts';
 import type { StandbyScope } from '../../core/node/groups/command-types.ts';
 import { exitCodeOf } from '../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../protocol/status.ts';
-import { readClassicOptions } from '../common/classic-options.ts';
 import { pause } from '../common/pause.ts';
 import { printProblem } from '../common/report.ts';
 import type { Terminal } from '../common/terminal.ts';
 import { span } from '../common/text.ts';
+import { helpOption, parseToolOptions } from './tool-options.ts';
 
 export type HandoverCommand = 'hb_standby' | 'hb_takeover';
 
@@ -19,16 +15,21 @@ export async function runHandover(
   argv: readonly string[],
   terminal: Terminal,
 ): Promise<number> {
-  const options = readClassicOptions(argv, { letters: 'h', longs: ['wait', 'help'] }, terminal.environment);
+  const options = parseToolOptions(
+    command,
+    argv,
+    [helpOption, { long: 'wait', help: 'wait until the move is complete' }],
+    terminal,
+  );
   if (!options.ok) return usage(command, terminal, String(options.problem.fields['reason']));
-  const { words, longs, letters, directories } = options.value;
-  if (longs.has('help') || letters.has('h')) return usage(command, terminal);
+  const { words, directories } = options.value;
+  if (options.value.has('help')) return usage(command, terminal);
   if (words.length > 1) return usage(command, terminal, 'too many arguments');
   const word = words[0] ?? 'all';
   const scope = scopeOf(command, word);
   if (scope === undefined) return usage(command, terminal, `"${word}" is none of all, foreign, local, failback`);
 
-  const wait = longs.has('wait');
+  const wait = options.value.has('wait');
   const began = performance.now();
   const verb = command === 'hb_standby' ? 'standby' : 'takeover';
   // Stopping a service may take as long as it takes: with --wait the daemon's own timeouts are the only ones.
@@ -38,8 +39,14 @@ export async function runHandover(
     return Math.min(exitCodeOf(answer.problem), 1);
   }
   const status = await ask(directories.runDir, 'status', {});
-  if (status.ok && status.value.resourceManager === 'crm')
+  if (status.ok && status.value.resourceManager === 'crm') {
+    if (word !== 'all')
+      terminal.error(
+        `${command}: warning: "${word}" has no effect in crm mode; the command applies to the whole node\n`,
+      );
+    if (wait && command === 'hb_takeover') terminal.error(`${command}: warning: --wait has no effect in crm mode\n`);
     return endInCrmMode(command, status.value, terminal, wait ? directories.runDir : undefined);
+  }
   if (!wait) terminal.out(command === 'hb_standby' ? `Going standby [${word}].\n` : `Taking over [${word}].\n`);
   else terminal.out(`Done [${word}] in ${span(answer.value.durationMs ?? performance.now() - began)}.\n`);
   return 0;

@@ -1,13 +1,7 @@
-/**
- * `ResourceManager`, `req_resource` and `mach_down` under their names, for scripts and fingers that know them. Heartbeat's
- * were its resource manager and started things by themselves; here the daemon is, and whatever moves a group is a
- * request to it. Questions are answered from haresources and from the resources, with or without a daemon.
- */
 import { ask } from '../../client/connection.ts';
 import { failure } from '../../core/base/result.ts';
 import type { GroupConfiguration } from '../../core/config/configuration.ts';
 import { nearestWord } from '../../core/config/syntax/nearest.ts';
-import { readClassicOptions } from '../common/classic-options.ts';
 import type { Terminal } from '../common/terminal.ts';
 import {
   type Call,
@@ -19,6 +13,7 @@ import {
   unknownGroup,
   withGroups,
 } from './group-transfer.ts';
+import { helpOption, parseToolOptions } from './tool-options.ts';
 
 export type { ResourceServices } from './group-transfer.ts';
 
@@ -27,11 +22,16 @@ export async function runResourceManager(
   terminal: Terminal,
   services: ResourceServices,
 ): Promise<number> {
-  const options = readClassicOptions(argv, { letters: 'h', longs: ['help', 'force'] }, terminal.environment);
+  const options = parseToolOptions(
+    'ResourceManager',
+    argv,
+    [helpOption, { long: 'force', help: 'with givegroup: stop the group without a daemon' }],
+    terminal,
+  );
   if (!options.ok) return usage(terminal, String(options.problem.fields['reason']));
-  const { words, letters, longs, directories } = options.value;
+  const { words, directories } = options.value;
   const [verb, word, ...more] = words;
-  if (verb === undefined || letters.has('h') || longs.has('help')) return usage(terminal);
+  if (verb === undefined || options.value.has('help')) return usage(terminal);
   const known = Object.hasOwn(verbs, verb) ? verbs[verb as keyof typeof verbs] : undefined;
   if (known === undefined) {
     const nearest = nearestWord(verb, Object.keys(verbs));
@@ -39,12 +39,10 @@ export async function runResourceManager(
   }
   if (known.takes === undefined ? word !== undefined : word === undefined || more.length > 0)
     return usage(terminal, known.takes === undefined ? `${verb} takes no argument` : `${verb} needs ${known.takes}`);
-  return known.run({
-    ...{ terminal, services, directories },
-    name: `ResourceManager ${verb}`,
-    word: word ?? '',
-    force: longs.has('force'),
-  });
+  const force = options.value.has('force');
+  if (force && verb !== 'givegroup')
+    terminal.error('ResourceManager: warning: --force has no effect without givegroup\n');
+  return known.run({ terminal, services, directories, name: `ResourceManager ${verb}`, word: word ?? '', force });
 }
 
 /** Asks the other node for the group that a resource belongs to; 0 at once when it runs here. */
@@ -54,9 +52,9 @@ export async function runReqResource(
   services: ResourceServices,
 ): Promise<number> {
   const name = 'req_resource';
-  const options = readClassicOptions(argv, { letters: 'h', longs: ['help'] }, terminal.environment);
+  const options = parseToolOptions(name, argv, [helpOption], terminal);
   const words = options.ok ? options.value.words : [];
-  if (!options.ok || words.length !== 1 || options.value.letters.has('h') || options.value.longs.has('help')) {
+  if (!options.ok || words.length !== 1 || options.value.has('help')) {
     terminal.error(`usage: ${name} RESOURCE [--run-dir DIR]\n  Fetches the group of a resource from the other node.\n`);
     return 1;
   }
@@ -67,9 +65,9 @@ export async function runReqResource(
 /** Heartbeat ran it for a node that had died. The daemon does that by itself; this says whether it has. */
 export async function runMachDown(argv: readonly string[], terminal: Terminal): Promise<number> {
   const name = 'mach_down';
-  const options = readClassicOptions(argv, { letters: 'h', longs: ['help'] }, terminal.environment);
+  const options = parseToolOptions(name, argv, [helpOption], terminal);
   const words = options.ok ? options.value.words : [];
-  if (!options.ok || words.length !== 1 || options.value.letters.has('h') || options.value.longs.has('help')) {
+  if (!options.ok || words.length !== 1 || options.value.has('help')) {
     terminal.error(`usage: ${name} NODE [--run-dir DIR]\n  Says what became of the groups of a node that is dead.\n`);
     return 1;
   }
@@ -93,13 +91,7 @@ export async function runMachDown(argv: readonly string[], terminal: Terminal): 
 const verbs = {
   listkeys: {
     takes: 'a node name',
-    run: (call: Call) =>
-      withGroups(call, ({ groups }) =>
-        printKeys(
-          call,
-          groups.filter(({ owner }) => owner === call.word.toLowerCase()),
-        ),
-      ),
+    run: listKeysOfNode,
   },
   allkeys: { takes: undefined, run: (call: Call) => withGroups(call, ({ groups }) => printKeys(call, groups)) },
   ourkeys: {
@@ -189,4 +181,16 @@ function usage(terminal: Terminal, reason?: string): number {
   verifyallidle      exit code 1 if a resource of haresources runs here
 `);
   return 1;
+}
+
+function listKeysOfNode(call: Call): Promise<number> {
+  return withGroups(call, ({ nodes, groups }) => {
+    const node = call.word.toLowerCase();
+    // Heartbeat's script prints nothing for an unknown node and exits with 0, which callers rely on.
+    if (!nodes.includes(node)) call.terminal.error(`${call.name}: warning: there is no node "${call.word}" in ha.cf\n`);
+    return printKeys(
+      call,
+      groups.filter(({ owner }) => owner === node),
+    );
+  });
 }

@@ -2,6 +2,7 @@
 
 import type { OptionDefinition } from '../common/options.ts';
 import { commonOptions } from '../common/pacemaker/command.ts';
+import { valuePlaceholder } from '../common/pacemaker/help.ts';
 import { crmCommands } from './all-crm-commands.ts';
 
 const introduction = `# Commands of crm mode
@@ -15,11 +16,11 @@ Every command accepts these options, unless its own table defines them different
 export function crmCommandsReference(): string {
   const parts = [introduction, ...table(commonOptions)];
   for (const [name, { summary, synopsis, optionTable, examples }] of Object.entries(crmCommands)) {
-    const withoutEffect = optionTable.filter(({ help }) => help === 'accepted');
+    const withoutEffect = optionTable.filter(({ noEffect }) => noEffect);
     parts.push(`## ${name}`, '', `${summary} \`${name} ${synopsis}\``, '');
     parts.push(...table(optionTable.filter((option) => !withoutEffect.includes(option))));
     if (withoutEffect.length > 0)
-      parts.push(`Accepted, without effect: ${withoutEffect.map(optionText).join('; ')}.`, '');
+      parts.push(`Accepted with a warning, without effect: ${withoutEffect.map(optionText).join('; ')}.`, '');
     for (const [purpose, example] of examples)
       parts.push(`Example: ${purpose}`, '', example.replace(/^/gm, '    '), '');
   }
@@ -28,11 +29,11 @@ export function crmCommandsReference(): string {
 
 function table(options: readonly OptionDefinition[]): string[] {
   const rows = options.map((option) => `| ${optionText(option)} | ${option.help.replaceAll('|', '\\|')} |`);
-  return ['| option | |', '|---|---|', ...rows, ''];
+  return ['| Option | Effect |', '|---|---|', ...rows, ''];
 }
 
-function optionText({ long, short, value, valueIsOptional }: OptionDefinition): string {
+function optionText(option: OptionDefinition): string {
+  const { long, short } = option;
   const letter = short === undefined ? '' : `\`-${short.charAt(0)}\`, `;
-  const word = value === undefined ? '' : valueIsOptional ? `[=${value}]` : `=${value}`;
-  return `${letter}\`--${long}${word}\``;
+  return `${letter}\`--${long}${valuePlaceholder(option)}\``;
 }

@@ -44,7 +44,9 @@ function services(stopped: string[] = [], loads = true): ResourceServices {
   return {
     loadGroups: ({ haDir }) =>
       Promise.resolve(
-        loads ? success({ self: 'node1', groups }) : failure('groups-not-known', { directory: haDir, errors: 2 }),
+        loads
+          ? success({ self: 'node1', nodes: ['node1', 'node2'], groups })
+          : failure('groups-not-known', { directory: haDir, errors: 2 }),
       ),
     status: (_directories, { written }) =>
       Promise.resolve(

@@ -72,7 +72,7 @@ const groups: readonly GroupConfiguration[] = [
 function services(when: string): ResourceServices {
   const running = when === 'joined' ? ['192.168.1.100/24/eth0', 'httpd'] : [];
   return {
-    loadGroups: () => Promise.resolve(success({ self: 'node1', groups })),
+    loadGroups: () => Promise.resolve(success({ self: 'node1', nodes: ['node1', 'node2'], groups })),
     status: (_directories, { written }) =>
       Promise.resolve({ outcome: running.includes(written) ? 'running' : 'not-running' }),
     stop: () => Promise.resolve({ outcome: 'done' }),

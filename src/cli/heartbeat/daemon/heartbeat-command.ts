@@ -51,7 +51,9 @@ export interface HeartbeatServices {
 }
 
 export async function runHeartbeatCommand(argv: readonly string[], services: HeartbeatServices): Promise<number> {
-  const options = readHeartbeatOptions(argv, services.environment);
+  const options = readHeartbeatOptions(argv, services.environment, (warning) =>
+    services.error(`heartbeat: warning: ${warning}\n`),
+  );
   if (!options.ok) {
     services.error(`heartbeat: ${String(options.problem.fields['reason'])}\n`);
     if (options.problem.code !== 'usage') return lsb.unimplemented;

@@ -1,7 +1,10 @@
 /** The options of `heartbeat`: Heartbeat's own letters (heartbeat.md 1.1), and the directories of Pairbeat. */
+
 import { resolve } from 'node:path';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import { type Directories, directoriesFrom } from '../../../protocol/directories.ts';
+import type { Directories } from '../../../protocol/directories.ts';
+import { type OptionTable, optionWarnings, parseOptions } from '../../common/options.ts';
+import { directoriesOf, directoryOptions } from '../tool-options.ts';
 
 export type HeartbeatAction =
   | 'start'
@@ -49,72 +52,89 @@ Exit (LSB): 0 done or running, 1 error, 2 wrong option, 3 not built in, 4 not pe
 With -s: 0 running, 1 dead though its pid file exists, 3 not running.
 `;
 
-const actions: Readonly<Record<string, HeartbeatAction>> = {
-  k: 'stop',
-  r: 'reload',
-  R: 'restart',
-  s: 'status',
-  V: 'version',
-  t: 'check',
-  D: 'defaults',
-  v: 'effective',
-  h: 'help',
-};
+const action = { isShortOnly: true, exclusive: 'action' } as const;
+const startOption = { isShortOnly: true } as const;
 
-/** Heartbeat's options that Pairbeat has no use for, and what to do instead. Refused, because ignoring them would harm. */
-const notBuilt: Readonly<Record<string, string>> = {
-  M: '-M (do not manage resources) does not exist here: a node that manages nothing has an empty haresources',
-  C: '-C (what an internal restart holds) is not needed here: with -R the daemon finds out itself what runs',
-};
+/** The key of an action's option is its `HeartbeatAction`. */
+const optionTable: OptionTable = [
+  { long: 'stop', short: 'k', ...action, help: 'hand over the resources and stop' },
+  { long: 'reload', short: 'r', ...action, help: 'reload the configuration' },
+  { long: 'restart', short: 'R', ...action, help: 'restart the daemon and keep the resources running' },
+  { long: 'status', short: 's', ...action, help: 'print whether the daemon is running' },
+  { long: 'check', short: 't', ...action, help: 'check the configuration' },
+  { long: 'defaults', short: 'D', ...action, help: 'print the default of every directive' },
+  { long: 'effective', short: 'v', ...action, help: 'print the effective settings' },
+  { long: 'version', short: 'V', exclusive: 'action', help: 'print the version' },
+  { long: 'help', short: 'h', exclusive: 'action', help: 'print the usage' },
+  { long: 'foreground', short: 'f', ...startOption, help: 'run in the foreground' },
+  { long: 'no-realtime', short: 'l', ...startOption, help: 'do not use real-time priority' },
+  { long: 'debug', short: 'd', ...startOption, help: 'raise the debug level' },
+  { long: 'wiki', short: 'W', isShortOnly: true, onlyWith: ['defaults'], help: 'with -D: print a wiki table' },
+  { long: 'no-resources', short: 'M', isShortOnly: true, help: 'do not manage resources; refused' },
+  {
+    long: 'held-resources',
+    short: 'C',
+    isShortOnly: true,
+    value: 'STATE',
+    valueIsOptional: true,
+    noEffect: true,
+    help: 'refused except with -R',
+  },
+  ...directoryOptions,
+];
 
-const directoryOptions = { '--ha-dir': 'haDir', '--state-dir': 'stateDir', '--run-dir': 'runDir' } as const;
+const actions: readonly HeartbeatAction[] = [
+  'stop',
+  'reload',
+  'restart',
+  'status',
+  'check',
+  'defaults',
+  'effective',
+  'version',
+  'help',
+];
 
-/** Problem codes: usage (LSB 2), option-not-built (LSB 3). */
+/** The actions that can start a daemon, and therefore use `-f`, `-l` and `-d`. */
+const startingActions: readonly HeartbeatAction[] = ['start', 'reload', 'restart'];
+
+/**
+ * Parses the command line, and calls `warn` for each option without effect. It fails with the problem code `usage` (LSB exit code 2), or
+ * `option-not-built` (3) for an option of Heartbeat that would be dangerous to ignore.
+ */
 export function readHeartbeatOptions(
   argv: readonly string[],
   environment: Readonly<Record<string, string | undefined>>,
+  warn: (warning: string) => void = () => undefined,
 ): Result<HeartbeatOptions> {
-  const letters: string[] = [];
-  const directories: { haDir?: string; stateDir?: string; runDir?: string } = {};
-  for (let index = 0; index < argv.length; index += 1) {
-    const word = argv[index] ?? '';
-    const [name = '', attached] = word.split(/=(.*)/s, 2);
-    if (Object.hasOwn(directoryOptions, name)) {
-      const value = attached ?? argv[++index];
-      if (!value) return failure('usage', { reason: `option ${name} needs a directory` });
-      directories[directoryOptions[name as keyof typeof directoryOptions]] = value;
-    } else if (/^-[a-zA-Z]*C$/.test(word)) {
-      letters.push('C');
-      index += 1;
-    } else if (word === '--help') letters.push('h');
-    else if (word === '--version') letters.push('V');
-    else if (/^-[a-zA-Z]+$/.test(word)) letters.push(...word.slice(1));
-    else return failure('usage', { reason: `unknown argument "${word}"` });
-  }
-  return interpret(letters, absolute(directoriesFrom(directories, environment)));
+  const parsed = parseOptions(argv, optionTable);
+  if (!parsed.ok) return parsed;
+  const options = parsed.value;
+  if (options.words.length > 0) return failure('usage', { reason: `Unexpected argument "${options.words[0]}"` });
+  if (options.has('no-resources'))
+    return failure('option-not-built', {
+      reason: '-M (do not manage resources) is not supported. Use an empty haresources instead.',
+    });
+  if (options.has('held-resources') && !options.has('restart'))
+    return failure('option-not-built', {
+      reason:
+        '-C (resources held during a restart) is not supported. With -R, the daemon finds the running resources itself.',
+    });
+  const chosen = actions.find((name) => options.has(name)) ?? 'start';
+  for (const warning of optionWarnings(optionTable, options)) warn(warning);
+  if (!startingActions.includes(chosen) && options.has('foreground', 'no-realtime', 'debug'))
+    warn('-d, -f and -l have an effect only when the daemon is started');
+  return success({
+    action: chosen,
+    foreground: options.has('foreground'),
+    realtime: !options.has('no-realtime'),
+    debug: options.all('debug').length,
+    wiki: options.has('wiki'),
+    directories: absolute(directoriesOf(options, environment)),
+  });
 }
 
 /** The daemon works in /, and the background one does so before it reads its options. */
 function absolute({ haDir, stateDir, runDir, logDir }: Directories): Directories {
   return { haDir: resolve(haDir), stateDir: resolve(stateDir), runDir: resolve(runDir), logDir: resolve(logDir) };
-}
-
-function interpret(letters: readonly string[], directories: Directories): Result<HeartbeatOptions> {
-  const unknown = letters.find((letter) => !'dDkMrRsvlfVtWCh'.includes(letter));
-  if (unknown !== undefined) return failure('usage', { reason: `unknown option -${unknown}` });
-  const refused = letters.find(
-    (letter) => Object.hasOwn(notBuilt, letter) && !(letter === 'C' && letters.includes('R')),
-  );
-  if (refused !== undefined) return failure('option-not-built', { reason: notBuilt[refused] ?? '' });
-  const chosen = [...new Set(letters.filter((letter) => Object.hasOwn(actions, letter)))];
-  const other = chosen[1];
-  if (other !== undefined) return failure('usage', { reason: `-${chosen[0]} and -${other} exclude each other` });
-  return success({
-    action: actions[chosen[0] ?? ''] ?? 'start',
-    foreground: letters.includes('f'),
-    realtime: !letters.includes('l'),
-    debug: letters.filter((letter) => letter === 'd').length,
-    wiki: letters.includes('W'),
-    directories,
-  });
 }

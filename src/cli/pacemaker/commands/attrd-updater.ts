@@ -1,10 +1,17 @@
-/** `attrd_updater`: attributes that last as long as the node is in the cluster. */
 import { ask } from '../../../client/connection.ts';
 import { readPublishedAttributes } from '../../../client/published-attributes.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { VerbArguments } from '../../../protocol/schemas.ts';
-import { type Call, type CrmCommand, parseMilliseconds } from '../../common/pacemaker/command.ts';
+import {
+  type Call,
+  type CrmCommand,
+  duration,
+  parseMilliseconds,
+  withoutEffect,
+} from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
+
+const changes = ['update', 'update-both', 'update-delay', 'delete'];
 
 export const attrdUpdater: CrmCommand = {
   summary: 'Changes and tells attributes of nodes that go when the node leaves the cluster.',
@@ -14,20 +21,49 @@ export const attrdUpdater: CrmCommand = {
     ['What does each node say?', 'attrd_updater -n pingd -Q -A'],
   ],
   optionTable: [
-    { long: 'name', short: 'n', value: 'NAME', help: 'the attribute' },
-    { long: 'update', short: 'Uv', value: 'VALUE', help: 'set it; NAME++ and NAME+=5 count on' },
-    { long: 'update-both', short: 'B', value: 'VALUE', help: 'the same, and how long its changes wait (-d)' },
-    { long: 'update-delay', short: 'Y', help: 'only how long its changes wait (-d)' },
-    { long: 'delete', short: 'D', help: 'take it away' },
-    { long: 'query', short: 'Q', help: 'print it' },
-    { long: 'refresh', short: 'R', help: 'accepted: everything is told all the time' },
-    { long: 'delay', short: 'd', value: 'TIME', help: 'a change counts when it has lasted that long' },
-    { long: 'node', short: 'N', value: 'NODE', help: 'that node instead of this one' },
-    { long: 'all', short: 'A', help: 'with -Q: of all nodes' },
-    { long: 'private', short: 'p', help: 'only for those who ask for it by name' },
-    { long: 'set', short: 's', value: 'ID', help: 'accepted' },
-    { long: 'lifetime', short: 'lS', value: 'SECTION', help: 'accepted' },
-    { long: 'quiet', short: 'q', help: 'accepted' },
+    { long: 'name', short: 'n', value: 'NAME', help: 'the name of the attribute' },
+    {
+      long: 'update',
+      short: 'Uv',
+      value: 'VALUE',
+      exclusive: 'action',
+      help: 'set the attribute; value++ and value+=5 increment it',
+    },
+    {
+      long: 'update-both',
+      short: 'B',
+      value: 'VALUE',
+      exclusive: 'action',
+      help: 'set the attribute and its delay (-d)',
+    },
+    { long: 'update-delay', short: 'Y', help: 'set only the delay (-d) of the attribute' },
+    { long: 'delete', short: 'D', exclusive: 'action', help: 'delete the attribute' },
+    { long: 'query', short: 'Q', exclusive: 'action', help: 'print the attribute (default)' },
+    {
+      long: 'refresh',
+      short: 'R',
+      exclusive: 'action',
+      help: 'send all attributes again; the daemon does so continuously',
+    },
+    {
+      long: 'delay',
+      short: 'd',
+      value: 'TIME',
+      check: { ...duration, accepts: (value) => value === '' || duration.accepts(value) },
+      onlyWith: changes,
+      help: 'apply a change only after it has lasted this long',
+    },
+    { long: 'node', short: 'N', value: 'NODE', help: 'use NODE instead of this node' },
+    { long: 'all', short: 'A', help: 'with -Q: print the values of all nodes' },
+    { long: 'private', short: 'p', help: 'hide the attribute, except from queries by name' },
+    { long: 'set', short: 's', value: 'ID', ...withoutEffect },
+    {
+      long: 'lifetime',
+      short: 'lS',
+      value: 'SECTION',
+      help: 'reboot or status; for permanent attributes use crm_attribute',
+    },
+    { long: 'quiet', short: 'q', help: 'print nothing after a change, which is the default' },
   ],
   async run(call) {
     const { options } = call;
@@ -37,8 +73,17 @@ export const attrdUpdater: CrmCommand = {
       call.printError(`${call.name}: Command requires --name argument`);
       return exitCodes.usage;
     }
-    const isChange = options.has('update', 'update-both', 'update-delay', 'delete');
-    return isChange && !options.has('query') ? change(call, name) : query(call, name);
+    const lifetime = options.get('lifetime') ?? 'reboot';
+    if (lifetime !== 'reboot' && lifetime !== 'status')
+      call.warn(
+        `--lifetime ${lifetime} has no effect: the attribute is transient. Use crm_attribute for a permanent one.`,
+      );
+    if (options.has('update-delay') && options.has('query'))
+      call.warn('--update-delay has no effect together with --query');
+    const isChange = options.has(...changes) && !options.has('query');
+    if (options.has('all') && isChange) call.warn('--all has no effect on a change');
+    else if (options.has('all') && options.has('node')) call.warn('--node has no effect together with --all');
+    return isChange ? change(call, name) : query(call, name);
   },
 };
 
@@ -52,7 +97,7 @@ async function change(call: Call, name: string): Promise<number> {
     call.printError(`${call.name}: -d/--delay needs a time, such as 5s`);
     return exitCodes.usage;
   }
-  const node = options.get('node');
+  const node = options.get('node')?.toLowerCase();
   const kept =
     options.has('update-delay') && value === undefined
       ? readPublishedAttributes(call.runDir, name, node)[0]?.value
@@ -78,7 +123,11 @@ async function query(call: Call, name: string): Promise<number> {
     call.printError(`${call.name}: Could not connect to attrd: Connection refused`);
     return exitCodes.disconnected;
   }
-  const found = readPublishedAttributes(call.runDir, name, call.options.has('all') ? 'all' : call.options.get('node'));
+  const found = readPublishedAttributes(
+    call.runDir,
+    name,
+    call.options.has('all') ? 'all' : call.options.get('node')?.toLowerCase(),
+  );
   if (found.length === 0) {
     call.printError(`${call.name}: Could not query value of ${name}: attribute does not exist`);
     return exitCodes['no-such-object'];

@@ -115,7 +115,7 @@ const isSame = (first: MutableElement, other: MutableElement): boolean =>
   first.name === other.name && first.attributes['id'] === other.attributes['id'];
 
 /** Attributes of `wanted` win; children of the same name and id are merged, others added. */
-function merge(existing: MutableElement, input: MutableElement): void {
+export function merge(existing: MutableElement, input: MutableElement): void {
   for (const [name, value] of Object.entries(input.attributes))
     existing.attributes[name] = countOn(name, value, existing.attributes[name]);
   for (const child of input.children) {

@@ -1,4 +1,5 @@
 /** `cibadmin`: reads and changes the configuration as XML. */
+
 import { readFileSync } from 'node:fs';
 import {
   commitTree,
@@ -16,10 +17,10 @@ import { writeXml } from '../../../core/cib/xml/write.ts';
 import { type CibPositions, parseCib } from '../../../core/cib/xml.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { OptionTable } from '../../common/options.ts';
-import { type Call, type CrmCommand, featureSet } from '../../common/pacemaker/command.ts';
+import type { OptionTable, ParsedOptions } from '../../common/options.ts';
+import { type Call, type CrmCommand, featureSet, withoutEffect } from '../../common/pacemaker/command.ts';
 import { exitCodeText } from '../../common/pacemaker/exit-code-texts.ts';
-import { create, modify, type Refusal, remove, replace } from './cib-changes.ts';
+import { create, merge, modify, type Refusal, remove, replace } from './cib-changes.ts';
 import { applyPatch, diskDigest, wireDigest } from './cib-patch.ts';
 import { findByXpath, pathOf } from './xpath.ts';
 
@@ -28,40 +29,67 @@ interface ParsedCib {
   readonly positions: CibPositions;
 }
 
+const inputOption = {
+  exclusive: 'input',
+  onlyWith: ['create', 'modify', 'replace', 'delete', 'delete-all', 'patch', 'md5-sum', 'md5-sum-versioned'],
+} as const;
+
 const optionTable: OptionTable = [
-  { long: 'query', short: 'Q', help: 'print the configuration and the status, or a part of them' },
-  { long: 'create', short: 'C', help: 'add an element; refused if it is there' },
-  { long: 'modify', short: 'M', help: 'find an element by its id, and change what is given' },
-  { long: 'replace', short: 'R', help: 'put an element or a whole section in the place of the old one' },
-  { long: 'delete', short: 'D', help: 'take the first matching element out' },
-  { long: 'delete-all', short: 'd', help: 'with --xpath: all that match; needs --force' },
-  { long: 'upgrade', short: 'u', help: 'bring old words to the latest schema; needs --force' },
-  { long: 'patch', short: 'P', help: 'apply a difference that crm_diff has printed' },
-  { long: 'md5-sum', short: '5', help: 'the digest of a document as it lies on the disk' },
-  { long: 'md5-sum-versioned', short: '6', help: 'the digest of a document as nodes compare it' },
-  { long: 'bump', short: 'B', help: 'raise the epoch' },
-  { long: 'erase', short: 'E', help: 'empty the configuration; needs --force' },
-  { long: 'empty', short: 'a', value: 'SCHEMA', valueIsOptional: true, help: 'print an empty configuration' },
+  { long: 'query', short: 'Q', exclusive: 'action', help: 'print the CIB, or a part of it' },
+  { long: 'create', short: 'C', exclusive: 'action', help: 'add an element; fails if it exists' },
+  {
+    long: 'modify',
+    short: 'M',
+    exclusive: 'action',
+    help: 'find an element by its ID, and update the given attributes and children',
+  },
+  { long: 'replace', short: 'R', exclusive: 'action', help: 'replace an element or a whole section' },
+  { long: 'delete', short: 'D', exclusive: 'action', help: 'delete the first matching element' },
+  {
+    long: 'delete-all',
+    short: 'd',
+    onlyWith: ['xpath'],
+    help: 'with --xpath: delete all matching elements; needs --force',
+  },
+  { long: 'upgrade', short: 'u', exclusive: 'action', help: 'upgrade the CIB to the latest schema; needs --force' },
+  { long: 'patch', short: 'P', exclusive: 'action', help: 'apply a patch produced by crm_diff' },
+  { long: 'md5-sum', short: '5', exclusive: 'action', help: 'print the on-disk digest of the input' },
+  {
+    long: 'md5-sum-versioned',
+    short: '6',
+    exclusive: 'action',
+    help: 'print the digest of the input that nodes compare',
+  },
+  { long: 'bump', short: 'B', exclusive: 'action', help: 'increase the epoch' },
+  { long: 'erase', short: 'E', exclusive: 'action', help: 'erase the configuration; needs --force' },
+  {
+    long: 'empty',
+    short: 'a',
+    value: 'SCHEMA',
+    valueIsOptional: true,
+    exclusive: 'action',
+    help: 'print an empty CIB',
+  },
   {
     long: 'scope',
     short: 'o',
     aliases: ['obj_type'],
     value: 'SECTION',
-    help: 'resources, constraints, nodes, status ...',
+    help: 'limit the command to a section: resources, constraints, nodes, status ...',
   },
-  { long: 'xpath', short: 'A', value: 'XPATH', help: 'what to print, change or take out' },
-  { long: 'node-path', short: 'e', help: 'with --xpath: where the matches are' },
-  { long: 'no-children', short: 'n', help: 'with -Q: the elements alone' },
-  { long: 'allow-create', short: 'c', help: 'with -M: add what is not there' },
-  { long: 'xml-text', short: 'X', value: 'XML', help: 'the element' },
-  { long: 'xml-file', short: 'x', value: 'FILE', help: 'the same from a file' },
-  { long: 'xml-pipe', short: 'p', help: 'the same from standard input' },
-  { long: 'force', short: 'f', help: 'do what could cost the cluster' },
-  { long: 'local', short: 'l', help: 'accepted: each node has the whole configuration' },
-  { long: 'sync-call', short: 's', help: 'accepted: it always waits' },
-  { long: 'timeout', short: 't', value: 'SECONDS', help: 'accepted' },
-  { long: 'user', short: 'U', value: 'USER', help: 'accepted' },
-  { long: 'node', short: 'N', aliases: ['host'], value: 'NODE', help: 'accepted' },
+  { long: 'xpath', short: 'A', value: 'XPATH', help: 'select the elements to print, change or delete' },
+  { long: 'node-path', short: 'e', onlyWith: ['xpath'], help: 'with --xpath: print the paths of the matches' },
+  { long: 'no-children', short: 'n', onlyWith: ['query'], help: 'with -Q: omit child elements' },
+  { long: 'allow-create', short: 'c', onlyWith: ['modify'], help: 'with -M: create the element if it does not exist' },
+  { long: 'xml-text', short: 'X', value: 'XML', ...inputOption, help: 'read the input element from the argument' },
+  { long: 'xml-file', short: 'x', value: 'FILE', ...inputOption, help: 'read the input element from FILE' },
+  { long: 'xml-pipe', short: 'p', ...inputOption, help: 'read the input element from standard input' },
+  { long: 'force', short: 'f', help: 'confirm a dangerous command' },
+  { long: 'local', short: 'l', help: "use this node's copy of the CIB, which is the default" },
+  { long: 'sync-call', short: 's', help: 'wait until the change is stored, which is the default' },
+  { long: 'timeout', short: 't', value: 'SECONDS', ...withoutEffect },
+  { long: 'user', short: 'U', value: 'USER', ...withoutEffect },
+  { long: 'node', short: 'N', aliases: ['host'], value: 'NODE', ...withoutEffect },
 ];
 
 export const cibadmin: CrmCommand = {
@@ -71,6 +99,11 @@ export const cibadmin: CrmCommand = {
   optionTable,
   async run(call) {
     const { options } = call;
+    const conflict = findUsageConflict(options);
+    if (conflict !== undefined) {
+      call.printError(`cibadmin: ${conflict}`);
+      return exitCodes.usage;
+    }
     if (options.has('empty')) return printEmpty(call);
     if (options.has('md5-sum', 'md5-sum-versioned')) return printDigest(call);
     const dangerous = options.has('erase', 'upgrade', 'delete-all');
@@ -93,6 +126,24 @@ export const cibadmin: CrmCommand = {
 };
 
 const changes = ['create', 'modify', 'replace', 'delete', 'delete-all', 'upgrade', 'bump', 'erase', 'patch'];
+
+/** Returns why the options do not fit together. Ignoring a restriction such as `--scope` would change more than the user asked for. */
+function findUsageConflict(options: ParsedOptions): string | undefined {
+  const wholeCibAction = ['erase', 'upgrade', 'bump', 'patch', 'empty', 'md5-sum', 'md5-sum-versioned'].find((name) =>
+    options.has(name),
+  );
+  if (wholeCibAction !== undefined && options.has('scope', 'xpath'))
+    return `--${wholeCibAction} applies to the whole CIB, and cannot be used with --scope or --xpath`;
+  if (
+    options.has('delete-all') &&
+    (wholeCibAction !== undefined || options.has('query', 'create', 'modify', 'replace'))
+  )
+    return '--delete-all cannot be used with another command';
+  const scope = options.get('scope');
+  // As in Pacemaker, a query with an unknown section prints the whole CIB.
+  if (scope !== undefined && !sections.test(scope) && !options.has('query')) return `There is no section "${scope}"`;
+  return undefined;
+}
 
 async function printDigest(call: Call): Promise<number> {
   const input = await readInputElement(call);
@@ -176,7 +227,6 @@ async function change(call: Call, tree: OpenTree): Promise<number> {
   const { root } = tree;
   const input = await readInputElement(call);
   if (!input.ok) return failed(call, exitCodes.configuration, notValid);
-  const scope = options.get('scope');
   const xpath = options.get('xpath');
   if (options.has('erase')) {
     ensureSection(root, 'configuration').children = emptySections();
@@ -187,15 +237,7 @@ async function change(call: Call, tree: OpenTree): Promise<number> {
   } else if (!options.has('upgrade', 'bump')) {
     const element = input.value;
     if (element === undefined) return failed(call, exitCodes.software, 'Invalid argument');
-    const refusal = options.has('patch')
-      ? applyPatch(root, element)
-      : options.has('create')
-        ? create(root, scope, element)
-        : options.has('modify')
-          ? modify(root, scope, element, options.has('allow-create'))
-          : options.has('replace')
-            ? replace(root, scope, element)
-            : remove(root, scope, element);
+    const refusal = applyChange(options, root, element);
     if (refusal !== undefined) return refuse(call, refusal, element);
   }
   return commit(call, tree);
@@ -234,7 +276,9 @@ function changeMatches(
     else if (input === undefined) return failed(call, exitCodes.software, 'Invalid argument');
     else if (options.has('replace')) siblings[siblings.indexOf(at)] = input;
     else if (options.has('create')) at.children.push(input);
-    else modify(at, undefined, input, false);
+    else if (input.name === at.name) merge(at, input);
+    else if (modify(at, undefined, input, options.has('allow-create')) !== undefined)
+      return refuse(call, 'missing', input);
   }
   return undefined;
 }
@@ -248,30 +292,39 @@ function refuse(call: Call, refusal: Refusal, element: MutableElement): number {
   return failed(call, exitCodes.exists, reason);
 }
 
-async function readInputElement({ options }: Call): Promise<Result<MutableElement | undefined>> {
+async function readInputElement(call: Call): Promise<Result<MutableElement | undefined>> {
+  const { options } = call;
   const file = options.get('xml-file');
-  const text =
-    options.get('xml-text') ??
-    (options.has('xml-pipe') || file === '-'
-      ? readText(await standardInput())
-      : file === undefined
-        ? undefined
-        : fileText(file));
+  let text = options.get('xml-text');
+  if (options.has('xml-pipe') || file === '-') text = readText(await standardInput());
+  else if (file !== undefined) text = fileText(call, file);
   if (text === undefined) return success(undefined);
   const document = readXml(text);
   return document.ok ? success(toMutableTree(document.value.root)) : document;
 }
 
-const fileText = (file: string): string => {
+/** Returns the text of the file. If it cannot be read, it prints why, and returns '', which is not valid XML. */
+function fileText(call: Call, file: string): string {
   try {
     return readText(readFileSync(file));
-  } catch {
+  } catch (error) {
+    call.printError(`cibadmin: Cannot read the input: ${(error as Error).message}`);
     return '';
   }
-};
+}
 
 async function standardInput(): Promise<Buffer> {
   const chunks: Buffer[] = [];
   for await (const chunk of process.stdin) chunks.push(chunk as Buffer);
   return Buffer.concat(chunks);
+}
+
+function applyChange(options: ParsedOptions, root: MutableElement, input: MutableElement): Refusal | undefined {
+  const scope = options.get('scope');
+  if (options.has('patch')) return applyPatch(root, input);
+  if (options.has('create')) return create(root, scope, input);
+  if (options.has('modify')) return modify(root, scope, input, options.has('allow-create'));
+  if (options.has('replace')) return replace(root, scope, input);
+  remove(root, scope, input);
+  return undefined;
 }

@@ -1,5 +1,5 @@
 /** `crm_verify`: whether a configuration makes sense, by its exit code; `-V` says what does not. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { md5 } from '../../../admin/preview/prepare-simulation.ts';
 import { ask } from '../../../client/connection.ts';
 import type { Cib } from '../../../core/cib/model.ts';
@@ -11,22 +11,30 @@ import { describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import type { Call, CrmCommand } from '../../common/pacemaker/command.ts';
+import { cannotCreateExitCode, writeOutputFile } from '../../common/pacemaker/command.ts';
 
 export const crmVerify: CrmCommand = {
   summary: 'Checks a configuration: silent and 0 when it is right, 78 when not.',
   synopsis: '-x FILE | -X XML | -p | -L [-V]',
   examples: [['What is wrong with it?', 'crm_verify -x cib.xml -V']],
   optionTable: [
-    { long: 'live-check', short: 'L', help: 'the configuration of the cluster' },
-    { long: 'xml-file', short: 'x', value: 'FILE', help: 'that of a file' },
-    { long: 'xml-text', short: 'X', value: 'XML', help: 'this text' },
-    { long: 'xml-pipe', short: 'p', help: 'standard input' },
-    { long: 'save-xml', short: 'S', value: 'FILE', help: 'accepted' },
-    { long: 'verbose', short: 'V', help: 'say what is wrong' },
+    { long: 'live-check', short: 'L', exclusive: 'input', help: 'check the configuration of the cluster' },
+    { long: 'xml-file', short: 'x', value: 'FILE', exclusive: 'input', help: 'check the CIB in FILE' },
+    { long: 'xml-text', short: 'X', value: 'XML', exclusive: 'input', help: 'check the CIB given as XML' },
+    { long: 'xml-pipe', short: 'p', exclusive: 'input', help: 'check the CIB on standard input' },
+    { long: 'save-xml', short: 'S', value: 'FILE', help: 'also save the CIB to FILE' },
+    { long: 'verbose', short: 'V', help: 'print the errors' },
   ],
   async run(call) {
     const text = await readInput(call);
     if (typeof text === 'number') return text;
+    const copy = call.options.get('save-xml');
+    // The CIB may contain passwords.
+    if (
+      copy !== undefined &&
+      !writeOutputFile(call.name, call.terminal, () => writeFileSync(copy, text, { mode: 0o600 }))
+    )
+      return cannotCreateExitCode;
     const parsed = parseCib(text);
     const problems: string[] = [];
     if (!parsed.ok) problems.push(describeLine(parsed.problem));

@@ -1,11 +1,18 @@
 /** `stonith_admin`: fence devices, who has been fenced, and fencing somebody on demand. */
+
 import { execFile } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { ask } from '../../../client/connection.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { FencePastReport, StatusReport } from '../../../protocol/status.ts';
-import { type Call, type CrmCommand, parseMilliseconds } from '../../common/pacemaker/command.ts';
+import {
+  type Call,
+  type CrmCommand,
+  duration,
+  parseMilliseconds,
+  withoutEffect,
+} from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
 
 const commands = [
@@ -24,6 +31,8 @@ const commands = [
 ] as const;
 const defaultTimeoutMs = 120_000;
 
+const nodeAction = { value: 'NODE', exclusive: 'action' } as const;
+
 export const stonithAdmin: CrmCommand = {
   summary: 'Fence devices, the nodes that they have put an end to, and fencing one on demand.',
   synopsis: '-B NODE | -F NODE | -U NODE | -C NODE | -H NODE | -Q DEVICE | -L | -l NODE | -I',
@@ -36,39 +45,85 @@ export const stonithAdmin: CrmCommand = {
     {
       long: 'reboot',
       short: 'B',
-      value: 'NODE',
-      help: 'switch a node off and on again; what it ran starts on the other one',
+      ...nodeAction,
+      help: 'fence a node by rebooting it; its resources start on the peer',
     },
-    { long: 'fence', short: 'F', aliases: ['off'], value: 'NODE', help: 'switch it off' },
-    { long: 'unfence', short: 'U', aliases: ['on'], value: 'NODE', help: 'give it power' },
-    { long: 'confirm', short: 'C', value: 'NODE', help: 'the node is off, and you have seen it' },
-    { long: 'history', short: 'H', value: 'NODE', help: "who was fenced; '*' for all; --verbose tells failures too" },
-    { long: 'last', short: 'h', value: 'NODE', help: 'when a node was fenced last' },
-    { long: 'query', short: 'Q', value: 'DEVICE', help: 'ask a device whether it could act' },
-    { long: 'list-registered', short: 'L', help: 'the devices of the cluster' },
-    { long: 'list', short: 'l', value: 'NODE', help: 'the devices that can end a node' },
-    { long: 'list-targets', short: 's', value: 'DEVICE', help: 'the nodes that a device can end' },
-    { long: 'list-installed', short: 'I', help: 'fence agents of this machine' },
-    { long: 'metadata', short: 'M', help: 'what an agent can do; with --agent' },
-    { long: 'agent', short: 'a', value: 'AGENT', help: 'with --metadata' },
-    { long: 'timeout', short: 't', value: 'TIME', help: 'for the answer; 120 s unless told otherwise' },
-    { long: 'tolerance', value: 'TIME', help: 'nothing is done if it was fenced less than so long ago' },
-    { long: 'tag', short: 'T', value: 'TAG', help: 'accepted' },
-    { long: 'delay', short: 'y', value: 'TIME', help: 'wait so long first' },
-    { long: 'cleanup', short: 'c', help: 'accepted' },
-    { long: 'broadcast', short: 'b', help: 'accepted' },
+    { long: 'fence', short: 'F', aliases: ['off'], ...nodeAction, help: 'fence a node by powering it off' },
+    { long: 'unfence', short: 'U', aliases: ['on'], ...nodeAction, help: 'power a node on' },
+    { long: 'confirm', short: 'C', ...nodeAction, help: 'confirm that you have seen the node powered off' },
+    {
+      long: 'history',
+      short: 'H',
+      ...nodeAction,
+      help: "show the fencing history of a node, or of all nodes with '*'",
+    },
+    { long: 'last', short: 'h', ...nodeAction, help: 'show when a node was last fenced' },
+    { long: 'query', short: 'Q', value: 'DEVICE', exclusive: 'action', help: 'check that a fence device works' },
+    { long: 'list-registered', short: 'L', exclusive: 'action', help: 'list the fence devices of the cluster' },
+    { long: 'list', short: 'l', ...nodeAction, help: 'list the devices that can fence a node' },
+    {
+      long: 'list-targets',
+      short: 's',
+      value: 'DEVICE',
+      exclusive: 'action',
+      help: 'list the nodes that a device can fence',
+    },
+    {
+      long: 'list-installed',
+      short: 'I',
+      exclusive: 'action',
+      help: 'list the fence agents installed on this machine',
+    },
+    { long: 'metadata', short: 'M', exclusive: 'action', help: 'print the metadata of the agent named by --agent' },
+    { long: 'agent', short: 'a', value: 'AGENT', onlyWith: ['metadata'], help: 'the fence agent for --metadata' },
+    {
+      long: 'timeout',
+      short: 't',
+      value: 'TIME',
+      check: duration,
+      help: 'how long to wait for the result (default: 120s)',
+    },
+    {
+      long: 'tolerance',
+      value: 'TIME',
+      check: duration,
+      onlyWith: ['reboot', 'fence'],
+      help: 'do nothing if the node was fenced within this time',
+    },
+    { long: 'tag', short: 'T', value: 'TAG', ...withoutEffect },
+    {
+      long: 'delay',
+      short: 'y',
+      value: 'TIME',
+      check: { ...duration, accepts: (value) => value === '-1' || duration.accepts(value) },
+      onlyWith: ['reboot', 'fence', 'unfence'],
+      help: 'wait this long before fencing; -1 means no delay',
+    },
+    { long: 'cleanup', short: 'c', help: 'clear the fencing history; not supported, exits with 3' },
+    { long: 'broadcast', short: 'b', ...withoutEffect },
     {
       long: 'verbose',
       short: 'V',
       onlyWith: ['history'],
       help: 'with --history: also show failed and earlier attempts',
     },
-    { long: 'quiet', short: 'q', help: 'say less' },
+    {
+      long: 'quiet',
+      short: 'q',
+      onlyWith: ['history'],
+      help: 'with --history: print only the times, in seconds since 1970',
+    },
   ],
   async run(call) {
     const { options } = call;
     const action = options.order.findLast(({ long }) => (commands as readonly string[]).includes(long));
-    const value = action?.value ?? '';
+    if (options.has('cleanup')) {
+      call.printError('stonith_admin: --cleanup is not supported: the fencing history cannot be cleared');
+      return exitCodes.unimplemented;
+    }
+    // Host names are not case-sensitive, but device names are.
+    const isDevice = options.has('query', 'list-targets');
+    const value = (isDevice ? action?.value : action?.value.toLowerCase()) ?? '';
     switch (action?.long as (typeof commands)[number] | undefined) {
       case undefined:
         call.printError(
@@ -97,23 +152,29 @@ export const stonithAdmin: CrmCommand = {
   },
 };
 
-async function answerFromStatus(call: Call, what: string, value: string): Promise<number> {
+async function answerFromStatus(call: Call, action: string, value: string): Promise<number> {
   const status = await ask(call.runDir, 'status', {});
   if (!status.ok) return refuse(call, status.problem);
-  if (what === 'history') return printHistory(call, status.value, value);
-  if (what === 'last') return printLastFencing(call, status.value, value);
-  const { fencing, nodes, node } = status.value;
+  const takesNode = ['history', 'last', 'list'].includes(action) && !(value === '*' && action !== 'list');
+  if (takesNode && !status.value.nodes.some(({ name }) => name === value))
+    return call.fail(exitCodes['no-such-object']);
+  if (takesNode && action !== 'list' && value === status.value.node)
+    call.warn(`only ${peerIn(status.value)} records when ${value} was fenced; run the command there`);
+  if (action === 'history') return printHistory(call, status.value, value);
+  if (action === 'last') return printLastFencing(call, status.value, value);
+  const { fencing, node } = status.value;
   const peer = peerIn(status.value);
   const own = (fencing?.devices ?? []).map(({ name }) => name);
   // Of the devices against this node only the other one knows; it has named one of them.
   const others = fencing?.peer?.device === undefined ? [] : [fencing.peer.device];
-  if (what === 'list-targets') {
+  if (action === 'list-targets') {
     const targets = [...(own.includes(value) ? [peer] : []), ...(others.includes(value) ? [node] : [])];
+    if (targets.length === 0) return call.fail(exitCodes['no-such-object']);
     return printList(call, 'Fence Targets', targets, ['No targets found', 'fence target']);
   }
-  if (what === 'list-registered')
+  if (action === 'list-registered')
     return printList(call, 'Registered fence devices', [...new Set([...own, ...others])], noDevices);
-  if (!nodes.some(({ name }) => name === value)) return call.fail(exitCodes['no-such-object']);
+
   return printList(call, 'fence devices', value === node ? others : own, noDevices);
 }
 
@@ -133,7 +194,7 @@ function refuse(call: Call, problem: Problem): number {
 async function requestFencing(call: Call, node: string, action: 'reset' | 'off' | 'on'): Promise<number> {
   const { options, runDir } = call;
   const toleranceMs = parseMilliseconds(options.get('tolerance') ?? '') ?? 0;
-  if (toleranceMs > 0) {
+  if (toleranceMs > 0 && action !== 'on') {
     const status = await ask(runDir, 'status', {});
     const last = status.ok ? historyOf(status.value, node).find(isConfirmed) : undefined;
     if (last !== undefined && last.ageMs <= toleranceMs) return exitCodes.ok;

@@ -1,4 +1,5 @@
 /** `crm_simulate` under its own name: Pacemaker's options, words, layouts and exit codes, Pairbeat's decision. */
+
 import { writeFile } from 'node:fs/promises';
 import { type OrderCycle, orderCyclesIn } from '../../../admin/preview/cycles.ts';
 import {
@@ -20,16 +21,15 @@ import type { Terminal } from '../../common/terminal.ts';
 import { capacityLines, type ScoreLine, scoreLines } from './details.ts';
 import { graphDot, graphXml } from './graph-files.ts';
 import { ticketChanges, withOption } from './modifications.ts';
-import { type CrmSimulateOptions, readOptions } from './options.ts';
+import { type CrmSimulateOptions, readOptions, usage } from './options.ts';
 import { resultXml, type SimulationResult, textOf, xmlOf } from './output.ts';
-import { usage } from './usage.ts';
 
 export async function runCrmSimulate(argv: readonly string[], terminal: Terminal, version: string): Promise<number> {
-  const options = readOptions(argv);
+  const options = readOptions(argv, (warning) => terminal.error(`crm_simulate: warning: ${warning}\n`));
   if (!options.ok) return refuse(terminal, options.problem, undefined, argv);
   const { ask } = options.value;
   if (ask !== undefined) {
-    terminal.out(ask === 'help' ? usage : `Pairbeat ${version} (crm_simulate, as in Pacemaker 2.1)\n`);
+    terminal.out(ask === 'help' ? usage() : `Pairbeat ${version} (crm_simulate, as in Pacemaker 2.1)\n`);
     return exitCodes.ok;
   }
   const done = await runSimulation(options.value, terminal.environment);
@@ -56,6 +56,8 @@ function requestOf(options: CrmSimulateOptions, file: string): Result<Simulation
   const haveQuorum = parseBoolean(quorum);
   if (quorum !== undefined && haveQuorum === undefined)
     return failure('usage', { reason: `--quorum takes true or false, not '${quorum}'.` });
+  if (watchdog !== undefined && parseBoolean(watchdog) === undefined)
+    return failure('usage', { reason: `--watchdog takes true or false, not '${watchdog}'.` });
   return success({
     file,
     ...(now === undefined ? {} : { now }),

@@ -1,6 +1,9 @@
 /** The command line of `crm_simulate`, as Pacemaker 2.1's has it. What only makes sense beside its daemons is refused by name. */
-import { parseArgs } from 'node:util';
+
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { type OptionTable, optionWarnings, parseOptions } from '../../common/options.ts';
+import { withoutEffect } from '../../common/pacemaker/command.ts';
+import { helpText } from '../../common/pacemaker/help.ts';
 
 export interface CrmSimulateOptions {
   readonly input: { readonly kind: 'file'; readonly file: string } | { readonly kind: 'live' } | undefined;
@@ -38,121 +41,144 @@ export interface CrmSimulateOptions {
     readonly graph: string | undefined;
     readonly dot: string | undefined;
   };
-  readonly allActions: boolean;
+
   readonly ask: 'help' | 'version' | undefined;
 }
 
-const flag = (short?: string) => ({ type: 'boolean', ...(short === undefined ? {} : { short }) }) as const;
-const value = (short?: string) => ({ type: 'string', ...(short === undefined ? {} : { short }) }) as const;
-const values = (short: string) => ({ type: 'string', short, multiple: true }) as const;
+const node = { value: 'NODE', isRepeatable: true } as const;
+const operation = { value: 'OPSPEC', isRepeatable: true } as const;
+const ticket = { value: 'TICKET', isRepeatable: true } as const;
 
-const grammar = {
-  help: flag('h'),
-  'help-all': flag(),
-  version: flag('$'),
-  verbose: { type: 'boolean', short: 'V', multiple: true },
-  quiet: flag('Q'),
-  run: flag('R'),
-  simulate: flag('S'),
-  'in-place': flag('X'),
-  'show-attrs': flag('A'),
-  'show-failcounts': flag('c'),
-  'show-scores': flag('s'),
-  'show-utilization': flag('U'),
-  'node-up': values('u'),
-  'node-down': values('d'),
-  'node-fail': values('f'),
-  'op-inject': values('i'),
-  'op-fail': values('F'),
-  'set-datetime': value('t'),
-  quorum: value('q'),
-  watchdog: value('w'),
-  'ticket-grant': values('g'),
-  'ticket-revoke': values('r'),
-  'ticket-standby': values('b'),
-  'ticket-activate': values('e'),
-  'save-input': value('I'),
-  'save-output': value('O'),
-  'save-graph': value('G'),
-  'save-dotfile': value('D'),
-  'all-actions': flag('a'),
-  'live-check': flag('L'),
-  'xml-file': value('x'),
-  'xml-pipe': flag('p'),
-  'output-as': value(),
-  'output-to': value(),
-} as const;
+const optionTable: OptionTable = [
+  {
+    long: 'xml-file',
+    short: 'x',
+    value: 'FILE',
+    exclusive: 'input',
+    help: 'read the CIB, with its status section, from FILE',
+  },
+  { long: 'xml-pipe', short: 'p', exclusive: 'input', help: 'read the CIB from standard input' },
+  { long: 'live-check', short: 'L', help: 'read the CIB from the running cluster' },
+  { long: 'run', short: 'R', help: 'list the actions that the scheduler would take' },
+  { long: 'simulate', short: 'S', help: 'also simulate them, and show the resulting status' },
+  { long: 'in-place', short: 'X', help: 'like -S, and store the result in the input file' },
+  { long: 'show-attrs', short: 'A', help: 'show node attributes' },
+  { long: 'show-failcounts', short: 'c', help: 'show fail counts' },
+  { long: 'show-scores', short: 's', help: 'show scores' },
+  { long: 'show-utilization', short: 'U', help: 'show utilization' },
+  { long: 'quiet', short: 'Q', help: 'print only the scores and utilization' },
+  { long: 'node-up', short: 'u', ...node, help: 'begin with NODE online' },
+  { long: 'node-down', short: 'd', ...node, help: 'begin with NODE shut down' },
+  { long: 'node-fail', short: 'f', ...node, help: 'begin with NODE failed' },
+  { long: 'op-inject', short: 'i', ...operation, help: 'begin with this operation result: web_monitor_10000@node1=7' },
+  {
+    long: 'op-fail',
+    short: 'F',
+    ...operation,
+    help: 'make this operation fail during the transition: web_start_0@node1=1',
+  },
+  { long: 'set-datetime', short: 't', value: 'TIME', help: 'set the current time (ISO 8601)' },
+  { long: 'quorum', short: 'q', value: 'BOOL', help: 'set whether the cluster has quorum' },
+  { long: 'watchdog', short: 'w', value: 'BOOL', help: 'set whether the cluster has a watchdog' },
+  { long: 'ticket-grant', short: 'g', ...ticket, help: 'grant a ticket' },
+  { long: 'ticket-revoke', short: 'r', ...ticket, help: 'revoke a ticket' },
+  { long: 'ticket-standby', short: 'b', ...ticket, help: 'put a ticket in standby' },
+  { long: 'ticket-activate', short: 'e', ...ticket, help: 'activate a ticket' },
+  { long: 'save-input', short: 'I', value: 'FILE', help: 'save the CIB with the requested changes' },
+  { long: 'save-output', short: 'O', value: 'FILE', help: 'save the CIB after the transition' },
+  { long: 'save-graph', short: 'G', value: 'FILE', help: 'save the transition graph as XML' },
+  { long: 'save-dotfile', short: 'D', value: 'FILE', help: 'save the transition graph for Graphviz' },
+  { long: 'all-actions', short: 'a', ...withoutEffect },
+  { long: 'verbose', short: 'V', ...withoutEffect },
+  { long: 'output-as', value: 'FORMAT', help: 'output format: text or xml' },
+  { long: 'output-to', value: 'FILE', help: 'write the output to FILE instead of standard output' },
+  { long: 'version', short: '$', help: 'print the version' },
+  { long: 'help', short: 'h', aliases: ['help-all'], help: 'print this help' },
+];
 
-/** All of them by their long names, for completion. */
-export const crmSimulateOptions: readonly string[] = Object.keys(grammar).map((name) => `--${name}`);
+export const usage = (): string =>
+  helpText(
+    'crm_simulate',
+    '-x FILE | -p | -L [-R | -S | -X] [OPTION...]',
+    'Shows what the scheduler would do with a CIB, and the status that would result. The cluster is not changed.',
+    optionTable,
+  );
 
-/** Problem codes `usage` and `crm-simulate-output-format`. */
-export function readOptions(argv: readonly string[]): Result<CrmSimulateOptions> {
-  const parsed = parse(argv);
+/** The long names of all options, for shell completion. */
+export const crmSimulateOptions: readonly string[] = optionTable.map(({ long }) => `--${long}`);
+
+/** Options that change the cluster before the simulation. They imply `-S`. */
+const eventOptions = [
+  'node-up',
+  'node-down',
+  'node-fail',
+  'op-inject',
+  'op-fail',
+  'quorum',
+  'watchdog',
+  'ticket-grant',
+  'ticket-revoke',
+  'ticket-standby',
+  'ticket-activate',
+];
+
+/** Options that need a decision of the scheduler. They imply `-R`. */
+const decisionOptions = ['save-input', 'save-output', 'save-graph', 'save-dotfile', 'show-scores', 'show-utilization'];
+
+/** Parses the command line, and calls `warn` for each option without effect. Problem codes: `usage`, `crm-simulate-output-format`. */
+export function readOptions(argv: readonly string[], warn: (warning: string) => void): Result<CrmSimulateOptions> {
+  const parsed = parseOptions(argv, optionTable, { equalsAfterLetter: true });
   if (!parsed.ok) return parsed;
-  const given = parsed.value;
-  const format = given['output-as'] ?? 'text';
+  const options = parsed.value;
+  if (options.words.length > 0)
+    return failure('usage', { reason: `Unexpected argument "${options.words[0]}". To read a file, use -x FILE.` });
+  const format = options.get('output-as') ?? 'text';
   if (format !== 'text' && format !== 'xml') return failure('crm-simulate-output-format', { format });
-  const file = given['xml-file'] ?? (given['xml-pipe'] ? '-' : undefined);
-  const events = ['node-up', 'node-down', 'node-fail', 'op-inject', 'op-fail', 'quorum', 'watchdog'] as const;
-  const tickets = ['ticket-grant', 'ticket-revoke', 'ticket-standby', 'ticket-activate'] as const;
-  // An event to begin with is pointless without a decision about it.
-  const isAsked = [...events, ...tickets].some((name) => given[name] !== undefined);
+  for (const warning of optionWarnings(optionTable, options)) warn(warning);
+
+  const file = options.has('xml-pipe') ? '-' : options.get('xml-file');
+  let input: CrmSimulateOptions['input'] = options.has('live-check') ? { kind: 'live' } : undefined;
+  if (file !== undefined) {
+    if (input !== undefined) warn('--live-check has no effect, because the CIB is read from a file');
+    input = { kind: 'file', file };
+  }
+  let task: CrmSimulateOptions['task'] = 'show';
+  if (options.has('run', ...decisionOptions)) task = 'run';
+  if (options.has('simulate', 'in-place', ...eventOptions)) task = 'simulate';
+  const outputTo = options.get('output-to');
   return success({
-    input: file !== undefined ? { kind: 'file', file } : given['live-check'] ? { kind: 'live' } : undefined,
-    task: given.simulate || given['in-place'] || isAsked ? 'simulate' : given.run || saves(given) ? 'run' : 'show',
-    inPlace: given['in-place'] === true,
-    quiet: given.quiet === true,
+    input,
+    task,
+    inPlace: options.has('in-place'),
+    quiet: options.has('quiet'),
     xml: format === 'xml',
-    outputTo: given['output-to'] === '-' ? undefined : given['output-to'],
+    outputTo: outputTo === '-' ? undefined : outputTo,
     show: {
-      attributes: given['show-attrs'] === true,
-      failcounts: given['show-failcounts'] === true,
-      scores: given['show-scores'] === true,
-      utilization: given['show-utilization'] === true,
+      attributes: options.has('show-attrs'),
+      failcounts: options.has('show-failcounts'),
+      scores: options.has('show-scores'),
+      utilization: options.has('show-utilization'),
     },
-    nodesUp: given['node-up'] ?? [],
-    nodesDown: given['node-down'] ?? [],
-    nodesFailed: given['node-fail'] ?? [],
-    operations: given['op-inject'] ?? [],
-    failures: given['op-fail'] ?? [],
-    now: given['set-datetime'],
-    quorum: given.quorum,
-    watchdog: given.watchdog,
+    nodesUp: options.all('node-up'),
+    nodesDown: options.all('node-down'),
+    nodesFailed: options.all('node-fail'),
+    operations: options.all('op-inject'),
+    failures: options.all('op-fail'),
+    now: options.get('set-datetime'),
+    quorum: options.get('quorum'),
+    watchdog: options.get('watchdog'),
     tickets: {
-      grant: given['ticket-grant'] ?? [],
-      revoke: given['ticket-revoke'] ?? [],
-      standby: given['ticket-standby'] ?? [],
-      activate: given['ticket-activate'] ?? [],
+      grant: options.all('ticket-grant'),
+      revoke: options.all('ticket-revoke'),
+      standby: options.all('ticket-standby'),
+      activate: options.all('ticket-activate'),
     },
     save: {
-      input: given['save-input'],
-      output: given['save-output'],
-      graph: given['save-graph'],
-      dot: given['save-dotfile'],
+      input: options.get('save-input'),
+      output: options.get('save-output'),
+      graph: options.get('save-graph'),
+      dot: options.get('save-dotfile'),
     },
-    allActions: given['all-actions'] === true,
-    ask: given.help || given['help-all'] ? 'help' : given.version ? 'version' : undefined,
+    ask: (['help', 'version'] as const).find((name) => options.has(name)),
   });
 }
-
-type Given = ReturnType<typeof parseArgs<{ options: typeof grammar }>>['values'];
-
-function parse(argv: readonly string[]): Result<Given> {
-  try {
-    return success(parseArgs({ args: [...argv], options: grammar, strict: true, allowPositionals: true }).values);
-  } catch (error) {
-    const reason = error instanceof Error ? (error.message.split(/\. |\n/)[0] ?? '') : String(error);
-    return failure('usage', { reason });
-  }
-}
-
-const saves = (given: Given): boolean =>
-  [
-    given['save-input'],
-    given['save-output'],
-    given['save-graph'],
-    given['save-dotfile'],
-    given['show-scores'],
-    given['show-utilization'],
-  ].some((each) => each !== undefined);

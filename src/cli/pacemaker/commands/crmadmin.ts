@@ -1,0 +1,97 @@
+import { readTree } from '../../../admin/cib-session.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import type { StatusReport } from '../../../protocol/status.ts';
+import { oneOf } from '../../common/options.ts';
+import { type Call, type CrmCommand, withoutEffect } from '../../common/pacemaker/command.ts';
+import { element } from '../../common/pacemaker/element.ts';
+import { isMember, statusOf } from './membership.ts';
+
+export const crmadmin: CrmCommand = {
+  summary: 'Shows the coordinator, the state of a node, or the list of nodes.',
+  synopsis: '-D | -S NODE | -N [-B] | -P',
+  examples: [['Print the coordinator:', 'crmadmin -D']],
+  optionTable: [
+    {
+      long: 'dc_lookup',
+      short: 'D',
+      exclusive: 'action',
+      help: 'print the coordinator, the node that decides where resources run',
+    },
+    { long: 'status', short: 'S', value: 'NODE', exclusive: 'action', help: 'print the state of a node' },
+    {
+      long: 'nodes',
+      short: 'N',
+      value: 'KIND',
+      valueIsOptional: true,
+      exclusive: 'action',
+      check: oneOf('all', 'cluster', 'member', 'guest', 'remote'),
+      help: 'list the configured nodes; a pair has no guest or remote nodes',
+    },
+    { long: 'pacemakerd', short: 'P', exclusive: 'action', help: 'print whether the daemon is running' },
+    { long: 'bash-export', short: 'B', onlyWith: ['nodes'], help: 'with -N: print shell export statements' },
+    { long: 'timeout', short: 't', value: 'TIME', ...withoutEffect },
+    { long: 'quiet', short: 'q', help: 'print only the name or state' },
+  ],
+  async run(call) {
+    const { options } = call;
+    if (options.has('nodes')) return listNodes(call);
+    if (!options.has('dc_lookup', 'status', 'pacemakerd')) {
+      call.printError('error: Must specify a command option');
+      return exitCodes.usage;
+    }
+    const status = await statusOf(call, options.has('pacemakerd') ? 'launcher' : 'controller');
+    if (typeof status === 'number') {
+      call.printError('error: Command failed: Connection refused');
+      return status;
+    }
+    const isQuiet = options.has('quiet');
+    if (options.has('pacemakerd')) {
+      call.print(
+        isQuiet ? 'running' : `Status of pacemakerd: 'Pacemaker is running'`,
+        element('pacemakerd', { state: 'running' }),
+      );
+      return exitCodes.ok;
+    }
+    const dc = await coordinatorOf(call, status);
+    if (options.has('dc_lookup')) {
+      call.print(isQuiet ? dc : `Designated Controller is: ${dc}`, element('dc', { node_name: dc }));
+      return exitCodes.ok;
+    }
+    const name = (options.get('status') ?? '').toLowerCase();
+    const node = status.nodes.find((candidate) => candidate.name === name);
+    if (node === undefined || !isMember(node)) {
+      call.printError(`error: Command failed: ${node === undefined ? 'No such object' : 'Timeout occurred'}`);
+      return node === undefined ? exitCodes['no-such-object'] : exitCodes.timeout;
+    }
+    const state = name === dc.toLowerCase() ? 'S_IDLE' : 'S_NOT_DC';
+    call.print(
+      isQuiet ? state : `Status of crmd@${name}: ${state} (ok)`,
+      element('crmd', { node_name: name, state, result: 'ok' }),
+    );
+    return exitCodes.ok;
+  },
+};
+
+async function listNodes(call: Call): Promise<number> {
+  const { options } = call;
+  const source = await call.open();
+  const tree = source.ok ? await readTree(source.value) : source;
+  if (!tree.ok) return call.failWithProblem(tree.problem);
+  const nodes = ['guest', 'remote'].includes(options.get('nodes') ?? '') ? [] : tree.value.cib.configuration.nodes;
+  const lines = nodes.map(({ id, uname }) => {
+    if (options.has('bash-export')) return `export ${uname}=${id}`;
+    return options.has('quiet') ? uname : `cluster node: ${uname} (${id})`;
+  });
+  const elements = nodes.map(({ id, uname }) => element('node', { type: 'cluster', name: uname, id }));
+  if (lines.length > 0 || call.isXml) call.print(lines.join('\n'), element('nodes', {}, elements));
+  return exitCodes.ok;
+}
+
+/** The status section of a running cluster names it. */
+async function coordinatorOf(call: Call, status: StatusReport): Promise<string> {
+  const source = await call.open();
+  const tree = source.ok ? await readTree(source.value) : source;
+  const { 'dc-uuid': id } = tree.ok ? tree.value.cib.attributes : {};
+  const named = tree.ok ? tree.value.cib.configuration.nodes.find((node) => node.id === id)?.uname : undefined;
+  return named ?? status.node;
+}
