@@ -14,14 +14,14 @@
 
 import { success } from '../src/core/base/result.ts';
 import {
-  arrange,
+  applyParts,
   type ClusterMemory,
-  findPlace,
+  findClusterPlacement,
   partsHeld,
   removeAddress,
   removeRules,
   rulesWereChanged,
-} from './clusterip/arrange.ts';
+} from './clusterip/apply-parts.ts';
 import { clusteripDescription } from './clusterip/description.ts';
 import {
   isOfDirector,
@@ -30,30 +30,30 @@ import {
   partFromParameters,
   partsOf,
 } from './clusterip/parameters.ts';
-import { lookForPeer } from './clusterip/peer.ts';
+import { probeForPeer } from './clusterip/peer.ts';
 import { reasonFor } from './clusterip/reasons.ts';
-import { type AgentAnswer, type AgentContext, type OwnAgent, ocf } from './context.ts';
+import { type AgentContext, type AgentResult, type BuiltInAgent, ocf } from './context.ts';
+import { failureResultWith } from './failure-result.ts';
 import { textOfAddress } from './ipaddr/address-text.ts';
 import { announceOnce } from './ipaddr/announce.ts';
 import { endOfLingering, lingeringIn } from './ipaddr/lingering.ts';
-import { refusing } from './refusal.ts';
 
-const refusal = refusing(reasonFor);
+const refusal = failureResultWith(reasonFor);
 
 /**
  * The delays after a change at which the peer is probed. It is probed several times because it may be about to fail or
  * to join.
  */
-const lookAgainMs = [20, 400, 1500];
+const peerProbeDelaysMs = [20, 400, 1500];
 /** The time within which even a slow peer has started its parts and announced the address more than once. */
-const changeIsKnownMs = 3000;
-const connectionsEveryMs = 1000;
+const lingerMinMs = 3000;
+const connectionCheckIntervalMs = 1000;
 /**
  * The longest time for which established connections are served after the last stop. After that, the peer resets them.
  */
-const lastConnectionMs = 3_600_000;
+const lingerMaxMs = 3_600_000;
 
-export const CLUSTERIP: OwnAgent = {
+export const CLUSTERIP: BuiltInAgent = {
   description: clusteripDescription,
   parametersFromArguments,
   validate(parameters) {
@@ -64,67 +64,69 @@ export const CLUSTERIP: OwnAgent = {
   start: (context) => withPart(context, start),
   stop: (context) => withPart(context, stop),
   monitor: (context) => withPart(context, monitor),
-  announce: (context) => withPart(context, announce),
+  announce: (context) => withPart(context, announcePart),
   async refresh(context) {
     await withPart(context, async (request, memory) => {
       // All parts share the rules, so only the first part refreshes them.
       if (partsHeld(context, request)[0] !== request.part) return { exitCode: ocf.success };
-      await look(context, request, memory);
-      return putRight(context, request, memory);
+      await updatePeer(context, request, memory);
+      return repair(context, request, memory);
     });
   },
 };
 
-type Act = (request: PartRequest, memory: ClusterMemory, context: AgentContext) => Promise<AgentAnswer>;
+type PartAction = (request: PartRequest, memory: ClusterMemory, context: AgentContext) => Promise<AgentResult>;
 
-async function withPart(context: AgentContext, act: Act): Promise<AgentAnswer> {
+async function withPart(context: AgentContext, action: PartAction): Promise<AgentResult> {
   const request = partFromParameters(context.parameters);
   if (!request.ok) return refusal(request.problem);
   const memory = context.memory<ClusterMemory>(`CLUSTERIP ${request.value.ip}`, () => ({ misses: 0 }));
-  return act(request.value, memory, context);
+  return action(request.value, memory, context);
 }
 
-const start: Act = async (request, memory, context) => {
-  endLaterBy(undefined, request, context);
-  const arranged = await context.inTurn(lingering(request), () =>
-    arrange(context, request, memory, [...new Set([...partsHeld(context, request), ...partsOf(request)])]),
+const start: PartAction = async (request, memory, context) => {
+  setLingerEnd(undefined, request, context);
+  const applied = await context.withLock(lockName(request), () =>
+    applyParts(context, request, memory, [...new Set([...partsHeld(context, request), ...partsOf(request)])]),
   );
-  if (!arranged.ok) return refusal(arranged.problem);
-  lookLater(context, request, memory);
-  return { exitCode: ocf.success, ...(isOfDirector(request) ? arranged.value : {}) };
+  if (!applied.ok) return refusal(applied.problem);
+  schedulePeerProbes(context, request, memory);
+  return { exitCode: ocf.success, ...(isOfDirector(request) ? applied.value : {}) };
 };
 
-const stop: Act = async (request, memory, context) => {
+const stop: PartAction = async (request, memory, context) => {
   const isLast = (): boolean => partsHeld(context, request).length === 0;
   // This process never loaded the rules, and may be a one-shot executable that cannot wait for connections to end.
-  if (isLast() && !context.urgent && memory.loaded === undefined) return leave(request, memory, context, isLast);
+  if (isLast() && !context.urgent && memory.loaded === undefined)
+    return removeAddressAndRules(request, memory, context, isLast);
   if (isLast() && (context.urgent || request.mac !== undefined)) {
     const removed = await context.exclusive(() => removeAddress(context, request));
     if (!removed.ok) return refusal(removed.problem);
     // The rules have no effect without the address, so they can be removed in the background.
-    const isToTidy = (): boolean => isLast() && endOfLingering(context, request.address.address) === tidy;
-    const tidy = async (): Promise<void> => void (await leave(request, memory, context, isToTidy));
-    endLaterBy(tidy, request, context);
-    context.background(0, tidy);
+    const isCleanUpWanted = (): boolean => isLast() && endOfLingering(context, request.address.address) === cleanUp;
+    const cleanUp = async (): Promise<void> =>
+      void (await removeAddressAndRules(request, memory, context, isCleanUpWanted));
+    setLingerEnd(cleanUp, request, context);
+    context.background(0, cleanUp);
     return { exitCode: ocf.success };
   }
-  if (!context.urgent && memory.peer === undefined) await look(context, request, memory);
+  if (!context.urgent && memory.peer === undefined) await updatePeer(context, request, memory);
   // An urgent stop of the last part may have removed everything while this stop waited for the lock.
-  const isLetGo = (): boolean => context.urgent && isLast();
-  const arranged = await context.inTurn(lingering(request), async () =>
-    isLetGo() ? success({}) : arrange(context, request, memory, partsHeld(context, request)),
+  const isRemovedByUrgentStop = (): boolean => context.urgent && isLast();
+  const applied = await context.withLock(lockName(request), async () =>
+    isRemovedByUrgentStop() ? success({}) : applyParts(context, request, memory, partsHeld(context, request)),
   );
-  if (isLetGo()) return { exitCode: ocf.success };
+  if (isRemovedByUrgentStop()) return { exitCode: ocf.success };
   // If forwarding cannot be set up for a share, this node keeps answering it. A director must stop answering in any
   // case, so it removes the address.
-  if (!arranged.ok) {
-    context.log('error', arranged.problem);
+  if (!applied.ok) {
+    context.log('error', applied.problem);
     return isLast() || isOfDirector(request) || request.mac !== undefined
-      ? leave(request, memory, context)
+      ? removeAddressAndRules(request, memory, context)
       : { exitCode: ocf.success };
   }
   if (isLast()) return linger(request, memory, context);
-  lookLater(context, request, memory);
+  schedulePeerProbes(context, request, memory);
   return { exitCode: ocf.success };
 };
 
@@ -133,15 +135,15 @@ const stop: Act = async (request, memory, context) => {
  * node would have it without rules and would reset the peer's connections. `isStillWanted` is checked once the lock is
  * held.
  */
-async function leave(
+async function removeAddressAndRules(
   request: PartRequest,
   memory: ClusterMemory,
   context: AgentContext,
-  isStillToGo = (): boolean => true,
-): Promise<AgentAnswer> {
-  return context.inTurn(lingering(request), async () => {
-    if (!isStillToGo()) return { exitCode: ocf.success };
-    endLaterBy(undefined, request, context);
+  isStillWanted = (): boolean => true,
+): Promise<AgentResult> {
+  return context.withLock(lockName(request), async () => {
+    if (!isStillWanted()) return { exitCode: ocf.success };
+    setLingerEnd(undefined, request, context);
     const removed = await context.exclusive(() => removeAddress(context, request));
     if (!removed.ok) return refusal(removed.problem);
     const unloaded = await removeRules(context, request, memory);
@@ -154,22 +156,22 @@ async function leave(
  * Keeps the address, without announcing it, while this node has connections on it. It stays for a short time even
  * without connections, because clients and the peer keep sending here until they learn of the change.
  */
-const linger: Act = async (request, memory, context) => {
+const linger: PartAction = async (request, memory, context) => {
   const isIdle = (): boolean => partsHeld(context, request).length === 0;
   const isInUse = (): boolean => context.filter.connections(request.address.address) > 0;
   if (memory.loaded === undefined || (memory.peer === undefined && !isInUse()))
-    return leave(request, memory, context, isIdle);
+    return removeAddressAndRules(request, memory, context, isIdle);
   // If several parts wait, only the last one removes the address.
   const isWaiting = (): boolean => isIdle() && endOfLingering(context, request.address.address) === end;
-  const end = async (): Promise<void> => void (await leave(request, memory, context, isWaiting));
+  const end = async (): Promise<void> => void (await removeAddressAndRules(request, memory, context, isWaiting));
   const wait = (delayMs: number, leftMs: number): void =>
     context.background(delayMs, async () => {
       if (!isWaiting()) return;
       if (leftMs <= 0 || !isInUse()) await end();
-      else wait(connectionsEveryMs, leftMs - delayMs);
+      else wait(connectionCheckIntervalMs, leftMs - delayMs);
     });
-  endLaterBy(end, request, context);
-  wait(changeIsKnownMs, lastConnectionMs);
+  setLingerEnd(end, request, context);
+  wait(lingerMinMs, lingerMaxMs);
   return { exitCode: ocf.success };
 };
 
@@ -177,35 +179,35 @@ const linger: Act = async (request, memory, context) => {
  * Registers (or clears) the task that removes a lingering address when this process exits or another resource needs the
  * address.
  */
-function endLaterBy(end: (() => Promise<void>) | undefined, request: PartRequest, context: AgentContext): void {
+function setLingerEnd(end: (() => Promise<void>) | undefined, request: PartRequest, context: AgentContext): void {
   const address = textOfAddress(request.address.address);
-  context.beforeEnd(lingering(request), end);
+  context.beforeExit(lockName(request), end);
   if (end === undefined) lingeringIn(context).delete(address);
   else lingeringIn(context).set(address, end);
 }
 
 const allParts = ({ shares, mac }: PartRequest): number => (mac === undefined ? shares + 1 : shares);
 
-const lingering = ({ ip }: PartRequest): string => `CLUSTERIP ${ip}`;
+const lockName = ({ ip }: PartRequest): string => `CLUSTERIP ${ip}`;
 
-const monitor: Act = async (request, memory, context) => {
-  if (context.kept) {
+const monitor: PartAction = async (request, memory, context) => {
+  if (context.isStartedHere) {
     const parts = partsHeld(context, request);
     // The peer must be running the other parts, and their packets have to be forwarded to it.
     const isPeerMissing = memory.peer === undefined && parts.length < allParts(request);
-    if (isPeerMissing && parts[0] === request.part) await look(context, request, memory);
-    return putRight(context, request, memory);
+    if (isPeerMissing && parts[0] === request.part) await updatePeer(context, request, memory);
+    return repair(context, request, memory);
   }
-  const found = await findPlace(context, request);
+  const found = await findClusterPlacement(context, request);
   const isHere = found.ok && found.value.held.length > 0;
   // If this process knows which parts run here, then the address belongs to another part.
   const isAnother = partsHeld(context, request).length > 0 || memory.loaded !== undefined;
   return { exitCode: isHere && !isAnother ? ocf.success : ocf.notRunning };
 };
 
-async function putRight(context: AgentContext, request: PartRequest, memory: ClusterMemory): Promise<AgentAnswer> {
+async function repair(context: AgentContext, request: PartRequest, memory: ClusterMemory): Promise<AgentResult> {
   const parts = partsHeld(context, request);
-  return context.inTurn(lingering(request), async () => {
+  return context.withLock(lockName(request), async () => {
     // All parts were stopped while this call waited for the lock.
     if (partsHeld(context, request).length === 0) return { exitCode: ocf.notRunning };
     if (parts[0] === request.part) {
@@ -213,39 +215,39 @@ async function putRight(context: AgentContext, request: PartRequest, memory: Clu
       if (!changed.ok) return refusal(changed.problem);
       if (changed.value) context.log('warning', { code: 'cluster-rules-restored', fields: { ip: request.ip } });
     }
-    const arranged = await arrange(context, request, memory, partsHeld(context, request));
+    const applied = await applyParts(context, request, memory, partsHeld(context, request));
     // Record the kernel's form of the rules now. Otherwise a change made before the first check would be taken for the
     // loaded rules.
-    if (memory.shown === undefined) await rulesWereChanged(context, request, memory);
-    return arranged.ok ? { exitCode: ocf.success } : refusal(arranged.problem);
+    if (memory.listed === undefined) await rulesWereChanged(context, request, memory);
+    return applied.ok ? { exitCode: ocf.success } : refusal(applied.problem);
   });
 }
 
-const announce: Act = async (request, _memory, context) => {
+const announcePart: PartAction = async (request, _memory, context) => {
   if (!isOfDirector(request)) return { exitCode: ocf.success };
-  const found = await findPlace(context, request);
+  const found = await findClusterPlacement(context, request);
   if (!found.ok) return refusal(found.problem);
   if (found.value.held.length === 0) return { exitCode: ocf.notRunning, reason: 'the address is not configured here' };
   return { exitCode: ocf.success, ...(await announceOnce(context, found.value)) };
 };
 
-function lookLater(context: AgentContext, request: PartRequest, memory: ClusterMemory): void {
-  for (const delayMs of lookAgainMs)
+function schedulePeerProbes(context: AgentContext, request: PartRequest, memory: ClusterMemory): void {
+  for (const delayMs of peerProbeDelaysMs)
     context.background(delayMs, async () => {
-      if (isOfDirector(request)) await announce(request, memory, context);
-      if (await look(context, request, memory)) await putRight(context, request, memory);
+      if (isOfDirector(request)) await announcePart(request, memory, context);
+      if (await updatePeer(context, request, memory)) await repair(context, request, memory);
     });
 }
 
 /** Probes for the peer and returns whether the result changed. One probe at a time serves all parts. */
-async function look(context: AgentContext, request: PartRequest, memory: ClusterMemory): Promise<boolean> {
-  if (memory.looking === true) return false;
-  const found = await findPlace(context, request);
+async function updatePeer(context: AgentContext, request: PartRequest, memory: ClusterMemory): Promise<boolean> {
+  if (memory.isProbing === true) return false;
+  const found = await findClusterPlacement(context, request);
   if (!found.ok) return false;
-  memory.looking = true;
+  memory.isProbing = true;
   try {
-    return await lookForPeer(context, memory, found.value.link, found.value.own);
+    return await probeForPeer(context, memory, found.value.link, found.value.own);
   } finally {
-    memory.looking = false;
+    memory.isProbing = false;
   }
 }

@@ -2,23 +2,23 @@
  * The built-in Delay agent, which only waits during its start and its stop. It is a fallback for hosts without the
  * stock `Delay` script, and runs inside the agent host. A state note records whether it is started.
  */
-import { agent, done, notRunning } from './kit.ts';
+import { defineAgent, done, notRunning } from './define-agent.ts';
 
-export const Delay = agent({
+export const Delay = defineAgent({
   name: 'Delay',
   summary: 'Wait between two resources',
   description:
     'Waits during its start and during its stop. Use it when a resource needs some time before the next resource of the group may start.',
   parameters: {
-    startdelay: { about: 'Duration of the start, in seconds.', type: 'integer', usual: '30' },
-    stopdelay: { about: 'Duration of the stop, in seconds. Default: the same as startdelay.', type: 'integer' },
+    startdelay: { description: 'Duration of the start, in seconds.', type: 'integer', defaultValue: '30' },
+    stopdelay: { description: 'Duration of the stop, in seconds. Default: the same as startdelay.', type: 'integer' },
     mondelay: {
-      about: 'Duration of a monitor in the stock agent, in seconds.',
+      description: 'Duration of a monitor in the stock agent, in seconds.',
       noEffect: 'the monitor always returns at once',
     },
   },
-  words: ['startdelay', 'stopdelay'],
-  limitSeconds: { start: 60, stop: 60 },
+  argumentNames: ['startdelay', 'stopdelay'],
+  timeoutSeconds: { start: 60, stop: 60 },
   async start({ startdelay }, { machine, sleep }) {
     if (machine.note.read() !== undefined) return done;
     await sleep(Number(startdelay) * 1000);
@@ -31,5 +31,5 @@ export const Delay = agent({
     machine.note.erase();
     return done;
   },
-  monitor: async (_given, { machine }) => (machine.note.read() === undefined ? notRunning : done),
+  monitor: async (_values, { machine }) => (machine.note.read() === undefined ? notRunning : done),
 });

@@ -2,22 +2,22 @@
  * The built-in Dummy agent, which runs nothing and only records in a state note whether it is started. It is a fallback
  * for hosts without the stock `Dummy` agent, and runs inside the agent host.
  */
-import { agent, done, notRunning } from './kit.ts';
+import { defineAgent, done, notRunning } from './define-agent.ts';
 
-export const Dummy = agent({
+export const Dummy = defineAgent({
   name: 'Dummy',
   summary: 'Record a started state, and do nothing else',
   description:
     'Does nothing except record whether it is started. Use it to test a cluster, or as a placeholder in a group.',
   parameters: {
-    fake: { about: 'Any text. A different value makes it a different resource.', usual: 'dummy' },
+    fake: { description: 'Any text. A different value makes it a different resource.', defaultValue: 'dummy' },
     state: {
-      about: 'The state file of the stock agent.',
+      description: 'The state file of the stock agent.',
       noEffect: 'the state is stored with that of the other built-in agents',
     },
-    op_sleep: { about: 'Duration of each start and stop, in seconds.', type: 'integer', usual: '0' },
+    op_sleep: { description: 'Duration of each start and stop, in seconds.', type: 'integer', defaultValue: '0' },
   },
-  words: ['fake'],
+  argumentNames: ['fake'],
   async start({ op_sleep }, { machine, sleep }) {
     if (op_sleep !== '0') await sleep(Number(op_sleep) * 1000);
     machine.note.write('started');
@@ -28,5 +28,5 @@ export const Dummy = agent({
     machine.note.erase();
     return done;
   },
-  monitor: async (_given, { machine }) => (machine.note.read() === undefined ? notRunning : done),
+  monitor: async (_values, { machine }) => (machine.note.read() === undefined ? notRunning : done),
 });

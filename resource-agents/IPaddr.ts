@@ -15,13 +15,14 @@
 
 import { type Result, success } from '../src/core/base/result.ts';
 import {
-  type AgentAnswer,
   type AgentContext,
+  type AgentResult,
+  type BuiltInAgent,
   type NetworkAddress,
   type NetworkLink,
-  type OwnAgent,
   ocf,
 } from './context.ts';
+import { failureResultWith } from './failure-result.ts';
 import { textOfAddress } from './ipaddr/address-text.ts';
 import { announceOnce } from './ipaddr/announce.ts';
 import { deleteKeepingOthers, sameAddress } from './ipaddr/delete-address.ts';
@@ -29,23 +30,22 @@ import { ipaddrDescription } from './ipaddr/description.ts';
 import { endOfLingering } from './ipaddr/lingering.ts';
 import {
   type AddressRequest,
-  habitsFromParameters,
+  announcementOptionsOf,
   parametersFromArguments,
   requestFromParameters,
 } from './ipaddr/parameters.ts';
 import { type Placement, place } from './ipaddr/placement.ts';
 import { reasonFor } from './ipaddr/reasons.ts';
-import { refusing } from './refusal.ts';
 
-const refusal = refusing(reasonFor);
+const refusal = failureResultWith(reasonFor);
 
 /** The delays of the repeated announcements. RFC 5227 repeats after two seconds, which is too late for a takeover. */
 const announceAgainMs = [200, 1000];
-const carefulWaitMs = 100;
+const conflictWaitMs = 100;
 const watchAfterStartMs = 200;
-const lookEveryMs = 10;
+const pollIntervalMs = 10;
 
-export const IPaddr: OwnAgent = {
+export const IPaddr: BuiltInAgent = {
   description: ipaddrDescription,
   parametersFromArguments,
   validate(parameters) {
@@ -59,7 +59,7 @@ export const IPaddr: OwnAgent = {
   announce,
 };
 
-async function start(context: AgentContext): Promise<AgentAnswer> {
+async function start(context: AgentContext): Promise<AgentResult> {
   const found = await findPlacement(context);
   if (!found.ok) return refusal(found.problem);
   const { request, placement, held, links } = found.value;
@@ -84,7 +84,7 @@ async function start(context: AgentContext): Promise<AgentAnswer> {
     return refusal(configured.problem);
   }
   const announced = await announceOnce(context, placement);
-  const delaysMs = habitsFromParameters(context.parameters).announceAgainMs ?? announceAgainMs;
+  const delaysMs = announcementOptionsOf(context.parameters).announceAgainMs ?? announceAgainMs;
   for (const delayMs of delaysMs) context.background(delayMs, () => announceAgain(context, placement));
   if (watch !== undefined) context.background(watchAfterStartMs, () => reportConflict(context, placement, watch));
   return { exitCode: ocf.success, ...announced };
@@ -94,7 +94,7 @@ async function start(context: AgentContext): Promise<AgentAnswer> {
  * Removes the address from every device except the loopback, where real servers behind a load balancer keep it on
  * purpose.
  */
-async function stop(context: AgentContext): Promise<AgentAnswer> {
+async function stop(context: AgentContext): Promise<AgentResult> {
   const request = requestToRelease(context.parameters);
   if (!request.ok) return refusal(request.problem);
   return context.exclusive(() => remove(context, request.value));
@@ -109,7 +109,7 @@ function requestToRelease(parameters: AgentContext['parameters']): Result<Addres
   return request.ok ? request : requestFromParameters({ ip: parameters['ip'] ?? '' });
 }
 
-async function remove(context: AgentContext, request: AddressRequest): Promise<AgentAnswer> {
+async function remove(context: AgentContext, request: AddressRequest): Promise<AgentResult> {
   const links = await context.net.links();
   if (!links.ok) return refusal(links.problem);
   const addresses = await context.net.addresses();
@@ -119,7 +119,7 @@ async function remove(context: AgentContext, request: AddressRequest): Promise<A
     if (!deleted.ok) return refusal(deleted.problem);
   }
   const loopback = links.value.find((link) => link.loopback);
-  if (loopback === undefined || !habitsFromParameters(context.parameters).staysOnLoopback)
+  if (loopback === undefined || !announcementOptionsOf(context.parameters).staysOnLoopback)
     return { exitCode: ocf.success };
   const { family, address } = request;
   const prefixLength = address.length * 8;
@@ -135,7 +135,7 @@ async function remove(context: AgentContext, request: AddressRequest): Promise<A
   return { exitCode: ocf.success };
 }
 
-async function monitor(context: AgentContext): Promise<AgentAnswer> {
+async function monitor(context: AgentContext): Promise<AgentResult> {
   const request = requestFromParameters(context.parameters);
   if (!request.ok) return refusal(request.problem);
   await endOfLingering(context, request.value.address)?.();
@@ -147,7 +147,7 @@ async function monitor(context: AgentContext): Promise<AgentAnswer> {
   const [here] = held;
   if (here === undefined) return { exitCode: ocf.notRunning };
   const link = links.value.find(({ index }) => index === here.index);
-  const { announcements } = habitsFromParameters(context.parameters);
+  const { announcements } = announcementOptionsOf(context.parameters);
   if (link !== undefined)
     for (let count = 0; count < announcements; count += 1) await announceOnce(context, { link, address: here });
   if (!context.careful || !context.conflictCheck) return { exitCode: ocf.success };
@@ -155,7 +155,7 @@ async function monitor(context: AgentContext): Promise<AgentAnswer> {
   return { exitCode: ocf.success, ...(owner === undefined ? {} : { conflictWith: owner }) };
 }
 
-async function announce(context: AgentContext): Promise<AgentAnswer> {
+async function announce(context: AgentContext): Promise<AgentResult> {
   const found = await findPlacement(context);
   if (!found.ok) return refusal(found.problem);
   const { placement, held } = found.value;
@@ -245,8 +245,8 @@ async function waitForOwner(
 ): Promise<string | undefined> {
   const watch = context.net.probe(link, address.family, address.address);
   if (watch === undefined) return undefined;
-  for (let waitedMs = 0; waitedMs < carefulWaitMs; waitedMs += lookEveryMs) {
-    await context.sleep(lookEveryMs);
+  for (let waitedMs = 0; waitedMs < conflictWaitMs; waitedMs += pollIntervalMs) {
+    await context.sleep(pollIntervalMs);
     if (watch.answeredBy() !== undefined) break;
   }
   const owner = watch.answeredBy();

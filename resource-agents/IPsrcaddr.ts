@@ -14,17 +14,17 @@
  * with a warning, and gets the routes when the first one stops.
  */
 import { type Problem, type Result, success } from '../src/core/base/result.ts';
-import { type AgentAnswer, type AgentContext, type NetworkRoute, type OwnAgent, ocf } from './context.ts';
+import { type AgentContext, type AgentResult, type BuiltInAgent, type NetworkRoute, ocf } from './context.ts';
+import { failureResultWith } from './failure-result.ts';
 import { bytesOfAddress, textOfAddress } from './ipaddr/address-text.ts';
 import { ipsrcaddrDescription } from './ipsrcaddr/description.ts';
 import { parametersFromArguments, requestFromParameters, type SourceRequest } from './ipsrcaddr/parameters.ts';
 import { reasonFor } from './ipsrcaddr/reasons.ts';
-import { isSame, isSamePlace, isSameRoute, planSourceRoutes } from './ipsrcaddr/source-routes.ts';
-import { refusing } from './refusal.ts';
+import { hasSameDestination, isSame, isSameRoute, planSourceRoutes } from './ipsrcaddr/source-routes.ts';
 
-const refusal = refusing(reasonFor);
+const refusal = failureResultWith(reasonFor);
 
-export const IPsrcaddr: OwnAgent = {
+export const IPsrcaddr: BuiltInAgent = {
   description: ipsrcaddrDescription,
   parametersFromArguments,
   validate(parameters) {
@@ -38,11 +38,11 @@ export const IPsrcaddr: OwnAgent = {
   announce: async () => ({ exitCode: ocf.success }),
   async refresh(context) {
     const request = requestFromParameters(context.parameters);
-    if (request.ok) await context.exclusive(() => follow(context, request.value));
+    if (request.ok) await context.exclusive(() => updateRoutes(context, request.value));
   },
 };
 
-interface Look {
+interface RoutePlan {
   /** The routes that should exist, except those that another service address already has. */
   readonly wanted: readonly NetworkRoute[];
   /**
@@ -53,19 +53,19 @@ interface Look {
   readonly takenBy?: Uint8Array;
 }
 
-async function start(context: AgentContext): Promise<AgentAnswer> {
+async function start(context: AgentContext): Promise<AgentResult> {
   const request = requestFromParameters(context.parameters);
   if (!request.ok) return refusal(request.problem);
-  await addressThere(context, request.value);
+  await waitForAddress(context, request.value);
   return context.exclusive(async () => {
-    const looked = await look(context, request.value);
-    if (!looked.ok) return refusal(looked.problem);
-    const { takenBy } = looked.value;
+    const plan = await planRoutes(context, request.value);
+    if (!plan.ok) return refusal(plan.problem);
+    const { takenBy } = plan.value;
     if (takenBy !== undefined) {
       const fields = { ip: textOfAddress(request.value.address), other: textOfAddress(takenBy) };
       context.log('warning', { code: 'source-address-second', fields });
     }
-    const arranged = await arrange(context, looked.value);
+    const arranged = await applyPlan(context, plan.value);
     return arranged.ok ? { exitCode: ocf.success } : refusal(arranged.problem);
   });
 }
@@ -74,15 +74,15 @@ async function start(context: AgentContext): Promise<AgentAnswer> {
  * Waits up to one second for the address. On a busy machine, the kernel may list it only shortly after its start has
  * finished.
  */
-async function addressThere(context: AgentContext, request: SourceRequest): Promise<void> {
+async function waitForAddress(context: AgentContext, request: SourceRequest): Promise<void> {
   for (let attempt = 0; attempt < 20; attempt += 1) {
-    const looked = await look(context, request);
-    if (looked.ok || looked.problem.code !== 'source-address-missing') return;
+    const plan = await planRoutes(context, request);
+    if (plan.ok || plan.problem.code !== 'source-address-missing') return;
     await context.sleep(50);
   }
 }
 
-async function stop(context: AgentContext): Promise<AgentAnswer> {
+async function stop(context: AgentContext): Promise<AgentResult> {
   const request = requestToRelease(context.parameters);
   if (!request.ok) return refusal(request.problem);
   return context.exclusive(async () => {
@@ -100,21 +100,21 @@ function requestToRelease(parameters: AgentContext['parameters']): Result<Source
   return request.ok ? request : requestFromParameters({ ipaddress: parameters['ipaddress'] ?? '' });
 }
 
-async function monitor(context: AgentContext): Promise<AgentAnswer> {
+async function monitor(context: AgentContext): Promise<AgentResult> {
   const request = requestFromParameters(context.parameters);
   if (!request.ok) return refusal(request.problem);
   return context.exclusive(async () => {
     // The routes may lag behind a change of the network. That is not a failure, so update them.
-    if (context.kept) {
-      const followed = await follow(context, request.value);
+    if (context.isStartedHere) {
+      const followed = await updateRoutes(context, request.value);
       if (followed.ok) return { exitCode: ocf.success };
       return followed.problem.code === 'source-address-missing'
         ? { exitCode: ocf.notRunning, reason: reasonFor(followed.problem) }
         : refusal(followed.problem);
     }
-    const looked = await look(context, request.value);
-    if (!looked.ok) return isAbsence(looked.problem) ? { exitCode: ocf.notRunning } : refusal(looked.problem);
-    const { wanted, mine } = looked.value;
+    const plan = await planRoutes(context, request.value);
+    if (!plan.ok) return isAbsence(plan.problem) ? { exitCode: ocf.notRunning } : refusal(plan.problem);
+    const { wanted, mine } = plan.value;
     const isThere = mine.length > 0 && wanted.every((route) => mine.some((other) => isSameRoute(route, other)));
     return { exitCode: isThere ? ocf.success : ocf.notRunning };
   });
@@ -124,18 +124,18 @@ async function monitor(context: AgentContext): Promise<AgentAnswer> {
  * Updates the routes to match the current network. A missing base route is not a failure: the routes are added again at
  * the next network change.
  */
-async function follow(context: AgentContext, request: SourceRequest): Promise<Result<void>> {
-  const looked = await look(context, request);
-  if (looked.ok) return arrange(context, looked.value);
-  if (!isAbsence(looked.problem)) return looked;
+async function updateRoutes(context: AgentContext, request: SourceRequest): Promise<Result<void>> {
+  const plan = await planRoutes(context, request);
+  if (plan.ok) return applyPlan(context, plan.value);
+  if (!isAbsence(plan.problem)) return plan;
   const removed = await remove(context, request);
   if (!removed.ok) return removed;
-  return looked.problem.code === 'source-route-missing' ? success(undefined) : looked;
+  return plan.problem.code === 'source-route-missing' ? success(undefined) : plan;
 }
 
 const isAbsence = ({ code }: Problem): boolean => code === 'source-address-missing' || code === 'source-route-missing';
 
-async function look(context: AgentContext, request: SourceRequest): Promise<Result<Look>> {
+async function planRoutes(context: AgentContext, request: SourceRequest): Promise<Result<RoutePlan>> {
   const links = await context.net.links();
   if (!links.ok) return links;
   const addresses = await context.net.addresses();
@@ -144,34 +144,34 @@ async function look(context: AgentContext, request: SourceRequest): Promise<Resu
   if (!routes.ok) return routes;
   const network = { links: links.value, addresses: addresses.value, routes: routes.value };
   // Traffic to the peer and to the ping nodes must not depend on which node has the service address.
-  const spared = [...context.peerAddresses(), ...context.pingAddresses()].flatMap((text) => bytesOfAddress(text) ?? []);
-  const planned = planSourceRoutes(request, network, spared);
+  const exempt = [...context.peerAddresses(), ...context.pingAddresses()].flatMap((text) => bytesOfAddress(text) ?? []);
+  const planned = planSourceRoutes(request, network, exempt);
   if (!planned.ok) return planned;
   const present = await context.net.sourceRoutes(request.family);
   if (!present.ok) return present;
   const others = present.value.filter((route) => !isOf(route, request));
-  const first = others.find((other) => planned.value.some((route) => isSamePlace(route, other)));
+  const first = others.find((other) => planned.value.some((route) => hasSameDestination(route, other)));
   return success({
-    wanted: planned.value.filter((route) => !others.some((other) => isSamePlace(route, other))),
+    wanted: planned.value.filter((route) => !others.some((other) => hasSameDestination(route, other))),
     mine: present.value.filter((route) => isOf(route, request)),
     ...(first?.source === undefined ? {} : { takenBy: first.source }),
   });
 }
 
-const isOf = ({ source, spared, family }: NetworkRoute, request: SourceRequest): boolean =>
-  source === undefined || (spared === true && family === request.family) || isSame(source, request.address);
+const isOf = ({ source, spared: exempt, family }: NetworkRoute, request: SourceRequest): boolean =>
+  source === undefined || (exempt === true && family === request.family) || isSame(source, request.address);
 
 /**
  * Adds the wanted routes before it deletes the old ones, so that no connection uses another source address in between.
  */
-async function arrange(context: AgentContext, { wanted, mine }: Look): Promise<Result<void>> {
+async function applyPlan(context: AgentContext, { wanted, mine }: RoutePlan): Promise<Result<void>> {
   for (const route of wanted) {
     if (mine.some((other) => isSameRoute(route, other))) continue;
     const set = await context.net.setSourceRoute(route);
     if (!set.ok) return set;
   }
   for (const route of mine) {
-    if (wanted.some((other) => isSamePlace(route, other))) continue;
+    if (wanted.some((other) => hasSameDestination(route, other))) continue;
     const deleted = await context.net.deleteSourceRoute(route);
     if (!deleted.ok) return deleted;
   }
@@ -183,5 +183,5 @@ async function remove(context: AgentContext, request: SourceRequest): Promise<Re
   if (!present.ok) return present;
   const isShared = present.value.some((route) => !isOf(route, request));
   const mine = present.value.filter((route) => isOf(route, request) && !(isShared && route.spared === true));
-  return arrange(context, { wanted: [], mine });
+  return applyPlan(context, { wanted: [], mine });
 }

@@ -5,83 +5,83 @@
  */
 import type { Problem } from '../src/core/base/result.ts';
 import type { NetworkRoute, NetworkTools } from './context.ts';
+import { defineAgent, done, failed, notRunning, type ParameterValues } from './define-agent.ts';
 import { bytesOfAddress, networkOf } from './ipaddr/address-text.ts';
-import { agent, done, failed, type Given, notRunning } from './kit.ts';
 
 type Name = 'destination' | 'device' | 'gateway' | 'source' | 'table' | 'family';
 
-export const Route = agent<Name>({
+export const Route = defineAgent<Name>({
   name: 'Route',
   summary: 'Network route that moves with the group',
   description:
     'Adds a route to a network, through a gateway or a device, and deletes it on stop. It never changes a route that it did not add.',
   parameters: {
-    destination: { about: 'The destination network, such as 10.9.0.0/16, or "default".', required: true },
-    device: { about: 'The outgoing network device.' },
-    gateway: { about: 'The next hop.' },
-    source: { about: 'The source address for connections on this route.' },
-    table: { about: 'The number of the routing table. Default: the main table.' },
+    destination: { description: 'The destination network, such as 10.9.0.0/16, or "default".', required: true },
+    device: { description: 'The outgoing network device.' },
+    gateway: { description: 'The next hop.' },
+    source: { description: 'The source address for connections on this route.' },
+    table: { description: 'The number of the routing table. Default: the main table.' },
     family: {
-      about: 'ip4 or ip6. It is needed only if the destination does not show the IP version.',
-      usual: 'detect',
+      description: 'ip4 or ip6. It is needed only if the destination does not show the IP version.',
+      defaultValue: 'detect',
       oneOf: ['detect', 'ip4', 'ip6'],
     },
   },
-  words: ['destination', 'device', 'gateway', 'source'],
-  objection(given) {
-    if (given.device === '' && given.gateway === '') return 'A route needs a device or a gateway.';
-    const route = read(given);
+  argumentNames: ['destination', 'device', 'gateway', 'source'],
+  check(values) {
+    if (values.device === '' && values.gateway === '') return 'A route needs a device or a gateway.';
+    const route = parseRoute(values);
     return typeof route === 'string' ? route : undefined;
   },
-  async start(given, { net, machine: { note } }) {
-    const looked = await look(given, net);
-    if (typeof looked === 'string') return failed(looked);
-    if (looked.there !== undefined) {
+  async start(values, { net, machine: { note } }) {
+    const found = await findRoute(values, net);
+    if (typeof found === 'string') return failed(found);
+    if (found.there !== undefined) {
       if (note.read() === undefined) note.write('found');
       return done;
     }
-    note.write(ownRoute);
-    const added = await net.addRoute(looked.wanted);
+    note.write(addedNote);
+    const added = await net.addRoute(found.wanted);
     if (added.ok && added.value === 'added') return done;
     note.erase();
-    if (!added.ok) return failed(refusalOf(added.problem, given));
-    return failed(`Another route to ${given.destination} already exists. See "ip route show ${given.destination}".`);
+    if (!added.ok) return failed(refusalOf(added.problem, values));
+    return failed(`Another route to ${values.destination} already exists. See "ip route show ${values.destination}".`);
   },
-  async stop(given, { net, machine: { note } }) {
-    const looked = await look(given, net);
+  async stop(values, { net, machine: { note } }) {
+    const found = await findRoute(values, net);
     // A missing device is not a failure, because the kernel deleted its routes with it.
-    if (typeof looked === 'string' && looked !== noDevice(given)) return failed(looked);
-    const own = typeof looked === 'string' || note.read() !== ownRoute ? undefined : looked.there;
+    if (typeof found === 'string' && found !== noDevice(values)) return failed(found);
+    const own = typeof found === 'string' || note.read() !== addedNote ? undefined : found.there;
     const deleted = own === undefined ? undefined : await net.deleteRoute(own);
-    if (deleted?.ok === false) return failed(refusalOf(deleted.problem, given));
+    if (deleted?.ok === false) return failed(refusalOf(deleted.problem, values));
     note.erase();
     return done;
   },
-  async monitor(given, { net, machine }) {
+  async monitor(values, { net, machine }) {
     // An administrator may have added the same route on both nodes, so the route alone does not mean that the resource
     // runs.
     if (machine.note.read() === undefined) return notRunning;
-    const looked = await look(given, net);
-    return typeof looked === 'string' || looked.there === undefined ? notRunning : done;
+    const found = await findRoute(values, net);
+    return typeof found === 'string' || found.there === undefined ? notRunning : done;
   },
 });
 
 /** The state note of a route that the start added. A route that already existed is kept on stop. */
-const ownRoute = 'added';
+const addedNote = 'added';
 
-const noDevice = ({ device }: Given<Name>): string => `This node has no device ${device}.`;
+const noDevice = ({ device }: ParameterValues<Name>): string => `This node has no device ${device}.`;
 
-interface Looked {
+interface RouteLookup {
   readonly wanted: NetworkRoute;
   readonly there: NetworkRoute | undefined;
 }
 
 /** Returns the wanted route and the matching existing route, or an error message. */
-async function look(given: Given<Name>, net: NetworkTools): Promise<Looked | string> {
-  const [links, route] = [await net.links(), read(given)];
+async function findRoute(values: ParameterValues<Name>, net: NetworkTools): Promise<RouteLookup | string> {
+  const [links, route] = [await net.links(), parseRoute(values)];
   if (typeof route === 'string') return route;
-  const link = links.ok ? links.value.find(({ name }) => name === given.device) : undefined;
-  if (links.ok && link === undefined && given.device !== '') return noDevice(given);
+  const link = links.ok ? links.value.find(({ name }) => name === values.device) : undefined;
+  if (links.ok && link === undefined && values.device !== '') return noDevice(values);
   const routes = await net.routes(route.family, route.table);
   if (!links.ok || !routes.ok) return 'The devices and routes of this node cannot be read.';
   const wanted = { ...route, index: link?.index ?? 0 };
@@ -98,24 +98,24 @@ async function look(given: Given<Name>, net: NetworkTools): Promise<Looked | str
 }
 
 /** Parses the parameters into a route without a device index, or returns an error message. */
-function read(given: Given<Name>): NetworkRoute | string {
-  const isNew =
-    given.family === 'ip6' || (given.family === 'detect' && `${given.destination}${given.gateway}`.includes(':'));
-  const bytes = isNew ? 16 : 4;
+function parseRoute(values: ParameterValues<Name>): NetworkRoute | string {
+  const isIpv6 =
+    values.family === 'ip6' || (values.family === 'detect' && `${values.destination}${values.gateway}`.includes(':'));
+  const bytes = isIpv6 ? 16 : 4;
   const [network = '', prefix = `${bytes * 8}`] =
-    given.destination === 'default' ? ['', '0'] : given.destination.split('/');
+    values.destination === 'default' ? ['', '0'] : values.destination.split('/');
   const destination = network === '' ? new Uint8Array(bytes) : bytesOfAddress(network);
   const prefixLength = /^\d+$/.test(prefix) ? Number(prefix) : Number.NaN;
   if (destination?.length !== bytes || !(prefixLength <= bytes * 8))
-    return `destination must be a network such as 10.9.0.0/16, or default, not "${given.destination}".`;
+    return `destination must be a network such as 10.9.0.0/16, or default, not "${values.destination}".`;
   for (const name of ['gateway', 'source'] as const)
-    if (given[name] !== '' && bytesOfAddress(given[name])?.length !== bytes)
-      return `${name} must be an address of the same IP version as the destination, not "${given[name]}".`;
-  if (!/^(\d{1,10}|main|)$/.test(given.table))
-    return `table must be the number of a routing table, not "${given.table}".`;
-  const [gateway, source] = [bytesOfAddress(given.gateway), bytesOfAddress(given.source)];
+    if (values[name] !== '' && bytesOfAddress(values[name])?.length !== bytes)
+      return `${name} must be an address of the same IP version as the destination, not "${values[name]}".`;
+  if (!/^(\d{1,10}|main|)$/.test(values.table))
+    return `table must be the number of a routing table, not "${values.table}".`;
+  const [gateway, source] = [bytesOfAddress(values.gateway), bytesOfAddress(values.source)];
   return {
-    family: isNew ? 'ipv6' : 'ipv4',
+    family: isIpv6 ? 'ipv6' : 'ipv4',
     destination: networkOf(destination, prefixLength),
     prefixLength,
     index: 0,
@@ -123,7 +123,7 @@ function read(given: Given<Name>): NetworkRoute | string {
     metric: 0,
     ...(gateway === undefined ? {} : { gateway }),
     ...(source === undefined ? {} : { source }),
-    ...(['', 'main', mainTable].includes(given.table) ? {} : { table: Number(given.table) }),
+    ...(['', 'main', mainTable].includes(values.table) ? {} : { table: Number(values.table) }),
   };
 }
 
@@ -132,7 +132,7 @@ const mainTable = '254';
 const isSame = (left: Uint8Array | undefined, right: Uint8Array): boolean =>
   left?.every((byte, at) => byte === right[at]) === true;
 
-function refusalOf({ fields }: Problem, { destination, gateway, device, source }: Given<Name>): string {
+function refusalOf({ fields }: Problem, { destination, gateway, device, source }: ParameterValues<Name>): string {
   const reason = String(fields['reason'] ?? '');
   const why: Readonly<Record<string, string>> = {
     ENETUNREACH: `${gateway} is not in any connected network of this node`,

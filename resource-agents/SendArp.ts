@@ -3,25 +3,26 @@
  * advertisement for IPv6). It is a fallback for hosts without the stock `SendArp` script, and runs inside the agent
  * host.
  */
-import { bytesOfAddress, textOfAddress } from './ipaddr/address-text.ts';
-import { agent, done, failed, notRunning } from './kit.ts';
 
-export const SendArp = agent({
+import { defineAgent, done, failed, notRunning } from './define-agent.ts';
+import { bytesOfAddress, textOfAddress } from './ipaddr/address-text.ts';
+
+export const SendArp = defineAgent({
   name: 'SendArp',
   summary: 'Announce an address that another program has added',
   description:
     'Announces to the network that this node has an address. IPaddr announces its addresses itself, so this agent is only for addresses that another program adds.',
   parameters: {
-    ip: { about: 'The address. It must be configured on this node.', required: true },
-    nic: { about: 'The network device, if several devices have the address.' },
+    ip: { description: 'The address. It must be configured on this node.', required: true },
+    nic: { description: 'The network device, if several devices have the address.' },
     background: {
-      about: 'Whether the start waits for the announcements.',
+      description: 'Whether the start waits for the announcements.',
       noEffect: 'the repeated announcements are always sent in the background',
     },
   },
-  words: ['ip', 'nic'],
+  argumentNames: ['ip', 'nic'],
   // haresources may also write the arguments as SendArp::ADDRESS/DEVICE.
-  readWords(args) {
+  parseArguments(args) {
     const [ip = '', nic = ''] = args.join('/').split(/\/+/);
     return { ip, nic };
   },
@@ -46,9 +47,9 @@ export const SendArp = agent({
     machine.note.write('announced');
     return done;
   },
-  async stop(_given, { machine }) {
+  async stop(_values, { machine }) {
     machine.note.erase();
     return done;
   },
-  monitor: async (_given, { machine }) => (machine.note.read() === undefined ? notRunning : done),
+  monitor: async (_values, { machine }) => (machine.note.read() === undefined ? notRunning : done),
 });

@@ -105,17 +105,17 @@ export interface PacketFilter {
   /** Returns the listing of these tables (`ip NAME`). A table that does not exist contributes nothing. */
   show(tables: readonly string[]): Promise<Result<string>>;
   /** Makes the device receive, or stop receiving, frames for an additional hardware address. */
-  hearAlso(link: NetworkLink, hardware: string, hears: boolean): Promise<Result<void>>;
+  setReceiveAddress(link: NetworkLink, hardware: string, hears: boolean): Promise<Result<void>>;
   /** Returns the number of this host's TCP connections that use the given local address. */
   connections(address: Uint8Array): number;
 }
 
 /** The result of a command that an agent ran. `exitCode` is `undefined` if the command was killed or timed out. */
-export interface CommandEnd {
+export interface CommandResult {
   readonly exitCode: number | undefined;
   readonly output: string;
   /** The last line of its output, for the administrator. */
-  readonly said: string;
+  readonly lastLine: string;
 }
 
 export interface Program {
@@ -137,7 +137,7 @@ export interface MachineTools {
   /** A short text stored for this resource. It survives a restart of this process but not a reboot. */
   readonly note: { read(): string | undefined; write(text: string): void; erase(): void };
   /** Runs a command and waits for it. It fails with `command-missing` if the command cannot be run. */
-  run(file: string, args: readonly string[], input?: string): Promise<Result<CommandEnd>>;
+  run(file: string, args: readonly string[], input?: string): Promise<Result<CommandResult>>;
   /**
    * Starts a long-running program, stores its process handle in the note, and returns the handle for `isAlive` and
    * `terminate`. `ended` is called when the program exits, if this process is still running. It fails with
@@ -148,9 +148,9 @@ export interface MachineTools {
   /**
    * Sends SIGTERM to the program's process group, and SIGKILL after the timeout. Returns false if a process survives.
    */
-  end(process: string, patienceMs: number): Promise<boolean>;
+  terminate(process: string, timeoutMs: number): Promise<boolean>;
   /** Sends one HTTP GET, follows no redirects, and reads the first 64 KiB of the body. It fails with `no-answer`. */
-  ask(url: string, timeoutMs: number): Promise<Result<{ readonly status: number; readonly body: string }>>;
+  httpGet(url: string, timeoutMs: number): Promise<Result<{ readonly status: number; readonly body: string }>>;
 }
 
 export interface AgentContext {
@@ -161,7 +161,7 @@ export interface AgentContext {
    * Runs a task that the result does not depend on, and logs the problem that it returns. The call waits for the task
    * only in a process that is about to exit.
    */
-  aside(task: () => Promise<Problem | undefined>): Promise<void>;
+  detach(task: () => Promise<Problem | undefined>): Promise<void>;
   /**
    * Whether this is a cold start with no outage in progress. The agent then checks for an address conflict first, and
    * fails if it finds one.
@@ -171,7 +171,7 @@ export interface AgentContext {
   /**
    * Whether this process started the resource and has not stopped it. `refresh` is then called at every network change.
    */
-  readonly kept: boolean;
+  readonly isStartedHere: boolean;
   /**
    * Whether the peer may already be running the resource. The agent must then stop it at once, without a graceful
    * shutdown.
@@ -192,7 +192,7 @@ export interface AgentContext {
    * Registers a task that runs before this process exits cleanly. A second task with the same name replaces the first,
    * and `undefined` removes it.
    */
-  beforeEnd(name: string, task: (() => Promise<void>) | undefined): void;
+  beforeExit(name: string, task: (() => Promise<void>) | undefined): void;
   readonly net: NetworkTools;
   readonly filter: PacketFilter;
   /**
@@ -204,7 +204,7 @@ export interface AgentContext {
    * Runs `work` under a named lock. Use it for work that waits for commands, which must not delay an urgent stop as
    * `exclusive` would.
    */
-  inTurn<Value>(name: string, work: () => Promise<Value>): Promise<Value>;
+  withLock<Value>(name: string, work: () => Promise<Value>): Promise<Value>;
   nowUs(): number;
   sleep(milliseconds: number): Promise<void>;
   /**
@@ -231,7 +231,7 @@ export const ocf = {
 
 export type OcfExitCode = (typeof ocf)[keyof typeof ocf];
 
-export interface AgentAnswer {
+export interface AgentResult {
   readonly exitCode: OcfExitCode;
   /** The reason for the administrator. The executable prints it after `ocf-exit-reason:`. */
   readonly reason?: string;
@@ -268,7 +268,7 @@ export interface AgentDescription {
   }[];
 }
 
-export interface OwnAgent {
+export interface BuiltInAgent {
   readonly description: AgentDescription;
   /** Converts haresources arguments (`IPaddr::a::b`) into OCF parameters. */
   parametersFromArguments(args: readonly string[]): Result<Readonly<Record<string, string>>>;
@@ -276,12 +276,12 @@ export interface OwnAgent {
   validate(parameters: Readonly<Record<string, string>>): Result<void>;
   /** Formats a problem of this agent as a sentence for the administrator. */
   explain(problem: Problem): string;
-  start(context: AgentContext): Promise<AgentAnswer>;
-  stop(context: AgentContext): Promise<AgentAnswer>;
-  monitor(context: AgentContext): Promise<AgentAnswer>;
-  announce(context: AgentContext): Promise<AgentAnswer>;
+  start(context: AgentContext): Promise<AgentResult>;
+  stop(context: AgentContext): Promise<AgentResult>;
+  monitor(context: AgentContext): Promise<AgentResult>;
+  announce(context: AgentContext): Promise<AgentResult>;
   /** Repairs the resource after a change of this node's network, such as a new gateway. */
   refresh?(context: AgentContext): Promise<void>;
   /** Further actions by name, such as promote and demote. */
-  readonly more?: Readonly<Record<string, (context: AgentContext) => Promise<AgentAnswer>>>;
+  readonly extraActions?: Readonly<Record<string, (context: AgentContext) => Promise<AgentResult>>>;
 }

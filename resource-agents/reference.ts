@@ -3,11 +3,11 @@
  * output. No program uses this file at run time.
  */
 import type { AgentParameter } from './context.ts';
-import { ownAgent, ownAgentTypes, spareAgent, spareAgentTypes } from './registry.ts';
+import { builtInAgent, builtInAgentTypes, fallbackAgent, fallbackAgentTypes } from './registry.ts';
 
 export function agentReference(): string {
-  const agents = [...new Set(ownAgentTypes.map((type) => ownAgent(type)!))];
-  const spares = spareAgentTypes.map((type) => spareAgent(type)!);
+  const agents = [...new Set(builtInAgentTypes.map((type) => builtInAgent(type)!))];
+  const fallbacks = fallbackAgentTypes.map((type) => fallbackAgent(type)!);
   const lines = [
     '# Built-in resource agents',
     '',
@@ -17,10 +17,10 @@ export function agentReference(): string {
     '',
     'In [haresources](haresources.md), write `OCF::TYPE::INSTANCE`, and put `NAME=VALUE` lines into `/etc/ha.d/conf/OCF/TYPE/INSTANCE`. [Addresses](../configure/addresses.md) also have a short form. `pairbeat ra info TYPE` prints the parameters of an agent.',
   ];
-  for (const agent of [...agents, ...spares]) {
+  for (const agent of [...agents, ...fallbacks]) {
     const { name, description, parameters } = agent.description;
-    const others = ownAgentTypes.filter((type) => type !== name && ownAgent(type) === agent);
-    if (agent === spares[0]) lines.push('', '# Fallback agents', '', aboutSpares);
+    const others = builtInAgentTypes.filter((type) => type !== name && builtInAgent(type) === agent);
+    if (agent === fallbacks[0]) lines.push('', '# Fallback agents', '', fallbackIntroduction);
     lines.push('', `## ${name}`, '', description);
     if (others.length > 0) lines.push('', `Also called ${others.join(', ')}.`);
     lines.push('', '| parameter | |', '|---|---|', ...parameters.map(row));
@@ -29,14 +29,14 @@ export function agentReference(): string {
   return `${lines.join('\n')}\n`;
 }
 
-const aboutSpares =
+const fallbackIntroduction =
   'Pairbeat uses the following agents only if no script or stock agent of the same name is installed. `ocf:pairbeat:TYPE` always selects them.';
 
-function row({ name, required, description, noEffect, default: usual }: AgentParameter): string {
+function row({ name, required, description, noEffect, default: defaultValue }: AgentParameter): string {
   const facts = [
     ...(required ? ['Required.'] : []),
     noEffect === undefined ? description : `*No effect*: ${noEffect}.`,
-    ...(usual === undefined || noEffect !== undefined ? [] : [`Default: ${usual}.`]),
+    ...(defaultValue === undefined || noEffect !== undefined ? [] : [`Default: ${defaultValue}.`]),
   ];
   return `| \`${name}\` | ${facts.join(' ')} |`;
 }

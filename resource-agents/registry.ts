@@ -4,7 +4,7 @@
  * fallbacks.
  */
 import { CLUSTERIP } from './CLUSTERIP.ts';
-import type { OwnAgent } from './context.ts';
+import type { BuiltInAgent } from './context.ts';
 import { Delay } from './Delay.ts';
 import { Dummy } from './Dummy.ts';
 import { drbddisk } from './drbddisk.ts';
@@ -19,10 +19,16 @@ import { Route } from './Route.ts';
 import { SendArp } from './SendArp.ts';
 import { Stateful } from './Stateful.ts';
 
-const agents: Readonly<Record<string, OwnAgent>> = { IPaddr, IPaddr2: IPaddr, IPv6addr: IPaddr, IPsrcaddr, CLUSTERIP };
+const agents: Readonly<Record<string, BuiltInAgent>> = {
+  IPaddr,
+  IPaddr2: IPaddr,
+  IPv6addr: IPaddr,
+  IPsrcaddr,
+  CLUSTERIP,
+};
 
 /** The agents that are used only if no script or stock agent of that name is installed. */
-const spares: Readonly<Record<string, OwnAgent>> = {
+const fallbacks: Readonly<Record<string, BuiltInAgent>> = {
   Delay,
   drbddisk,
   Dummy,
@@ -36,13 +42,13 @@ const spares: Readonly<Record<string, OwnAgent>> = {
   Stateful,
 };
 
-export function ownAgent(type: string): OwnAgent | undefined {
+export function builtInAgent(type: string): BuiltInAgent | undefined {
   return Object.hasOwn(agents, type) ? agents[type] : undefined;
 }
 
-export function spareAgent(type: string): OwnAgent | undefined {
-  return Object.hasOwn(spares, type) ? spares[type] : undefined;
+export function fallbackAgent(type: string): BuiltInAgent | undefined {
+  return Object.hasOwn(fallbacks, type) ? fallbacks[type] : undefined;
 }
 
-export const ownAgentTypes: readonly string[] = Object.keys(agents);
-export const spareAgentTypes: readonly string[] = Object.keys(spares);
+export const builtInAgentTypes: readonly string[] = Object.keys(agents);
+export const fallbackAgentTypes: readonly string[] = Object.keys(fallbacks);

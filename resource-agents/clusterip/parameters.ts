@@ -46,11 +46,13 @@ export function partFromParameters(parameters: Parameters): Result<PartRequest> 
   });
   if (!address.ok) return address;
   const { shares = '', clusterip_hash: hash = '', mac = '', part = '' } = parameters;
-  const words = [shares, hash, mac === '' ? '' : mac === 'auto' ? 'mac' : `mac=${mac}`].filter((word) => word !== '');
+  const options = [shares, hash, mac === '' ? '' : mac === 'auto' ? 'mac' : `mac=${mac}`].filter(
+    (option) => option !== '',
+  );
   // Reuse the haresources parser for validation. The slash separates an IPv6 address from its options.
   const read = readClusterAddress([
     `${ip}/${cidr_netmask ?? ''}`,
-    ...words,
+    ...options,
     part === 'director' ? part : `share=${part}`,
   ]);
   if (!read.ok) return read;

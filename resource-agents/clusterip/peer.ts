@@ -17,7 +17,7 @@ export interface PeerView {
 }
 
 const waitMs = 100;
-const lookEveryMs = 5;
+const pollIntervalMs = 5;
 /**
  * The number of missed probes after which the peer counts as absent. A short stall must not count, because this node
  * would then reset the peer's connections.
@@ -25,13 +25,13 @@ const lookEveryMs = 5;
 const missesMax = 3;
 
 /** Probes for the peer, updates `view`, and returns whether the peer's address changed. */
-export async function lookForPeer(
+export async function probeForPeer(
   context: AgentContext,
   view: PeerView,
   link: NetworkLink,
   own: NetworkAddress,
 ): Promise<boolean> {
-  const found = await ask(context, link, own);
+  const found = await sendProbes(context, link, own);
   const before = view.peer;
   if (found !== undefined) {
     view.peer = found;
@@ -40,7 +40,7 @@ export async function lookForPeer(
   return view.peer?.ip !== before?.ip || view.peer?.hardware !== before?.hardware;
 }
 
-async function ask(context: AgentContext, link: NetworkLink, own: NetworkAddress): Promise<Peer | undefined> {
+async function sendProbes(context: AgentContext, link: NetworkLink, own: NetworkAddress): Promise<Peer | undefined> {
   const neighbours = context
     .peerAddresses()
     .flatMap((text) => bytesOfAddress(text) ?? [])
@@ -50,8 +50,8 @@ async function ask(context: AgentContext, link: NetworkLink, own: NetworkAddress
     return watch === undefined ? [] : [{ ip: textOfAddress(address), watch }];
   });
   try {
-    for (let waitedMs = 0; watches.length > 0 && waitedMs < waitMs; waitedMs += lookEveryMs) {
-      await context.sleep(lookEveryMs);
+    for (let waitedMs = 0; watches.length > 0 && waitedMs < waitMs; waitedMs += pollIntervalMs) {
+      await context.sleep(pollIntervalMs);
       for (const { ip, watch } of watches) {
         const hardware = watch.answeredBy();
         if (hardware !== undefined) return { ip, hardware };

@@ -32,7 +32,7 @@ export interface ClusterRules {
 
 /** The hash seed. It must be the same on both nodes, so that they assign each client to the same share. */
 const seed = 0x5eed;
-const notOpening = 'tcp flags & (fin | syn | rst | ack) != syn';
+const notSyn = 'tcp flags & (fin | syn | rst | ack) != syn';
 
 function tableName({ ip }: Pick<ClusterRules, 'ip'>): string {
   return `pairbeat_${ip.replaceAll(/[^0-9a-f]/gi, '_')}`;
@@ -74,7 +74,7 @@ function directorTables(rules: ClusterRules): Tables {
     peer === undefined
       ? []
       : [
-          `${notOpening} goto peer`,
+          `${notSyn} goto peer`,
           `${errorMessages(family)} goto peer`,
           ...(elsewhere.length === 0 ? [] : [`${hashOf(rules)} { ${indexes(elsewhere)} } goto peer`]),
         ];
@@ -84,19 +84,23 @@ function directorTables(rules: ClusterRules): Tables {
     // Neighbour discovery must be answered by this node and never forwarded.
     ...(family === 'ipv6' ? ['  icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept'] : []),
     ...(peer === undefined ? [] : [`  ether saddr ${peer.hardware} accept`]),
-    ...knownHere.map((line) => `  ${line}`),
+    ...acceptKnownConnections.map((line) => `  ${line}`),
     ...forward.map((line) => `  ${line}`),
     '}',
     ...(peer === undefined ? [] : ['chain peer {', `  dup to ${peer.ip} device "${device}" drop`, '}']),
   ];
   if (family === 'ipv6') return { ip6: chains };
-  return { ip: chains, ...(silent === undefined ? {} : { arp: silence(ip, silent.ownIp) }) };
+  return { ip: chains, ...(silent === undefined ? {} : { arp: suppressArp(ip, silent.ownIp) }) };
 }
 
 /** Rules that accept the connections that this node already has, including those that it opened. */
-const knownHere = [`${notOpening} ct state established accept`, 'ct state related accept', 'ct direction reply accept'];
+const acceptKnownConnections = [
+  `${notSyn} ct state established accept`,
+  'ct state related accept',
+  'ct direction reply accept',
+];
 
-function silence(ip: string, ownIp: string): string[] {
+function suppressArp(ip: string, ownIp: string): string[] {
   return [
     'chain heard {',
     '  type filter hook input priority 0; policy accept;',
@@ -128,10 +132,10 @@ function sharedTables(rules: ClusterRules, mac: string): Tables {
     ip: [
       ...entry(rules),
       'chain address {',
-      ...knownHere.map((line) => `  ${line}`),
+      ...acceptKnownConnections.map((line) => `  ${line}`),
       `  ${errorMessages('ipv4')} drop`,
       // The packet may belong to a connection of the peer, and a reset from this node would end it.
-      ...(peer === undefined ? [] : [`  ${notOpening} drop`]),
+      ...(peer === undefined ? [] : [`  ${notSyn} drop`]),
       ...(held.length === 0 ? [] : [`  ${hashOf(rules)} { ${indexes(held)} } accept`]),
       '  drop',
       '}',

@@ -15,20 +15,20 @@ export async function deleteKeepingOthers(
   before: readonly NetworkAddress[],
 ): Promise<Result<'deleted' | 'absent'>> {
   const deleted = await context.net.deleteAddress(address);
-  const followers = before.filter((other) => followsIn(other, address));
-  if (!deleted.ok || deleted.value === 'absent' || address.secondary || followers.length === 0) return deleted;
+  const secondaries = before.filter((other) => isSecondaryOf(other, address));
+  if (!deleted.ok || deleted.value === 'absent' || address.secondary || secondaries.length === 0) return deleted;
   const after = await context.net.addresses();
   if (!after.ok) return after;
-  for (const follower of followers) {
-    if (after.value.some((other) => other.index === follower.index && sameAddress(other, follower))) continue;
-    const again = await context.net.addAddress(follower);
+  for (const secondary of secondaries) {
+    if (after.value.some((other) => other.index === secondary.index && sameAddress(other, secondary))) continue;
+    const again = await context.net.addAddress(secondary);
     // This deletion has succeeded. The lost address belongs to another resource, so it is only logged.
-    if (!again.ok) context.log('error', { code: 'address-lost', fields: { ip: textOfAddress(follower.address) } });
+    if (!again.ok) context.log('error', { code: 'address-lost', fields: { ip: textOfAddress(secondary.address) } });
   }
   return deleted;
 }
 
-function followsIn(other: NetworkAddress, first: NetworkAddress): boolean {
+function isSecondaryOf(other: NetworkAddress, first: NetworkAddress): boolean {
   return (
     other.secondary &&
     other.index === first.index &&

@@ -27,7 +27,7 @@ export interface AddressRequest {
 }
 
 /** The IPaddr2 parameters that affect announcements and the stop, rather than the address itself. */
-export interface AddressHabits {
+export interface AnnouncementOptions {
   /** The delays after a start at which the address is announced again. */
   readonly announceAgainMs?: readonly number[];
   /** The number of announcements at each monitor. */
@@ -44,10 +44,10 @@ const namePattern = /^[A-Za-z0-9_.@-]+$/;
 
 export function parametersFromArguments(args: readonly string[]): Result<Parameters> {
   // haresources separates arguments with `::`, which also occurs inside IPv6 addresses, so join them again.
-  const words = addressParts(args.join('::'));
-  const [ip = '', netmask = '', third = '', fourth = ''] = words;
+  const parts = addressParts(args.join('::'));
+  const [ip = '', netmask = '', third = '', fourth = ''] = parts;
   if (ip === '') return failure('address-missing', {});
-  if (words.length > 4) return failure('address-argument-invalid', { argument: args.join('::') });
+  if (parts.length > 4) return failure('address-argument-invalid', { argument: args.join('::') });
   const thirdIsBroadcast = /^[0-9]/.test(third) && fourth === '';
   const [nic = '', label = ''] = thirdIsBroadcast ? [] : third.split(':');
   const broadcast = thirdIsBroadcast ? third : fourth;
@@ -91,21 +91,21 @@ export function requestFromParameters(parameters: Parameters): Result<AddressReq
  * Parses the announcement and LVS parameters. An invalid number falls back to the default, because it should not keep
  * the address from starting.
  */
-export function habitsFromParameters(parameters: Parameters): AddressHabits {
+export function announcementOptionsOf(parameters: Parameters): AnnouncementOptions {
   const count = countOf(parameters['arp_count']);
-  const intervalMs = countOf(parameters['arp_interval']) ?? usualIntervalMs;
+  const intervalMs = countOf(parameters['arp_interval']) ?? defaultIntervalMs;
   return {
     ...(count === undefined && parameters['arp_interval'] === undefined
       ? {}
-      : { announceAgainMs: Array.from({ length: (count ?? usualCount) - 1 }, (_, at) => (at + 1) * intervalMs) }),
+      : { announceAgainMs: Array.from({ length: (count ?? defaultCount) - 1 }, (_, at) => (at + 1) * intervalMs) }),
     announcements: countOf(parameters['arp_count_refresh']) ?? 0,
     staysOnLoopback: isTrue(parameters['lvs_support']),
   };
 }
 
 /** The defaults of IPaddr2. */
-const usualIntervalMs = 200;
-const usualCount = 5;
+const defaultIntervalMs = 200;
+const defaultCount = 5;
 const countMax = 1000;
 
 function countOf(text: string | undefined): number | undefined {

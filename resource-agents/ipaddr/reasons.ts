@@ -7,7 +7,7 @@ import type { Problem } from '../../src/core/base/result.ts';
 type Fields = Problem['fields'];
 
 /** Returns the advice in the syntax of both modes, because an agent does not know which mode configured it. */
-const written = (ip: string, device = 'DEVICE'): string =>
+const syntaxAdvice = (ip: string, device = 'DEVICE'): string =>
   `Write ${ip}/NETMASK/${device} (crm mode: ip=${ip} cidr_netmask=NETMASK nic=${device}).`;
 
 const reasons: Readonly<Record<string, (fields: Fields) => string>> = {
@@ -27,9 +27,9 @@ const reasons: Readonly<Record<string, (fields: Fields) => string>> = {
     `Addresses cannot be added in another network namespace (${namespace}). Remove network_namespace, or install the stock agent under another name.`,
   'nic-missing': ({ nic, ip }) => `${ip} cannot be added: this node has no network device ${nic}.`,
   'nic-not-found-by-route': ({ ip }) =>
-    `No connected network contains ${ip}, so no device could be chosen. ${written(`${ip}`)}`,
+    `No connected network contains ${ip}, so no device could be chosen. ${syntaxAdvice(`${ip}`)}`,
   'netmask-not-found-by-route': ({ ip, nic }) =>
-    `${nic} has no connected network that contains ${ip}, so no netmask could be chosen. ${written(`${ip}`, `${nic}`)}`,
+    `${nic} has no connected network that contains ${ip}, so no netmask could be chosen. ${syntaxAdvice(`${ip}`, `${nic}`)}`,
   'address-in-use': ({ ip, nic, hardware }) =>
     `${ip} is already in use: ${hardware} answers for it on ${nic}. Remove it from that machine, or use another address.`,
   'netlink-refused': ({ what, reason }) => `The kernel refused to ${what}: ${reason}.`,

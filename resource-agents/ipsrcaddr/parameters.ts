@@ -76,8 +76,8 @@ export function requestFromParameters(parameters: Parameters): Result<SourceRequ
 /** Parses the destination. `0.0.0.0/0` and `default` are the same as no destination. */
 function destinationOf(text: string, bytes: number): Result<Destination | undefined> {
   if (text === '' || text === 'default') return success(undefined);
-  const [words = '', mask, ...rest] = text.split('/');
-  const network = bytesOfAddress(words);
+  const [networkText = '', mask, ...rest] = text.split('/');
+  const network = bytesOfAddress(networkText);
   const prefixLength = mask === undefined ? bytes * 8 : prefixOf(mask);
   if (network?.length !== bytes || rest.length > 0 || prefixLength === undefined || prefixLength > bytes * 8)
     return failure('source-destination-invalid', { destination: text });
@@ -88,8 +88,8 @@ const prefixOf = (text: string): number | undefined => (/^\d{1,3}$/.test(text) ?
 
 /** Parses a number or one of `names`. Returns `undefined` if the parameter is not set, and `null` if it is invalid. */
 function numberOf(text: string | undefined, names: Readonly<Record<string, number>>): number | undefined | null {
-  const word = (text ?? '').trim().toLowerCase();
-  if (word === '') return undefined;
-  if (Object.hasOwn(names, word)) return names[word];
-  return /^\d{1,10}$/.test(word) && Number(word) <= largestNumber ? Number(word) : null;
+  const normalized = (text ?? '').trim().toLowerCase();
+  if (normalized === '') return undefined;
+  if (Object.hasOwn(names, normalized)) return names[normalized];
+  return /^\d{1,10}$/.test(normalized) && Number(normalized) <= largestNumber ? Number(normalized) : null;
 }

@@ -42,24 +42,24 @@ const neverRouted: readonly Destination[] = [
 export function planSourceRoutes(
   request: SourceRequest,
   network: Network,
-  spared: readonly Uint8Array[] = [],
+  exempt: readonly Uint8Array[] = [],
 ): Result<readonly NetworkRoute[]> {
-  const holder = deviceOf(request, network);
-  if (!holder.ok) return holder;
-  const { index, name } = holder.value;
+  const device = deviceOf(request, network);
+  if (!device.ok) return device;
+  const { index, name } = device.value;
   const here = bestRoutes(request, network.routes).filter((route) => route.index === index);
   const parts =
     request.destination === undefined
       ? withinLimit(here).flatMap((route) => partsOf(route).map((part) => ({ route, part })))
-      : towards(request.destination, here);
+      : partsTowards(request.destination, here);
   const free = parts.filter(({ route, part }) => !isTaken(part, route, network.routes));
   if (free.length === 0) return failure('source-route-missing', { ip: textOfAddress(request.address), nic: name });
   const planned = free.map(({ route, part }) => sourceRoute(request, route, part));
-  return success([...spared.flatMap((address) => spareOne(request, network, planned, address)), ...planned]);
+  return success([...exempt.flatMap((address) => exemptHost(request, network, planned, address)), ...planned]);
 }
 
 /** Returns a host route that exempts `address`, if one of the planned routes would otherwise cover it. */
-function spareOne(
+function exemptHost(
   request: SourceRequest,
   { addresses, routes }: Network,
   planned: readonly NetworkRoute[],
@@ -140,7 +140,10 @@ function partsOf(route: NetworkRoute): readonly Destination[] {
   return [network, upper].map((half) => ({ network: half, prefixLength: prefixLength + 1 }));
 }
 
-function towards(wanted: Destination, routes: readonly NetworkRoute[]): { route: NetworkRoute; part: Destination }[] {
+function partsTowards(
+  wanted: Destination,
+  routes: readonly NetworkRoute[],
+): { route: NetworkRoute; part: Destination }[] {
   const [route] = routes
     .filter((each) => contains(destinationOf(each), wanted))
     .toSorted((left, right) => right.prefixLength - left.prefixLength);
@@ -161,8 +164,8 @@ function isTaken(part: Destination, route: NetworkRoute, routes: readonly Networ
 }
 
 function sourceRoute({ address }: SourceRequest, route: NetworkRoute, part: Destination): NetworkRoute {
-  const { metric: _, protocol: __, source: ___, ...way } = route;
-  return { ...way, destination: part.network, prefixLength: part.prefixLength, source: address, metric: 0 };
+  const { metric: _, protocol: __, source: ___, ...nextHop } = route;
+  return { ...nextHop, destination: part.network, prefixLength: part.prefixLength, source: address, metric: 0 };
 }
 
 const destinationOf = ({ destination, prefixLength }: NetworkRoute): Destination => ({
@@ -179,11 +182,11 @@ export function isSame(left: Uint8Array | undefined, right: Uint8Array | undefin
 }
 
 /** Returns whether two routes have the same table and destination, so that one would replace the other. */
-export const isSamePlace = (left: NetworkRoute, right: NetworkRoute): boolean =>
+export const hasSameDestination = (left: NetworkRoute, right: NetworkRoute): boolean =>
   left.table === right.table && left.prefixLength === right.prefixLength && isSame(left.destination, right.destination);
 
 export const isSameRoute = (left: NetworkRoute, right: NetworkRoute): boolean =>
-  isSamePlace(left, right) &&
+  hasSameDestination(left, right) &&
   left.index === right.index &&
   isSame(left.gateway, right.gateway) &&
   isSame(left.via, right.via) &&

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { ownAgent, ownAgentTypes, spareAgent, spareAgentTypes } from '../../resource-agents/registry.ts';
+import { builtInAgent, builtInAgentTypes, fallbackAgent, fallbackAgentTypes } from '../../resource-agents/registry.ts';
 /** `agent-face.js IPaddr start`: an own agent as a stand-alone OCF executable (src/io/agents/built-in/executable.ts). */
 import { runAsExecutable } from '../io/agents/built-in/executable.ts';
 import { createNetworkTools } from '../io/netlink/network-tools.ts';
@@ -8,10 +8,10 @@ import { handleOutputErrors } from './output-errors.ts';
 
 handleOutputErrors('go on');
 const [type = '', action = ''] = process.argv.slice(2);
-const agent = ownAgent(type) ?? spareAgent(type);
+const agent = builtInAgent(type) ?? fallbackAgent(type);
 if (agent === undefined) {
   process.stderr.write(
-    `usage: agent-face.js AGENT ACTION (agents: ${[...ownAgentTypes, ...spareAgentTypes].join(', ')})\n`,
+    `usage: agent-face.js AGENT ACTION (agents: ${[...builtInAgentTypes, ...fallbackAgentTypes].join(', ')})\n`,
   );
   process.exit(2);
 }

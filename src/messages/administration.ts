@@ -3,9 +3,9 @@
  * `hb_setsite`), for client status queries, and for messages that scripts write to the daemon's FIFO. Each key is a
  * problem code; `catalogue.ts` fills in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-export const administrationWords = {
+export const administrationMessages = {
   'peer-adds-node': {
     what: '{peer} was asked to add {nodes} to the cluster (hb_addnode). This node did not add them.',
     meaning:
@@ -107,4 +107,4 @@ export const administrationWords = {
     what: 'A script requested {verb} through the FIFO, and the request was refused.',
     meaning: '{reason}',
   },
-} as const satisfies WordTable;
+} as const satisfies MessageTable;

@@ -2,9 +2,9 @@
  * Message texts about transient node attributes: the name-value pairs that pingd, agents and scripts set on a node, for
  * example with `attrd_updater`. Each key is a problem code; `catalogue.ts` fills in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-export const attributeWords: WordTable = {
+export const attributeMessages: MessageTable = {
   'attribute-changed': {
     what: 'The attribute {name} of this node is now {value}[ (it was {former})].',
     values: { value: { '': 'deleted' } },

@@ -7,38 +7,38 @@
  * command can receive from a newer daemon, is shown with its raw fields.
  */
 import type { Problem } from '../core/base/result.ts';
-import { administrationWords } from './administration.ts';
-import { agentKitWords } from './agent-kit.ts';
-import { agentWords } from './agents.ts';
-import { attributeWords } from './attributes.ts';
-import { cibWords } from './cib.ts';
-import { conditionWords } from './condition.ts';
-import { configurationWords } from './configuration.ts';
-import { configurationStoreWords } from './configuration-store.ts';
-import { controlWords } from './control.ts';
-import { crmWords } from './crm.ts';
-import { fencingWords } from './fencing.ts';
-import { keyWords } from './keys.ts';
-import { linkWords } from './links.ts';
-import { maintenanceWords } from './maintenance.ts';
-import { migrationWords } from './migration.ts';
-import { monitoringWords } from './monitoring.ts';
-import { nodeWords } from './node.ts';
-import { pingWords } from './ping.ts';
+import { administrationMessages } from './administration.ts';
+import { agentTestMessages } from './agent-test.ts';
+import { agentMessages } from './agents.ts';
+import { attributeMessages } from './attributes.ts';
+import { cibMessages } from './cib.ts';
+import { commandMessages } from './commands.ts';
+import { configurationMessages } from './configuration.ts';
+import { configurationStoreMessages } from './configuration-store.ts';
+import { controlMessages } from './control.ts';
+import { crmMessages } from './crm.ts';
+import { fencingMessages } from './fencing.ts';
+import { healthMessages } from './health.ts';
+import { importMessages } from './import.ts';
+import { journalMessages } from './journal.ts';
+import { keyMessages } from './keys.ts';
+import { linkMessages } from './links.ts';
+import { maintenanceMessages } from './maintenance.ts';
+import { monitoringMessages } from './monitoring.ts';
+import { nodeMessages } from './node.ts';
+import { pingMessages } from './ping.ts';
 import { plainText } from './plain-text.ts';
-import { policyWords } from './policy.ts';
-import { protectionWords } from './protection.ts';
-import { proveWords } from './prove.ts';
-import { quorumWords } from './quorum.ts';
-import { reconfigurationWords } from './reconfiguration.ts';
-import { recordingWords } from './recording.ts';
-import { restartWords } from './restart.ts';
-import { serviceWords } from './services.ts';
-import { shellWords } from './shell.ts';
-import { simulateWords } from './simulate.ts';
-import { storageWords } from './storage.ts';
-import { toolWords } from './tools.ts';
-import type { ProblemWords } from './words.ts';
+import { protectionMessages } from './protection.ts';
+import { proveMessages } from './prove.ts';
+import { quorumMessages } from './quorum.ts';
+import { reconfigurationMessages } from './reconfiguration.ts';
+import { respawnMessages } from './respawn.ts';
+import { restartMessages } from './restart.ts';
+import { schedulerMessages } from './scheduler.ts';
+import { shellMessages } from './shell.ts';
+import { simulateMessages } from './simulate.ts';
+import { storageMessages } from './storage.ts';
+import type { MessageTemplate } from './template.ts';
 
 export interface Description {
   readonly what: string;
@@ -48,45 +48,45 @@ export interface Description {
 }
 
 /** All message tables by area. The areas are the headings of docs/reference/problems.md, in this order. */
-export const catalogue: Readonly<Record<string, Readonly<Record<string, ProblemWords>>>> = {
-  'Cluster health': conditionWords,
-  'Nodes and failover': nodeWords,
-  'Protection states': protectionWords,
-  Fencing: fencingWords,
-  Quorum: quorumWords,
-  'Links and packets': linkWords,
-  Keys: keyWords,
-  'Ping nodes, ipfail, pingd and dopd': pingWords,
-  'Node attributes': attributeWords,
-  'Resources and agents': agentWords,
-  'Writing resource agents': agentKitWords,
-  'Respawn programs, watchdog and log': serviceWords,
-  Monitoring: monitoringWords,
-  Maintenance: maintenanceWords,
-  'Files and clock': storageWords,
-  Configuration: configurationWords,
-  'Changing the configuration': reconfigurationWords,
-  'Cluster configuration (CIB)': cibWords,
-  'Crm mode': crmWords,
-  'Importing haresources': migrationWords,
-  'The crm shell': shellWords,
-  'Placement and transitions': policyWords,
-  Simulation: simulateWords,
-  'Proving a configuration': proveWords,
-  'Configuration versions': configurationStoreWords,
-  'Daemon and commands': controlWords,
-  'Administration and scripts': administrationWords,
-  'Daemon restart': restartWords,
-  'Journal and replay': recordingWords,
-  Commands: toolWords,
+export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageTemplate>>>> = {
+  'Cluster health': healthMessages,
+  'Nodes and failover': nodeMessages,
+  'Protection states': protectionMessages,
+  Fencing: fencingMessages,
+  Quorum: quorumMessages,
+  'Links and packets': linkMessages,
+  Keys: keyMessages,
+  'Ping nodes, ipfail, pingd and dopd': pingMessages,
+  'Node attributes': attributeMessages,
+  'Resources and agents': agentMessages,
+  'Writing resource agents': agentTestMessages,
+  'Respawn programs, watchdog and log': respawnMessages,
+  Monitoring: monitoringMessages,
+  Maintenance: maintenanceMessages,
+  'Files and clock': storageMessages,
+  Configuration: configurationMessages,
+  'Changing the configuration': reconfigurationMessages,
+  'Cluster configuration (CIB)': cibMessages,
+  'Crm mode': crmMessages,
+  'Importing haresources': importMessages,
+  'The crm shell': shellMessages,
+  'Placement and transitions': schedulerMessages,
+  Simulation: simulateMessages,
+  'Proving a configuration': proveMessages,
+  'Configuration versions': configurationStoreMessages,
+  'Daemon and commands': controlMessages,
+  'Administration and scripts': administrationMessages,
+  'Daemon restart': restartMessages,
+  'Journal and replay': journalMessages,
+  Commands: commandMessages,
 };
 
 export function describe(problem: Problem): Description {
-  const words = wordsOf(problem.code);
-  if (words === undefined) return describeUnknown(problem);
-  const fields = translated(problem.fields, words.values ?? {});
+  const entry = templateOf(problem.code);
+  if (entry === undefined) return describeUnknown(problem);
+  const fields = withDisplayValues(problem.fields, entry.values ?? {});
   const fill = (template: string | undefined) => fillTemplate(template ?? '', fields);
-  return { what: fill(words.what), meaning: fill(words.meaning), advice: fill(words.advice) };
+  return { what: fill(entry.what), meaning: fill(entry.meaning), advice: fill(entry.advice) };
 }
 
 /** Returns the event and its consequence on one line, without the advice. Logs and lists use this form. */
@@ -95,7 +95,7 @@ export function describeLine(problem: Problem): string {
   return meaning === '' ? what : `${what} ${meaning}`;
 }
 
-export function wordsOf(code: string): ProblemWords | undefined {
+export function templateOf(code: string): MessageTemplate | undefined {
   for (const area of Object.values(catalogue)) {
     if (Object.hasOwn(area, code)) return area[code];
   }
@@ -103,16 +103,19 @@ export function wordsOf(code: string): ProblemWords | undefined {
 }
 
 function describeUnknown(problem: Problem): Description {
-  const fields = Object.entries(problem.fields).map(([name, value]) => `${shown(name)}=${shown(value)}`);
+  const fields = Object.entries(problem.fields).map(([name, value]) => `${displayField(name)}=${displayField(value)}`);
   const list = fields.length > 0 ? ` (${fields.join(', ')})` : '';
   return {
-    what: `${shown(problem.code).replaceAll('-', ' ')}${list}.`,
+    what: `${displayField(problem.code).replaceAll('-', ' ')}${list}.`,
     meaning: 'This version of Pairbeat has no text for that code.',
-    advice: `Run "pairbeat explain ${shown(problem.code)}" with the same version as the daemon.`,
+    advice: `Run "pairbeat explain ${displayField(problem.code)}" with the same version as the daemon.`,
   };
 }
 
-function translated(fields: Problem['fields'], values: NonNullable<ProblemWords['values']>): Problem['fields'] {
+function withDisplayValues(
+  fields: Problem['fields'],
+  values: NonNullable<MessageTemplate['values']>,
+): Problem['fields'] {
   const known = Object.entries(fields).map(([name, value]) => [name, values[name]?.[String(value)] ?? value]);
   return Object.fromEntries(known);
 }
@@ -128,19 +131,19 @@ function fillTemplate(template: string, fields: Problem['fields']): string {
       [...part.matchAll(/\{(\w+)\}/g)].every((match) => present(match[1] ?? '')) ? part : '',
     )
     .replace(/\{(\w+)\}(\.?)/g, (_whole, name: string, end: string) => {
-      const value = present(name) ? shown(fields[name] ?? '') : `(${name} not given)`;
+      const value = present(name) ? displayField(fields[name] ?? '') : `(${name} not given)`;
       // An agent's output may already end with a full stop, which must not be doubled.
       return end !== '' && /[^.]\.$/.test(value) ? value : `${value}${end}`;
     });
 }
 
-const longestField = 400;
+const fieldLengthMax = 400;
 
 /**
  * Formats a field for display. Fields may contain text from the peer or an agent, so they are sanitized and truncated.
  */
-function shown(value: string | number | boolean): string {
+function displayField(value: string | number | boolean): string {
   if (typeof value === 'number' && !Number.isInteger(value)) return value.toFixed(1);
   const text = plainText(String(value));
-  return text.length > longestField ? `${text.slice(0, longestField)} ...` : text;
+  return text.length > fieldLengthMax ? `${text.slice(0, fieldLengthMax)} ...` : text;
 }

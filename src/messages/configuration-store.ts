@@ -2,9 +2,9 @@
  * Message texts of the configuration store, which commits versions of the CIB in crm mode, keeps them on disk and
  * replicates them to the peer. Each key is a problem code; `catalogue.ts` fills in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-export const configurationStoreWords: WordTable = {
+export const configurationStoreMessages: MessageTable = {
   'configuration-stale': {
     what: 'Your change is based on version {based} of the configuration, but the current version is {current}.',
     meaning: 'Nothing was changed. The changes since then are: {changes}.',

@@ -1,11 +1,11 @@
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
 /**
  * Message texts about the files in /etc/ha.d of a running pair: warnings, and differences between the files of the two
  * nodes. The findings of the parsers have their own texts in `src/core/config` and arrive here complete, in the field
  * `text`. `catalogue.ts` fills in the placeholders.
  */
-export const configurationWords: WordTable = {
+export const configurationMessages: MessageTable = {
   'configuration-warning': { what: '{text}' },
   'configuration-difference': {
     what: 'The configuration files of the two nodes differ. Only here: {here}. Only on {peer}: {there}.',

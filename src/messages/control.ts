@@ -3,9 +3,9 @@
  * connection errors, missing rights, invalid requests and internal errors. Each key is a problem code; `catalogue.ts`
  * fills in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-export const controlWords = {
+export const controlMessages = {
   'daemon-not-running': {
     what: 'heartbeat is not running here: nothing answers in {directory}.',
     meaning: 'This node cannot take over any resources.',
@@ -134,4 +134,4 @@ export const controlWords = {
     advice: 'Check that the run directory belongs to root and that its file system is writable.',
   },
   'operator-request': { what: '{who} asked: {verb}[ {scope}][ {group}].' },
-} as const satisfies WordTable;
+} as const satisfies MessageTable;

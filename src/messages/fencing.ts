@@ -3,11 +3,11 @@
  * be started here. They also cover manual fence requests and `pairbeat confirm-off`, by which an operator confirms that
  * the peer is off. Each key is a problem code; `catalogue.ts` fills in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
 const outcomes = { failed: 'reported a failure', unknown: 'returned no clear result', confirmed: 'confirmed' };
 
-export const fencingWords: WordTable = {
+export const fencingMessages: MessageTable = {
   'evidence-peerFenced': {
     what: '{device} confirmed that {peer} is off ({action}[, checked: {verified}]).',
     values: { verified: { true: 'its power status is OFF', false: 'the device cannot report a power status' } },

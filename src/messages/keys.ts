@@ -3,11 +3,11 @@
  * rotate-key`). A change is refused if either node would then reject the other's packets. Each key is a problem code;
  * `catalogue.ts` fills in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
 const unchanged = 'The previous keys are still active, but a restart of this node would load the changed file.';
 
-export const keyWords = {
+export const keyMessages = {
   'keys-changed': { what: '{who} reloaded authkeys: this node signs with key {index} and accepts {accepts}.' },
   'authkeys-invalid': {
     what: 'authkeys cannot be used[, line {line}]: {reason}.',
@@ -108,4 +108,4 @@ export const keyWords = {
     meaning: 'Nothing was changed.',
     advice: 'Run it as root.',
   },
-} as const satisfies WordTable;
+} as const satisfies MessageTable;

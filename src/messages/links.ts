@@ -2,9 +2,9 @@
  * Message texts of the transport: the state of the heartbeat links (UDP and serial), and packets that are refused, lost
  * or cannot be sent. Each key is a problem code; `catalogue.ts` fills in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-const links: WordTable = {
+const links: MessageTable = {
   'link-up': { what: 'The link {link} to {peer} is up.' },
   'link-dead': {
     what: 'The link {link} is down: no keepalives from {peer} arrive on it.',
@@ -93,7 +93,7 @@ const links: WordTable = {
   },
 };
 
-const packets: WordTable = {
+const packets: MessageTable = {
   'packet-refused': {
     what: 'Packets are refused on {link}[ (from {source})]: {reason}. {suppressed} more since the last such message.',
     meaning: 'These packets are ignored.',
@@ -166,4 +166,4 @@ const packets: WordTable = {
   'too-many-fields': { what: 'A packet has too many fields.' },
 };
 
-export const linkWords: WordTable = { ...links, ...packets };
+export const linkMessages: MessageTable = { ...links, ...packets };

@@ -3,12 +3,12 @@
  * daemon stops, so the peer must not start them while that node is away. Each key is a problem code; `catalogue.ts`
  * fills in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
 const bringBack =
   'Start heartbeat on {peer}, or fence it: "crm --yes node fence {peer}" (if this node has just started, that works only after initdead). If you have made sure that it is off: "pairbeat confirm-off {peer} --yes".';
 
-export const maintenanceWords = {
+export const maintenanceMessages = {
   'left-running': {
     what: 'This node leaves the cluster, and these unmanaged resources keep running on it: {groups}.',
     meaning: 'The peer does not start them until this node is back, fenced or confirmed to be off.',
@@ -50,4 +50,4 @@ export const maintenanceWords = {
     what: 'The agent host is from an older release and would stop unmanaged resources, so it is being replaced.',
     meaning: 'Resources keep running.',
   },
-} as const satisfies WordTable;
+} as const satisfies MessageTable;

@@ -3,14 +3,14 @@
  * operator has unmanaged with `pairbeat unmanage`. Each key is a problem code; `catalogue.ts` fills in the
  * placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-const saidWords = { 'not-running': 'reports that it is not running', failed: 'reports that it has failed' };
+const statusResults = { 'not-running': 'reports that it is not running', failed: 'reports that it has failed' };
 
-export const monitoringWords = {
+export const monitoringMessages = {
   'resource-failed': {
     what: '{resource} in {group}: its status {said}[, {reason}] (failure {failures} of {failuresMax}).',
-    values: { said: saidWords },
+    values: { said: statusResults },
     meaning:
       'Unless the failure limit is reached, it is restarted on this node, together with the resources after it in the group.',
   },
@@ -24,7 +24,7 @@ export const monitoringWords = {
   'group-restarted': { what: '{group} runs again, {tookMs} ms after its restart began.' },
   'status-unreliable': {
     what: 'The status of {resource} in {group} {said} right after a successful start[: {reason}].',
-    values: { said: saidWords },
+    values: { said: statusResults },
     meaning: 'Its status is unreliable, so {resource} is not monitored.',
     advice:
       'For "status", the script must print "running" while the service runs, and exit with 3 (LSB) or print "stopped" when it does not. Test the script by hand.',
@@ -92,4 +92,4 @@ export const monitoringWords = {
     meaning: 'Nothing was changed, because an operator may be working on them.',
     advice: 'When that work is done, run "pairbeat manage GROUP" on {peer}.',
   },
-} as const satisfies WordTable;
+} as const satisfies MessageTable;

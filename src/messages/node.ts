@@ -3,9 +3,9 @@
  * brain, and the reasons why a start is refused. Both modes use them. The field `{group}` holds a line of haresources,
  * or in crm mode the ID of a resource. `catalogue.ts` fills in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-const peerLife: WordTable = {
+const membership: MessageTable = {
   'peer-heard': { what: '{peer} is online (generation {generation}).' },
   'peer-returned': {
     what: '{peer} is sending keepalives again after {silentMs} ms of silence, and it was not restarted.',
@@ -88,7 +88,7 @@ const peerLife: WordTable = {
   'evidence-migration': { what: 'It was migrated live from {peer}.' },
 };
 
-const groups: WordTable = {
+const groups: MessageTable = {
   'group-starting': {
     what: 'Starting {group} here: {evidence}.',
     values: {
@@ -168,7 +168,7 @@ const handoverReasons = {
   ipfail: 'the peer reaches more ping nodes',
 };
 
-const handover: WordTable = {
+const handover: MessageTable = {
   'handover-asked': { what: 'Handing over ({scope}): {reason}.', values: { reason: handoverReasons } },
   'handover-done': { what: 'Handed over ({scope}) in {tookMs} ms: {reason}.', values: { reason: handoverReasons } },
   'handover-failed': {
@@ -285,7 +285,7 @@ const handover: WordTable = {
   },
 };
 
-const split: WordTable = {
+const split: MessageTable = {
   'split-found': {
     what: 'Split brain: {group} runs here and on {peer}.',
     meaning: 'Both nodes ran it while they were out of contact. One of them stops it now.',
@@ -310,7 +310,7 @@ const split: WordTable = {
   },
 };
 
-const startRefusals: WordTable = {
+const startRefusals: MessageTable = {
   'start-refused-unknown-to-peer': {
     what: "Not started: the peer's haresources has no such group.",
     meaning: 'The peer may run the same address or service as part of another group.',
@@ -335,4 +335,4 @@ const startRefusals: WordTable = {
   },
 };
 
-export const nodeWords: WordTable = { ...peerLife, ...groups, ...handover, ...split, ...startRefusals };
+export const nodeMessages: MessageTable = { ...membership, ...groups, ...handover, ...split, ...startRefusals };

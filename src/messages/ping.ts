@@ -3,9 +3,9 @@
  * built into the daemon: ipfail, pingd and dopd (the DRBD outdate-peer daemon). Each key is a problem code;
  * `catalogue.ts` fills in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-export const pingWords: WordTable = {
+export const pingMessages: MessageTable = {
   'ping-node-up': { what: 'Ping node {name} answers ({live} of {count} do).' },
   'ping-node-dead': {
     what: 'Ping node {name} has not answered for {deadMs} ms ({live} of {count} still do).',

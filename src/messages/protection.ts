@@ -3,11 +3,12 @@
  * entry gives one reason for a state, and advice on how to improve it. Each key is a problem code; `catalogue.ts` fills
  * in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-const askThere = 'Check the device\'s address, password and cable, then run "pairbeat fence-status" on {node}.';
+const checkDeviceAdvice =
+  'Check the device\'s address, password and cable, then run "pairbeat fence-status" on {node}.';
 
-export const protectionWords: WordTable = {
+export const protectionMessages: MessageTable = {
   'protection-fenced': {
     what: 'Each node fences its peer before it takes over, and both nodes have a working fence device.',
     advice: '',
@@ -41,7 +42,7 @@ export const protectionWords: WordTable = {
   },
   'protection-fence-failing': {
     what: '{device} does not answer {node}, so {node} could not take over if {other} failed now.',
-    advice: askThere,
+    advice: checkDeviceAdvice,
   },
   'protection-fence-lied': {
     what: '{device} reported to {node} that {other} was off while {other} was running, so {node} has disabled the device.',

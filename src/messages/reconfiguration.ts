@@ -3,9 +3,9 @@
  * that keeps resources running (`heartbeat -R`), `pairbeat push-config` and `pairbeat address`. Each key is a problem
  * code; `catalogue.ts` fills in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-export const reconfigurationWords = {
+export const reconfigurationMessages = {
   'evidence-heldHere': { what: 'The group already runs on this node, and one of its resources is being started.' },
   'reload-begins': { what: '{who} requested a reload of the configuration: {lines} line(s) differ.' },
   'reload-nothing-new': { what: '{who} requested a reload of the configuration: nothing has changed.' },
@@ -123,4 +123,4 @@ export const reconfigurationWords = {
     advice:
       'Fix the cause, then run "heartbeat -r" again. Or remove {resource} from haresources on both nodes and reload both.',
   },
-} as const satisfies WordTable;
+} as const satisfies MessageTable;

@@ -2,9 +2,9 @@
  * Message texts about a daemon that was restarted after a crash, and about a node that waits for a peer that it has not
  * seen since it started. Each key is a problem code; `catalogue.ts` fills in the placeholders.
  */
-import type { ProblemWords } from './words.ts';
+import type { MessageTemplate } from './template.ts';
 
-export const restartWords: Readonly<Record<string, ProblemWords>> = {
+export const restartMessages: Readonly<Record<string, MessageTemplate>> = {
   'daemon-crashed': {
     what: 'The daemon on this node crashed or was killed, and was started again (crashes not yet acknowledged: {count}).',
     advice: 'Look for the cause in the log and in "journalctl -u heartbeat". Then run "pairbeat cleanup" on this node.',

@@ -3,9 +3,9 @@
  * identity (its UUID and generation number). The last two are about external commands, such as `ip`, that fail. Each
  * key is a problem code; `catalogue.ts` fills in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-export const storageWords: WordTable = {
+export const storageMessages: MessageTable = {
   'disk-full': {
     what: 'The disk[ of {node}] is full: {file} cannot be written.',
     meaning: 'Takeovers and stops still work, but state that must survive a crash is not saved.',

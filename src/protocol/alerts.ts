@@ -61,7 +61,7 @@ export interface AlarmAlert extends Common {
  * Returns whether the alert reports a problem rather than a recovery or a routine event. This selects the prefix of the
  * mail subject.
  */
-export function isBad(alert: Alert): boolean {
+export function reportsProblem(alert: Alert): boolean {
   switch (alert.kind) {
     case 'node':
       return alert.state === 'lost';

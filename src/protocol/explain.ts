@@ -3,7 +3,7 @@
  * keywords. Log lines omit the advice and JSON output has only the code, so this is how a user gets the full text.
  */
 import { type FindingCode, findingCodes, findingText } from '../core/config/messages/finding-texts.ts';
-import { catalogue, type Description, describe, wordsOf } from '../messages/catalogue.ts';
+import { catalogue, type Description, describe, templateOf } from '../messages/catalogue.ts';
 
 export interface Explanation extends Description {
   readonly code: string;
@@ -12,36 +12,37 @@ export interface Explanation extends Description {
 type Fields = Readonly<Record<string, string>>;
 
 /** The input is truncated to this length, which is twice the length of the longest log line. */
-const askedCharacters = 4000;
+const queryLengthMax = 4000;
 
 /**
  * Returns the one entry that matches a code or a log line. If there is none, returns all entries that contain every
  * word of `text`.
  */
 export function explain(text: string): readonly Explanation[] {
-  const asked = text.slice(0, askedCharacters).replace(/\s+/g, ' ').trim();
-  if (asked === '') return [];
-  const one = byCode(asked, {}) ?? byLine(asked.replace(/^.*?\b(?:CRIT|ERROR|WARN|notice|info|debug): /, ''));
-  return one === undefined ? withWords(asked.toLowerCase().split(' ')) : [one];
+  const query = text.slice(0, queryLengthMax).replace(/\s+/g, ' ').trim();
+  if (query === '') return [];
+  const exact =
+    explainCode(query, {}) ?? explainLine(query.replace(/^.*?\b(?:CRIT|ERROR|WARN|notice|info|debug): /, ''));
+  return exact === undefined ? searchByKeywords(query.toLowerCase().split(' ')) : [exact];
 }
 
 /** Returns the entry for `code` with the `known` fields filled in. Other placeholders stay in braces. */
-function byCode(code: string, known: Fields): Explanation | undefined {
-  const words = wordsOf(code);
-  if (words !== undefined) {
-    const { what, meaning = '', advice = '' } = words;
+function explainCode(code: string, known: Fields): Explanation | undefined {
+  const entry = templateOf(code);
+  if (entry !== undefined) {
+    const { what, meaning = '', advice = '' } = entry;
     const template = `${what} ${meaning} ${advice}`;
     const isFilled = Object.keys(known).length > 0;
     const shown = isFilled ? template.replace(/\[[^[\]]*\]/g, '') : template;
     const braces = [...shown.matchAll(/\{(\w+)\}/g)].map(([whole, name = '']) => [name, whole]);
     return { code, ...describe({ code, fields: { ...Object.fromEntries(braces), ...known } }) };
   }
-  return isFindingCode(code) ? findingOf(code) : undefined;
+  return isFindingCode(code) ? explainFinding(code) : undefined;
 }
 
 const isFindingCode = (code: string): code is FindingCode => (findingCodes as readonly string[]).includes(code);
 
-function findingOf(code: FindingCode): Explanation {
+function explainFinding(code: FindingCode): Explanation {
   const braces = new Proxy({}, { get: (_target, name) => (typeof name === 'string' ? `{${name}}` : undefined) });
   const { problem, advice } = findingText(code);
   return { code, what: problem(braces), meaning: '', advice: advice?.(braces) ?? '' };
@@ -50,18 +51,18 @@ function findingOf(code: FindingCode): Explanation {
 /**
  * A template must share at least this many literal characters with a line to match it. Shorter matches are ambiguous.
  */
-const tellingCharacters = 10;
+const matchLengthMin = 10;
 
 /** Returns the entry whose template matches the most literal characters of `line`. */
-function byLine(line: string): Explanation | undefined {
+function explainLine(line: string): Explanation | undefined {
   let best: { readonly code: string; readonly fields: Fields; readonly score: number } | undefined;
-  for (const [code, { what, meaning = '' }] of Object.values(catalogue).flatMap((words) => Object.entries(words))) {
+  for (const [code, { what, meaning = '' }] of Object.values(catalogue).flatMap((entry) => Object.entries(entry))) {
     // A log line has both the event and its meaning, but a user may paste only the first sentence.
     const match = matchLine(`${line} `, `${what} ${meaning} `) ?? matchLine(`${line} `, `${what} `);
-    if (match !== undefined && match.score >= tellingCharacters && match.score > (best?.score ?? 0))
+    if (match !== undefined && match.score >= matchLengthMin && match.score > (best?.score ?? 0))
       best = { code, ...match };
   }
-  return best === undefined ? undefined : byCode(best.code, best.fields);
+  return best === undefined ? undefined : explainCode(best.code, best.fields);
 }
 
 /**
@@ -91,12 +92,12 @@ function matchLine(line: string, template: string): { fields: Fields; score: num
   return { fields, score };
 }
 
-function withWords(words: readonly string[]): readonly Explanation[] {
+function searchByKeywords(entry: readonly string[]): readonly Explanation[] {
   const codes = [...Object.values(catalogue).flatMap((area) => Object.keys(area)), ...findingCodes];
   return codes
-    .map((code) => byCode(code, {})!)
+    .map((code) => explainCode(code, {})!)
     .filter(({ code, what, meaning, advice }) => {
       const text = `${code} ${what} ${meaning} ${advice}`.toLowerCase();
-      return words.every((word) => text.includes(word));
+      return entry.every((word) => text.includes(word));
     });
 }

@@ -15,22 +15,22 @@ export interface Health {
 }
 
 /** The alarms which mean that clients cannot reach a service. */
-const graveAlarms: ReadonlySet<string> = new Set(['address-unreachable', 'no-carrier']);
+const outageAlarms: ReadonlySet<string> = new Set(['address-unreachable', 'no-carrier']);
 
 export function healthOf(status: StatusReport): Health {
   const served = status.resourceManager === 'crm' ? [] : status.groups;
   const down = [
     ...served.filter((group) => !isServed(group)).map((group) => `${group.key} is not running on any node`),
-    ...status.alarms.filter(({ code }) => graveAlarms.has(code)).map(({ text }) => text),
+    ...status.alarms.filter(({ code }) => outageAlarms.has(code)).map(({ text }) => text),
   ];
   const peer = status.nodes.find(({ self }) => !self);
-  const doubtful = [
+  const degraded = [
     ...(peer === undefined || ['up', 'active'].includes(peer.status) ? [] : [`${peer.name} is ${peer.status}`]),
     ...(status.protection.state === 'CANNOT FAIL OVER' ? [`CANNOT FAIL OVER: ${status.protection.reason}`] : []),
     ...(status.split === undefined ? [] : [status.split.text]),
-    ...status.alarms.filter(({ code }) => !graveAlarms.has(code)).map(({ text }) => text),
+    ...status.alarms.filter(({ code }) => !outageAlarms.has(code)).map(({ text }) => text),
   ];
-  const reasons = [...new Set([...down, ...doubtful])];
+  const reasons = [...new Set([...down, ...degraded])];
   return { state: down.length > 0 ? 'down' : reasons.length > 0 ? 'degraded' : 'ok', reasons };
 }
 

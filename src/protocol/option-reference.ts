@@ -7,7 +7,7 @@ import type { OptionDefinition } from '../core/cib/options/option.ts';
 import { cloneOptions, groupOptions } from '../core/cib/options/resource-options.ts';
 import { optionsByScope } from '../core/cib/options.ts';
 
-const typeWords: Readonly<Record<OptionDefinition['type'], string>> = {
+const typeNames: Readonly<Record<OptionDefinition['type'], string>> = {
   boolean: 'true or false',
   integer: 'number',
   score: 'score',
@@ -17,7 +17,7 @@ const typeWords: Readonly<Record<OptionDefinition['type'], string>> = {
   text: 'text',
 };
 
-const standingWords: Readonly<Record<NonNullable<OptionDefinition['status']>, string>> = {
+const standingNotes: Readonly<Record<NonNullable<OptionDefinition['status']>, string>> = {
   informative: 'It is informational, and setting it changes nothing.',
   deprecated: 'Deprecated in Pacemaker.',
   gone: 'Obsolete.',
@@ -60,7 +60,7 @@ function entry(option: OptionDefinition): string[] {
     ...(option.newName === undefined ? [] : [`In 3.0: \`${option.newName}\`.`]),
     ...(option.oldName === undefined ? [] : [`Formerly \`${option.oldName}\`.`]),
     ...(option.since === undefined ? [] : [`Since ${option.since}.`]),
-    ...(option.status === undefined || option.isIgnored ? [] : [standingWords[option.status]]),
+    ...(option.status === undefined || option.isIgnored ? [] : [standingNotes[option.status]]),
   ];
   return [
     `### ${option.name}: ${kindOf(option)}`,
@@ -72,8 +72,8 @@ function entry(option: OptionDefinition): string[] {
 }
 
 function kindOf(option: OptionDefinition): string {
-  if (option.type !== 'choice') return typeWords[option.type];
-  const words = (option.values ?? []).filter((word) => word !== '').join(', ');
-  const others = Object.entries(option.valueAliases ?? {}).map(([other, word]) => `${other} is ${word}`);
-  return `${typeWords.choice} ${words}${others.length === 0 ? '' : ` (${others.join(', ')})`}`;
+  if (option.type !== 'choice') return typeNames[option.type];
+  const choices = (option.values ?? []).filter((value) => value !== '').join(', ');
+  const others = Object.entries(option.valueAliases ?? {}).map(([other, value]) => `${other} is ${value}`);
+  return `${typeNames.choice} ${choices}${others.length === 0 ? '' : ` (${others.join(', ')})`}`;
 }

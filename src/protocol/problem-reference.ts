@@ -17,9 +17,9 @@ export function problemsReference(): string {
     '`pairbeat explain` prints the same information for a code, or for a log line in quotes.',
     '',
   ];
-  for (const [area, words] of Object.entries(catalogue)) {
+  for (const [area, table] of Object.entries(catalogue)) {
     parts.push(`## ${area}`, '', '| Code | Message | Meaning | Remedy |', '|---|---|---|---|');
-    for (const [code, { what, meaning = '', advice = '' }] of Object.entries(words).sort(byCode))
+    for (const [code, { what, meaning = '', advice = '' }] of Object.entries(table).sort(byCode))
       parts.push(`| \`${code}\` | ${[what, meaning, advice].map(escaped).join(' | ')} |`);
     parts.push('');
   }
@@ -43,7 +43,7 @@ const outcomes: Partial<Record<ExitName, string>> = {
  * that give 1 are not listed.
  */
 export function exitCodeTable(): string {
-  const codes = Object.values(catalogue).flatMap((words) => Object.keys(words));
+  const codes = Object.values(catalogue).flatMap((table) => Object.keys(table));
   const rows = Object.entries(exitCodes).flatMap(([name, code]) => {
     const problems = codes.filter(
       (problem) => code !== exitCodes.error && exitCodeOf({ code: problem, fields: {} }) === code,

@@ -105,13 +105,13 @@ export interface ProveQuestion {
   readonly seeds: number;
   /** If this is set, only this seed is run, and the result is a `ProveStory`. */
   readonly story?: number;
-  readonly peer?: PeerCopy;
+  readonly peer?: PeerConfiguration;
   readonly signal: AbortSignal;
   readonly onProgress: (done: number, all: number) => void;
 }
 
 /** The peer's active configuration, as the peer reported it to the local daemon. */
-export interface PeerCopy {
+export interface PeerConfiguration {
   readonly node: string;
   /** The peer's normalized configuration lines (`Configuration.meaning`). */
   readonly meaning: readonly string[];

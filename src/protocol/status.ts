@@ -7,7 +7,7 @@
  * S20, the status is honest). In crm mode each entry of `groups` is one resource instance.
  */
 import type { FailoverReport } from '../core/journal/waterfall.ts';
-import type { ServiceReport, WatchdogReport } from './care-report.ts';
+import type { RespawnReport, WatchdogReport } from './supervision-report.ts';
 
 export type { FailoverReport };
 
@@ -42,7 +42,7 @@ export interface StatusReport {
   readonly pingNodes?: readonly PingNodeReport[];
   readonly groups: readonly GroupReport[];
   /** The programs of `respawn` and `failfast` lines, in start order. It is absent if there are none. */
-  readonly services?: readonly ServiceReport[];
+  readonly services?: readonly RespawnReport[];
   /** The state of fencing. It is present if fencing is configured. */
   readonly fencing?: FencingReport;
   /** Whether this node has quorum, and why. */
@@ -118,10 +118,10 @@ export interface FencingReport {
   /** The state of the request as a sentence. It is absent while the request is idle. */
   readonly now?: string;
   /** This node's recent attempts to fence the peer, newest first. */
-  readonly history?: readonly FencePastReport[];
+  readonly history?: readonly FenceAttemptReport[];
 }
 
-export interface FencePastReport {
+export interface FenceAttemptReport {
   readonly ageMs: number;
   readonly device: string;
   readonly action: 'reset' | 'off';
@@ -233,14 +233,14 @@ export interface GroupReport {
   /** In crm mode, the reason why the resource is stopped although it should run. */
   readonly idle?: string;
   /** A start or stop that has been running on this node for more than a minute. */
-  readonly underWay?: UnderWayReport;
+  readonly underWay?: LongOperationReport;
   /** Set if the group is unmanaged: on which node, at whose request, and since when (wall clock). */
   readonly unmanaged?: { readonly node: string; readonly who?: string; readonly at?: string };
   /** Present while the group runs on this node. */
   readonly monitoring?: MonitoringReport;
 }
 
-export interface UnderWayReport {
+export interface LongOperationReport {
   readonly resource: string;
   readonly action: 'start' | 'stop';
   readonly sinceMs: number;

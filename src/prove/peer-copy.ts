@@ -3,7 +3,7 @@
  * and its `auto_failback` are tried as they are; whatever else differs is only named.
  */
 import { readTime } from '../core/config/syntax/values.ts';
-import type { PeerCopy } from '../protocol/prove-report.ts';
+import type { PeerConfiguration } from '../protocol/prove-report.ts';
 import type { Setup } from '../simulator/world/setup.ts';
 import type { UserPair } from './user-pair.ts';
 
@@ -14,7 +14,7 @@ const times = {
   initdead: 'initdeadMs',
 } as const;
 
-export function withPeerCopy(pair: UserPair, { node, meaning }: PeerCopy): UserPair {
+export function withPeerCopy(pair: UserPair, { node, meaning }: PeerConfiguration): UserPair {
   const index = (pair.names as readonly string[]).indexOf(node);
   const words = new Map(meaning.map((line) => [line.slice(0, line.indexOf(' ')), line.slice(line.indexOf(' ') + 1)]));
   const files: { -readonly [Name in keyof Setup]?: Setup[Name] } = {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, describe as group, it } from 'vitest';
-import { catalogue, describe, describeLine, wordsOf } from '../../src/messages/catalogue.ts';
+import { catalogue, describe, describeLine, templateOf } from '../../src/messages/catalogue.ts';
 import { exitCodeTable, problemsReference } from '../../src/protocol/problem-reference.ts';
 import { expectGolden } from '../golden.ts';
 
@@ -114,7 +114,7 @@ group('the catalogue', () => {
   it('has words for every code in the sources', () => {
     const without = sources.flatMap((source) =>
       codesIn(source)
-        .filter((code) => wordsOf(code) === undefined)
+        .filter((code) => templateOf(code) === undefined)
         .map((code) => `${source.path}: ${code}`),
     );
     expect(without).toEqual([]);
@@ -127,7 +127,7 @@ group('the catalogue', () => {
     );
     const without = watched.flatMap((source) =>
       hyphenatedIn(source)
-        .filter((word) => wordsOf(word) === undefined && !otherHyphenatedWords.has(word))
+        .filter((word) => templateOf(word) === undefined && !otherHyphenatedWords.has(word))
         .map((word) => `${source.path}: ${word}`),
     );
     expect(without).toEqual([]);
@@ -177,7 +177,7 @@ group('the catalogue', () => {
 
 /** Placeholders outside square brackets: those in brackets may be missing. */
 function neededBy(code: string): string[] {
-  const { what = '', meaning = '', advice = '' } = wordsOf(code) ?? {};
+  const { what = '', meaning = '', advice = '' } = templateOf(code) ?? {};
   const certain = `${what} ${meaning} ${advice}`.replace(/\[[^[\]]*\]/g, '');
   return [...certain.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? '');
 }

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { CLUSTERIP } from '../../resource-agents/CLUSTERIP.ts';
-import type { AgentAnswer, NetworkAddress, NetworkLink, NetworkRoute } from '../../resource-agents/context.ts';
+import type { AgentResult, NetworkAddress, NetworkLink, NetworkRoute } from '../../resource-agents/context.ts';
 import { IPaddr } from '../../resource-agents/IPaddr.ts';
 import { bytesOfAddress, textOfAddress } from '../../resource-agents/ipaddr/address-text.ts';
 import { type FakeContext, type FakeNetwork, fakeContext, fakeNetwork } from './fake-network.ts';
@@ -43,17 +43,17 @@ class Node {
     this.network.owners.set('10.0.0.2', '02:00:00:00:00:02').set('fd00::2', '02:00:00:00:00:02');
   }
 
-  async run(action: 'start' | 'stop' | 'monitor' | 'refresh', part: string, urgent = false): Promise<AgentAnswer> {
+  async run(action: 'start' | 'stop' | 'monitor' | 'refresh', part: string, urgent = false): Promise<AgentResult> {
     const parameters = CLUSTERIP.parametersFromArguments([...this.place.split('::'), part]);
     if (!parameters.ok) throw new Error(parameters.problem.code);
     if (action === 'start') this.held.set(part, parameters.value);
     if (action === 'stop') this.held.delete(part);
     this.last = fakeContext(this.network, parameters.value, {
       urgent,
-      kept: this.held.has(part),
+      isStartedHere: this.held.has(part),
       held: () => [...this.held.values()],
       peerAddresses: () => this.peers,
-      inTurn: (_name, work) => {
+      withLock: (_name, work) => {
         const done = this.#turn.then(work);
         this.#turn = done;
         return done;
@@ -63,7 +63,7 @@ class Node {
         this.memories.set(name, known);
         return known as never;
       },
-      beforeEnd: (name, task) =>
+      beforeExit: (name, task) =>
         void (task === undefined ? this.lastTasks.delete(name) : this.lastTasks.set(name, task)),
     });
     if (action !== 'refresh') return CLUSTERIP[action](this.last.context);

@@ -78,25 +78,25 @@ describe('IPsrcaddr', () => {
     routes.pop();
     await IPsrcaddr.refresh!(context().context);
     expect(network.sourceRoutes).toEqual([]);
-    expect(await exitCode('monitor', { kept: true }), 'nothing to leave by is no failure').toBe(0);
+    expect(await exitCode('monitor', { isStartedHere: true }), 'nothing to leave by is no failure').toBe(0);
     routes.push(gateway('10.0.0.254'));
     await IPsrcaddr.refresh!(context().context);
     expect(network.sourceRoutes).toHaveLength(3);
     network.addresses.splice(1, 1);
-    expect(await exitCode('monitor', { kept: true })).toBe(7);
+    expect(await exitCode('monitor', { isStartedHere: true })).toBe(7);
     expect(network.sourceRoutes).toEqual([]);
   });
 
   it('puts back what somebody has flushed when it is asked for its status', async () => {
     await exitCode('start');
     network.sourceRoutes.length = 0;
-    expect(await exitCode('monitor', { kept: true })).toBe(0);
+    expect(await exitCode('monitor', { isStartedHere: true })).toBe(0);
     expect(network.sourceRoutes).toHaveLength(3);
   });
 
   it('waits for its turn where another service address was first, and says so', async () => {
     await exitCode('start');
-    const second = context('10.0.0.101', { kept: true });
+    const second = context('10.0.0.101', { isStartedHere: true });
     expect((await IPsrcaddr.start(second.context)).exitCode).toBe(0);
     expect(second.logged).toEqual([
       { code: 'source-address-second', fields: { ip: '10.0.0.101', other: '10.0.0.100' } },

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { NetworkLink, NetworkRoute } from '../../resource-agents/context.ts';
 import { metaData } from '../../resource-agents/meta-data.ts';
 import { agentReference } from '../../resource-agents/reference.ts';
-import { ownAgent, ownAgentTypes } from '../../resource-agents/registry.ts';
+import { builtInAgent, builtInAgentTypes } from '../../resource-agents/registry.ts';
 import { groupKey } from '../../src/core/base/types.ts';
 import { builtInAgentTypes as typesOfHaresources } from '../../src/core/config/parse/resource.ts';
 import { runAsExecutable } from '../../src/io/agents/built-in/executable.ts';
@@ -57,7 +57,7 @@ function executable(): Face {
     network,
     async run(action, ip) {
       let errors = '';
-      const exitCode = await runAsExecutable(ownAgent('IPaddr')!, action, {
+      const exitCode = await runAsExecutable(builtInAgent('IPaddr')!, action, {
         net: () => network.net,
         clock,
         environment: { OCF_RESKEY_ip: ip, PATH: '/usr/bin', OCF_RESKEY_unset: undefined },
@@ -113,7 +113,7 @@ describe('as an executable', () => {
   const run = async (action: string, environment: Record<string, string> = {}) => {
     let output = '';
     let errors = '';
-    const exitCode = await runAsExecutable(ownAgent('IPaddr')!, action, {
+    const exitCode = await runAsExecutable(builtInAgent('IPaddr')!, action, {
       net: () => fakeNetwork(links, routes).net,
       clock,
       environment,
@@ -130,7 +130,7 @@ describe('as an executable', () => {
   it('prints its meta-data without any parameter', async () => {
     expect(await run('meta-data')).toEqual({
       exitCode: 0,
-      output: metaData(ownAgent('IPaddr')!.description),
+      output: metaData(builtInAgent('IPaddr')!.description),
       errors: '',
     });
   });
@@ -145,23 +145,26 @@ describe('as an executable', () => {
   });
 });
 
-it.each(ownAgentTypes)('%s describes itself in well-formed XML with every parameter and mandatory action', (type) => {
-  const { description } = ownAgent(type)!;
-  const xml = metaData({ ...description, summary: 'a < b & "c"' });
-  expect(xml).toContain('<shortdesc lang="en">a &lt; b &amp; &quot;c&quot;</shortdesc>');
-  expect(unbalanced(xml)).toEqual([]);
-  for (const { name } of description.parameters) expect(xml).toContain(`<parameter name="${name}"`);
-  for (const action of ['start', 'stop', 'monitor', 'meta-data', 'validate-all'])
-    expect(xml).toContain(`<action name="${action}"`);
-});
+it.each(builtInAgentTypes)(
+  '%s describes itself in well-formed XML with every parameter and mandatory action',
+  (type) => {
+    const { description } = builtInAgent(type)!;
+    const xml = metaData({ ...description, summary: 'a < b & "c"' });
+    expect(xml).toContain('<shortdesc lang="en">a &lt; b &amp; &quot;c&quot;</shortdesc>');
+    expect(unbalanced(xml)).toEqual([]);
+    for (const { name } of description.parameters) expect(xml).toContain(`<parameter name="${name}"`);
+    for (const action of ['start', 'stop', 'monitor', 'meta-data', 'validate-all'])
+      expect(xml).toContain(`<action name="${action}"`);
+  },
+);
 
 it('has its reference page written from the descriptions', () => {
   expectGolden('docs/reference/agents.md', agentReference());
 });
 
 it('answers to the names that haresources knows as own agents, and to no others', () => {
-  expect(ownAgentTypes).toEqual(typesOfHaresources);
-  expect(ownAgent('toString')).toBeUndefined();
+  expect(builtInAgentTypes).toEqual(typesOfHaresources);
+  expect(builtInAgent('toString')).toBeUndefined();
 });
 
 /** Names of elements that are opened and not closed, or the other way round. */

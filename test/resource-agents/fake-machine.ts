@@ -1,5 +1,5 @@
 /** What own agents may do beside the network, in memory: commands answer as they are told, programs live until they are ended. */
-import type { CommandEnd, MachineTools, Program } from '../../resource-agents/context.ts';
+import type { CommandResult, MachineTools, Program } from '../../resource-agents/context.ts';
 import { failure, type Result, success } from '../../src/core/base/result.ts';
 
 export interface FakeMachine {
@@ -12,7 +12,7 @@ export interface FakeMachine {
 }
 
 export function fakeMachine(
-  answer: (command: string) => Partial<CommandEnd> | undefined = () => ({}),
+  answer: (command: string) => Partial<CommandResult> | undefined = () => ({}),
   ask: (url: string) => Result<{ readonly status: number; readonly body: string }> = () =>
     success({ status: 200, body: '' }),
 ): FakeMachine {
@@ -42,7 +42,7 @@ export function fakeMachine(
       const end = answer(command);
       return end === undefined
         ? failure('command-missing', { command: file, reason: 'ENOENT' })
-        : success({ exitCode: 0, output: '', said: '', ...end });
+        : success({ exitCode: 0, output: '', lastLine: '', ...end });
     },
     async launch(program, ended) {
       if (program.file.includes('missing')) return failure('program-not-started', { reason: 'ENOENT' });
@@ -53,11 +53,11 @@ export function fakeMachine(
       return success(name);
     },
     isAlive: (name) => programs.has(name),
-    async end(name) {
+    async terminate(name) {
       programs.delete(name);
       return true;
     },
-    ask: async (url) => ask(url),
+    httpGet: async (url) => ask(url),
   };
   return { tools, commands, programs, die };
 }

@@ -49,7 +49,7 @@ export function fakeNetwork(
       return success(undefined);
     },
     show: async () => success(rules.at(-1) ?? ''),
-    async hearAlso(link, hardware, hears) {
+    async setReceiveAddress(link, hardware, hears) {
       deeds.push(`${hears ? 'hear' : 'do not hear'} ${hardware} ${link.name}`);
       return success(undefined);
     },
@@ -174,21 +174,21 @@ export function fakeContext(
   const context: AgentContext = {
     parameters,
     machine: fakeMachine().tools,
-    aside: async (task) => void (await task()),
+    detach: async (task) => void (await task()),
     careful: false,
     conflictCheck: true,
-    kept: false,
+    isStartedHere: false,
     urgent: false,
     held: () => [],
     peerAddresses: () => [],
     pingAddresses: () => [],
     memory: (_name, create) => create(),
-    beforeEnd: () => undefined,
+    beforeExit: () => undefined,
     net: network.net,
     filter: network.filter,
     exclusive: (work) => work(),
     // Even where nobody is before it, others are heard first.
-    async inTurn(_name, work) {
+    async withLock(_name, work) {
       await Promise.resolve();
       return work();
     },

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bytesOfAddress } from '../../resource-agents/ipaddr/address-text.ts';
 import { metaData } from '../../resource-agents/meta-data.ts';
-import { ownAgent, ownAgentTypes, spareAgent, spareAgentTypes } from '../../resource-agents/registry.ts';
+import { builtInAgent, builtInAgentTypes, fallbackAgent, fallbackAgentTypes } from '../../resource-agents/registry.ts';
 import { groupKey } from '../../src/core/base/types.ts';
 import { promotedRole } from '../../src/core/config/crm-configuration.ts';
 import { parseAgentMetadata } from '../../src/io/agents/agent-metadata.ts';
@@ -56,7 +56,9 @@ const lives: Readonly<Record<string, () => Record<string, string>>> = {
 
 it('knows a life for every own agent', () => {
   const all = new Set(
-    [...ownAgentTypes, ...spareAgentTypes].map((type) => (ownAgent(type) ?? spareAgent(type))!.description.name),
+    [...builtInAgentTypes, ...fallbackAgentTypes].map(
+      (type) => (builtInAgent(type) ?? fallbackAgent(type))!.description.name,
+    ),
   );
   expect(Object.keys(lives).toSorted()).toEqual([...all].filter((name) => name !== 'CLUSTERIP').toSorted());
 });
@@ -92,7 +94,7 @@ function executable(type: string, parameters: Record<string, string>): Run {
   };
   for (const [name, value] of Object.entries(parameters)) environment[`OCF_RESKEY_${name}`] = value;
   const system = { net: () => net, filter, clock, environment, output: () => undefined, errorOutput: () => undefined };
-  return (action) => runAsExecutable((ownAgent(type) ?? spareAgent(type))!, action, system);
+  return (action) => runAsExecutable((builtInAgent(type) ?? fallbackAgent(type))!, action, system);
 }
 
 function hosted(type: string, parameters: Record<string, string>): Run {
@@ -137,12 +139,12 @@ it.each([
   ['portblock', { protocol: 'tcp', portno: '80', action: 'close' }],
   ['Delay', { startdelay: 'long' }],
 ])('%s refuses %j before it does anything', (type, parameters) => {
-  expect(spareAgent(type)!.validate(parameters as Record<string, string>).ok).toBe(false);
+  expect(fallbackAgent(type)!.validate(parameters as Record<string, string>).ok).toBe(false);
 });
 
 it('reads an address with IPv6 in it from a word of haresources', () => {
   const args = 'http://[2001:db8::1]:80/::200::well'.split('::');
-  expect(spareAgent('http')!.parametersFromArguments(args)).toEqual({
+  expect(fallbackAgent('http')!.parametersFromArguments(args)).toEqual({
     ok: true,
     value: { url: 'http://[2001:db8::1]:80/', status: '200', body: 'well' },
   });
@@ -183,8 +185,8 @@ it('leaves no note behind', () => {
   expect([...readdirSync(join(root, 'ocf')), ...readdirSync(join(root, 'host'))]).toEqual([]);
 });
 
-it.each([...ownAgentTypes, ...spareAgentTypes])('%s tells its parameters and actions', (type) => {
-  const { description } = (ownAgent(type) ?? spareAgent(type))!;
+it.each([...builtInAgentTypes, ...fallbackAgentTypes])('%s tells its parameters and actions', (type) => {
+  const { description } = (builtInAgent(type) ?? fallbackAgent(type))!;
   const facts = parseAgentMetadata(metaData(description));
   expect(facts?.parameters.map(({ name }) => name)).toEqual(description.parameters.map(({ name }) => name));
   expect(facts?.actions.map(({ name }) => name)).toEqual(
@@ -198,7 +200,7 @@ it.each([
   ['http', 'wait_seconds', 'start'],
   ['process', 'stop_seconds', 'stop'],
 ])('%s advises a limit that its usual %s fits into at a %s', (type, parameter, action) => {
-  const { parameters, actions } = spareAgent(type)!.description;
+  const { parameters, actions } = fallbackAgent(type)!.description;
   const usual = Number(parameters.find(({ name }) => name === parameter)!.default);
   expect(actions.find(({ name }) => name === action)!.timeoutSeconds).toBeGreaterThan(usual);
 });
@@ -217,7 +219,7 @@ it.each([
     OCF_RESKEY_action: 'block',
     OCF_RESKEY_direction: direction,
   };
-  const run = (action: string) => runAsExecutable(spareAgent('portblock')!, action, { ...system, environment });
+  const run = (action: string) => runAsExecutable(fallbackAgent('portblock')!, action, { ...system, environment });
   expect(await run('start')).toBe(0);
   const shown = await filter.show([`inet pairbeat_port_tcp_80_0_0_0_0_0${direction === 'in' ? '' : `_${direction}`}`]);
   expect(shown.ok && shown.value.match(/tcp .* drop/g)).toEqual(rules);

@@ -1,7 +1,7 @@
 /** What every subcommand of `pairbeat` is given, and the two questions that most of them ask. */
 import type { Command } from 'commander';
-import type { KitReport } from '../../core/agent-kit/life.ts';
-import type { AgentSheet } from '../../core/agent-kit/sheet.ts';
+import type { ConformanceReport } from '../../core/agent-kit/conformance.ts';
+import type { AgentMetaData } from '../../core/agent-kit/meta-data.ts';
 import type { Problem, Result } from '../../core/base/result.ts';
 import type { Authentication, Configuration } from '../../core/config/configuration.ts';
 import type { JournalEntry } from '../../core/journal/records.ts';
@@ -78,9 +78,9 @@ export interface PairbeatServices {
 
 export interface AgentKit {
   list(): Promise<readonly string[]>;
-  describe(agent: string): Promise<Result<AgentSheet>>;
+  describe(agent: string): Promise<Result<AgentMetaData>>;
   /** Starts it and stops it, unless it runs already. */
-  walk(agent: string, parameters: Readonly<Record<string, string>>): Promise<Result<KitReport>>;
+  walk(agent: string, parameters: Readonly<Record<string, string>>): Promise<Result<ConformanceReport>>;
 }
 
 export interface HaresourcesSource {

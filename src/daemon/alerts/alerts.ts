@@ -8,7 +8,7 @@ import { describeAlertTarget } from '../../core/config/messages/effective-values
 import { productFile } from '../../io/system/product-files.ts';
 import type { AgentHost, HookCall } from '../../ports/agents.ts';
 import type { Log } from '../../ports/log.ts';
-import { type Alert, isBad, type Message } from '../../protocol/alerts.ts';
+import { type Alert, type Message, reportsProblem } from '../../protocol/alerts.ts';
 import { whyNotRun } from '../hooks/hook-list.ts';
 import { type AlertContext, agentVariables } from './alert-environment.ts';
 
@@ -54,7 +54,8 @@ const defaultAlertKinds: NonNullable<AlertAgent['hears']> = ['node', 'fencing', 
 
 /** Agents of Pacemaker know four of the kinds; people are spared attributes, and each single step that went well. */
 function isSubscribed(target: AlertTarget, alert: Alert): boolean {
-  if (target.kind !== 'agent') return alert.kind !== 'attribute' && (alert.kind !== 'resource' || isBad(alert));
+  if (target.kind !== 'agent')
+    return alert.kind !== 'attribute' && (alert.kind !== 'resource' || reportsProblem(alert));
   const { hears = defaultAlertKinds, attributes } = target;
   if (!hears.some((kind) => kind === alert.kind)) return false;
   return alert.kind !== 'attribute' || attributes === undefined || attributes.includes(alert.name);
@@ -91,7 +92,7 @@ function senderCall(
     smtp: alerting.smtp,
     sender: alerting.sender,
     timeoutMs: alerting.timeoutMs,
-    subject: `${isBad(alert) ? 'PROBLEM' : 'OK'} ${localNode}: ${alert.text}`,
+    subject: `${reportsProblem(alert) ? 'PROBLEM' : 'OK'} ${localNode}: ${alert.text}`,
     text: alert.text,
     alert,
     reportedBy: localNode,

@@ -363,7 +363,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
 const noPacketFilter: PacketFilter = {
   load: async () => success(undefined),
   show: async () => success(''),
-  hearAlso: async () => success(undefined),
+  setReceiveAddress: async () => success(undefined),
   connections: () => 0,
 };
 

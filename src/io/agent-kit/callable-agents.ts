@@ -5,7 +5,12 @@
 import { readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ownAgent, ownAgentTypes, spareAgent, spareAgentTypes } from '../../../resource-agents/registry.ts';
+import {
+  builtInAgent,
+  builtInAgentTypes,
+  fallbackAgent,
+  fallbackAgentTypes,
+} from '../../../resource-agents/registry.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { nearestWord } from '../../core/config/syntax/nearest.ts';
 
@@ -32,7 +37,7 @@ export const defaultAgentSearch: AgentSearch = {
 const builtInProvider = 'pairbeat';
 
 export function listAgents(search: AgentSearch): CallableAgent[] {
-  const builtIn = [...ownAgentTypes, ...spareAgentTypes].map((type) => builtInCall(type, search));
+  const builtIn = [...builtInAgentTypes, ...fallbackAgentTypes].map((type) => builtInCall(type, search));
   const root = join(search.ocfRoot, 'resource.d');
   const installed = namesIn(root).flatMap((provider) =>
     namesIn(join(root, provider))
@@ -55,7 +60,9 @@ export function findAgent(wanted: string, search: AgentSearch): Result<CallableA
   const all = listAgents(search);
   const matches = ({ name, type }: CallableAgent): boolean => [name, name.replace(/^ocf:/, ''), type].includes(wanted);
   const found = all.filter(matches);
-  const addressAgent = found.find(({ provider, type }) => provider === builtInProvider && ownAgent(type) !== undefined);
+  const addressAgent = found.find(
+    ({ provider, type }) => provider === builtInProvider && builtInAgent(type) !== undefined,
+  );
   const agent = addressAgent ?? found.find(({ provider }) => provider !== builtInProvider) ?? found[0];
   if (agent !== undefined) return success(agent);
   const nearest = nearestWord(
@@ -73,7 +80,9 @@ export function agentNamed(provider: string, type: string, search: AgentSearch):
   if (!isName(provider) || !isName(type)) return undefined;
   if (isProgram(join(search.ocfRoot, 'resource.d', provider, type))) return installedCall(provider, type, search);
   const mayBeBuiltIn = provider === 'heartbeat' || provider === builtInProvider;
-  return mayBeBuiltIn && (ownAgent(type) ?? spareAgent(type)) !== undefined ? builtInCall(type, search) : undefined;
+  return mayBeBuiltIn && (builtInAgent(type) ?? fallbackAgent(type)) !== undefined
+    ? builtInCall(type, search)
+    : undefined;
 }
 
 const isName = (name: string): boolean => /^[\w-][\w.-]*$/.test(name);
@@ -82,7 +91,7 @@ const builtInCall = (type: string, { builtInProgram }: AgentSearch): CallableAge
   name: `ocf:${builtInProvider}:${type}`,
   provider: builtInProvider,
   // Heartbeat's other names for the address agent are aliases of one built-in agent.
-  type: (ownAgent(type) ?? spareAgent(type))!.description.name,
+  type: (builtInAgent(type) ?? fallbackAgent(type))!.description.name,
   command: [process.execPath, '--no-warnings', builtInProgram, type],
 });
 

@@ -5,18 +5,17 @@
  */
 import { mkdirSync } from 'node:fs';
 import {
-  ending,
-  faultOf,
-  faultsOfSheet,
-  type KitReport,
-  lifeOf,
-  type Step,
-  type StepEnd,
+  type ConformanceReport,
+  type ConformanceStep,
+  conformanceSteps,
+  problemOfStep,
+  problemsOfMetaData,
+  type StepResult,
+  stopSteps,
   unknownParameters,
-} from '../../core/agent-kit/life.ts';
-import { type AgentSheet, readSheet } from '../../core/agent-kit/sheet.ts';
-import type { Problem, Result } from '../../core/base/result.ts';
-import { failure, success } from '../../core/base/result.ts';
+} from '../../core/agent-kit/conformance.ts';
+import { type AgentMetaData, parseMetaData } from '../../core/agent-kit/meta-data.ts';
+import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
 import { parseDurationMs } from '../../core/cib/values.ts';
 import { agentEnvironment } from '../agents/agent-environment.ts';
 import { runAgentProcess } from '../process/agent-process.ts';
@@ -29,7 +28,7 @@ const defaultTimeoutMs = 20_000;
 const slowMonitorMs = 2000;
 const noSuchAction = 'nonsense';
 
-type CallResult = StepEnd & { readonly output: string };
+type CallResult = StepResult & { readonly output: string };
 
 async function call(
   { command, provider, type }: CallableAgent,
@@ -66,9 +65,9 @@ async function call(
 }
 
 /** Runs `meta-data` and parses its output. Fails with the problem code `ra-no-meta-data`. */
-export async function fetchMetadata(agent: CallableAgent): Promise<Result<AgentSheet>> {
+export async function fetchMetadata(agent: CallableAgent): Promise<Result<AgentMetaData>> {
   const { exitCode = 0, output, said } = await call(agent, 'meta-data', {}, defaultTimeoutMs);
-  const sheet = exitCode === 0 ? readSheet(output) : undefined;
+  const sheet = exitCode === 0 ? parseMetaData(output) : undefined;
   if (sheet !== undefined) return success(sheet);
   return failure('ra-no-meta-data', { exitCode, ...(said === '' ? {} : { said }) });
 }
@@ -76,37 +75,37 @@ export async function fetchMetadata(agent: CallableAgent): Promise<Result<AgentS
 export async function runConformanceTest(
   agent: CallableAgent,
   parameters: Readonly<Record<string, string>>,
-): Promise<Result<KitReport>> {
+): Promise<Result<ConformanceReport>> {
   mkdirSync(stateDirectory, { recursive: true });
   const sheet = await fetchMetadata(agent);
   if (!sheet.ok) return sheet;
-  const steps: KitReport['steps'][number][] = [];
+  const steps: ConformanceReport['steps'][number][] = [];
   const faults: Problem[] = [
     ...unknownParameters(sheet.value, Object.keys(parameters)),
-    ...faultsOfSheet(sheet.value, agent.type),
+    ...problemsOfMetaData(sheet.value, agent.type),
   ];
   const timeoutOf = (action: string): number => {
     const advised = sheet.value.actions.find(({ name }) => name === action)?.timeout ?? '';
     return parseDurationMs(advised) || defaultTimeoutMs;
   };
-  const runStep = async (step: Step): Promise<boolean> => {
+  const runStep = async (step: ConformanceStep): Promise<boolean> => {
     const { output: _, ...end } = await call(agent, step.action, parameters, timeoutOf(step.action));
-    const fault = faultOf(step, end);
+    const fault = problemOfStep(step, end);
     steps.push({ action: step.action, ...end, isRight: fault === undefined });
     if (fault !== undefined) faults.push(fault);
     return fault === undefined;
   };
 
   let isStarted = false;
-  for (const step of lifeOf(sheet.value)) {
+  for (const step of conformanceSteps(sheet.value)) {
     isStarted ||= step.action === 'start';
-    if (!(await runStep(step)) && step.isNeeded === true) break;
+    if (!(await runStep(step)) && step.isRequired === true) break;
   }
   if (isStarted) {
-    for (const step of ending) await runStep(step);
+    for (const step of stopSteps) await runStep(step);
     const unknown = await call(agent, noSuchAction, parameters, defaultTimeoutMs);
-    const isRefused = { action: noSuchAction, right: [3], fault: 'ra-accepts-anything' };
-    const fault = faultOf(isRefused, { ...unknown, said: '' });
+    const isRefused = { action: noSuchAction, expected: [3], problemCode: 'ra-accepts-anything' };
+    const fault = problemOfStep(isRefused, { ...unknown, said: '' });
     if (fault !== undefined) faults.push(fault);
   }
   const slowest = Math.max(0, ...steps.filter(({ action }) => action === 'monitor').map(({ tookMs }) => tookMs));

@@ -6,7 +6,12 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { metaData } from '../../../resource-agents/meta-data.ts';
-import { ownAgent, ownAgentTypes, spareAgent, spareAgentTypes } from '../../../resource-agents/registry.ts';
+import {
+  builtInAgent,
+  builtInAgentTypes,
+  fallbackAgent,
+  fallbackAgentTypes,
+} from '../../../resource-agents/registry.ts';
 
 const defaultOcfRoot = '/usr/lib/ocf';
 const fenceAgentDirectories = ['/usr/sbin', '/etc/ha.d/stonith'];
@@ -40,7 +45,7 @@ export function installedAgents(standard: string, provider?: string, ocfRoot = d
         provider === undefined
           ? builtInProviders
           : builtInProviders.includes(provider)
-            ? [...ownAgentTypes, ...spareAgentTypes]
+            ? [...builtInAgentTypes, ...fallbackAgentTypes]
             : [];
       return [...new Set([...installed, ...builtIn])].sort();
     }
@@ -85,7 +90,7 @@ export function agentMetadata(
   const directories = isFence ? fenceAgentDirectories : [join(ocfRoot, 'resource.d', provider)];
   const file = directories.map((directory) => join(directory, type)).find((path) => existsSync(path));
   if (file === undefined && standard === 'ocf' && builtInProviders.includes(provider)) {
-    const builtIn = ownAgent(type) ?? spareAgent(type);
+    const builtIn = builtInAgent(type) ?? fallbackAgent(type);
     return builtIn === undefined ? undefined : metaData(builtIn.description);
   }
   if (file === undefined || (standard !== 'ocf' && !isFence)) return undefined;

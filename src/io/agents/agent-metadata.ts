@@ -6,7 +6,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { metaData } from '../../../resource-agents/meta-data.ts';
-import { ownAgent, spareAgent } from '../../../resource-agents/registry.ts';
+import { builtInAgent, fallbackAgent } from '../../../resource-agents/registry.ts';
 import { parseDurationMs } from '../../core/cib/values.ts';
 import { findCalledAgent } from './script-lookup.ts';
 import { loadStateArguments, refusedLoadState } from './systemctl.ts';
@@ -49,7 +49,8 @@ export function readAgentMetadata(provider: string, type: string, ocfRoot = '/us
 
 /** Returns the metadata of the built-in agent that the agent host uses when no agent of this name is installed. */
 function builtInMetadata(provider: string, type: string): AgentMetadata | undefined {
-  const agent = provider === 'pairbeat' || provider === 'heartbeat' ? (ownAgent(type) ?? spareAgent(type)) : undefined;
+  const agent =
+    provider === 'pairbeat' || provider === 'heartbeat' ? (builtInAgent(type) ?? fallbackAgent(type)) : undefined;
   return agent === undefined ? undefined : parseAgentMetadata(metaData(agent.description));
 }
 
@@ -76,7 +77,7 @@ function withParameterCheck(
   provider: string,
   type: string,
 ): AgentMetadata | undefined {
-  const agent = provider === 'heartbeat' ? ownAgent(type) : undefined;
+  const agent = provider === 'heartbeat' ? builtInAgent(type) : undefined;
   if (metadata === undefined || agent === undefined) return metadata;
   const faultIn = (values: Readonly<Record<string, string>>): string | undefined => {
     const valid = agent.validate(values);

@@ -3,7 +3,8 @@
  * report invalid parameters in the file of `OCF::TYPE::INSTANCE`, and to name the fallback agent that would run for a
  * missing script.
  */
-import { ownAgent, spareAgent } from '../../../resource-agents/registry.ts';
+
+import { builtInAgent, fallbackAgent } from '../../../resource-agents/registry.ts';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import type { FallbackAgentFacts, ParameterFault } from '../../core/config/host-facts.ts';
 import { fallbackAgentFor, fallbackAgentText, wrappedParameters } from '../../core/config/resources/fallback-agent.ts';
@@ -12,7 +13,7 @@ import { installedSoftware, missingProgram } from './installed-software.ts';
 import { readOcfParameters } from './ocf-parameters.ts';
 
 export function parameterFaults(haDir: string, type: string, instance: string): readonly ParameterFault[] {
-  const agent = ownAgent(type);
+  const agent = builtInAgent(type);
   const read = agent === undefined ? undefined : readOcfParameters(haDir, type, instance);
   if (agent === undefined || read?.ok !== true) return [];
   const { parameters } = agent.description;
@@ -39,7 +40,7 @@ export function installedFallbackFor(
   resource: ResourceConfiguration,
   ocfRoot = '/usr/lib/ocf',
 ): FallbackAgentFacts | undefined {
-  const builtIn = spareAgent(resource.type);
+  const builtIn = fallbackAgent(resource.type);
   if (builtIn !== undefined) {
     const runs = `the built-in agent ${resource.type}`;
     const parameters = builtIn.parametersFromArguments(resource.args);

@@ -29,7 +29,7 @@ export function createPacketFilter(
       if (failed !== undefined) return refused(failed);
       return success(answers.map((answer) => (answer.ok ? answer.value : '')).join('\n'));
     },
-    async hearAlso(link, hardware, isReceiving) {
+    async setReceiveAddress(link, hardware, isReceiving) {
       const isGroup = (Number.parseInt(hardware.slice(0, 2), 16) & 1) === 1;
       const answer = isGroup
         ? await run('ip', ['maddress', isReceiving ? 'add' : 'delete', hardware, 'dev', link.name])

@@ -5,7 +5,7 @@ import { type CibFinding, hasCibErrors, validateCib } from '../../../src/core/ci
 import { maxCibFindings } from '../../../src/core/cib/validation/findings.ts';
 import { parseCib, printCib } from '../../../src/core/cib/xml.ts';
 import { describe as words } from '../../../src/messages/catalogue.ts';
-import { cibWords } from '../../../src/messages/cib.ts';
+import { cibMessages } from '../../../src/messages/cib.ts';
 import { expectGolden } from '../../golden.ts';
 import { cibWith, everything, parsed } from './cibs.ts';
 
@@ -35,7 +35,7 @@ describe('a configuration full of mistakes', () => {
 
   it('meets every finding there is but the one about too many', () => {
     const met = new Set(findingsOf(broken).map(({ code }) => code));
-    const known = Object.keys(cibWords).filter(
+    const known = Object.keys(cibMessages).filter(
       (code) => !/^cib-(xml|not-a|file)-/.test(code) && code !== 'cib-too-many-findings',
     );
     expect(known.filter((code) => !met.has(code))).toEqual([]);

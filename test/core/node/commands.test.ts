@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { NodeCommand } from '../../../src/core/node/events.ts';
 import { messageOf } from '../../../src/core/transport/codec/message.ts';
-import { wordsOf } from '../../../src/messages/catalogue.ts';
+import { templateOf } from '../../../src/messages/catalogue.ts';
 import { answering, emptyHello, inventoryOf, LoneNode, vip } from './lone-node.ts';
 
 const standby: NodeCommand = { verb: 'standby', scope: 'all' };
@@ -44,7 +44,7 @@ describe('a request that cannot be carried out is refused at once, with the reas
     expect(node.replies).toEqual([`1 ${code} final`]);
     expect(node.said).toEqual([]);
     expect(node.operations).toEqual([]);
-    expect(wordsOf(code)).toBeDefined();
+    expect(templateOf(code)).toBeDefined();
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { protectionOf } from '../../../src/core/node/protection.ts';
-import { wordsOf } from '../../../src/messages/catalogue.ts';
+import { templateOf } from '../../../src/messages/catalogue.ts';
 import { answering, LoneNode } from './lone-node.ts';
 
 const shutdone = { fields: [{ name: 't', value: 'shutdone' }] };
@@ -44,7 +44,7 @@ describe('protection', () => {
   ])('%s %s', (state, code, make) => {
     const view = protectionOf(make().state);
     expect(view).toMatchObject({ state, code, fields: { peer: 'node2' } });
-    expect(wordsOf(code)).toBeDefined();
+    expect(templateOf(code)).toBeDefined();
   });
 
   it('names the groups that were taken on silence', () => {

@@ -12,7 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { ownAgentTypes } from '../../../resource-agents/registry.ts';
+import { builtInAgentTypes } from '../../../resource-agents/registry.ts';
 import { builtInAgentTypes as typesOfHaresources } from '../../../src/core/config/parse/resource.ts';
 import { loadConfiguration } from '../../../src/daemon/configuration/load-configuration.ts';
 import { machineFacts } from '../../../src/daemon/configuration/machine-facts.ts';
@@ -204,6 +204,6 @@ describe('the example configuration', () => {
 
 describe('what the daemon takes for an own agent', () => {
   test('is what the agents themselves say', () => {
-    expect([...typesOfHaresources].sort()).toEqual([...ownAgentTypes].sort());
+    expect([...typesOfHaresources].sort()).toEqual([...builtInAgentTypes].sort());
   });
 });

@@ -5,7 +5,7 @@ import { readdirSync } from 'node:fs';
 import { ask } from '../../../client/connection.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { FencePastReport, StatusReport } from '../../../protocol/status.ts';
+import type { FenceAttemptReport, StatusReport } from '../../../protocol/status.ts';
 import {
   type Call,
   type CrmCommand,
@@ -258,13 +258,13 @@ function printList(
   return exitCodes.ok;
 }
 
-const isConfirmed = ({ outcome }: FencePastReport): boolean => outcome === 'confirmed';
+const isConfirmed = ({ outcome }: FenceAttemptReport): boolean => outcome === 'confirmed';
 
 /** Newest first. This node fences only the other one. */
-const historyOf = (status: StatusReport, node: string): readonly FencePastReport[] =>
+const historyOf = (status: StatusReport, node: string): readonly FenceAttemptReport[] =>
   node === '*' || node === peerIn(status) ? (status.fencing?.history ?? []) : [];
 
-const epochOf = ({ ageMs }: FencePastReport): number => Math.floor((Date.now() - ageMs) / 1000);
+const epochOf = ({ ageMs }: FenceAttemptReport): number => Math.floor((Date.now() - ageMs) / 1000);
 
 /** The last success of a node, or with --verbose everything. Agents ask for it in XML. */
 function printHistory(call: Call, status: StatusReport, asked: string): number {
@@ -291,7 +291,7 @@ function printHistory(call: Call, status: StatusReport, asked: string): number {
   return exitCodes.ok;
 }
 
-function eventText(attempt: FencePastReport, target: string, node: string): string {
+function eventText(attempt: FenceAttemptReport, target: string, node: string): string {
   const action = attempt.action === 'reset' ? 'reboot' : 'turn off';
   const client = attempt.who ?? 'heartbeat';
   const origin = `on behalf of ${client} from ${node} at ${dateText(attempt)}`;
@@ -311,7 +311,7 @@ function printLastFencing(call: Call, status: StatusReport, node: string): numbe
 }
 
 /** As Pacemaker writes it: `2022-12-01 10:00:00 +01:00`. */
-function dateText(attempt: FencePastReport): string {
+function dateText(attempt: FenceAttemptReport): string {
   const at = new Date(epochOf(attempt) * 1000);
   const minutes = -at.getTimezoneOffset();
   const local = new Date(at.getTime() + minutes * 60_000).toISOString();

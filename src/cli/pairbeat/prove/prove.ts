@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { PeerCopy, ProveReport, ProveStory } from '../../../protocol/prove-report.ts';
+import type { PeerConfiguration, ProveReport, ProveStory } from '../../../protocol/prove-report.ts';
 import { fail, succeed } from '../../common/report.ts';
 import { wholeNumber } from '../journal/timeline.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
@@ -50,7 +50,7 @@ export function addProve(program: Command, session: Session): void {
 }
 
 /** Where a daemon runs, it knows what the other node runs with. */
-async function peerCopy(runDir: string): Promise<PeerCopy | undefined> {
+async function peerCopy(runDir: string): Promise<PeerConfiguration | undefined> {
   const answer = await ask(runDir, 'configuration', {}, { timeoutMs: answerTimeoutMs });
   const peer = answer.ok ? answer.value.peer : undefined;
   return peer?.meaning === undefined ? undefined : { node: peer.node, meaning: peer.meaning };

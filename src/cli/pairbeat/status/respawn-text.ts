@@ -1,6 +1,7 @@
 /** The part of the status about programs of respawn and failfast lines, and about the watchdog. */
-import type { ServiceReport, WatchdogReport } from '../../../protocol/care-report.ts';
+
 import type { StatusReport } from '../../../protocol/status.ts';
+import type { RespawnReport, WatchdogReport } from '../../../protocol/supervision-report.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { type Cell, type Tone, table, wrap } from '../../common/text.ts';
 
@@ -16,7 +17,7 @@ const phaseTone: Readonly<Record<string, Tone>> = {
   'reboot-failed': 'bad',
 };
 
-function programsText(terminal: Terminal, services: readonly ServiceReport[]): string {
+function programsText(terminal: Terminal, services: readonly RespawnReport[]): string {
   if (services.length === 0) return '';
   const head: Cell[] = ['Program', 'User', 'State'].map((text) => ({ text, tone: 'quiet' as const }));
   const rows = services.map(({ program, user, kind, phase }): Cell[] => {

@@ -2,8 +2,8 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
-import type { KitReport } from '../../../core/agent-kit/life.ts';
-import type { AgentSheet, SheetParameter } from '../../../core/agent-kit/sheet.ts';
+import type { ConformanceReport } from '../../../core/agent-kit/conformance.ts';
+import type { AgentMetaData, MetaDataParameter } from '../../../core/agent-kit/meta-data.ts';
 import { agentTemplate, isAgentName, testTemplate } from '../../../core/agent-kit/template.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import { describe } from '../../../messages/catalogue.ts';
@@ -97,7 +97,7 @@ Or in crm mode:      crm configure primitive my-${name} ocf:heartbeat:${name}
   );
 }
 
-function sheetText(terminal: Terminal, { name, summary, description, parameters, actions }: AgentSheet): string {
+function sheetText(terminal: Terminal, { name, summary, description, parameters, actions }: AgentMetaData): string {
   const paragraphs = description.split(/\n\s*\n/).map((text) => wrap(text, terminal.columns, ''));
   const times = actions
     .filter(({ name: action }) => /^(start|stop|monitor|promote|demote)$/.test(action))
@@ -113,7 +113,7 @@ function sheetText(terminal: Terminal, { name, summary, description, parameters,
   return sections.filter((section) => section !== '').join('\n');
 }
 
-function parameterText(terminal: Terminal, { name, required, type, usual, values, about }: SheetParameter): string {
+function parameterText(terminal: Terminal, { name, required, type, usual, values, about }: MetaDataParameter): string {
   const facts = [
     required ? 'required' : '',
     type === 'string' || type === 'select' ? '' : type,
@@ -124,7 +124,7 @@ function parameterText(terminal: Terminal, { name, required, type, usual, values
   return `${head}${wrap(about, terminal.columns, '    ')}`;
 }
 
-function reportText(terminal: Terminal, { agent, steps, faults }: KitReport): string {
+function reportText(terminal: Terminal, { agent, steps, faults }: ConformanceReport): string {
   const rows = steps.map(({ action, exitCode, tookMs, isRight }) => [
     { text: `  ${action}` },
     { text: exitCode === undefined ? 'no end' : String(exitCode) },

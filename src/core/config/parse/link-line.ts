@@ -14,7 +14,7 @@ export const linkArguments: Readonly<Record<string, readonly string[]>> = {
   mcast6: ['device', 'group', 'port', 'hops', 'loop'],
 };
 
-/** `words` are as many as `linkWords` names, or more. `usage` is the whole line as it should look. */
+/** `words` are as many as `linkMessages` names, or more. `usage` is the whole line as it should look. */
 export function parseLink(context: ParserContext, name: string, words: readonly Word[], usage: string): void {
   reportIgnored(context, words.slice(linkArguments[name]!.length), usage);
   if (name === 'ucast') parseUnicast(context, words);

@@ -5,12 +5,12 @@
  * conflicts are not monitored.
  */
 import {
-  type AgentAnswer,
   type AgentContext,
+  type AgentResult,
+  type BuiltInAgent,
   type MachineTools,
   type NetworkTools,
   type OcfExitCode,
-  type OwnAgent,
   ocf,
   type PacketFilter,
 } from '../../../../resource-agents/context.ts';
@@ -30,7 +30,11 @@ export interface ExecutableSystem {
 
 const parameterPrefix = 'OCF_RESKEY_';
 
-export async function runAsExecutable(agent: OwnAgent, action: string, system: ExecutableSystem): Promise<OcfExitCode> {
+export async function runAsExecutable(
+  agent: BuiltInAgent,
+  action: string,
+  system: ExecutableSystem,
+): Promise<OcfExitCode> {
   if (action === 'meta-data') {
     system.output(metaData(agent.description));
     return ocf.success;
@@ -55,10 +59,10 @@ export async function runAsExecutable(agent: OwnAgent, action: string, system: E
 }
 
 async function performAction(
-  agent: OwnAgent,
+  agent: BuiltInAgent,
   action: string,
   context: () => AgentContext,
-): Promise<AgentAnswer | undefined> {
+): Promise<AgentResult | undefined> {
   switch (action) {
     case 'start':
       return agent.start(context());
@@ -70,7 +74,7 @@ async function performAction(
     case 'validate-all':
       return { exitCode: ocf.success };
     default:
-      return agent.more?.[action]?.(context());
+      return agent.extraActions?.[action]?.(context());
   }
 }
 
@@ -85,23 +89,23 @@ function contextFor(parameters: Readonly<Record<string, string>>, system: Execut
   return {
     parameters,
     machine: machineFor(system),
-    async aside(task) {
+    async detach(task) {
       const problem = await task();
       if (problem !== undefined) system.errorOutput(`${problemText(problem)}\n`);
     },
     careful: false,
     conflictCheck: false,
-    kept: false,
+    isStartedHere: false,
     urgent: false,
     held: () => [],
     peerAddresses: () => [],
     pingAddresses: () => [],
     memory: (_name, create) => create(),
-    beforeEnd: () => undefined,
+    beforeExit: () => undefined,
     net: system.net(),
     filter: system.filter ?? createPacketFilter(),
     exclusive: (work) => work(),
-    inTurn: (_name, work) => work(),
+    withLock: (_name, work) => work(),
     nowUs: system.clock.nowUs,
     sleep: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
     background: () => undefined,
@@ -130,6 +134,6 @@ function problemText(problem: { readonly code: string; readonly fields: Readonly
   return [problem.code, ...Object.entries(problem.fields).map(([name, value]) => `${name}=${value}`)].join(' ');
 }
 
-function actionNames(agent: OwnAgent): string {
+function actionNames(agent: BuiltInAgent): string {
   return `{${agent.description.actions.map((action) => action.name).join('|')}}`;
 }

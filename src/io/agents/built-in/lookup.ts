@@ -7,8 +7,8 @@
 
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { OwnAgent } from '../../../../resource-agents/context.ts';
-import { ownAgent, spareAgent } from '../../../../resource-agents/registry.ts';
+import type { BuiltInAgent } from '../../../../resource-agents/context.ts';
+import { builtInAgent, fallbackAgent } from '../../../../resource-agents/registry.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { ResourceConfiguration } from '../../../core/config/configuration.ts';
 import { instanceOf as instanceOfRole, promotedRole } from '../../../core/config/crm-configuration.ts';
@@ -22,7 +22,7 @@ export type AgentLookupSettings = Pick<HostSettings, 'haDir' | 'initDir' | 'ocfR
 export function builtInAgentFor(
   { kind, type }: ResourceConfiguration,
   settings: AgentLookupSettings,
-): OwnAgent | undefined {
+): BuiltInAgent | undefined {
   const { haDir, initDir, ocfRoot } = settings;
   if (kind === 'call') {
     const [standard, provider, name = ''] = type.split(':');
@@ -30,11 +30,11 @@ export function builtInAgentFor(
     const isMissing = (): boolean => !isProgram(join(ocfRoot, 'resource.d', 'heartbeat', name));
     if (!isPairbeatProvider && (standard !== 'ocf' || provider !== 'heartbeat' || !/^\w+$/.test(name)))
       return undefined;
-    const agent = ownAgent(name) ?? spareAgent(name);
+    const agent = builtInAgent(name) ?? fallbackAgent(name);
     return agent !== undefined && (isPairbeatProvider || isMissing()) ? agent : undefined;
   }
-  const addressAgent = ownAgent(type);
-  const fallback = addressAgent === undefined ? spareAgent(type) : undefined;
+  const addressAgent = builtInAgent(type);
+  const fallback = addressAgent === undefined ? fallbackAgent(type) : undefined;
   if (fallback === undefined) return addressAgent;
   const installedPaths =
     kind === 'ocf'
@@ -50,7 +50,7 @@ export function usesFallbackAgent(resource: ResourceConfiguration, settings: Age
   const builtIn = builtInAgentFor(resource, settings);
   if (builtIn !== undefined) {
     const isNamed =
-      resource.kind === 'call' ? resource.type.startsWith('ocf:pairbeat:') : ownAgent(resource.type) === builtIn;
+      resource.kind === 'call' ? resource.type.startsWith('ocf:pairbeat:') : builtInAgent(resource.type) === builtIn;
     return !isNamed;
   }
   if (resource.kind !== 'script') return false;
@@ -60,7 +60,7 @@ export function usesFallbackAgent(resource: ResourceConfiguration, settings: Age
 
 export function parametersOf(
   resource: ResourceConfiguration,
-  agent: OwnAgent,
+  agent: BuiltInAgent,
   { haDir, calls }: AgentLookupSettings,
 ): Result<Readonly<Record<string, string>>> {
   const { kind, type, args } = resource;

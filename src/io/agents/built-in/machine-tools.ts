@@ -10,7 +10,7 @@ import { closeSync, mkdirSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { CommandEnd, MachineTools, Program } from '../../../../resource-agents/context.ts';
+import type { CommandResult, MachineTools, Program } from '../../../../resource-agents/context.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { replacePlainFile } from '../../files/plain-file.ts';
 import { runAgentProcess } from '../../process/agent-process.ts';
@@ -54,8 +54,8 @@ export function createMachineTools({ directory, instance, environment }: Machine
     run: (file, args, input) => run({ file, args, environment, input }),
     launch: (program, ended) => launch(program, environment, note.write, ended),
     isAlive: (name) => isStillRunning(identityOf(name)),
-    end: (name, timeoutMs) => terminate(identityOf(name), timeoutMs),
-    ask: httpGet,
+    terminate: (name, timeoutMs) => terminate(identityOf(name), timeoutMs),
+    httpGet,
   };
 }
 
@@ -76,7 +76,7 @@ interface Command {
   readonly input: string | undefined;
 }
 
-async function run({ input, ...command }: Command): Promise<Result<CommandEnd>> {
+async function run({ input, ...command }: Command): Promise<Result<CommandResult>> {
   const ended = await runAgentProcess({
     ...command,
     ...(input === undefined ? {} : { input }),
@@ -86,7 +86,11 @@ async function run({ input, ...command }: Command): Promise<Result<CommandEnd>> 
   if (ended.kind === 'not-started') return failure('command-missing', { command: command.file, reason: ended.reason });
   const { output, errorOutput } = ended;
   const exitCode = ended.kind === 'exited' ? ended.exitCode : undefined;
-  return success({ exitCode, output, said: summarizeOutput(output, errorOutput) ?? `${command.file}: ${ended.kind}` });
+  return success({
+    exitCode,
+    output,
+    lastLine: summarizeOutput(output, errorOutput) ?? `${command.file}: ${ended.kind}`,
+  });
 }
 
 async function launch(

@@ -7,15 +7,15 @@
  */
 
 import {
-  type AgentAnswer,
   type AgentContext,
+  type AgentResult,
+  type BuiltInAgent,
   type MachineTools,
   type NetworkTools,
-  type OwnAgent,
   ocf,
   type PacketFilter,
 } from '../../../../resource-agents/context.ts';
-import { ownAgent } from '../../../../resource-agents/registry.ts';
+import { builtInAgent } from '../../../../resource-agents/registry.ts';
 import type { Problem, Result } from '../../../core/base/result.ts';
 import type {
   AddressConflict,
@@ -112,7 +112,7 @@ export function createBuiltInRunner(system: BuiltInRunnerSystem): BuiltInRunner 
     serves: ({ resource }) => builtInAgentFor(resource, lookupSettings()) !== undefined,
     isAddress({ resource }) {
       const agent = builtInAgentFor(resource, lookupSettings());
-      return agent !== undefined && ownAgent(agent.description.name) === agent;
+      return agent !== undefined && builtInAgent(agent.description.name) === agent;
     },
     cancel,
     async run(operation, urgent = false) {
@@ -159,7 +159,7 @@ async function withDeadline(
   attempt: Attempt,
   operation: Operation,
   context: AgentContext,
-  agent: OwnAgent,
+  agent: BuiltInAgent,
 ): Promise<BuiltInResult> {
   let timedOut = false;
   const timer = setTimeout(() => {
@@ -181,7 +181,7 @@ async function withDeadline(
   }
 }
 
-async function invoke(agent: OwnAgent, operation: Operation, context: AgentContext): Promise<AgentAnswer> {
+async function invoke(agent: BuiltInAgent, operation: Operation, context: AgentContext): Promise<AgentResult> {
   const { action } = operation;
   // Built-in agents ignore clone notifications, and support neither live migration nor reloading.
   if (action === 'notify') return { exitCode: ocf.success };
@@ -196,13 +196,13 @@ async function invoke(agent: OwnAgent, operation: Operation, context: AgentConte
  * `monitor` reports the instance as promoted.
  */
 async function invokeRole(
-  agent: OwnAgent,
+  agent: BuiltInAgent,
   action: Exclude<Operation['action'], 'notify'>,
   context: AgentContext,
-): Promise<AgentAnswer> {
+): Promise<AgentResult> {
   if (action === 'announce') return { exitCode: ocf.success };
   if (action !== 'status') {
-    const change = agent.more?.[action === 'start' ? 'promote' : 'demote'];
+    const change = agent.extraActions?.[action === 'start' ? 'promote' : 'demote'];
     const changed = (await change?.(context)) ?? {
       exitCode: ocf.unimplemented,
       reason: 'The agent has no Promoted role.',
@@ -217,11 +217,11 @@ async function invokeRole(
   return answer.exitCode === ocf.success ? { ...answer, exitCode: ocf.notRunning } : answer;
 }
 
-async function leftNothing(agent: OwnAgent, context: AgentContext): Promise<boolean> {
+async function leftNothing(agent: BuiltInAgent, context: AgentContext): Promise<boolean> {
   return (await agent.monitor(context)).exitCode === ocf.notRunning;
 }
 
-function resultOf(operation: Operation, answer: AgentAnswer): Omit<BuiltInResult, 'gone'> {
+function resultOf(operation: Operation, answer: AgentResult): Omit<BuiltInResult, 'gone'> {
   const { exitCode, reason, announcedUs, conflictWith } = answer;
   return {
     outcome: outcomeOf(operation, exitCode),
@@ -249,7 +249,7 @@ function neverStarted({ action, resource }: Operation, exitCode: number): boolea
 }
 
 function refusedParameters(
-  agent: OwnAgent | undefined,
+  agent: BuiltInAgent | undefined,
   operation: Operation,
   parameters: Result<unknown> | undefined,
 ): BuiltInResult {
@@ -277,10 +277,10 @@ function contextFor(
     },
     // The task runs after the result has been sent, because starting a command blocks this process for some
     // milliseconds.
-    aside: async (task) => void setImmediate(() => void runLater(attempt, () => logTaskProblem(task, system), system)),
+    detach: async (task) => void setImmediate(() => void runLater(attempt, () => logTaskProblem(task, system), system)),
     careful: operation.careful === true,
     conflictCheck: system.conflictCheck(),
-    get kept() {
+    get isStartedHere() {
       return shared.isKept(operation);
     },
     urgent,
@@ -288,7 +288,7 @@ function contextFor(
     peerAddresses: () => system.peerAddresses?.() ?? [],
     pingAddresses: () => system.pingAddresses?.() ?? [],
     memory: shared.memory,
-    beforeEnd(name, task) {
+    beforeExit(name, task) {
       if (task === undefined) shared.exitTasks.delete(name);
       else shared.exitTasks.set(name, task);
     },
@@ -298,7 +298,7 @@ function contextFor(
       return filter;
     },
     exclusive: shared.exclusive,
-    inTurn: shared.inTurn,
+    withLock: shared.inTurn,
     nowUs: system.nowUs,
     sleep: (milliseconds) => sleep(milliseconds, attempt),
     background(delayMs, task) {
@@ -368,7 +368,7 @@ function sleep(milliseconds: number, attempt: Attempt): Promise<void> {
  */
 function cancellableMachine(machine: MachineTools, attempt: Attempt): MachineTools {
   const guarded = cancellationGuard(attempt);
-  return { ...machine, run: guarded(machine.run), launch: guarded(machine.launch), ask: guarded(machine.ask) };
+  return { ...machine, run: guarded(machine.run), launch: guarded(machine.launch), httpGet: guarded(machine.httpGet) };
 }
 
 function cancellableFilter(filter: PacketFilter, attempt: Attempt): PacketFilter {
@@ -376,7 +376,7 @@ function cancellableFilter(filter: PacketFilter, attempt: Attempt): PacketFilter
   return {
     load: guarded(filter.load),
     show: guarded(filter.show),
-    hearAlso: guarded(filter.hearAlso),
+    setReceiveAddress: guarded(filter.setReceiveAddress),
     connections: guarded(filter.connections),
   };
 }

@@ -12,7 +12,7 @@ type Resource = Pick<Operation, 'group' | 'resource'>;
 
 export interface SharedAgentState {
   readonly exclusive: AgentContext['exclusive'];
-  readonly inTurn: AgentContext['inTurn'];
+  readonly inTurn: AgentContext['withLock'];
   /**
    * The resources whose stop has begun, by `inventoryKey`. They no longer count as held, so that a late background task
    * does not restore them.

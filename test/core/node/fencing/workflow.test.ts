@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { healthOf } from '../../../../src/core/node/fencing/fencing-state.ts';
 import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
 import { protectionOf } from '../../../../src/core/node/protection.ts';
-import { wordsOf } from '../../../../src/messages/catalogue.ts';
+import { templateOf } from '../../../../src/messages/catalogue.ts';
 import { LoneNode } from '../lone-node.ts';
 import { evidenceOf, fencing, hasLogged, lastProof, type Pair, pairWith } from './fenced-pair.ts';
 
@@ -359,7 +359,7 @@ describe('the operator', () => {
 describe('the protection that status names', () => {
   const word = (pair: Pair): string => {
     const { state, code } = protectionOf(pair.members.node1.engine.node);
-    expect(wordsOf(code)).toBeDefined();
+    expect(templateOf(code)).toBeDefined();
     return `${state} ${code}`;
   };
 

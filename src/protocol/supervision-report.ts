@@ -3,7 +3,7 @@
  * lines of ha.cf) and the watchdog device. `StatusReport` in `status.ts` includes them.
  */
 
-export interface ServiceReport {
+export interface RespawnReport {
   readonly kind: 'respawn' | 'failfast';
   readonly user: string;
   /** The program's path and arguments. */

@@ -3,13 +3,13 @@
  * warning; each `meaning` states what it does instead. The table also includes the scheduler's warnings about the
  * status and about actions. Each key is a problem code; `catalogue.ts` fills in the placeholders.
  */
-import { policyActionWords } from './policy-actions.ts';
-import { policyStatusWords } from './policy-status.ts';
-import type { WordTable } from './words.ts';
+import { schedulerActionMessages } from './scheduler-actions.ts';
+import { schedulerStatusMessages } from './scheduler-status.ts';
+import type { MessageTable } from './template.ts';
 
-export const policyWords: WordTable = {
-  ...policyStatusWords,
-  ...policyActionWords,
+export const schedulerMessages: MessageTable = {
+  ...schedulerStatusMessages,
+  ...schedulerActionMessages,
   'cluster-option-not-understood': {
     what: 'The value "{value}" of the cluster option {option} is not valid.',
     meaning: 'The default applies instead[: {default}].',

@@ -1,11 +1,11 @@
 /**
  * Texts of the warnings that the scheduler (crm mode) gives while it reads the status section of the CIB: lost nodes,
- * failed operations and orphaned resources. `policy.ts` merges them into the scheduler's message table. Each key is a
+ * failed operations and orphaned resources. `scheduler.ts` merges them into the scheduler's message table. Each key is a
  * problem code; `catalogue.ts` fills in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-export const policyStatusWords: WordTable = {
+export const schedulerStatusMessages: MessageTable = {
   'node-will-be-fenced': {
     what: 'Node {node} must be fenced: {reason}.',
     meaning: 'Its resources are not started elsewhere until fencing has succeeded.',

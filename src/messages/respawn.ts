@@ -3,9 +3,9 @@
  * ha.cf (the `service-` codes), the watchdog device, `apiauth` rules, debug output and `ha_logger`. Each key is a
  * problem code; `catalogue.ts` fills in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-export const serviceWords = {
+export const respawnMessages = {
   /** The text that a script logs with `ha_logger`. */
   'script-said': { what: '{message}' },
   'debug-level': { what: 'The debug level is now {level} (SIGUSR1 raises it, SIGUSR2 lowers it).' },
@@ -115,4 +115,4 @@ export const serviceWords = {
   'watchdog-will-reset': {
     what: 'The watchdog {subject} is about to reset this machine, because a resource could not be stopped.',
   },
-} as const satisfies WordTable;
+} as const satisfies MessageTable;

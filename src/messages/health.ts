@@ -3,9 +3,9 @@
  * DOWN or DEGRADED. In crm mode the field `{group}` holds the ID of a resource. `catalogue.ts` fills in the
  * placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-export const conditionWords = {
+export const healthMessages = {
   'condition-nowhere': {
     what: '{group} is not running on any node, as far as this node knows[: {reason}].',
     // The caller sets the fields of exactly one of these three alternatives.
@@ -63,4 +63,4 @@ export const conditionWords = {
     meaning: 'The nodes communicate over the remaining paths.',
     advice: 'Check that cable. "pairbeat link-test" tests each link.',
   },
-} as const satisfies WordTable;
+} as const satisfies MessageTable;

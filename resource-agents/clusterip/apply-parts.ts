@@ -23,14 +23,14 @@ import { clusterRules, tablesOf, withoutRules } from './rules.ts';
 export interface ClusterMemory extends PeerView {
   /** The rules as last loaded. `listed` is the same rules as `nft list` prints them. */
   loaded?: string;
-  shown?: string;
+  listed?: string;
   isDirector?: boolean;
   /** The shared hardware address that the device has been set to receive. */
-  heard?: string;
-  looking?: boolean;
+  receivedMac?: string;
+  isProbing?: boolean;
 }
 
-export interface Place {
+export interface ClusterPlacement {
   readonly link: NetworkLink;
   readonly address: NetworkAddress;
   /** The node's own address in the same network. */
@@ -47,7 +47,10 @@ export function partsHeld(context: AgentContext, { ip }: PartRequest): ClusterAd
   });
 }
 
-export async function findPlace(context: AgentContext, request: PartRequest): Promise<Result<Place>> {
+export async function findClusterPlacement(
+  context: AgentContext,
+  request: PartRequest,
+): Promise<Result<ClusterPlacement>> {
   const links = await context.net.links();
   if (!links.ok) return links;
   const addresses = await context.net.addresses();
@@ -77,14 +80,14 @@ export async function findPlace(context: AgentContext, request: PartRequest): Pr
  * Applies the rules and the address for `parts`. With no parts, the node serves only its established connections, and a
  * removed address is not added again.
  */
-export async function arrange(
+export async function applyParts(
   context: AgentContext,
   request: PartRequest,
   memory: ClusterMemory,
   parts: readonly ClusterAddressPart[],
 ): Promise<Result<{ readonly announcedUs?: number }>> {
   const wasHeld = partsHeld(context, request).length > 0;
-  const found = await findPlace(context, request);
+  const found = await findClusterPlacement(context, request);
   if (!found.ok) return found;
   const { link, address, own, held, links } = found.value;
   if (parts.length === 0 && held.length === 0) return success({});
@@ -111,9 +114,9 @@ export async function arrange(
     isReleased() ? success('present' as const) : putAddress(context, address, isDirector, held, links),
   );
   if (!put.ok) return put;
-  const isNews = isDirector && (memory.isDirector !== true || put.value === 'added');
+  const needsAnnouncement = isDirector && (memory.isDirector !== true || put.value === 'added');
   memory.isDirector = isDirector;
-  return success(isNews ? await announceOnce(context, { link, address }) : {});
+  return success(needsAnnouncement ? await announceOnce(context, { link, address }) : {});
 }
 
 async function load(
@@ -123,15 +126,15 @@ async function load(
   link: NetworkLink,
   rules: string,
 ): Promise<Result<void>> {
-  if (request.mac !== undefined && memory.heard !== request.mac) {
-    const hears = await context.filter.hearAlso(link, request.mac, true);
-    if (!hears.ok) return hears;
-    memory.heard = request.mac;
+  if (request.mac !== undefined && memory.receivedMac !== request.mac) {
+    const receiving = await context.filter.setReceiveAddress(link, request.mac, true);
+    if (!receiving.ok) return receiving;
+    memory.receivedMac = request.mac;
   }
   const loaded = await context.filter.load(rules);
   if (!loaded.ok) return loaded;
   memory.loaded = rules;
-  delete memory.shown;
+  delete memory.listed;
   return success(undefined);
 }
 
@@ -181,12 +184,12 @@ export async function removeRules(
   memory: ClusterMemory,
 ): Promise<Result<void>> {
   delete memory.loaded;
-  delete memory.shown;
+  delete memory.listed;
   delete memory.isDirector;
-  delete memory.heard;
+  delete memory.receivedMac;
   if (request.mac !== undefined) {
-    const found = await findPlace(context, request);
-    if (found.ok) await context.filter.hearAlso(found.value.link, request.mac, false);
+    const found = await findClusterPlacement(context, request);
+    if (found.ok) await context.filter.setReceiveAddress(found.value.link, request.mac, false);
   }
   return context.filter.load(withoutRules({ family: request.address.family, ip: request.ip }));
 }
@@ -206,10 +209,10 @@ export async function rulesWereChanged(
   const shown = await context.filter.show(tablesOf({ family: request.address.family, ip: request.ip }));
   if (!shown.ok) return shown;
   const isWhole = tablesIn(memory.loaded).every((table) => shown.value.includes(table));
-  const isOther = !isWhole || (memory.shown !== undefined && memory.shown !== shown.value);
+  const isOther = !isWhole || (memory.listed !== undefined && memory.listed !== shown.value);
   if (isOther) {
     delete memory.loaded;
-    delete memory.shown;
-  } else memory.shown = shown.value;
+    delete memory.listed;
+  } else memory.listed = shown.value;
   return success(isOther);
 }

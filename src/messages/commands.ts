@@ -3,9 +3,9 @@
  * wrong usage, unknown names, and files or programs that are missing. Each key is a problem code; `catalogue.ts` fills
  * in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-export const toolWords = {
+export const commandMessages = {
   usage: { what: '{reason}', advice: 'Run the command with --help to see its usage.' },
   'file-exists': {
     what: '{path} already exists.',
@@ -128,4 +128,4 @@ export const toolWords = {
     meaning: 'heartbeat is still running.',
     advice: 'Run it as root.',
   },
-} as const satisfies WordTable;
+} as const satisfies MessageTable;

@@ -3,15 +3,15 @@
  * and `crm ra info` display the result, and configuration checks use it to find unknown or missing parameters.
  */
 
-export interface AgentSheet {
+export interface AgentMetaData {
   readonly name: string;
   readonly summary: string;
   readonly description: string;
-  readonly parameters: readonly SheetParameter[];
+  readonly parameters: readonly MetaDataParameter[];
   readonly actions: readonly { readonly name: string; readonly timeout: string; readonly interval: string }[];
 }
 
-export interface SheetParameter {
+export interface MetaDataParameter {
   readonly name: string;
   readonly required: boolean;
   readonly type: string;
@@ -26,7 +26,7 @@ export interface SheetParameter {
  * Parses the meta-data, or returns `undefined` if the text has no `<resource-agent>` element. It uses patterns rather
  * than an XML parser, because many agents print descriptions that are not well-formed or that use DTD entities.
  */
-export function readSheet(text: string): AgentSheet | undefined {
+export function parseMetaData(text: string): AgentMetaData | undefined {
   const visible = text.replace(/<!--[\s\S]*?-->/g, '');
   const root = /<resource-agent\b([^>]*)>([\s\S]*)<\/resource-agent>/.exec(visible);
   if (root === null) return undefined;
@@ -47,7 +47,7 @@ export function readSheet(text: string): AgentSheet | undefined {
   };
 }
 
-function parameterOf(tag: string, inside: string): SheetParameter {
+function parameterOf(tag: string, inside: string): MetaDataParameter {
   const content = /<content\b([^>]*)>/.exec(inside)?.[1] ?? '';
   const usual = attribute(content, 'default');
   return {

@@ -3,9 +3,9 @@
  * `pairbeat timeline`, and the lines of a timeline (the `moment-` codes). Each key is a problem code; `catalogue.ts`
  * fills in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-export const recordingWords = {
+export const journalMessages = {
   'recorder-failed': {
     what: 'The journal no longer records the decisions of this node: {error}.',
     meaning: 'The node works as before. The timeline is still written, but "pairbeat replay" ends at this point.',
@@ -89,4 +89,4 @@ export const recordingWords = {
     what: 'The journal given with --peer belongs to {theirs}, not to {peer}.',
     advice: "Give the journal of this node's peer.",
   },
-} as const satisfies WordTable;
+} as const satisfies MessageTable;

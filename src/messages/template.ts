@@ -2,7 +2,7 @@
  * Defines the shape of an entry in the message catalogue (`catalogue.ts`). Each text is a template: `{field}` is
  * replaced by a field of the problem, and a part in square brackets is omitted if one of its fields is missing.
  */
-export interface ProblemWords {
+export interface MessageTemplate {
   /** What happened, as a full sentence. */
   readonly what: string;
   /** The consequence for the user. It is omitted if it is obvious. */
@@ -13,4 +13,4 @@ export interface ProblemWords {
   readonly values?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
-export type WordTable = Readonly<Record<string, ProblemWords>>;
+export type MessageTable = Readonly<Record<string, MessageTemplate>>;

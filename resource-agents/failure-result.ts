@@ -3,11 +3,11 @@
  * passes its own function that formats the reason.
  */
 import type { Problem } from '../src/core/base/result.ts';
-import { type AgentAnswer, ocf } from './context.ts';
+import { type AgentResult, ocf } from './context.ts';
 
-export const refusing =
+export const failureResultWith =
   (reasonFor: (problem: Problem) => string) =>
-  (problem: Problem): AgentAnswer => ({
+  (problem: Problem): AgentResult => ({
     exitCode: exitCodes[problem.code] ?? ocf.generic,
     reason: reasonFor(problem),
   });

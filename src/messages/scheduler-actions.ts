@@ -1,10 +1,10 @@
 /**
- * Texts of the warnings that the scheduler (crm mode) gives while it computes the actions of a transition. `policy.ts`
+ * Texts of the warnings that the scheduler (crm mode) gives while it computes the actions of a transition. `scheduler.ts`
  * merges them into the scheduler's message table. Each key is a problem code; `catalogue.ts` fills in the placeholders.
  */
-import type { WordTable } from './words.ts';
+import type { MessageTable } from './template.ts';
 
-export const policyActionWords: WordTable = {
+export const schedulerActionMessages: MessageTable = {
   'order-kind-not-valid': {
     what: 'The order constraint {constraint} has the invalid kind "{kind}".',
     meaning: 'It is treated as Mandatory: the second resource runs only after the first.',
