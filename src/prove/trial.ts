@@ -1,4 +1,4 @@
-/** One life of the user's pair: it comes up, one failure strikes, everything is mended, and what came of it is told. */
+/** One life of the user's pair: it comes up, one failure strikes, everything is repaired, and what came of it is told. */
 import type { Problem } from '../core/base/result.ts';
 import { describe } from '../messages/catalogue.ts';
 import { missing } from '../simulator/checkers/l1-recovers.ts';

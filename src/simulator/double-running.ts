@@ -1,11 +1,16 @@
-/** For how long something has really run on both nodes, whatever was promised. Objects to nothing. */
+/**
+ * Measures for how long any resource really ran on both nodes during a simulation run, whether or not the invariants
+ * allow it. `pairbeat prove` reports this time. The observer never reports a violation.
+ */
+
+/** The total time for which at least one resource ran on both nodes. */
 import type { Checker } from './checkers/checker.ts';
 import { isShared } from './world/clones.ts';
 import type { World } from './world/world.ts';
 
 export interface Overlap {
   readonly us: number;
-  /** The part of it that began after a device or an operator had said of one of them that it is off, which was not true. */
+  /** The part of that time which began after a fence device or an operator falsely confirmed that a node was off. */
   readonly onFalseWordUs: number;
 }
 

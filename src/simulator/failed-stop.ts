@@ -1,5 +1,8 @@
+/**
+ * A predicate that the simulator's fence devices and its S6 checker (no needless fencing) share. A live peer may be
+ * fenced only while its own report shows a failure, such as a failed stop.
+ */
 import { reportsFailure } from '../core/node/crm/fence-live-peer.ts';
 import type { NodeState } from '../core/node/state.ts';
 
-/** S6: a node that is heard may be fenced only while its own report says that something has failed there. */
 export const saysThatStopFailed = ({ peer }: NodeState): boolean => reportsFailure(peer.report);

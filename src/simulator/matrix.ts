@@ -1,4 +1,7 @@
-/** How often each kind of fault has struck, and what the pair was busy with when it did. */
+/**
+ * Counts the faults that simulation runs injected, by kind of fault and by the phase that the pair was in (`phase.ts`).
+ * The simulator prints this matrix, and an empty cell shows a combination that no run has tested.
+ */
 import { type FaultName, faultNames } from './faults/kinds.ts';
 import { type Phase, phases } from './phase.ts';
 
@@ -20,7 +23,7 @@ export function emptyMatrix(): Matrix {
   return Object.fromEntries(faultNames.map((name) => [name, emptyRow()]));
 }
 
-/** Into the first of the two. */
+/** Adds the counts of `more` to `total`. */
 export function addMatrix(total: Matrix, more: Readonly<Matrix>): void {
   for (const [kind, row] of Object.entries(more)) {
     const sum = total[kind] ?? emptyRow();
@@ -35,7 +38,7 @@ export function byKind(matrix: Readonly<Matrix>): Record<string, number> {
   );
 }
 
-/** `kind x phase` of every fault that has never struck in some phase. */
+/** Returns `kind x phase` for each combination that has never occurred. */
 export function emptyCells(matrix: Readonly<Matrix>): string[] {
   return Object.entries(matrix).flatMap(([kind, row]) =>
     phases.filter((phase) => row[phase] === 0).map((phase) => `${kind} x ${phase}`),

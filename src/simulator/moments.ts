@@ -1,6 +1,7 @@
 /**
- * Moments that a run should see now and then: two things at once, or one right in the middle of another. Told from the
- * world as it is, not from what the nodes say about it.
+ * Defines and counts the coverage points for coincidences in a simulation run: two faults at once, or a fault in the
+ * middle of an operation. A batch of runs must reach each of them (`sometimes.ts`). They are detected from the state of
+ * the simulated world, not from the nodes' logs.
  */
 
 import { isHandingOver } from '../core/node/groups/handover-phase.ts';
@@ -14,7 +15,7 @@ import type { Machine } from './world/machine.ts';
 import { ownershipOf } from './world/versions.ts';
 import type { World } from './world/world.ts';
 
-/** Strikes of a kind in a phase that are worth a name of their own. */
+/** The combinations of a fault and a phase that have their own coverage point. */
 export const strikeNames = [
   'power lost in the middle of a start',
   'power lost in the middle of a stop',
@@ -42,7 +43,7 @@ export const strikeNames = [
   'files edited in the middle of fencing',
   'operator in the middle of fencing',
   'disk failing in the middle of fencing',
-  'bit spoilt in the middle of fencing',
+  'bit flipped in the middle of fencing',
   'fence device lost in the middle of fencing',
 ] as const;
 
@@ -78,7 +79,7 @@ const strikes: Partial<Record<FaultName, Partial<Record<Phase, (typeof strikeNam
     fencing: 'files edited in the middle of fencing',
   },
   failingDisk: { fencing: 'disk failing in the middle of fencing' },
-  bitRot: { fencing: 'bit spoilt in the middle of fencing' },
+  bitRot: { fencing: 'bit flipped in the middle of fencing' },
   fenceUnreachable: { fencing: 'fence device lost in the middle of fencing' },
   death: { handover: 'service died during a handover' },
   gracefulStop: { handover: 'stop asked for during a handover' },
@@ -99,12 +100,12 @@ export const momentNames = [
   'clocks at different speeds',
   // wires
   'cut too short to be noticed',
-  'cut mended while both ran something',
-  'cut mended in the middle of a start',
-  'cut mended in the middle of fencing',
+  'cut repaired while both ran something',
+  'cut repaired in the middle of a start',
+  'cut repaired in the middle of fencing',
   'only one of two links works',
   'only one direction works',
-  'peer does not hear us',
+  'peer does not receive our packets',
   // takeovers
   'takeover with other files than the peer',
   'takeover while the own disk fails',
@@ -152,19 +153,19 @@ export function momentOfStrike(world: World, kind: FaultName, phase: Phase): voi
 
 const cuts: ReadonlySet<string> = new Set(['cut', 'oneWay', 'oneLink']);
 
-/** Before it is mended. */
+/** Counts the coverage points of a repair. It is called just before the fault is repaired. */
 export function momentOfMend(world: World, kind: FaultName): void {
   if (!cuts.has(kind)) return;
-  if (phaseOf(world) === 'fencing') world.count('cut mended in the middle of fencing');
+  if (phaseOf(world) === 'fencing') world.count('cut repaired in the middle of fencing');
   const knows = ({ daemon }: Machine) => daemon?.engine.node.peer.presence !== 'up';
   if (kind === 'cut' && bothAre(world, ({ daemon }) => daemon?.engine.node.peer.presence === 'up'))
     world.count('cut too short to be noticed');
   if (!world.machines.some(knows)) return;
   const [here, there] = world.machines;
   for (const { written } of world.truth.all(here.index))
-    if (world.truth.find(there.index, written) !== undefined) world.count('cut mended while both ran something');
+    if (world.truth.find(there.index, written) !== undefined) world.count('cut repaired while both ran something');
   if (world.machines.some(({ host }) => host?.isDoing('start') === true))
-    world.count('cut mended in the middle of a start');
+    world.count('cut repaired in the middle of a start');
 }
 
 function wires({ network, setup, sometimes }: World): void {
@@ -175,7 +176,7 @@ function wires({ network, setup, sometimes }: World): void {
   if (allCut(out) !== allCut(back)) sometimes.count('only one direction works');
 }
 
-/** Looks on at every step that is more than a keepalive. */
+/** Creates the observer that counts coverage points after every step that does more than send a keepalive. */
 export function createMoments(): Checker {
   const takenUs = new Map<string, number>();
   return {
@@ -192,14 +193,14 @@ export function createMoments(): Checker {
       if (!effects.some(({ type }) => type === 'log' || type === 'operation' || type === 'persist')) return;
       stages(world);
       stuck(world, daemon);
-      if (daemon.engine.node.peer.deafSinceUs !== undefined) world.count('peer does not hear us');
+      if (daemon.engine.node.peer.deafSinceUs !== undefined) world.count('peer does not receive our packets');
       if (isSettling(daemon.engine.node)) world.count('split being settled');
       if (event?.to === 'node' && event.event.type === 'boot') booted(world, daemon);
     },
   };
 }
 
-/** What the two daemons that are there at the end have refused. */
+/** Counts the kinds of packets that the final two daemons refused or retransmitted. */
 export function momentsAtTheEnd(world: World): void {
   const named: readonly string[] = momentNames;
   for (const { daemon } of world.machines) {

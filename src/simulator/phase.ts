@@ -1,4 +1,8 @@
-/** What a pair is busy with at a moment: by what really goes on in its hosts and machines, not by what a log says. */
+/**
+ * Determines the phase of a simulated pair: idle, starting, stopping, fencing, handing over or joining. A fault can
+ * wait for a phase, and the coverage matrix counts faults by phase. The phase is read from the state of the daemons and
+ * agent hosts, not from their logs.
+ */
 import { isHandingOver } from '../core/node/groups/handover-phase.ts';
 import { type NodeState, stageOf } from '../core/node/state.ts';
 import type { Machine } from './world/machine.ts';
@@ -7,7 +11,7 @@ import type { World } from './world/world.ts';
 export const phases = ['idle', 'start', 'stop', 'fencing', 'handover', 'join'] as const;
 export type Phase = (typeof phases)[number];
 
-/** Of several at once, the rarest and most delicate. */
+/** Returns the current phase. If several apply, it returns the rarest and most delicate one. */
 export function phaseOf({ machines }: World): Phase {
   if (machines.some(isFencing)) return 'fencing';
   if (machines.some(({ daemon }) => daemon !== undefined && isMoving(daemon.engine.node))) return 'handover';
@@ -17,12 +21,15 @@ export function phaseOf({ machines }: World): Phase {
   return 'idle';
 }
 
-/** Whether the pair is in this phase, whatever else it is in. */
+/** Returns whether `phase` is the current phase. */
 export function isIn(world: World, phase: Phase): boolean {
   return phaseOf(world) === phase;
 }
 
-/** In crm mode that is a plan by which something leaves one living node for the other. */
+/**
+ * Returns whether a handover is in progress. In crm mode, that is a transition that moves a resource between two live
+ * nodes.
+ */
 function isMoving(node: NodeState): boolean {
   const tasks = node.crm?.plan?.tasks;
   if (tasks === undefined || node.peer.presence !== 'up') return isHandingOver(node);
@@ -33,7 +40,7 @@ function isMoving(node: NodeState): boolean {
   );
 }
 
-/** A request is under way: it waits its turn, a device works on it, or its success is being written down. */
+/** Returns whether a fence request is waiting, running, or being written to disk. */
 function isFencing({ daemon }: Machine): boolean {
   const phase = daemon?.engine.node.fencing.phase.value;
   return phase === 'waiting' || phase === 'attempting' || phase === 'recording';
@@ -43,7 +50,7 @@ function isDoing({ host }: Machine, action: 'start' | 'stop'): boolean {
   return host?.isDoing(action) === true;
 }
 
-/** Booted, or back from a pause, and not yet a member again. */
+/** Returns whether the daemon has booted or resumed from a stall, and is not a member yet. */
 function isJoining({ daemon }: Machine): boolean {
   if (daemon === undefined) return false;
   const stage = stageOf(daemon.engine.node);

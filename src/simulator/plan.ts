@@ -1,7 +1,7 @@
 /**
- * Everything that a run is made of, as data: the pair, the faults, and the seed of what wires, disks, agents and clocks
- * draw while nothing is wrong. A seed stands for the plan that is drawn from it; a plan can be written to a file, edited,
- * and run again.
+ * Defines a simulation plan: the pair's setup, the list of faults, and the seed for the normal variation of network,
+ * disks, agents and clocks. A plan fully determines a run. It is usually drawn from a seed, and can be written to a
+ * JSON file, edited and run again.
  */
 import { readFileSync } from 'node:fs';
 import { describeFault } from './faults/begin.ts';
@@ -12,18 +12,21 @@ import { plainSetup, type Setup } from './world/setup.ts';
 export interface Plan {
   readonly seed: number;
   readonly setup: Setup;
-  /** Services (`group#index`) whose script knows no status. */
+  /** The resources (`group#index`) whose script does not support `status`. */
   readonly mute: readonly string[];
-  /** Who is switched on at once, and how much later the other. */
+  /** The node that is powered on first, and the delay before the other. */
   readonly boot: { readonly first: string; readonly secondMs: number };
-  /** Afterwards everything is mended, and the pair must recover. */
+  /** The duration of the fault period. After it, everything is repaired and the pair must recover. */
   readonly faultsForMs: number;
   readonly faults: readonly Fault[];
-  /** What the faults are about, for the reader. */
+  /** A description of the faults, for the reader of the plan. */
   readonly theme?: string;
 }
 
-/** What a file or an argument may say: a list of faults alone, or any part of a plan. The rest is as in `base`. */
+/**
+ * Parses a plan that a developer edited. The text is a list of faults or any part of a plan, and `base` supplies the
+ * rest.
+ */
 export function editedPlan(base: Plan, text: string): Plan {
   const edited = JSON.parse(text) as readonly Fault[] | WrittenPlan;
   const plan = Array.isArray(edited)
@@ -34,12 +37,12 @@ export function editedPlan(base: Plan, text: string): Plan {
   return plan;
 }
 
-/** Whoever edits a list knows what it is about. */
+/** Removes the theme, which no longer describes an edited list of faults. */
 function withoutTheme({ theme: _, ...plan }: Plan): Plan {
   return plan;
 }
 
-/** The setup of a written plan names only what differs from a plain one. */
+/** A plan as it is written in a file. Its setup has only the values that differ from `plainSetup`. */
 export type WrittenPlan = Partial<Omit<Plan, 'setup'>> & { readonly setup?: Partial<Setup> };
 
 function readPlan(written: WrittenPlan, base: Plan): Plan {
@@ -64,7 +67,7 @@ export function loadPlan(file: string): Plan {
   return planOf(JSON.parse(readFileSync(file, 'utf8')) as WrittenPlan);
 }
 
-/** One line for each fault, so that a reader can strike some out. */
+/** Formats a plan as JSON with one fault per line, so that faults are easy to delete. */
 export function writtenPlan(plan: Plan): string {
   const { faults, setup, ...rest } = plan;
   const different = Object.entries(setup).filter(
@@ -75,7 +78,7 @@ export function writtenPlan(plan: Plan): string {
   return `${head.slice(0, -1)},\n"faults":[\n${list}\n]}\n`;
 }
 
-/** A line for the pair and one for each fault. */
+/** Formats a plan for people: one line for the pair and one for each fault. */
 export function describePlan({ seed, setup, faultsForMs, faults, boot, theme }: Plan): string[] {
   const groups = setup.groups
     .map((group) => `${group.key}@${group.owner}(${group.resources.map((resource) => resource.type[0]).join('')})`)

@@ -1,6 +1,7 @@
 /**
- * States that a run should reach now and then. A simulator that never gets there proves nothing about them, so the
- * standard run fails when one of these stays at zero.
+ * Lists and counts the simulator's coverage points: situations that runs should reach sometimes, such as a healed split
+ * brain. A simulator that never reaches a situation proves nothing about it, so the standard batch of runs fails if a
+ * counter stays at zero.
  */
 import { momentNames } from './moments.ts';
 
@@ -14,7 +15,7 @@ export const sometimesNames = [
   'receive buffer full',
   'datagram lost for its size',
   'adversary: play back',
-  'adversary: play back an earlier life',
+  'adversary: play back an earlier incarnation',
   'adversary: reflect',
   'adversary: mutate',
   'adversary: splice',
@@ -22,7 +23,7 @@ export const sometimesNames = [
   'adversary: foreign cluster',
   'adversary: clash of names',
   'adversary: cloned machine',
-  // what happened to a node
+  // faults of a node
   'power lost',
   'daemon killed',
   'state restored from a backup',
@@ -32,7 +33,7 @@ export const sometimesNames = [
   'clock too slow',
   'daemon stopped',
   'both nodes at once',
-  'own pause noticed',
+  'stall detected',
   'rejoined after a pause',
   'guardian acted',
   'guardian killed an operation',
@@ -43,7 +44,7 @@ export const sometimesNames = [
   'power lost with a write under way',
   'power lost between two steps of a write',
   'unfinished write survived',
-  'bit spoilt on the disk',
+  'bit flipped on the disk',
   'damaged file, older copy used',
   'daemon refused to start on its disk',
   'older peer generation after bit rot',
@@ -63,25 +64,25 @@ export const sometimesNames = [
   'start failed on both nodes',
   // monitoring
   'service died by itself',
-  'status lied',
+  'status was wrong',
   'restarted in place',
   'restart in place failed',
   'restart in place overtaken',
   'given up after failures',
-  'nobody else could run it',
+  'peer could not run it',
   'runs nowhere',
   'status unreliable',
   'status unknown',
   'unmanaged',
   'managed again',
-  'unmanaged group let go of',
+  'unmanaged group stopped',
   'unmanaged group adopted',
   'died while unmanaged',
   // decisions
   'start: peerConfirmedStopped',
   'start: peerShutDown',
   'start: guardianStopped',
-  'guardian spoke',
+  'guardian sent a report',
   'guardian was waited for',
   'start: unprotected, peer seen',
   'start: unprotected, peer not seen',
@@ -92,7 +93,7 @@ export const sometimesNames = [
   'withdrawal not yet acknowledged',
   // fencing
   'start: peerFenced',
-  'start on a false word',
+  'start on a false confirmation',
   'fence result confirmed',
   'fence result failed',
   'fence result unknown',
@@ -105,22 +106,22 @@ export const sometimesNames = [
   'fence device says nothing, does it later',
   'fence device hits the wrong node',
   'node reset by a fence device',
-  'node switched off by a fence device',
+  'node powered off by a fence device',
   'both nodes fenced each other',
-  'the other strikes first',
+  'the peer fences first',
   'fence effect after the peer was back',
   'fence devices on one node only',
   'fence devices changed',
-  'attempt to fence called back',
+  'attempt to fence cancelled',
   'operator refused by a fence device',
   'operator insisted against a fence device',
   'both off, the first with power serves',
   'daemon restarted while its peer hangs',
-  'fenced and alive, let go',
+  'fenced but alive, stopped everything',
   'waited for all',
   'operator confirmed that the peer is off',
   'operator was mistaken',
-  'double running (false word)',
+  'double running (false confirmation)',
   // operators
   'standby accepted',
   'standby refused',
@@ -148,7 +149,7 @@ export const sometimesNames = [
   'split found',
   'split yielded',
   'split healed',
-  'yielded to a deaf peer',
+  'yielded over a one-way link',
   'failed stop blocked a takeover',
   'guardian released before the peer started',
 ] as const;

@@ -1,4 +1,7 @@
-/** Every checker, fresh for one run. */
+/**
+ * Creates the checkers of one simulation run. A checker watches the simulated pair and reports a violation of one
+ * invariant (docs/internals/invariants.md). Checkers keep state, so every run needs new ones.
+ */
 
 import type { Checker } from './checker.ts';
 import { createObservations } from './observations.ts';

@@ -1,4 +1,12 @@
-/** What looks on while the world runs. A checker keeps to itself; it may only read, count, and object. */
+/**
+ * Defines the interface of the simulator's checkers, each of which watches one invariant, such as "no resource runs on
+ * both nodes". The checkers are the other files of this folder, and `all.ts` lists them.
+ */
+
+/**
+ * A checker observes a simulation run through these hooks, which the simulated world calls. It may read the world,
+ * count coverage points and report a violation with `world.violate`, but it must not change the run.
+ */
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { Machine } from '../world/machine.ts';
@@ -6,12 +14,12 @@ import type { Instance } from '../world/truth.ts';
 import type { World } from '../world/world.ts';
 
 export interface Checker {
-  /** Before the effect is carried out; transmissions are not shown. */
+  /** Called before an effect is carried out. Packet transmissions are not passed. */
   effect?(world: World, daemon: Daemon, effect: EngineEffect): void;
-  /** After a step and all its effects. `event` is undefined for timers. */
+  /** Called after a step of the core and all its effects. `event` is `undefined` for a timer step. */
   stepped?(world: World, daemon: Daemon, event: EngineEvent | undefined, effects: readonly EngineEffect[]): void;
   started?(world: World, node: number, instance: Instance): void;
-  /** A daemon or a guardian has given the agent host a stop, or an address to release. */
+  /** Called when a daemon or a guardian sends the agent host a stop, or an address to release. */
   stopOrdered?(world: World, machine: Machine, group: string): void;
   stopped?(world: World, node: number, instance: Instance): void;
 }

@@ -1,8 +1,11 @@
-/** Do the two nodes hear each other, by what their engines know? */
+/**
+ * Predicates that tell the simulator's checkers whether the two simulated nodes are in contact, according to their own
+ * state. Many invariants, such as the end of a split brain, apply only while they are.
+ */
 import { stageOf } from '../../core/node/state.ts';
 import type { World } from '../world/world.ts';
 
-/** Both processes run, and each has heard the other knowing its present incarnation. */
+/** Returns whether both daemons run and each has received a report that is addressed to its current incarnation. */
 export function hearEachOther(world: World): boolean {
   return world.machines.every(({ daemon, other }) => {
     if (daemon === undefined || !daemon.runs) return false;
@@ -18,7 +21,10 @@ export function hearEachOther(world: World): boolean {
   });
 }
 
-/** One of them at least hears the other as it is now: that is enough to end what both run. */
+/**
+ * Returns whether at least one node receives the keepalives of the other's current incarnation. That is enough to end a
+ * split brain.
+ */
 export function someoneHears(world: World): boolean {
   return world.machines.some(({ daemon, other }) => {
     if (daemon === undefined || !daemon.runs || !other.daemon?.runs) return false;
@@ -31,7 +37,7 @@ export function someoneHears(world: World): boolean {
   });
 }
 
-/** Besides, both take part. */
+/** Returns whether the nodes are in contact and both are members. */
 export function agree(world: World): boolean {
   return (
     hearEachOther(world) &&

@@ -1,6 +1,7 @@
 /**
- * L1 and L2: once nothing fails any more, both nodes agree and every group runs on exactly one of them, wholly, with
- * nothing left in between. Groups that an operator must look at first are named apart.
+ * Checks the liveness invariants L1 (recovery) and L2 (agreement) at the end of a simulation run. Once all faults are
+ * repaired, both nodes must agree, and every group must run completely on exactly one node within a time bound. Groups
+ * that need an operator, for example after a failed stop, can be exempted.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -12,10 +13,13 @@ import { ownershipOf, statementOf } from '../world/versions.ts';
 import type { World } from '../world/world.ts';
 import { agree } from './contact.ts';
 
-/** What is still missing; empty when all is well. `exceptFailed`: failed groups wait for an operator. */
+/**
+ * Returns the conditions that are not met yet, or an empty list if the pair has recovered. `exceptFailed` exempts the
+ * groups that wait for an operator.
+ */
 export function missing(world: World, exceptFailed: boolean): string[] {
   if (!agree(world)) return ['the nodes do not agree that both are members'];
-  // What has failed keeps others from running: the configuration orders them.
+  // In crm mode, a failed resource can keep others stopped through constraints.
   if (exceptFailed && world.machines.some(({ daemon }) => hasFailedInCrmMode(daemon!.engine.node))) return [];
   const problems: string[] = [];
   const [first, second] = world.machines;
@@ -36,7 +40,7 @@ export function missing(world: World, exceptFailed: boolean): string[] {
       ownershipOf(machine.daemon!.engine.node.groups.find((group) => group.configuration.key === key)!),
     );
     if (states.some(isInTransition)) {
-      problems.push(`${key}: still on its way (${states.join(' ')})`);
+      problems.push(`${key}: still in transition (${states.join(' ')})`);
       continue;
     }
     if (exceptFailed && (states.includes('stopFailed') || states.includes('startFailed'))) continue;
@@ -59,8 +63,9 @@ export function missing(world: World, exceptFailed: boolean): string[] {
         `${key}: ${running[0]} and ${running[1]} of ${resources.length} resources run (${states.join(' ')})`,
       );
     else if (states[owner] !== 'running' || isHeld(states[1 - owner]!))
-      problems.push(`${key}: the nodes say ${states.join(' ')}`);
-    else if (!toldEachOther(world, key, owner)) problems.push(`${key}: the nodes have not told each other`);
+      problems.push(`${key}: the nodes report ${states.join(' ')}`);
+    else if (!toldEachOther(world, key, owner))
+      problems.push(`${key}: the nodes have not reported its state to each other`);
   }
   problems.push(...leftovers(world, exceptFailed));
   return problems;
@@ -70,7 +75,7 @@ function hasFailedInCrmMode({ crm, groups }: NodeState): boolean {
   return crm !== undefined && (crm.failures.length > 0 || groups.some((group) => ownershipOf(group) === 'stopFailed'));
 }
 
-/** It was moved here from a group that could not be stopped. */
+/** Returns whether the resource was moved to this group from another group whose stop has failed. */
 function isStuckElsewhere(world: World, key: string, written: string): boolean {
   return world.machines.some(({ daemon }) =>
     daemon!.engine.node.groups.some(
@@ -82,7 +87,7 @@ function isStuckElsewhere(world: World, key: string, written: string): boolean {
   );
 }
 
-/** What no file names runs nowhere. */
+/** Returns the resources that still run although they are no longer configured. */
 function leftovers(world: World, exceptFailed: boolean): string[] {
   const named = world.files.groups.flatMap(({ resources }) => resources.map(({ written }) => written));
   return world.machines.flatMap(({ name, index, daemon }) =>
@@ -104,7 +109,10 @@ function toldEachOther(world: World, key: string, owner: number): boolean {
   });
 }
 
-/** An attempt whose answer is lost, the longest pause after it, and one round that works; then the fenced node boots. */
+/**
+ * Returns the worst-case time for fencing: an attempt whose result is lost, the longest back-off, one successful round,
+ * and the boot of the fenced node.
+ */
 function fencingMs({ fencing }: Setup): number {
   if (fencing === undefined) return 0;
   const answerGraceMs = 5000;
@@ -117,7 +125,10 @@ function fencingMs({ fencing }: Setup): number {
   );
 }
 
-/** Within this time after the last fault: wait for the peer, let every operation run into its timeout once, ask again. */
+/**
+ * Returns the time within which the pair must recover after the last fault. It allows for the wait for the peer, one
+ * timeout of every operation, and the retries.
+ */
 export function recoveryBoundUs({ setup, files, longestDeadtimeMs }: World): number {
   const size = Math.max(...files.groups.map((group) => group.resources.length));
   const operationsMs =

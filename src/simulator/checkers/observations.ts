@@ -1,4 +1,10 @@
-/** Counts the states that a run should reach now and then (sometimes.ts). Objects to nothing. */
+/**
+ * Counts coverage points during a simulation run: notable events, such as a healed split brain or a failed handover,
+ * that a batch of runs must reach at least once (`../sometimes.ts`). It uses the checker interface but never reports a
+ * violation.
+ */
+
+/** The coverage point that each log message counts. */
 
 import type { Problem } from '../../core/base/result.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
@@ -22,19 +28,19 @@ const ofLogCode: Readonly<Record<string, Sometimes>> = {
   'group-removed': 'group removed',
   'group-restarted': 'restarted in place',
   'monitor-gave-up': 'given up after failures',
-  'monitor-nobody-else': 'nobody else could run it',
+  'monitor-nobody-else': 'peer could not run it',
   'group-runs-nowhere': 'runs nowhere',
   'status-unreliable': 'status unreliable',
   'status-unknown': 'status unknown',
   'group-unmanaged': 'unmanaged',
-  'fenced-but-alive': 'fenced and alive, let go',
+  'fenced-but-alive': 'fenced but alive, stopped everything',
   'waiting-for-peer': 'waited for all',
   'operator-confirmed-off': 'operator confirmed that the peer is off',
   'confirm-off-device-says-on': 'operator refused by a fence device',
   'confirm-off-insisted': 'operator insisted against a fence device',
   'group-managed': 'managed again',
   'peer-still-stopping': 'guardian was waited for',
-  'unmanage-over': 'unmanaged group let go of',
+  'unmanage-over': 'unmanaged group stopped',
 };
 
 const runTwoReleases = ({ daemon, other }: Machine): boolean =>

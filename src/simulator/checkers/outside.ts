@@ -1,21 +1,21 @@
 /**
- * A node may count ping nodes as dead, and give its groups away for it, only when it was really cut off from them: not
- * because it slept itself, and not when nothing was wrong.
+ * A simulator checker for ping nodes and ipfail. A node may declare a ping node dead only if it was really cut off from
+ * it, or frozen, shortly before. It may hand over through ipfail only if the peer reaches more ping nodes.
  */
 import { usPerMs } from '../../core/base/types.ts';
 import type { World } from '../world/world.ts';
 import { type Checker, isLog } from './checker.ts';
 
-/** Answers under way, timers that are late, a process that is being started. */
+/** The allowance for replies in transit, late timers and a starting process. */
 const slackUs = 2_000_000;
 
 export function createOutside(): Checker {
   const lastCutUs = [Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY];
   const look = (world: World): void => {
-    // One that stands still asks nobody: what it had not heard before counts on when it runs again.
+    // A frozen machine sends no pings, so the replies that it missed still count after it resumes.
     for (const { index, frozen, thawedUs } of world.machines) {
       if (frozen || !world.network.reachesOutside(index)) lastCutUs[index] = world.nowUs;
-      // Nobody may have looked while it stood still.
+      // This checker may not have run while the machine was frozen.
       lastCutUs[index] = Math.max(lastCutUs[index]!, thawedUs);
     }
   };
@@ -25,10 +25,14 @@ export function createOutside(): Checker {
       const deadpingUs = world.setup.deadpingMs * usPerMs;
       const fineForUs = world.nowUs - lastCutUs[machine.index]!;
       if (isLog(effect, 'ping-node-dead') && fineForUs > deadpingUs + slackUs)
-        world.violate('outside', `${machine.name}: a ping node is dead, which it could reach all the time`);
+        world.violate('outside', `${machine.name}: declares a ping node dead that was reachable all the time`);
       if (!isLog(effect, 'ipfail-gives')) return;
       const { ours, theirs } = effect.message.fields;
-      if (Number(ours) >= Number(theirs)) world.violate('outside', `${machine.name}: gives with ${ours} to ${theirs}`);
+      if (Number(ours) >= Number(theirs))
+        world.violate(
+          'outside',
+          `${machine.name}: hands over although it reaches ${ours} ping nodes and the peer ${theirs}`,
+        );
     },
     stepped: (world) => look(world),
   };

@@ -1,19 +1,22 @@
-/** F2: after an own pause longer than the deadtime nothing is done before the managed addresses are released. */
+/**
+ * A simulator check for stalls. A daemon that was not scheduled for longer than its deadtime must release its managed
+ * addresses as soon as it resumes, because the peer may have taken over. Violations are reported under the label F2.
+ */
 import { isUnmanaged } from '../../core/node/groups/maintenance.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { Instance } from '../world/truth.ts';
 import type { World } from '../world/world.ts';
 
-/** Called when a process runs again; the function it returns is called when it has caught up. */
+/** Call this when a daemon resumes, and call the returned function after the daemon has processed its backlog. */
 export function expectRelease(world: World, daemon: Daemon): () => void {
   const { transport } = daemon.engine;
   const { machine } = daemon;
   const gapUs = machine.clock() - transport.lastKeepaliveUs;
   const slept = transport.started && !transport.paused && gapUs > transport.ownDeadtime.deadtimeMs * 1000;
   if (!slept) return () => {};
-  world.count('own pause noticed');
+  world.count('stall detected');
   const { node } = daemon.engine;
-  // S21: an unmanaged address stays.
+  // S21 (unmanaged means untouched): an unmanaged address stays.
   const held: readonly Instance[] = [...world.truth.all(machine.index)].filter(
     ({ isAddress, group }) => isAddress && !node.groups.some((each) => each.key === group && isUnmanaged(node, each)),
   );
@@ -23,7 +26,7 @@ export function expectRelease(world: World, daemon: Daemon): () => void {
       if (world.truth.find(machine.index, written) === undefined || machine.host?.isAt(written)) continue;
       const known = daemon.engine.node.groups.find((candidate) => candidate.configuration.key === group);
       if (known?.snapshot.value === 'stopFailed' || known?.snapshot.value === 'stopped') continue;
-      world.violate('F2', `${machine.name}: slept ${gapUs} us and still holds ${group}#${index}`);
+      world.violate('F2', `${machine.name}: stalled for ${gapUs} us and still has ${group}#${index}`);
     }
   };
 }

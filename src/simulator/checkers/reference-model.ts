@@ -1,15 +1,17 @@
 /**
- * A second opinion on every start. It knows nothing of the node's state: only the packets that reached it, the packets
- * that it sent, what its operators and fence devices told it, and its clock. From these alone it answers whether the
- * evidence that a start carries exists and permits it:
+ * An independent model that checks the evidence of every start in a simulation (S2, every start has evidence).
  *
- *   peerConfirmedStopped  that very report arrived, meant for this incarnation, none that was accepted is newer, it does
- *                         not hold the group, and it has read that our last offer of it was withdrawn
- *   peerShutDown          that incarnation has said goodbye
- *   guardianStopped       the guardian of that incarnation has spoken to this one, and did not name the group any more
- *   peerFenced            a device confirmed, in answer to a request of this node, and nothing newer was accepted since
- *   operator              an operator has spoken to this daemon
- *   unprotected           no fence devices, and no lease of the peer runs any more
+ * It does not use the node's ownership logic. It sees only the packets that the node received and sent, the results of
+ * operators and fence devices, and the clock. From these it decides whether the evidence of a start exists and permits
+ * the start:
+ *
+ * - `peerConfirmedStopped`: that report arrived, is addressed to this incarnation and is the newest accepted one. It
+ *   shows the group as stopped, and it acknowledges the withdrawal of our last offer.
+ * - `peerShutDown`: that incarnation of the peer announced a clean shutdown.
+ * - `guardianStopped`: the guardian of that incarnation sent a report that no longer lists the group.
+ * - `peerFenced`: a device confirmed a request of this node, and no newer incarnation was accepted since.
+ * - `operator`: an operator sent this daemon a cleanup or a confirmation.
+ * - `unprotected`: there are no fence devices, and the peer's deadtime has expired.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -31,7 +33,7 @@ type Start = Extract<EngineEffect, { type: 'operation' }>;
 interface Lease {
   readonly deadtimeMs: number;
   readonly generation: number;
-  /** A status that comes after a later one says nothing any more. */
+  /** The sequence number of the keepalive. A keepalive that arrives after a newer one does not extend the lease. */
   readonly sequence: number;
   readonly untilUs: number;
 }
@@ -40,27 +42,32 @@ const reportsMax = 400;
 
 export class ReferenceModel {
   readonly #daemon: Daemon;
-  /** By generation and version, as they arrived. */
+  /** The reports that arrived, by generation and version. */
   readonly #reports = new Map<string, Report>();
-  /** Highest version of each incarnation of the peer that this node has acted on. */
+  /** The highest report version that this node accepted from each incarnation of the peer. */
   readonly #accepted = new Map<number, number>();
   readonly #saidGoodbye = new Set<number>();
-  /** By generation: the newest word of its guardian. */
+  /** The newest guardian report of each generation. */
   readonly #guardians = new Map<number, { readonly number: number; readonly holds: string }>();
-  /** Of each group: the report of ours that first did not offer it any more; Infinity while the last one did. */
+  /**
+   * For each group, the version of our first report that no longer offered it. It is Infinity while the group is
+   * offered.
+   */
   readonly #withdrawnAt = new Map<string, number>();
   readonly #packets = new WholePackets();
   #highestSent = 0;
   #lease: Lease | undefined;
-  /** The newest status of a life that was not on the disk yet: it is taken when that is, without arriving again. */
+  /** The newest keepalive of a generation that is not yet on disk. The node accepts it when the write finishes. */
   #held: Pick<Lease, 'generation' | 'sequence'> | undefined;
   #highestAccepted = 0;
   #generation: number;
   #operatorSpoke = false;
   #requests = new Set<number>();
-  /** By what the peer said last, or the disk, one of the two has fence devices. */
+  /** Whether either node has fence devices, according to the peer's last keepalive or the stored record. */
   #pairIsFenced = false;
-  /** Highest incarnation accepted when a device, or the disk, said that the peer is off. */
+  /**
+   * The highest accepted generation at the time when a device, or the stored record, confirmed that the peer is off.
+   */
   #proven: number | undefined;
 
   constructor(daemon: Daemon) {
@@ -68,7 +75,7 @@ export class ReferenceModel {
     this.#generation = daemon.engine.transport.generation;
   }
 
-  /** Around the step that takes a datagram. */
+  /** Wraps the step in which the daemon processes a datagram. */
   arrives(bytes: Uint8Array, take: () => void): void {
     const { transport } = this.#daemon.engine;
     const packet = this.#read(bytes);
@@ -85,7 +92,7 @@ export class ReferenceModel {
       this.#hold(packet!);
     if (!isFromPeer || (transport.accounts.counters.accepted ?? 0) === before) return;
     const { generation } = packet;
-    // Also what it said before it knew of our present life.
+    // This includes packets that the peer sent before it knew our current incarnation.
     this.#highestAccepted = Math.max(this.#highestAccepted, generation);
     if (packet.type === 'status') this.#readRule(packet, isForUs);
     if (!isForUs) return;
@@ -94,7 +101,7 @@ export class ReferenceModel {
       this.#accepted.set(generation, report.version);
   }
 
-  /** Before the step: what operators, devices and the disk say. */
+  /** Records an event from an operator, a fence device or the disk, before the daemon processes it. */
   takes(event: EngineEvent | undefined): void {
     if (event?.to !== 'node') return;
     const { event: what } = event;
@@ -111,16 +118,19 @@ export class ReferenceModel {
 
   does(effect: EngineEffect): void {
     if (effect.type === 'fence') this.#requests.add(effect.attempt);
-    // What follows the first resource of a group follows from the same decision.
+    // Only the first resource of a group needs evidence, because the others follow from the same decision.
     if (effect.type !== 'operation' || effect.operation.action !== 'start' || effect.operation.index > 0) return;
     if (effect.evidence !== undefined) this.#judge(effect, effect.evidence);
   }
 
-  /** Each of its packets once; a second link carries the same. */
+  /**
+   * Records a packet that the daemon sends. It is called for one link only, because the other links carry the same
+   * packets.
+   */
   sends(bytes: Uint8Array): void {
     const packet = this.#read(bytes);
     const report = packet === undefined ? undefined : decodeReport(packet.message);
-    // What is sent again because it was lost has been overtaken, and nobody reads it after what is newer.
+    // A retransmitted old report is ignored, as the peer ignores it after a newer one.
     if (report === undefined || report.version < this.#highestSent) return;
     this.#highestSent = report.version;
     for (const { key, ownership } of report.groups) {
@@ -130,7 +140,9 @@ export class ReferenceModel {
     }
   }
 
-  /** One that was only waiting to be written down counts as well: its first packet was taken when it had been. */
+  /**
+   * Returns the highest generation of the peer. It includes one that was accepted only after its disk write finished.
+   */
   #highestKnown(): number {
     return Math.max(this.#highestAccepted, this.#daemon.engine.transport.peer?.generation ?? 0);
   }
@@ -151,21 +163,24 @@ export class ReferenceModel {
       case 'peerConfirmedStopped':
         return this.#refusedByReport(group, evidence);
       case 'peerShutDown':
-        return this.#saidGoodbye.has(evidence.peerGeneration) ? undefined : 'no goodbye has arrived';
+        return this.#saidGoodbye.has(evidence.peerGeneration) ? undefined : 'the peer announced no shutdown';
       case 'guardianStopped':
         return this.#refusedByGuardian(group, evidence.peerGeneration);
       case 'operator':
-        return this.#operatorSpoke ? undefined : 'no operator has spoken';
+        return this.#operatorSpoke ? undefined : 'no operator confirmed it';
       case 'peerFenced':
         if (this.#proven === undefined) return 'no device has confirmed';
-        return this.#highestAccepted > this.#proven ? 'a newer incarnation was heard since' : undefined;
+        return this.#highestAccepted > this.#proven ? 'a newer incarnation was accepted since' : undefined;
       case 'unprotected':
         if (engine.node.options.fencing !== undefined || this.#pairIsFenced) return 'there are fence devices';
         return this.#hasLease(machine.clock(), engine.node.peer.generation) ? 'its lease still runs' : undefined;
     }
   }
 
-  /** Raised by any word, given up only with one that was meant for this incarnation. */
+  /**
+   * Tracks whether the pair requires fencing. Any keepalive can set the rule, but only one addressed to this
+   * incarnation can clear it.
+   */
   #readRule({ message }: VerifiedPacket, isForUs: boolean): void {
     const said = textOf(message, 'pbprot') ?? 'silence';
     if (said !== 'silence' && !said.startsWith('proof unconfigured')) this.#pairIsFenced = true;
@@ -180,10 +195,10 @@ export class ReferenceModel {
 
   #refusedByGuardian(group: string, generation: number): string | undefined {
     const word = this.#guardians.get(generation);
-    if (word === undefined) return 'no guardian has spoken';
-    if (this.#highestAccepted > generation) return 'a newer incarnation was heard since';
+    if (word === undefined) return 'no guardian report has arrived';
+    if (this.#highestAccepted > generation) return 'a newer incarnation was accepted since';
     const named = word.holds.split(' ').map((hold) => hold.slice(2));
-    return named.includes(group) || named.includes('*') ? 'its guardian was still at it' : undefined;
+    return named.includes(group) || named.includes('*') ? 'its guardian was still stopping it' : undefined;
   }
 
   #refusedByReport(
@@ -197,17 +212,19 @@ export class ReferenceModel {
     if (newest > version) return `report ${newest} is newer than ${version}`;
     const statement = report.groups.find(({ key }) => key === group);
     if (statement === undefined) return 'the report does not name the group';
-    if (isHeld(statement.ownership)) return `the report says ${statement.ownership}`;
+    if (isHeld(statement.ownership)) return `the report shows ${statement.ownership}`;
     const ours = this.#daemon.engine.node.groups.find(({ configuration }) => configuration.key === group)!;
     const owner = effectiveOwner(ours.configuration.owner, statement.owner);
     if (found !== true && owner !== this.#daemon.machine.name && !isOffered(statement.ownership))
       return 'it is neither ours nor offered';
     const withdrawnAt = this.#withdrawnAt.get(group);
-    if (withdrawnAt !== undefined && report.ack < withdrawnAt) return 'it may still take up our last offer';
+    if (withdrawnAt !== undefined && report.ack < withdrawnAt) return 'the peer may still accept our last offer';
     return undefined;
   }
 
-  /** A lease ends with its life: of one that follows it, the first packet is accepted when its generation is on disk. */
+  /**
+   * Returns whether the peer's deadtime is still running. A lease ends when a newer generation of the peer is accepted.
+   */
   #hasLease(nowUs: number, acceptedGeneration: number): boolean {
     return this.#lease !== undefined && this.#lease.generation >= acceptedGeneration && nowUs < this.#lease.untilUs;
   }
@@ -218,12 +235,12 @@ export class ReferenceModel {
 
   #extend(packet: VerifiedPacket, nowUs: number): void {
     const { generation, sequence } = packet;
-    // A recording of an earlier life prolongs nothing.
+    // A replayed packet of an earlier incarnation does not extend the lease.
     if (this.#lease !== undefined && generation < this.#lease.generation) return;
     if (this.#lease?.generation === generation && sequence <= this.#lease.sequence) return;
     if (this.#held?.generation === generation && sequence < this.#held.sequence) return;
-    // A peer whose deadtime grows lives by the shorter one until this node has said that it knows: the packet that told of
-    // the longer one may be among those that were dropped while its generation was written down.
+    // When the peer raises its deadtime, the shorter one applies until this node acknowledges the change. The packet
+    // with the longer deadtime may have been dropped while the generation was being written to disk.
     const sameLife = this.#lease?.generation === generation;
     const deadtimeMs = Math.min(deadtimeOf(packet), sameLife ? this.#lease!.deadtimeMs : Number.POSITIVE_INFINITY);
     this.#lease = { generation, sequence, deadtimeMs, untilUs: nowUs + deadtimeMs * usPerMs };
@@ -245,7 +262,9 @@ export class ReferenceModel {
     this.#reports.delete(oldest!);
   }
 
-  /** A new incarnation of its own: what was said to the old one proves nothing. */
+  /**
+   * Resets the model when this node rejoins as a new incarnation, because evidence for the old one is no longer valid.
+   */
   #forget(generation: number): void {
     this.#generation = generation;
     this.#reports.clear();

@@ -1,10 +1,16 @@
-/** What follows a failed action of an agent: it is not repeated at a high rate, and a failed migration is not continued. */
+/**
+ * A simulator checker for the reaction to failed agent actions. A failed action must not be retried at a high rate
+ * (S18, bounded resources), and `migrate_from` must not follow a failed `migrate_to` (S1, single owner).
+ */
 import { usPerSecond } from '../../core/base/types.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { Checker } from './checker.ts';
 
-/** The first attempt, its immediate retry, and as many again for an operator's cleanup or a lost peer. */
+/**
+ * The limit allows the first attempt, its immediate retry, and two more after an operator's cleanup or the loss of the
+ * peer.
+ */
 const failuresPerSecondMax = 4;
 
 export function createRetries(): Checker {

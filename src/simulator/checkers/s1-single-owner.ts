@@ -1,11 +1,13 @@
 /**
- * S1: a resource never runs on both nodes. Without fencing, a takeover on silence cannot promise that, and does not:
- * double running is allowed as long as one of the two was started on `unprotected` evidence and the nodes have not
- * agreed about it since. Such overlaps are counted, and must end soon after the nodes hear each other. Where one of the
- * two has fence devices, and both know, only a false word excuses them.
+ * The simulator's checker for S1 (single owner): a resource never runs on both nodes.
  *
- * One promise holds even then: when only a daemon died, its guardian has released the addresses before the peer starts,
- * and keeps reporting the services that it is still stopping.
+ * A takeover without fencing cannot guarantee this. An overlap is therefore allowed if one of the two instances was
+ * started on `unprotected` evidence and the nodes have not agreed on its owner since. Such overlaps are counted, and
+ * must end soon after the nodes are in contact again. If a node has fence devices and both nodes know it, only a false
+ * confirmation excuses an overlap.
+ *
+ * One rule holds even without fencing. If only the daemon died, its guardian must release the addresses before the peer
+ * starts them, and must keep reporting the resources that it is still stopping.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -37,8 +39,10 @@ export function createSingleOwner(): Checker {
         return;
       }
       if (rule.holds(world) && !world.machines.some((each) => world.fences.isLiedAbout(each)))
-        world.violate('S1', `${name} runs on both nodes, and one of them has fence devices that tell the truth`);
-      world.count(world.setup.fencing === undefined ? 'double running (unprotected)' : 'double running (false word)');
+        world.violate('S1', `${name} runs on both nodes, although one of them has fence devices that report correctly`);
+      world.count(
+        world.setup.fencing === undefined ? 'double running (unprotected)' : 'double running (false confirmation)',
+      );
       overlapSinceUs.set(name, world.nowUs);
       guardianWasInTime(world, node, instance, other);
     },
@@ -57,7 +61,10 @@ export function createSingleOwner(): Checker {
   };
 }
 
-/** While either node has fence devices, silence permits nothing to both: since when they know that of each other. */
+/**
+ * Tracks since when both nodes have known that one of them has fence devices. From then on, neither may take over
+ * without fencing.
+ */
 class PairRule {
   #sinceUs: number | undefined;
   #agreedUs = 0;
@@ -69,14 +76,20 @@ class PairRule {
     this.#agreedUs = world.nowUs;
   }
 
-  /** Also through any silence after that. */
+  /**
+   * Returns whether the rule has been known long enough to bind both nodes. It stays in effect during a later
+   * partition.
+   */
   holds(world: World): boolean {
     const toldUs = 3 * world.longestDeadtimeMs * usPerMs + world.longestDelayUs;
     return this.#sinceUs !== undefined && this.#agreedUs - this.#sinceUs > toldUs;
   }
 }
 
-/** What both nodes agree upon is nobody's unproven claim any more. */
+/**
+ * Clears the `unprotected` flag of each instance whose owner both nodes now agree on. A later overlap is then a
+ * violation.
+ */
 function clearTags(world: World): void {
   for (const machine of world.machines) {
     for (const instance of world.truth.all(machine.index)) {
@@ -98,14 +111,20 @@ function overlapsEnd(world: World, { machine }: Daemon, since: Map<string, numbe
     (setup.stopTimeoutMs + setup.startTimeoutMs);
   const boundUs = (2 * world.longestDeadtimeMs + 1000 + stopsMs) * usPerMs;
   for (const [name, sinceUs] of since) {
-    // It is tried again when an operator says so, and gets its time then.
+    // The time limit starts again when an operator makes a new stop possible.
     if (isStuck(world, name) || hasNothingInCommon(world, name)) since.set(name, world.nowUs);
     else if (world.nowUs - Math.max(sinceUs, contactSinceUs) >= boundUs)
-      world.violate('S1', `${machine.name}: ${name} still runs on both nodes although one of them hears the other`);
+      world.violate(
+        'S1',
+        `${machine.name}: ${name} still runs on both nodes although one of them receives the other's keepalives`,
+      );
   }
 }
 
-/** Apart, one node renamed it and the other gave it other parameters: until they share a configuration these are two resources. */
+/**
+ * Returns whether, during a partition, one node renamed the resource and the other changed its parameters. Until they
+ * share a configuration, the nodes treat these as two resources.
+ */
 function hasNothingInCommon(world: World, name: string): boolean {
   const [one, other] = world.machines.map(({ index, daemon }) => {
     const key = world.truth.find(index, name)?.group;
@@ -118,7 +137,7 @@ function hasNothingInCommon(world: World, name: string): boolean {
   return one.digest !== other.digest && one.key !== other.key && one.args !== other.args;
 }
 
-/** A stop that fails is reported as such and stays; nothing can end that but an operator. */
+/** Returns whether a stop of the resource has failed or may fail. Only an operator can end such an overlap. */
 function isStuck(world: World, name: string): boolean {
   return world.machines.some(({ index, daemon, agents }) => {
     const key = world.truth.find(index, name)?.group;
@@ -127,7 +146,10 @@ function isStuck(world: World, name: string): boolean {
   });
 }
 
-/** The other node's daemon is dead, its guardian is well, and our last news of it was its last keepalive. */
+/**
+ * Checks the guardian's guarantee. It applies if the peer's daemon is dead, its guardian works, and this node received
+ * its last keepalive.
+ */
 function guardianWasInTime(world: World, node: number, instance: Instance, other: Instance): void {
   const there = world.machines[1 - node]!;
   const here = world.machines[node]!;
@@ -139,14 +161,14 @@ function guardianWasInTime(world: World, node: number, instance: Instance, other
     other.sinceUs > there.lastBeatUs
   )
     return;
-  // Back from a silence that was only a cut, with its last breath: they are about to settle that.
+  // A last keepalive arrived after a partition, so the nodes are about to resolve the split brain in the normal way.
   if (here.daemon?.engine.node.peer.presence === 'up') return;
   const peer = here.daemon?.engine.transport.peer;
   if (peer === undefined || here.clockOf(there.lastBeatUs) > peer.lastStatusUs) return;
   if (!other.isAddress) {
     const isReporting = world.nowUs - there.host.reportedUs <= there.worldUsFor(reportIntervalUs);
     if (!isReporting && there.host.incarnationWithListener !== undefined)
-      world.violate('S1', `guardian silent: the peer started ${instance.written} and was not told that it still runs`);
+      world.violate('S1', `guardian silent: the peer started ${instance.written} without a report that it still runs`);
     return;
   }
   if (there.agents.faults.stopFails > 0 || there.agents.faults.slow > 0 || there.agents.broken.size > 0) return;

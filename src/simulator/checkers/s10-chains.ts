@@ -1,6 +1,7 @@
 /**
- * S10 between resources of crm mode: what rests on another one is started only where that runs, and stopped before it. Addresses
- * that are released at once, for S1, are out of turn on purpose.
+ * The simulator's checker for S10 (order) between resources in crm mode. A resource that is ordered after another may
+ * start only where that one runs, and must stop before it. An urgent release of addresses is exempt, because S1 (single
+ * owner) takes precedence.
  */
 import { crmResource } from '../../core/config/crm-configuration.ts';
 import { stageOf } from '../../core/node/state.ts';
@@ -15,7 +16,8 @@ export function createChains(): Checker {
       const { action, group } = effect.operation;
       const orders = machine.files.orders ?? [];
       if (machine.host?.alive !== true || machine.host.acted) return;
-      // What runs already is only taken into the cluster's care, and what does not run is no loss.
+      // Starting a running resource only adopts it, and stopping a stopped one changes nothing, so order does not
+      // matter for these.
       const isThere = world.truth.ofGroup(machine.index, group).length > 0;
       const missing = orders.filter(([first, then]) => then === group && !isUp(daemon, first)).map(([first]) => first);
       if (action === 'start' && !isThere && missing.length > 0)
@@ -29,13 +31,13 @@ export function createChains(): Checker {
   };
 }
 
-/** As far as the node knows: a service that has ended by itself is found out later. */
+/** Returns whether the node considers the resource running. It may not have noticed yet that the resource has died. */
 const isUp = ({ engine }: Daemon, key: string): boolean =>
   engine.node.groups.some((group) => group.key === key && group.ownership === 'running');
 
 /**
- * What somebody has taken in hand is his, also when what it rests on has to go (S21), as with is-managed=false. But a node that
- * leaves stops it as well, so in its turn.
+ * Returns whether resource `key` must stop before `base` does. An unmanaged resource keeps running even if `base` stops
+ * (S21), except on a node that is shutting down.
  */
 function isToStop(daemon: Daemon, key: string, base: string): boolean {
   const group = daemon.engine.node.groups.find((each) => each.key === key);
@@ -43,7 +45,7 @@ function isToStop(daemon: Daemon, key: string, base: string): boolean {
   return group?.ownership === 'running' && (group.unmanaged === undefined || isLeavingInOrder(daemon, base));
 }
 
-/** And not giving way in a split. */
+/** Returns whether the stop is part of a planned shutdown, rather than the resolution of a split brain. */
 function isLeavingInOrder({ engine: { node } }: Daemon, key: string): boolean {
   if (stageOf(node) !== 'leaving') return false;
   const plan = node.crm?.plan;

@@ -1,7 +1,8 @@
 /**
- * S10: a group is started from left to right and stopped from right to left, whatever interrupts it: no part is begun
- * while one before it is not up, none is let go while one behind it is. By what the node asks of its host and is told.
- * Addresses that are released at once, for S1, are out of turn on purpose.
+ * The simulator's checker for S10 (order) within a group. A resource may start only after the resources before it in
+ * the group, and may stop only after those behind it, whatever interrupts the sequence. The checker compares the
+ * daemon's operations with the agent host's inventory. An urgent release of addresses is exempt, because S1 (single
+ * owner) takes precedence.
  */
 import type { Daemon } from '../world/daemon.ts';
 import type { World } from '../world/world.ts';
@@ -13,7 +14,7 @@ export function createOrder(): Checker {
       if (effect.type !== 'operation') return;
       const { action, group, resource } = effect.operation;
       if (action !== 'start' && action !== 'stop') return;
-      // The release before starts what stands behind a resource that a change has left out.
+      // The previous release starts the resources that follow one that failed to start after a reload.
       if (action === 'start' && daemon.machine.version === 'previous') return;
       const state = daemon.engine.node.groups.find(({ configuration }) => configuration.key === group);
       if (state === undefined) return;
@@ -22,7 +23,7 @@ export function createOrder(): Checker {
       if (place < 0) return;
       const before = resources.slice(0, place).filter((each) => !state.beingRemoved.includes(each));
       if (action === 'start') startsInTurn(world, daemon, group, before, resource.written);
-      // While it is changed in place, an address comes and goes by itself.
+      // While a reload changes the group in place, single resources may stop out of order.
       else if (state.beingRemoved.length === 0 && state.configuration === state.wanted)
         stopsInTurn(world, daemon, group, resources.slice(place + 1), resource.written);
     },
@@ -53,7 +54,7 @@ function startsInTurn(
   written: string,
 ): void {
   const { host } = machine;
-  // A guardian that has acted refuses every start until the daemon knows of it.
+  // After the guardian has stopped everything, it refuses every start until the daemon acknowledges that.
   if (host?.alive !== true || host.acted) return;
   const missing = before.filter((each) => host.inventory.get(each.written) === undefined);
   if (missing.length > 0)

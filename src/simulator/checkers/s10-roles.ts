@@ -1,6 +1,7 @@
 /**
- * S10 for promotable clones: what is promoted runs, and is demoted before it is stopped. An agent that was killed in the middle of
- * its stop, or a service that ended by itself, takes its role along.
+ * The simulator's checker for S10 (order) in promotable clones. Only a running instance may be promoted, and a promoted
+ * instance must be demoted before it is stopped. An instance that dies, or whose stop is killed, loses its role without
+ * a demotion.
  */
 import { promotedSuffix } from '../../core/config/crm-configuration.ts';
 import type { Checker } from './checker.ts';
@@ -13,7 +14,7 @@ export function createRoles(): Checker {
       const role = engine.node.groups.find(({ configuration }) => configuration.roleOf === group);
       if (role === undefined) return;
       if (world.truth.ofGroup(machine.index, role.key).length === 0) return;
-      // One that cannot be demoted is stopped as it is.
+      // An instance whose demotion has failed is stopped anyway.
       if (role.ownership !== 'stopFailed')
         world.violate('S10', `${machine.name}: stops ${group}, which is promoted (${role.ownership})`);
     },

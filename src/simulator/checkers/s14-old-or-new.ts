@@ -1,25 +1,29 @@
 /**
- * S14: what a daemon reads when it begins is what an earlier one wrote last, or what it was writing when it died: never
- * an older one, never a mixture, never nothing. And a generation is used once (S16). Told by the disk of each machine.
+ * The simulator's checker for S14 (atomic files). A starting daemon must read either the last content that its
+ * predecessor wrote, or the content that it was writing when it died. It must never read an older version, a mixture or
+ * nothing. The checker also verifies that a generation number is never used twice (S16, no replay). Each simulated disk
+ * has one instance and reports every read and write to it.
  */
+
+/** The contents that one file may legitimately have. */
 import { peersFile } from '../../daemon/state/records.ts';
 import type { Machine } from '../world/machine.ts';
 
 interface Versions {
-  /** Of which the daemon was told that it is durable. */
+  /** The last content whose write was reported as durable. */
   sure: string | undefined;
-  /** Begun since; some of them may have got there. */
+  /** The contents whose writes began after that. Any of them may have reached the disk. */
   possible: string[];
-  /** Of a backup, and not read since: nobody knows what is in it. */
+  /** Set after a restore from a backup, until the file is read. Any content is then allowed. */
   unknown: boolean;
-  /** Those before `sure`: one of them stands in for a spoilt copy. */
+  /** Earlier contents. One of them is read if the current copy is corrupted. */
   before: (string | undefined)[];
 }
 
 const olderKept = 16;
 const identity = ['hb_generation', 'pairbeat-identity'] as const;
 
-/** What has no checksum of its own has a copy that has one. */
+/** The two identity files, each mapped to the file that serves as its second copy. */
 const copyOf: Readonly<Record<string, string>> = {
   hb_generation: 'pairbeat-identity',
   'pairbeat-identity': 'hb_generation',
@@ -29,11 +33,14 @@ export class OldOrNew {
   readonly #machine: Machine;
   readonly #files = new Map<string, Versions>();
   readonly #spoilt = new Set<string>();
-  /** When the latest write of it began: what is spoilt later may be the copy that this write makes. */
+  /**
+   * The files that were already corrupted when their latest write began. That write repairs them; a later corruption
+   * may hit the new copy.
+   */
   readonly #spoiltBefore = new Set<string>();
   #generation = 0;
   #isRestored = false;
-  /** A spoilt copy made this machine forget which incarnation of its peer it has believed. */
+  /** Set when a corrupted file made this machine forget the peer generation that it had accepted. */
   peersAreOld = false;
 
   constructor(machine: Machine) {
@@ -45,7 +52,7 @@ export class OldOrNew {
     this.#writeBegins(name);
   }
 
-  /** A new generation is being written down. */
+  /** Records that a new generation is being written. */
   generating(): void {
     for (const name of identity) this.#writeBegins(name);
   }
@@ -62,7 +69,7 @@ export class OldOrNew {
   written(name: string, bytes: Uint8Array): void {
     const versions = this.#of(name);
     const text = textOf(bytes);
-    // One that is said to have failed may have got there all the same, and be the older copy now.
+    // A write that was reported as failed may still have reached the disk, and may now be the previous copy.
     const overtaken = versions.possible.splice(0, versions.possible.indexOf(text) + 1).slice(0, -1);
     versions.before = withOlder(versions.before, [versions.sure, ...overtaken]);
     versions.sure = text;
@@ -81,13 +88,13 @@ export class OldOrNew {
       this.#machine.world.violate('S14', `${this.#machine.name}: ${name} reads as ${found}, not as ${versions.sure}`);
     if (versions.possible.includes(found ?? '')) this.#machine.world.count('unfinished write survived');
     else if (found !== versions.sure && name === peersFile) this.peersAreOld = true;
-    // What did not get to be the file itself may have become its older copy.
+    // A content that did not become the file may have become its previous copy.
     versions.before = withOlder(versions.before, [versions.sure, ...versions.possible]);
     versions.sure = found;
     versions.possible = [];
   }
 
-  /** From a backup: whatever it holds was true once. */
+  /** Records a restore from a backup, after which any earlier content is allowed. */
   restored(): void {
     this.#files.clear();
     this.#spoilt.clear();
@@ -107,16 +114,16 @@ export class OldOrNew {
     for (const name of identity) this.#writeEnds(name);
   }
 
-  /** Nothing was wrong with the disk, and yet. */
+  /** Reports a violation: the daemon refused to start although the disk had no fault. */
   refused(code: string): void {
     this.#machine.world.violate('S14', `${this.#machine.name}: cannot start on a disk that works: ${code}`);
   }
 
-  /** What may be spoilt: one of two copies, while the other is whole. */
+  /** Returns the files that a fault may corrupt: those that have a second, intact copy. */
   copies(exists: (name: string) => boolean): string[] {
-    // A backup may have a spoilt copy of its own.
+    // A backup may already contain a corrupted copy.
     if (this.#isRestored) return [];
-    // The very first generation of a node is in one file before it is in both.
+    // At a node's first start, the generation is briefly in only one of the two files.
     const ofIdentity = identity.every(exists) ? identity : [];
     const all = [...ofIdentity, ...[...this.#files.keys()].filter((name) => exists(`${name}.previous`))];
     return all.filter((name) => !this.#spoilt.has(name) && !this.#spoilt.has(copyOf[name] ?? ''));
@@ -136,7 +143,7 @@ export class OldOrNew {
   }
 }
 
-/** Each once, the newest last. */
+/** Appends versions to the history without duplicates, newest last. */
 function withOlder(before: Versions['before'], more: Versions['before']): Versions['before'] {
   const others = before.filter((each) => !more.includes(each));
   return [...others, ...more].slice(-olderKept);

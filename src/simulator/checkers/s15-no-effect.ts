@@ -1,15 +1,18 @@
 /**
- * S15 and S17: what was not sent by the peer under a key of the pair, or bears this node's own name, changes nothing and
- * causes nothing but a line in the log. S16: no message acts twice, whatever is played back and whoever was restarted.
+ * The simulator's checks for packets from an attacker.
+ *
+ * S15 (authenticate first) and S17 (no impostor): a packet without a valid signature, or with this node's own name,
+ * must change no state and cause nothing but a log line. S16 (no replay): no message takes effect twice, even across
+ * restarts.
  */
 import type { Daemon } from '../world/daemon.ts';
 import { WholePackets } from './whole-packets.ts';
 
-/** Called around the step that takes a datagram that somebody has made up. */
+/** Wraps the step in which the daemon processes a forged datagram, and checks that it has no effect. */
 export function expectNoEffect(daemon: Daemon, take: () => void): void {
   const { machine, engine } = daemon;
   const { transport } = engine;
-  // Whatever wakes a process that has slept makes it notice.
+  // Any packet makes a stalled daemon notice its stall, which has effects of its own.
   const slept = machine.clock() - transport.lastKeepaliveUs > transport.ownDeadtime.deadtimeMs * 1000;
   const before = fingerprint(daemon);
   const seen: string[] = [];
@@ -39,14 +42,16 @@ function fingerprint({ engine: { transport, node } }: Daemon): string {
   ]);
 }
 
-/** Of each machine, across the lives of its daemons; the oldest are forgotten. */
+/** The number of accepted packets that are remembered per machine, across restarts of its daemon. */
 const remembered = 20_000;
 
 export class ActedOn {
   readonly #seen = new Set<string>();
   readonly #packets = new WholePackets();
 
-  /** Called around the step that takes any datagram while somebody plays back what he has heard. */
+  /**
+   * Wraps the step in which the daemon processes a datagram, and checks that it did not accept the same packet before.
+   */
   expectOnce(daemon: Daemon, bytes: Uint8Array, take: () => void): void {
     const { transport } = daemon.engine;
     const { counters } = transport.accounts;

@@ -1,4 +1,8 @@
-/** S16: an older incarnation of the peer is never believed after a newer one, also across restarts. */
+/**
+ * The simulator's checker for the generation part of S16 (no replay). A generation numbers one run of a daemon. A node
+ * must never accept an older generation of its peer after a newer one, even across its own restarts, nor one that the
+ * peer has not reached.
+ */
 import type { Checker } from './checker.ts';
 
 export function createGenerations(): Checker {
@@ -15,14 +19,14 @@ export function createGenerations(): Checker {
       if (peer.generation < highest[node]!)
         world.violate(
           'S16',
-          `${machine.name}: believes generation ${peer.generation} of the peer after ${highest[node]}`,
+          `${machine.name}: accepts generation ${peer.generation} of the peer after ${highest[node]}`,
         );
       highest[node] = Math.max(highest[node]!, peer.generation);
       const real = machine.other.disk.generation;
       if (peer.generation > real)
         world.violate(
           'S16',
-          `${machine.name}: believes generation ${peer.generation} of a peer that has only reached ${real}`,
+          `${machine.name}: accepts generation ${peer.generation} of a peer that has only reached ${real}`,
         );
     },
   };

@@ -1,12 +1,18 @@
-/** S18: what a node keeps in memory stays under its caps, whatever has happened to it; looked at now and then. */
+/**
+ * The simulator's checker for the memory part of S18 (bounded resources). At intervals, it compares the size of every
+ * collection in a daemon's state with its limit.
+ */
 import { historyLength } from '../../core/transport/state.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { Checker } from './checker.ts';
 
-/** Every so many steps of a daemon. */
+/** The number of steps of a daemon between two checks. */
 const everySteps = 200;
 
-/** What can grow, with the most that it may hold. Logs are keyed by fixed words, timers and alarms by word and group. */
+/**
+ * Returns the name, current size and limit of each collection that can grow. Some limits depend on the number of
+ * groups.
+ */
 function sizes({ engine: { transport, node } }: Daemon): readonly (readonly [string, number, number])[] {
   const groups = node.groups.length;
   return [
@@ -16,7 +22,7 @@ function sizes({ engine: { transport, node } }: Daemon): readonly (readonly [str
     ['log limits', transport.accounts.logged.size, 60],
     ['packet sources', transport.accounts.admission.sources.size, 64],
     ['counters', Object.keys(transport.accounts.counters).length, 40],
-    // The earlier release has none of these three.
+    // The previous release does not have the next three collections.
     ['messages waiting to be sent', transport.outbox?.messages.length ?? 0, 256],
     ['incomplete messages', transport.accounts.parts?.size ?? 0, 32],
     ['changed attributes', node.attributes.telling?.changes.size ?? 0, 100],

@@ -1,6 +1,7 @@
 /**
- * S18, the part about traffic: the rate of sending is bounded, no exchange of messages goes on without end, requests for
- * retransmission back off, and no datagram to a peer of this release exceeds what an MTU of 1280 carries.
+ * The simulator's checker for the traffic part of S18 (bounded resources). It verifies that the send rate is bounded,
+ * that no exchange of messages continues forever, and that retransmission requests back off. It also verifies that
+ * every datagram to a peer of this release fits an MTU of 1280.
  */
 import { usPerMs, usPerSecond } from '../../core/base/types.ts';
 import type { EngineEffect } from '../../core/engine.ts';
@@ -10,12 +11,12 @@ import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
 import { WholePackets } from './whole-packets.ts';
 
-/** The numbers are repeated here on purpose, so that a change of the transport's limits is noticed. */
+/** The limits are repeated here on purpose, so that a change of the transport's limits is noticed. */
 const datagramBytesMax = 1280 - 40 - 8;
 const windowUs = 2 * usPerSecond;
-/** The bursts and two seconds of all four budgets. */
+/** The bursts of all four send budgets, plus two seconds of their rates. */
 const budgetedPerWindow = 850 + 2 * 500;
-/** No simulated configuration needs the whole budget for so long. */
+/** No simulated configuration needs the whole budget for this long, so longer means a message storm. */
 const stormUs = 3 * usPerSecond;
 const quickRequests = 10;
 const requestsMax = 40;
@@ -23,10 +24,10 @@ const requestsMax = 40;
 interface Traffic {
   windowStartUs: number;
   transmittedBefore: number;
-  /** The shortest interval that was in force in this window. */
+  /** The shortest keepalive interval that was active in this window. */
   keepaliveMs: number;
   requestsSeen: number;
-  /** By generations and number of the missing message. */
+  /** The retransmission requests, by both generations and the sequence number of the missing message. */
   readonly requests: Map<string, { readonly count: number; readonly lastUs: number }>;
 }
 
@@ -56,7 +57,7 @@ function checkRate(world: World, { engine: { transport }, machine }: Daemon, tra
   if (nowUs - traffic.windowStartUs >= windowUs)
     Object.assign(traffic, { windowStartUs: nowUs, transmittedBefore: transmitted, keepaliveMs: Infinity });
   traffic.keepaliveMs = Math.min(traffic.keepaliveMs, options.timing.keepaliveMs, ownDeadtime.deadtimeMs / 3);
-  // A keepalive is a short and a complete status, and for each link a request for small datagrams and a probe.
+  // Each keepalive interval allows a short and a full status, and per link a request for small datagrams and a probe.
   const scheduled = (1 + windowUs / usPerMs / traffic.keepaliveMs) * (2 + 2 * options.links.length);
   const sent = transmitted - traffic.transmittedBefore;
   if (sent > scheduled + budgetedPerWindow) world.violate('S18', `${machine.name}: ${sent} messages within 2 s`);

@@ -1,6 +1,7 @@
 /**
- * S2: every start carries evidence, and the evidence is true. Compared with what really runs on the other machine at
- * the instant of the decision, not with what the node believes.
+ * The simulator's checker for S2 (evidence): every start carries evidence that the peer does not run the resource, and
+ * the evidence is true. The checker compares it with what really runs on the other machine at the moment of the
+ * decision, not with the node's own view.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -35,7 +36,8 @@ export function createTrueEvidence(): Checker {
 }
 
 function check(world: World, daemon: Daemon, start: Start, evidence: StartEvidence, left: ReadonlySet<string>): void {
-  // It slept, and has not read yet that its guardian has let go: the agent host refuses the start.
+  // The daemon was stalled and does not know yet that its guardian has stopped everything. The agent host refuses this
+  // start.
   if (daemon.machine.host?.acted === true) return;
   switch (evidence.kind) {
     case 'peerConfirmedStopped':
@@ -57,7 +59,7 @@ function check(world: World, daemon: Daemon, start: Start, evidence: StartEviden
     case 'operator':
       world.count('start: operator');
       if (daemon.engine.node.fencing.proof?.by === 'operator') return reallyOff(world, daemon, start);
-      if (!daemon.operatorCleaned.has(start.operation.group)) object(world, daemon, start, 'no operator said so');
+      if (!daemon.operatorCleaned.has(start.operation.group)) object(world, daemon, start, 'no operator confirmed it');
       return;
     case 'shared':
       if (!isShared(world, start.operation.group)) object(world, daemon, start, 'it may run on one node only');
@@ -68,7 +70,10 @@ function check(world: World, daemon: Daemon, start: Start, evidence: StartEviden
   }
 }
 
-/** The other node may run it only where one of the two took it on silence. */
+/**
+ * Checks a start within a group that already runs here. The peer may run the resource only if one node took it over
+ * without fencing.
+ */
 function heldHere(world: World, daemon: Daemon, start: Start): void {
   if (isShared(world, start.operation.group)) return;
   const { machine } = daemon;
@@ -79,10 +84,13 @@ function heldHere(world: World, daemon: Daemon, start: Start): void {
   if (other !== undefined) object(world, daemon, start, `it runs there on ${other.evidence} since ${other.sinceUs}`);
 }
 
-/** A report that was refused at first is asked for again, but not when it is older than this. */
+/** The longest time after which a refused report can still be retransmitted. */
 const repeatedWithinMs = 2500;
 
-/** Neither running nor about to run there, unless the other node has just taken it on silence: no message can be newer than that. */
+/**
+ * Checks that the group is neither running nor starting on the peer. A recent takeover without fencing is excused,
+ * because no report can show it yet.
+ */
 function confirmedStopped(world: World, daemon: Daemon, start: Start): void {
   const { other } = daemon.machine;
   const { group } = start.operation;
@@ -98,7 +106,7 @@ function confirmedStopped(world: World, daemon: Daemon, start: Start): void {
 }
 
 function shutDown(world: World, daemon: Daemon, start: Start, hasLeft: boolean): void {
-  if (!hasLeft) return object(world, daemon, start, 'the peer never said goodbye');
+  if (!hasLeft) return object(world, daemon, start, 'the peer announced no shutdown');
   const { other } = daemon.machine;
   for (const instance of world.truth.ofGroup(other.index, start.operation.group)) {
     if (!instance.unprotected)
@@ -106,7 +114,7 @@ function shutDown(world: World, daemon: Daemon, start: Start, hasLeft: boolean):
   }
 }
 
-/** Its guardian has stopped it, and nothing of that incarnation can have started it since. */
+/** Checks that the group does not run on the peer, whose guardian reported it as stopped. */
 function stoppedByGuardian(world: World, daemon: Daemon, start: Start): void {
   const { other } = daemon.machine;
   for (const instance of world.truth.ofGroup(other.index, start.operation.group)) {
@@ -115,33 +123,41 @@ function stoppedByGuardian(world: World, daemon: Daemon, start: Start): void {
   }
 }
 
-/** A device has said so in answer to this very request, and what it said is so. */
+/** Checks that a device confirmed this fence request, and that the confirmation is true. */
 function fenced(world: World, daemon: Daemon, start: Start, { confirmedUs }: Fenced): void {
-  if (!world.fences.wasConfirmed(daemon.machine, confirmedUs)) return object(world, daemon, start, 'no device said so');
+  if (!world.fences.wasConfirmed(daemon.machine, confirmedUs))
+    return object(world, daemon, start, 'no device confirmed it');
   reallyOff(world, daemon, start);
 }
 
-/** Off, or switched on since and empty; or else whoever said so was wrong, which is counted apart. */
+/**
+ * Checks that the group does not run on the peer. A start after a false confirmation is counted, but is not a
+ * violation.
+ */
 function reallyOff(world: World, daemon: Daemon, start: Start): void {
   const { other } = daemon.machine;
   const [instance] = world.truth.ofGroup(other.index, start.operation.group);
   if (instance === undefined || instance.unprotected) return;
-  if (world.fences.isLiedAbout(other)) return world.count('start on a false word');
+  if (world.fences.isLiedAbout(other)) return world.count('start on a false confirmation');
   object(world, daemon, start, `it runs there on ${instance.evidence} since ${instance.sinceUs}`);
 }
 
-/** Was the silence real? That it began truly is checked when it is declared (silence-is-true.ts). */
+/**
+ * Checks a takeover without fencing. The checker in `silence-is-true.ts` verifies the silence itself when it is
+ * declared.
+ */
 function silent(world: World, daemon: Daemon, start: Start, peerSeen: boolean): void {
   const { node, transport } = daemon.engine;
   if (node.options.fencing !== undefined) return object(world, daemon, start, 'fencing is configured (S8)');
-  if (transport.peer?.heard === 'up') return object(world, daemon, start, 'the transport hears the peer');
+  if (transport.peer?.heard === 'up')
+    return object(world, daemon, start, "the transport receives the peer's keepalives");
   if (peerSeen) {
     if (node.peer.presence !== 'silent') object(world, daemon, start, `the peer is ${node.peer.presence}`);
     return;
   }
   const waitedMs = (daemon.machine.clock() - daemon.machine.clockOf(daemon.waitingSinceUs)) / usPerMs;
   if (waitedMs < daemon.waitMs)
-    object(world, daemon, start, `only ${waitedMs} of ${daemon.waitMs} ms were waited for the peer`);
+    object(world, daemon, start, `it waited only ${waitedMs} of ${daemon.waitMs} ms for the peer`);
 }
 
 function object(world: World, { machine }: Daemon, start: Start, why: string): void {

@@ -1,6 +1,6 @@
 /**
- * S20: what a node says of itself is so. `PROTECTED` only while a fence device stands behind each of the two nodes and the
- * peer is heard; a group that it calls stopped does not run here, one that it calls running was started here and has not been let go of.
+ * The simulator's checker for S20 (honest status). A node may report `PROTECTED` only while it is in contact with its
+ * peer and both nodes have a fence device. A group that it reports as stopped must not be running in its agent host.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -9,12 +9,12 @@ import { ownershipOf, presentCore } from '../world/versions.ts';
 import type { Checker } from './checker.ts';
 import { agree } from './contact.ts';
 
-/** Every so many steps. */
+/** The number of steps between two checks. */
 const every = 50;
 
 export function createTruth(): Checker {
   let steps = 0;
-  /** Since when the other node has had no device: it may not have been told yet. */
+  /** For each node, the time since which its peer has had no fence device. The node needs some time to learn that. */
   const lacksSinceUs = new Map<number, number>();
   return {
     stepped(world, daemon) {
@@ -22,27 +22,30 @@ export function createTruth(): Checker {
       const { machine, engine } = daemon;
       const { node } = engine;
       if (daemon.core === presentCore && protectionOf(node).state === 'PROTECTED') {
-        const why = node.options.fencing === undefined ? 'without fence devices' : 'without hearing its peer';
+        const why = node.options.fencing === undefined ? 'without fence devices' : 'without contact to its peer';
         if (node.options.fencing === undefined || node.peer.presence !== 'up')
-          world.violate('S20', `${machine.name}: says PROTECTED ${why}`);
+          world.violate('S20', `${machine.name}: reports PROTECTED ${why}`);
         const there = machine.other.daemon?.engine.node.options.fencing?.devices.length ?? 0;
         if (there > 0 || !agree(world)) lacksSinceUs.delete(machine.index);
         else if (!lacksSinceUs.has(machine.index)) lacksSinceUs.set(machine.index, world.nowUs);
         const sinceUs = lacksSinceUs.get(machine.index) ?? world.nowUs;
         if (world.nowUs - sinceUs > 3 * world.longestDeadtimeMs * usPerMs + world.longestDelayUs)
-          world.violate('S20', `${machine.name}: says PROTECTED, and ${machine.other.name} has no fence device`);
+          world.violate('S20', `${machine.name}: reports PROTECTED, but ${machine.other.name} has no fence device`);
       }
       if (machine.host?.alive !== true || machine.host.acted) return;
       for (const group of node.groups) {
         const { key } = group.configuration;
-        // What is on its way here its guardian knows before it has come.
+        // A resource that is migrating to this node enters the inventory before it arrives.
         if (ownershipOf(group) !== 'stopped' || group.inFlight !== undefined || group.isArriving === true) continue;
         const held = [...machine.host.inventory.values()].filter((entry) => entry.group === key);
         const running = held.find(
           ({ state, resource }) => state === 'running' && machine.host?.isAt(resource.written) !== true,
         );
         if (running !== undefined)
-          world.violate('S20', `${machine.name}: calls ${key} stopped, and its host runs ${running.resource.written}`);
+          world.violate(
+            'S20',
+            `${machine.name}: reports ${key} as stopped, but its agent host runs ${running.resource.written}`,
+          );
       }
     },
   };

@@ -1,8 +1,13 @@
 /**
- * S21: as long as a node keeps its hands off a group, it asks for nothing that touches it. What ends that is a stop of the
- * node, or something that S1 demands: an own pause, a guardian that has acted, a lost host, a split in which it yields.
- * The release before let an operator take the hands off a group whose handover was under way, and went on with it.
+ * The simulator's checker for S21 (unmanaged means untouched) after `pairbeat unmanage`. While a group is unmanaged,
+ * its node must not start, stop or monitor it.
+ *
+ * The exceptions are a shutdown of the node and the cases in which S1 (single owner) takes precedence: a stall, an
+ * action of the guardian, a lost agent host, and a split brain that this node loses. The previous release is exempt,
+ * because it continued a handover that had already begun.
  */
+
+/** The events that may stop an unmanaged group. */
 
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { EngineEvent } from '../../core/engine.ts';
@@ -15,7 +20,7 @@ const forcing: ReadonlySet<string> = new Set(['ownPause', 'guardianActed', 'host
 
 export function createHandsOff(): Checker {
   const before = new WeakMap<Daemon, readonly string[]>();
-  /** Have given way in a split, and are not stopped yet: that may take a step or two. */
+  /** The groups that lost a split brain and are not stopped yet, which can take a few steps. */
   const yielding = new WeakMap<Daemon, readonly unknown[]>();
   const none: readonly string[] = [];
   return {
@@ -39,7 +44,8 @@ export function createHandsOff(): Checker {
       for (const effect of effects) {
         if (effect.type !== 'operation' || effect.operation.action === 'announce') continue;
         const { group, action } = effect.operation;
-        // Whether an instance in hand is promoted has to be known all the same.
+        // A status check is allowed for the role of an unmanaged instance, because the node must know whether it is
+        // promoted.
         if (action === 'status' && !held.includes(group)) continue;
         if (!held.some((key) => instanceOf(key) === instanceOf(group)) || yielded.includes(group)) continue;
         world.violate('S21', `${daemon.machine.name}: ${action} of ${group}, which is unmanaged`);
@@ -48,7 +54,7 @@ export function createHandsOff(): Checker {
   };
 }
 
-/** Or the operator's own word. */
+/** Returns whether the event overrides the unmanaged state. The operator's `manage` command does too. */
 function isForced(event: EngineEvent | undefined): boolean {
   if (event?.to !== 'node') return false;
   return forcing.has(event.event.type) || (event.event.type === 'command' && event.event.command.verb === 'manage');

@@ -1,6 +1,7 @@
 /**
- * S21 in crm mode: while the configuration leaves a resource unmanaged, neither a daemon nor a guardian starts or stops it, and no node
- * is fenced automatically in maintenance mode. The one exception is a resource that the peer holds too (S1).
+ * The simulator's checker for S21 (unmanaged means untouched) in crm mode. While the configuration makes a resource
+ * unmanaged, neither a daemon nor a guardian may start or stop it, and no node may be fenced automatically in
+ * maintenance mode. The only exception is a resource that also runs on the peer (S1, single owner).
  */
 import { crmResource } from '../../core/config/crm-configuration.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
@@ -9,7 +10,7 @@ import type { Machine } from '../world/machine.ts';
 import type { Checker } from './checker.ts';
 
 export function createMaintenance(): Checker {
-  /** By machine: the resources that ran there when its daemon last knew them as unmanaged. */
+  /** For each machine, the resources that were running there when its daemon last knew them as unmanaged. */
   const unmanaged = [new Set<string>(), new Set<string>()];
   return {
     stepped(world, { machine, engine: { node } }) {

@@ -1,8 +1,13 @@
 /**
- * S5: when the two lose sight of each other, one strikes first. Both may only have no head start to give when something
- * changed in the last moment before the silence: otherwise both have read the same two reports, and must come to
- * opposite answers. That both are struck all the same (a slow device, a short delay) is counted, not objected to.
+ * The simulator's checker for S5 (one survivor). In a partition both nodes want to fence each other, so exactly one of
+ * them must wait for `fence_delay`.
+ *
+ * Both nodes decide from the same two reports, so they must reach opposite results, unless the state changed just
+ * before the partition. If both are fenced anyway, because of a slow device or a short delay, that is counted but is
+ * not a violation.
  */
+
+/** A node's decision to fence its peer, with the delay that it chose. */
 
 import { usPerMs } from '../../core/base/types.ts';
 import { stageOf } from '../../core/node/state.ts';
@@ -13,7 +18,7 @@ import { agree } from './contact.ts';
 interface Claim {
   readonly atUs: number;
   readonly delayMs: number;
-  /** Of both nodes, when they last agreed. */
+  /** The group states of both nodes when they last agreed. */
   readonly states: string;
   readonly agreedUs: number;
 }
@@ -21,7 +26,7 @@ interface Claim {
 export function createOneSurvivor(): Checker {
   const claims: (Claim | undefined)[] = [undefined, undefined];
   let states = '';
-  /** Since when both have known the same, and until when. */
+  /** The start and the end of the period in which the nodes agreed on unchanged states. */
   let sameSinceUs = 0;
   let agreedUs = 0;
   return {
@@ -39,18 +44,20 @@ export function createOneSurvivor(): Checker {
       const theirs = claims[1 - machine.index];
       const isOneSilence = theirs !== undefined && theirs.agreedUs === agreedUs && hasNotBooted(world, agreedUs);
       if (!isOneSilence || engine.node.options.fencing!.delayMs === 0) return;
-      if (theirs.delayMs === 0 && claim.delayMs > 0) world.count('the other strikes first');
-      // Everything that was said before has arrived and been read.
+      if (theirs.delayMs === 0 && claim.delayMs > 0) world.count('the peer fences first');
+      // After this time, every earlier report has arrived and been processed.
       const settledUs = 3 * world.longestDeadtimeMs * usPerMs + world.longestDelayUs;
       if (agreedUs - sameSinceUs < settledUs || stageOf(engine.node) !== 'member') return;
       if (claim.delayMs === 0 && theirs.delayMs === 0)
-        world.violate('S5', `both nodes want to strike first (${states})`);
+        world.violate('S5', `both nodes fence without a delay (${states})`);
       if (claim.delayMs > 0 && theirs.delayMs > 0) world.violate('S5', `both nodes wait for the other (${states})`);
     },
   };
 }
 
-/** Since they last agreed: nobody lost what he had read. */
+/**
+ * Returns whether neither daemon has restarted or rejoined since `sinceUs`, so that both still have the same reports.
+ */
 function hasNotBooted(world: World, sinceUs: number): boolean {
   return world.machines.every(
     ({ daemon }) => daemon !== undefined && daemon.bootedUs < sinceUs && daemon.waitingSinceUs < sinceUs,

@@ -1,7 +1,7 @@
 /**
- * S6: nobody fences himself, nor a peer that has said goodbye, nor one that he has heard within its deadtime, unless that one
- * says itself that a stop has failed there. What the node believes of its peer is compared with what its sockets and its
- * transport know.
+ * The simulator's checker for S6 (no needless fencing). A node must never fence itself or a peer that has shut down
+ * cleanly. It must not fence a peer whose deadtime has not expired, unless that peer reports a failed stop. The checker
+ * compares each fence request with the state of the node's transport.
  */
 import { usPerMs } from '../../core/base/types.ts';
 import { hasLeftResourcesRunning } from '../../core/node/fencing/maintenance.ts';
@@ -17,14 +17,14 @@ export function createOnlyTheGone(): Checker {
       if (effect.target !== machine.other.name) object('which is not its peer');
       if (engine.node.options.fencing?.devices.every(({ name }) => name !== effect.device))
         object(`with ${effect.device}, which is not its device`);
-      // An administrator may insist on the end of a node that has left unmanaged resources running.
+      // An administrator may fence a stopped node that has left unmanaged resources running.
       const { word, ordered } = engine.node.fencing;
       if ((word ?? ordered) !== undefined && hasLeftResourcesRunning(engine.node)) return;
-      if (engine.node.peer.presence === 'left') object('which has said goodbye');
+      if (engine.node.peer.presence === 'left') object('which has shut down cleanly');
       if (peer === undefined || peer.heard === 'never') return;
       if (saysThatStopFailed(engine.node)) return;
       const silentMs = (machine.clock() - peer.lastStatusUs) / usPerMs;
-      if (peer.heard === 'up' || silentMs < peer.deadtimeMs) object(`which it heard ${silentMs} ms ago`);
+      if (peer.heard === 'up' || silentMs < peer.deadtimeMs) object(`whose last keepalive arrived ${silentMs} ms ago`);
     },
   };
 }

@@ -1,7 +1,10 @@
 /**
- * S7: a daemon that has started alone neither fences nor starts anything before it has seen its peer, an operator has
- * spoken, or a device has said that the peer is off. What the daemon before it knew counts only where it follows within
- * the time in which the peer would have waited for it, or where that daemon had lost the peer a few minutes ago at most.
+ * The simulator's checker for S7 (wait for all). A daemon that starts alone must neither fence nor start a resource
+ * until it has seen its peer, or an operator or a fence device confirms that the peer is off. After that, the daemon
+ * counts as "released".
+ *
+ * A restarted daemon inherits the release of its predecessor in two cases: it starts within the peer's deadtime, or the
+ * predecessor had lost the peer at most five minutes ago.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -15,9 +18,11 @@ const restartWithinUs = 5_000_000;
 
 export function createWaitsForAll(): Checker {
   const released = new WeakSet<Daemon>();
-  /** By a device's word: that holds until the peer is heard, which waits for this node meanwhile. */
+  /** The daemons that may start resources because a device reported the peer as off. They may not fence yet. */
   const mayStart = new WeakSet<Daemon>();
-  /** When a released daemon last did not hear its peer and had no proof, by the clock of its machine. */
+  /**
+   * The last time at which a released daemon had lost its peer without proof that it is off, by its machine's clock.
+   */
   const lostUs = new WeakMap<Daemon, number>();
   const continues = ({ machine }: Daemon, { lastBeatUs, promisedDeadtimeMs = 0 }: HostHello): boolean => {
     const before = machine.lastBooted;
@@ -37,18 +42,18 @@ export function createWaitsForAll(): Checker {
       if (!isStart && effect.type !== 'fence') return;
       const { presence } = engine.node.peer;
       if (released.has(daemon) || presence === 'up' || presence === 'left') return;
-      // Part of what an earlier daemon of this boot had started.
+      // This start is part of a group that an earlier daemon of this boot had started.
       if (isStart && effect.evidence?.kind === 'heldHere') return;
       if (isStart && world.fences.saidOff(machine)) mayStart.add(daemon);
       if (isStart && mayStart.has(daemon)) return;
       world.violate(
         'S7',
-        `${machine.name}: ${isStart ? 'starts' : 'fences'} although nobody has released it since it was started (${stageOf(engine.node)})`,
+        `${machine.name}: ${isStart ? 'starts' : 'fences'} although it has not seen its peer or a confirmation since it started (${stageOf(engine.node)})`,
       );
     },
     stepped(world, daemon, event) {
-      // It may have nothing to start until the peer has its power back.
-      // A device may say ON again while its OFF is still being written down.
+      // Record the confirmation now: the first start may come after the peer has power again, and a device may report
+      // ON while its OFF is still being written to disk.
       const { proof, unrecorded } = daemon.engine.node.fencing;
       if ((proof ?? unrecorded) !== undefined && world.fences.saidOff(daemon.machine)) mayStart.add(daemon);
       const { presence } = daemon.engine.node.peer;

@@ -1,6 +1,7 @@
 /**
- * S9: what could not be stopped on one node is not started on the other by anybody who knows of it, until an operator
- * has given his word or the stop has succeeded after all. A node that was restarted since knows what it had written down.
+ * The simulator's checker for S9 (a failed stop blocks every start). A node that knows of a failed stop on its peer
+ * must not start that group, until an operator cleans it up, the peer is fenced, or the stop succeeds after all. A
+ * restarted daemon knows the failed stops that it had written to disk.
  */
 
 import { isShared } from '../world/clones.ts';
@@ -8,7 +9,7 @@ import type { Daemon } from '../world/daemon.ts';
 import { statementOf } from '../world/versions.ts';
 import { type Checker, isLog } from './checker.ts';
 
-/** The peer has just told that it is no longer so. */
+/** Returns whether the peer's current report shows that the stop is no longer failed. */
 function saysOtherwise({ engine }: Daemon, key: string): boolean {
   const group = engine.node.groups.find((candidate) => candidate.configuration.key === key);
   return group !== undefined && engine.node.peer.fresh && statementOf(engine.node, group)?.ownership !== 'stopFailed';
@@ -18,7 +19,7 @@ export function createStickyStop(): Checker {
   const known = new WeakMap<Daemon, Set<string>>();
   return {
     effect(world, daemon, effect) {
-      // With the machine everything on it ends, also what could not be stopped.
+      // Powering the peer off also ends the resources that it could not stop.
       if (isLog(effect, 'peer-fenced') || isLog(effect, 'operator-confirmed-off')) known.delete(daemon);
       if (effect.type !== 'operation' || effect.operation.action !== 'start') return;
       const { group } = effect.operation;
@@ -28,7 +29,7 @@ export function createStickyStop(): Checker {
       if (!known.get(daemon)?.has(group)) return;
       world.violate(
         'S9',
-        `${daemon.machine.name}: start of ${group} on ${effect.evidence?.kind} although its stop failed on the other node`,
+        `${daemon.machine.name}: start of ${group} on ${effect.evidence?.kind} although its stop failed on the peer`,
       );
     },
     stepped(_world, daemon, event) {
@@ -56,8 +57,8 @@ export function createStickyStop(): Checker {
 }
 
 /**
- * By an operator; by a fence device: with the machine everything on it ends; or by the guardian over there, whose last attempt to
- * stop it has succeeded after all. Whether it speaks the truth is S2's question.
+ * Returns whether this evidence ends a failed stop: an operator's confirmation, fencing, or a later successful stop by
+ * the peer's guardian. The S2 checker verifies that the evidence is true.
  */
 const wasEnded = (evidence: string | undefined): boolean =>
   ['operator', 'peerFenced', 'guardianStopped'].includes(evidence ?? '');

@@ -1,4 +1,9 @@
-/** Asks the reference model about every start, in a part of the runs: it reads every packet a second time. */
+/**
+ * Connects the reference model (`reference-model.ts`) to a simulation run as a checker. The model verifies the evidence
+ * of every start independently of the node's own logic.
+ */
+
+/** The fraction of runs that use the model. It parses every packet a second time, which is slow. */
 import type { Daemon } from '../world/daemon.ts';
 import { Draw } from '../world/draw.ts';
 import type { World } from '../world/world.ts';

@@ -1,6 +1,7 @@
 /**
- * S2, the part about silence: when a node declares its peer silent, no status of the peer that it would have believed
- * may have been lying in its sockets. The packets that arrived are read again for this.
+ * The simulator's checker for the silence part of S2 (evidence). When a node declares its peer dead, the peer's
+ * deadtime must have expired, and no valid keepalive may have reached the node's sockets within that deadtime. The
+ * checker parses the recorded arrivals again to verify this.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -26,14 +27,14 @@ function check(world: World, daemon: Daemon): void {
   const heardUs = peer.lastStatusUs;
   const deadlineUs = heardUs + peer.deadtimeMs * usPerMs;
   if (machine.clock() < deadlineUs)
-    world.violate('S2', `${machine.name}: the peer is called silent before its deadtime is over`);
+    world.violate('S2', `${machine.name}: the peer is declared dead before its deadtime has expired`);
   for (const { atUs, bytes } of daemon.arrivals) {
     const arrivedUs = machine.clockOf(atUs);
     if (arrivedUs <= heardUs || arrivedUs >= deadlineUs - usPerMs) continue;
     if (isNews(daemon, bytes))
       world.violate(
         'S2',
-        `${machine.name}: the peer is called silent, but its status came ${(arrivedUs - heardUs) / usPerMs} ms after the last`,
+        `${machine.name}: the peer is declared dead, but a keepalive arrived ${(arrivedUs - heardUs) / usPerMs} ms after the last one`,
       );
   }
 }
@@ -56,12 +57,18 @@ function isNews({ engine }: Daemon, bytes: Uint8Array): boolean {
   );
 }
 
-/** A restored disk makes two lives of one generation. The release before does not say which it is, or means. */
+/**
+ * Compares incarnation IDs, which distinguish two runs with the same generation after a restore. The previous release
+ * sends none, and that matches any ID.
+ */
 function isLife(said: string | undefined, present: string | undefined): boolean {
   return said === undefined || present === undefined || said === '0' || said === present;
 }
 
-/** It was asked for so often that it is not waited for any more: what comes now may be a recording. */
+/**
+ * Returns whether the transport has given up waiting for this sequence number. It then treats the packet as a possible
+ * replay.
+ */
 function wasGivenUp({ transport }: Daemon['engine'], sequence: number): boolean {
   const { peer, accounts } = transport;
   const isOpen = peer !== undefined && (sequence > peer.window.last || peer.window.missing.has(sequence));

@@ -1,6 +1,7 @@
 /**
- * When a split heals, one node keeps the group without interruption: the one that had it before. Both nodes decide
- * alone, so the worst mistake is that both yield, or that the wrong one does.
+ * The simulator's checker for the end of a split brain. One node must keep the group without an interruption, and it
+ * must be the node that ran the group before the partition. Each node decides alone, so the checker reports a violation
+ * if both nodes stop the group, or if the wrong one does.
  */
 
 import type { NodeState } from '../../core/node/state.ts';
@@ -10,7 +11,10 @@ import { statementOf } from '../world/versions.ts';
 import type { Checker } from './checker.ts';
 import { isLog } from './checker.ts';
 
-/** `linksAreSymmetric`: no link of this run works in one direction for long, so a peer that seems deaf excuses nothing. */
+/**
+ * Creates the checker. Set `linksAreSymmetric` for a run without long one-way faults, in which an apparent one-way link
+ * is no excuse for yielding.
+ */
 export function createSplitKeeper(linksAreSymmetric = false): Checker {
   const yielded = new Map<string, { readonly node: number; readonly atUs: number; readonly theirStartUs: number }>();
   return {
@@ -19,27 +23,28 @@ export function createSplitKeeper(linksAreSymmetric = false): Checker {
       world.count('split yielded');
       const { machine, engine } = daemon;
       if (engine.node.peer.deafSinceUs !== undefined) {
-        world.count('yielded to a deaf peer');
+        world.count('yielded over a one-way link');
         if (!linksAreSymmetric) return;
       }
-      // What the other could not stop is given up, whoever was first (S9).
+      // If the peer could not stop the group, this node must yield, whichever ran it first (S9).
       const group = String(Object.values(effect.message.fields)[0]);
       if (saysStopFailed(engine.node, group)) return;
       const ours = world.truth.ofGroup(machine.index, group)[0];
       const theirs = world.truth.ofGroup(1 - machine.index, group)[0];
       if (ours === undefined || theirs === undefined) return;
       if (hasForgotten(machine, ours) || hasForgotten(machine.other, theirs)) return;
-      // Marked on the word of an operator: between two marks something else decides, also where he was right.
+      // A start on an operator's confirmation is flagged as unfenced. If both starts are flagged, other rules decide.
       if (isMarked(engine.node, group) && ours.evidence === 'operator') return;
-      // Two fence devices that lie: nobody took anything on silence, so ping view and uuid decide (docs/configure/fencing.md).
+      // If two fence devices reported falsely, neither start is flagged, so ping nodes and UUIDs decide
+      // (docs/configure/fencing.md).
       if (theirs.evidence === 'peerFenced' && !isMarked(engine.node, group)) return;
-      // Its record of what it took on silence rotted, and the one before it said that it had.
+      // The record of unfenced takeovers was corrupted, and its previous copy still listed this group.
       if (isMarked(engine.node, group) && daemon.bootedUs > ours.sinceUs && machine.disk.hasRotted) return;
       if (!ours.unprotected && theirs.unprotected) {
         world.violate('split', `${machine.name}: yields ${group}, which it had before the split`);
       }
       const before = yielded.get(group);
-      // The other gave way to this very instance, and has not begun anew since.
+      // The peer has already yielded to this very instance, and has not restarted the group since.
       const toUs = before?.node === 1 - machine.index && before.theirStartUs === ours.sinceUs;
       if (toUs && theirs.sinceUs <= before.atUs) world.violate('split', `both nodes yield ${group}`);
       yielded.set(group, { node: machine.index, atUs: world.nowUs, theirStartUs: theirs.sinceUs });
@@ -56,7 +61,7 @@ function isMarked(node: NodeState, key: string): boolean {
   return node.groups.some(({ configuration, takenUnfenced }) => configuration.key === key && takenUnfenced);
 }
 
-/** A daemon that died right after the start had not yet written down that it was on silence. */
+/** Returns whether a daemon died after an unfenced start, before it had written that fact to disk. */
 function hasForgotten({ daemon }: Machine, { group, sinceUs, unprotected }: Instance): boolean {
   if (daemon === undefined) return true;
   return unprotected && daemon.bootedUs > sinceUs && !daemon.written.takenOnSilence.includes(group);

@@ -1,4 +1,9 @@
-/** Reads datagrams for a checker, and joins parts without using the daemon's reassembly. */
+/**
+ * Parses datagrams for the simulator's checkers. Large messages travel in several parts, and this class joins them with
+ * its own code, so that the checkers do not depend on the daemon's reassembly.
+ */
+
+/** The number of split messages that are remembered. */
 
 import { openPacket } from '../../core/transport/auth/packet.ts';
 import { ByteBuilder } from '../../core/transport/codec/bytes.ts';
@@ -13,7 +18,10 @@ const messagesMax = 1000;
 export class WholePackets {
   readonly #parts = new Map<string, Map<number, Uint8Array>>();
 
-  /** A part stands for its message as soon as all parts have been seen, and does so again whenever it is repeated. */
+  /**
+   * Returns the verified message in a datagram. For a part, it returns the whole message once all parts have been seen,
+   * and again at each repeated part.
+   */
   read({ authentication, options }: TransportState, bytes: Uint8Array): VerifiedPacket | undefined {
     const opened = openPacket(bytes, authentication, options.hashes);
     const link = options.links[0]!;

@@ -1,10 +1,13 @@
-/** Somebody on the wire who does not know the key (world/adversary.ts), and wires that fail by size or in a rhythm. */
+/**
+ * Simulator faults on the network: an attacker who does not know the key (`../world/adversary.ts`), a path that drops
+ * large packets, and a link that flaps. `fault.ts` defines how a fault is drawn and injected.
+ */
 import { type Trick, tricks } from '../world/adversary.ts';
 import { nodeNames } from '../world/setup.ts';
 import { deadtimes, type FaultKind, roundMs, toUs } from './fault.ts';
 import { allPaths, episode, nodeIndex, pathOf, somePaths } from './wire.ts';
 
-/** A number of packets to one node. `tricks` in this order, again and again. */
+/** Sends a number of attack packets to one node, cycling through the chosen attacks. */
 export const adversary: FaultKind<{
   readonly to: string;
   readonly tricks: readonly Trick[];
@@ -32,7 +35,7 @@ export const adversary: FaultKind<{
   },
 };
 
-/** Large packets vanish, small ones pass: a black hole in the path's MTU. */
+/** Drops packets above a size and passes smaller ones, like a path with too low an MTU. */
 export const sizeLoss: FaultKind<{
   readonly paths: readonly string[];
   readonly largestBytes: number;
@@ -48,7 +51,7 @@ export const sizeLoss: FaultKind<{
     episode(world, paths, { largestBytes }, { largestBytes: Number.POSITIVE_INFINITY }),
 };
 
-/** Cut and whole in turns. */
+/** Cuts and restores the paths alternately. */
 export const flapping: FaultKind<{
   readonly paths: readonly string[];
   readonly cutMs: number;

@@ -1,4 +1,7 @@
-/** What happens to services, to their scripts, and to the disk that records are written to. */
+/**
+ * Simulator faults of resources and disks: agents that fail, are slow or report a wrong status, resources that die, and
+ * disks that are slow or fail. `fault.ts` defines how a fault is drawn and injected.
+ */
 import type { Draw } from '../world/draw.ts';
 import type { Machine } from '../world/machine.ts';
 import { nodeNames } from '../world/setup.ts';
@@ -19,7 +22,7 @@ export const stopFailure = unreliable(0.02, 1, ({ agents }, probability) => {
 export const slowAgents = unreliable(0.02, 1, ({ agents }, probability) => {
   agents.faults.slow = probability;
 });
-/** Status scripts that say something else than what is. */
+/** Makes status checks return a wrong result. */
 export const lyingStatus: FaultKind<Unreliable> = {
   ...unreliable(0.02, 0.6, ({ agents }, probability) => {
     agents.faults.wrongStatus = probability;
@@ -47,7 +50,7 @@ export const slowDisk: FaultKind<OnNodes & { readonly factor: number }> = {
     }),
 };
 
-/** A service ends by itself. `which` of those that run there. */
+/** Makes a running resource die. `which` selects one of the resources on that node. */
 export const death: FaultKind<{ readonly node: string; readonly which: number }> = {
   share: 2,
   applies: ({ monitoring }) => monitoring.intervalMs > 0,
@@ -65,12 +68,16 @@ export const death: FaultKind<{ readonly node: string; readonly which: number }>
   },
 };
 
-/** Not while a start of it is under way: that would be a failed start, which is another fault. */
+/**
+ * Returns the resources that may die now. One with an operation in flight is excluded, because that would be a failed
+ * start.
+ */
 function whatMayDie({ truth }: World, { index, host }: Machine) {
   return [...truth.all(index)].filter(
     ({ written, isAddress }) =>
       host?.isAt(written) !== true &&
-      // What dies before its status has said "running" once cannot be told from a status that never says it.
+      // If a resource dies before its status has reported "running" once, the node cannot distinguish that from a
+      // broken status script.
       (isAddress || host?.inventory.get(written)?.statusSeenRunning === true),
   );
 }

@@ -1,11 +1,15 @@
-/** An agent sets a node attribute, and often deletes it again, as it does with the promotion score of a stopped instance. */
+/**
+ * A simulator fault in which an agent sets a transient node attribute, and often deletes it again, as agents do with
+ * the promotion score of a stopped instance. It exercises the exchange of attributes between the nodes. `fault.ts`
+ * defines how a fault is drawn and injected.
+ */
 import { nodeNames } from '../world/setup.ts';
 import { deadtimes, type FaultKind, toUs } from './fault.ts';
 
 interface AttributeChange {
   readonly node: string;
   readonly name: string;
-  /** Absent: the attribute stays. */
+  /** The delay before the attribute is deleted. Without it, the attribute stays. */
   readonly deleteAfterMs?: number;
 }
 

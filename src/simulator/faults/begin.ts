@@ -1,4 +1,8 @@
-/** Lets the faults of a plan happen to a world at their time, and in the end undoes every lasting one. */
+/**
+ * Injects the faults of a simulation plan into the simulated world at their times, and repairs each after its duration.
+ * A fault can wait for a phase, such as a running handover. At the end of the run, `heal` repairs everything so that
+ * recovery can be checked.
+ */
 import type { Checker } from '../checkers/checker.ts';
 import { momentOfMend, momentOfStrike } from '../moments.ts';
 import { phaseOf } from '../phase.ts';
@@ -7,16 +11,16 @@ import type { World } from '../world/world.ts';
 import { type Fault, type Mend, toUs } from './fault.ts';
 import { type FaultName, faultKinds } from './kinds.ts';
 
-/** How long a fault waits for its phase; then it strikes whatever goes on. */
+/** How long a fault waits for its phase. After that it is injected in any phase. */
 const phasePatienceUs = 60_000_000;
-/** A fault that has nothing to hit comes back, so often. */
+/** The interval at which a fault that found no target is retried, up to `retriesMax` times. */
 const againUs = 100_000;
 const againMax = 100;
-/** The same within its phase, which may be short. */
+/** The retry interval within the fault's phase, which may be short. */
 const phaseAgainUs = 5000;
 
 export class Faults {
-  /** Looks for the phase that a fault waits for, after every step. */
+  /** Checks after every step whether the phase that a fault waits for has begun. */
   readonly observer: Checker = { stepped: (world) => this.#look(world) };
   readonly #world: World;
   #waiting: Waiting[] = [];
@@ -39,12 +43,12 @@ export class Faults {
     }
   }
 
-  /** Nothing fails from here on: everything is mended, everybody runs. */
+  /** Ends all faults: repairs the network, disks and agents, and starts every machine and daemon. */
   heal(): void {
     const world = this.#world;
     this.#over = true;
     this.#waiting = [];
-    world.trace(undefined, 'fault', () => 'everything is mended');
+    world.trace(undefined, 'fault', () => 'everything is repaired');
     world.network.recording = false;
     world.network.heal();
     world.fences.heal();
@@ -80,7 +84,7 @@ export class Faults {
     );
     if (ready.length === 0) return;
     this.#waiting = this.#waiting.filter((each) => !ready.includes(each));
-    // Not in the middle of a step.
+    // Schedule the injection, because a fault must not be injected in the middle of a step.
     for (const waiting of ready) world.plan(0, () => this.#strike(waiting), 0);
   }
 
@@ -111,7 +115,7 @@ export class Faults {
     );
   }
 
-  /** Another time: within its phase as long as it is patient, then at any time. */
+  /** Retries a fault that found no target: within its phase until the phase timeout, and then at any time. */
   #missed(waiting: Waiting): void {
     const { fault, untilUs, again } = waiting;
     const { nowUs } = this.#world;
@@ -121,7 +125,7 @@ export class Faults {
   }
 }
 
-/** A fault whose time has come, but not its moment. */
+/** A fault that is due but waits for its phase or for a target. */
 interface Waiting {
   readonly fault: Fault;
   readonly untilUs: number;
@@ -129,7 +133,7 @@ interface Waiting {
   readonly again: number;
 }
 
-/** `cut node1>node2#0 for 900 ms`: for traces and lists. */
+/** Formats a fault for traces and lists, for example `cut paths node1>node2#0 for 900 ms`. */
 export function describeFault(fault: Fault): string {
   const { kind, atMs: _at, when, forMs, ...parameters } = fault;
   const words = Object.entries(parameters).map(([name, value]) => `${name} ${describeValue(value)}`);

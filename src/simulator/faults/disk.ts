@@ -1,13 +1,16 @@
-/** Power that goes in the middle of a write, and bits that rot. Slow and failing disks: agents.ts. */
+/**
+ * Simulator faults that test crash safety: a power loss in the middle of a disk write, and a flipped bit in a stored
+ * file. Slow and failing disks are in `agents.ts`. `fault.ts` defines how a fault is drawn and injected.
+ */
 import { nodeNames } from '../world/setup.ts';
 import { deadtimes, type FaultKind, toUs } from './fault.ts';
 
 interface PlugPulled {
   readonly node: string;
-  /** The power goes before the step of a write that comes after so many more. */
+  /** The power fails just before this step of the coming writes, counted from 1. */
   readonly steps: number;
   readonly offMs: number;
-  /** To have a write, the daemon is killed, and started anew so much later. */
+  /** If this is set, the daemon is killed and restarted after this delay, so that a write happens. */
   readonly restartMs?: number;
 }
 

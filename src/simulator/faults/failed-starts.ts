@@ -1,11 +1,16 @@
-/** The daemon is killed, and the daemons that the init system starts after it fail, one after the other. */
+/**
+ * A simulator fault in which the daemon is killed, and several daemons that the init system starts afterwards fail
+ * during start-up. The guardian must still stop the resources in time. `fault.ts` defines how a fault is drawn and
+ * injected.
+ */
 import type { Machine } from '../world/machine.ts';
 import { deadtimes, drawNodes, type FaultKind, toUs } from './fault.ts';
 import { type OnNodes, onNodes } from './nodes.ts';
 
 /**
- * How far a start gets. `connected`: the daemon has greeted the agent host and has sent no packet. `booted`: it has sent its
- * first keepalive and has not heard the peer. A start that fails earlier is not visible outside its process.
+ * How far a failing start gets. With `connected`, the daemon has connected to the agent host but sent no packet. With
+ * `booted`, it has sent its first keepalive but received none. A start that fails earlier is not visible outside its
+ * process.
  */
 export type StartStage = 'connected' | 'booted';
 
@@ -39,7 +44,9 @@ export const failedStarts: FaultKind<FailedStarts> = {
     }),
 };
 
-/** `connectedUs`: how long a daemon that does not boot stays connected to the agent host. */
+/**
+ * Simulates one failing start. `connectedUs` is how long a daemon that does not boot stays connected to the agent host.
+ */
 export function failStart(machine: Machine, stage: StartStage, connectedUs: number): void {
   const { world, host } = machine;
   if (!machine.powered || machine.frozen || machine.daemon !== undefined) return;

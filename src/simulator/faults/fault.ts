@@ -1,7 +1,9 @@
 /**
- * A fault is data: when, what, on what, for how long. A run is given a list of them, drawn up front (draw-faults.ts) or
- * written by hand, and one that is taken out of the list leaves the others as they were. What a kind of fault is like
- * and what it does to the world is one entry of the table in kinds.ts.
+ * Defines the faults that the simulator injects, such as a cut link or a killed daemon.
+ *
+ * A fault is plain data: its time, kind, target and duration. A run gets a list of faults that is drawn from a seed or
+ * written by hand, and removing one fault leaves the others unchanged, which allows shrinking a failing run. Each kind
+ * of fault is a `FaultKind` in the table in `kinds.ts`.
  */
 import type { Phase } from '../phase.ts';
 import type { Draw } from '../world/draw.ts';
@@ -9,52 +11,58 @@ import { nodeNames, type Setup } from '../world/setup.ts';
 import type { World } from '../world/world.ts';
 
 export interface When {
-  /** Since the beginning of the run. */
+  /** The time since the beginning of the run. */
   readonly atMs: number;
-  /** Strikes at the first moment from then on at which the pair is in this phase. */
+  /** If this is set, the fault waits from `atMs` until the pair is in this phase. */
   readonly when?: Phase;
 }
 
 export interface Fault extends When {
   readonly kind: string;
-  /** Until it is mended; absent for what happens in an instant. */
+  /** The time until the fault is repaired. It is absent for an instantaneous fault. */
   readonly forMs?: number;
 }
 
-/** Undoes a fault; harmless when something else has undone it before. */
+/** Repairs a fault. It must be harmless if the fault has already been repaired. */
 export type Mend = () => void;
 
-/** `Drawn`: what it draws for one fault, nothing but JSON. Both functions are methods so that a table can hold all kinds. */
+/**
+ * One kind of fault. `Drawn` holds the random parameters of one fault, as plain JSON. The functions are declared as
+ * methods so that one table can hold all kinds.
+ */
 export interface FaultKind<Drawn extends object = object> {
-  /** How often it comes in comparison with the others of a run. */
+  /** The weight of this kind when faults are drawn. */
   readonly share: number;
-  /** Whether the pair has what it strikes. */
+  /** Returns whether the fault applies to a pair with this setup. */
   readonly applies?: (setup: Setup) => boolean;
   draw(draw: Draw, pair: Pair): Drawn;
-  /** `missed`: there is nothing that it could hit at this moment. */
+  /** Injects the fault and returns its repair, or `missed` if it has no target at this moment. */
   strike(world: World, drawn: Drawn): Mend | 'missed' | undefined;
 }
 
-/** What a draw may look at. */
+/** The input for drawing a fault. */
 export interface Pair {
   readonly setup: Setup;
-  /** The probability that a fault of a node hits both at once. */
+  /** The probability that a node fault hits both nodes at once. */
   readonly together: number;
 }
 
-/** In deadtimes: what matters is on which side of one it falls. */
+/**
+ * Draws a duration between `low` and `high` deadtimes, because the result of a fault depends on whether it outlasts the
+ * deadtime.
+ */
 export function deadtimes(draw: Draw, { setup }: Pair, low: number, high: number): number {
   return roundMs(draw.logUniform(low, high) * setup.deadtimeMs);
 }
 
-/** To the microsecond, which is what the world counts in. */
+/** Rounds to whole microseconds, the unit of simulated time. */
 export function roundMs(ms: number): number {
   return Math.round(ms * 1000) / 1000;
 }
 
 export const toUs = (ms: number): number => Math.round(ms * 1000);
 
-/** One node, or now and then both at the same instant, in the order in which they are hit. */
+/** Draws one node, or sometimes both, in the order in which the fault hits them. */
 export function drawNodes(draw: Draw, { together }: Pair): string[] {
   return draw.chance(together) ? draw.shuffled(nodeNames) : [draw.pick(nodeNames)];
 }

@@ -1,4 +1,8 @@
-/** What happens to fence devices, and the people who say that a node is off. */
+/**
+ * Simulator faults of fencing: fence devices that are unreachable or misbehave, changes of the fence lines in ha.cf,
+ * and operators who confirm that a node is off, rightly or wrongly. `fault.ts` defines how a fault is drawn and
+ * injected.
+ */
 import { type FenceBehaviour, fenceBehaviours } from '../world/fence-devices.ts';
 import type { Machine } from '../world/machine.ts';
 import { nodeNames, type Setup } from '../world/setup.ts';
@@ -9,7 +13,7 @@ const insistsAfterUs = 2_000_000;
 
 const hasFencing = ({ fencing }: Setup): boolean => fencing !== undefined;
 
-/** Broken altogether, or not to be reached by one of the nodes; now and then together with the wires (a shared switch). */
+/** Makes devices unreachable from one node or both. Sometimes the heartbeat links fail too, as with a shared switch. */
 export const fenceUnreachable: FaultKind<{
   readonly devices: readonly string[];
   readonly paths: readonly string[];
@@ -57,10 +61,10 @@ export const fenceMisbehaves: FaultKind<{
   },
 };
 
-/** Somebody adds a device, takes one or all away, or gives them other parameters: in the file of one node, for a while. */
+/** Temporarily changes the fence lines of one node: adds a device, removes one or all, or changes their parameters. */
 export const fenceLines: FaultKind<{
   readonly node: string;
-  /** How many its ha.cf names then; absent: it says nothing of fencing. */
+  /** The number of devices in that node's ha.cf. If it is absent, the file has no fence lines at all. */
   readonly devices?: number;
   readonly forMs: number;
 }> = {
@@ -83,17 +87,19 @@ export const fenceLines: FaultKind<{
   },
 };
 
-/** He goes and looks, and switches off what still runs; now and then he is mistaken. */
+/**
+ * An operator powers the peer off and confirms that. A mistaken operator confirms it while the peer is still running.
+ */
 export const operatorConfirms: FaultKind<{
   readonly to: string;
   readonly mistaken: boolean;
-  /** When he is refused he says it again. */
+  /** Whether the operator repeats the command after two seconds. */
   readonly insists?: boolean;
 }> = {
   share: 1,
   draw: (draw) => ({ to: draw.pick(nodeNames), mistaken: draw.chance(0.3), insists: draw.chance(0.5) }),
   strike: (world, { to, mistaken, insists }) => {
-    // A mistaken one sits where somebody is missed.
+    // A mistaken operator works on a node that has lost its peer, if there is one.
     const misses = ({ daemon }: Machine) => daemon !== undefined && daemon.engine.node.peer.presence !== 'up';
     const named = world.machines.find(({ name }) => name === to)!;
     const { daemon, other } = mistaken ? (world.machines.find(misses) ?? named) : named;

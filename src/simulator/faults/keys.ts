@@ -1,4 +1,7 @@
-/** Keys that are changed while the pair runs, in the right order and in others, and a clock on the wall that jumps. */
+/**
+ * Two simulator faults: a rotation of the keys in authkeys while the pair runs, in the right order or a wrong one, and
+ * a jump of the wall clock. `fault.ts` defines how a fault is drawn and injected.
+ */
 
 import { changeKeys, signingWith, withKey, withOnly, writeKeys } from '../world/keys.ts';
 import type { Machine } from '../world/machine.ts';
@@ -9,8 +12,8 @@ import { deadtimes, type FaultKind, toUs } from './fault.ts';
 type Step = 'add' | 'sign' | 'drop';
 
 /**
- * A new key in three rounds over both nodes: added, signed with, and the old one dropped. A step that is refused, or whose
- * node is down, is tried again; out of order, it is refused as long as the other node speaks.
+ * Rotates the key in three rounds over both nodes: add the new key, sign with it, drop the old one. A step that is
+ * refused, or whose node is down, is retried. A step in the wrong order must be refused while the peer is in contact.
  */
 export const keyRotation: FaultKind<{
   readonly first: string;
@@ -41,7 +44,7 @@ export const keyRotation: FaultKind<{
         world.keyRotation = undefined;
         return world.count('key rotated');
       }
-      // What is out of order is tried once.
+      // A step in the wrong order is tried only once.
       if (take(next.machine, next.step, index) || rotation.steps.length > steps.length) rotation.steps.shift();
       world.plan(toUs(everyMs), go, 0);
     };
@@ -58,7 +61,7 @@ function take(machine: Machine, step: Step, index: number): boolean {
   return changeKeys(machine, withOnly(known ? keys : withKey(keys, index), index));
 }
 
-/** He gives both nodes both keys, and lets them sign with the old one. */
+/** Aborts the rotation: both nodes get all keys and sign with the oldest. */
 function endRotation(world: World): void {
   const rotation = world.keyRotation;
   if (rotation === undefined) return;
@@ -69,7 +72,10 @@ function endRotation(world: World): void {
   for (const machine of world.machines) writeKeys(machine, signingWith(all, Math.min(...indexes)));
 }
 
-/** By up to a hundred years, either way. Nothing but what is shown may depend on it (S22). */
+/**
+ * Sets the wall clock to any time in more than a century. The node must not react (S22, no decision depends on the wall
+ * clock).
+ */
 export const wallJump: FaultKind<{ readonly node: string; readonly wallSeconds: number }> = {
   share: 1,
   draw: (draw) => ({ node: draw.pick(nodeNames), wallSeconds: draw.between(1, 4_000_000_000) }),

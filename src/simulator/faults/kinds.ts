@@ -1,4 +1,7 @@
-/** Every kind of fault, by the name that lists and tables give it. */
+/**
+ * The table of all kinds of fault that the simulator can inject. The keys are the names that plans, traces and reports
+ * use. `fault.ts` defines what a kind of fault consists of.
+ */
 import { adversary, flapping, sizeLoss } from './adversary.ts';
 import { death, failingDisk, lyingStatus, slowAgents, slowDisk, startFailure, stopFailure } from './agents.ts';
 import { attributeChange } from './attributes.ts';

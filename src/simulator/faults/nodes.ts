@@ -1,4 +1,7 @@
-/** What happens to machines and to the processes on them. */
+/**
+ * Simulator faults of machines and their processes: power loss, a killed daemon or agent host, a frozen machine, clock
+ * drift, a clean shutdown and a restore from backup. `fault.ts` defines how a fault is drawn and injected.
+ */
 import type { Machine } from '../world/machine.ts';
 import type { World } from '../world/world.ts';
 import { deadtimes, drawNodes, type FaultKind, type Mend, roundMs, toUs } from './fault.ts';
@@ -8,7 +11,10 @@ export interface OnNodes {
   readonly forMs: number;
 }
 
-/** `order` decides what is taken first when it goes on: timers or queues, and which of the queues. */
+/**
+ * A fault that suspends a process or machine. `order` seeds the order in which it handles its timers and queues when it
+ * resumes.
+ */
 interface Pause extends OnNodes {
   readonly order: number | readonly number[];
 }
@@ -34,7 +40,7 @@ export const bothKill = lasting(0.02, 20, (machine) => {
   return () => machine.startDaemon();
 });
 
-/** The daemon starts another one so much later. */
+/** Kills the agent host. The daemon starts a new one after `restartMs`. */
 export const hostKill: FaultKind<{ readonly nodes: readonly string[]; readonly restartMs: number }> = {
   share: 1,
   draw: (draw, pair) => ({ nodes: drawNodes(draw, pair), restartMs: roundMs(draw.between(1000, 100_000) / 1000) }),
@@ -47,7 +53,7 @@ export const hostKill: FaultKind<{ readonly nodes: readonly string[]; readonly r
     }),
 };
 
-/** The whole machine: a virtual machine that is suspended, say. */
+/** Freezes the whole machine, like a suspended virtual machine. */
 export const freeze = pause((machine) => {
   if (!machine.powered || machine.frozen) return 'missed';
   machine.world.count('machine frozen');
@@ -55,7 +61,7 @@ export const freeze = pause((machine) => {
   return () => machine.thaw();
 });
 
-/** SIGSTOP. */
+/** Suspends only the daemon, as SIGSTOP does. */
 export const daemonStop = pause((machine) => {
   const { daemon } = machine;
   if (daemon === undefined || daemon.stopped) return 'missed';
@@ -64,7 +70,7 @@ export const daemonStop = pause((machine) => {
   return () => daemon.continue();
 });
 
-/** Its clock runs too fast, or too slow: as ordinary clocks do, or as the one of a bad virtual machine. */
+/** Makes a clock run fast or slow, from the drift of an ordinary clock up to that of a bad virtual machine. */
 export const clockDrift: FaultKind<OnNodes & { readonly ppm: number }> = {
   share: 1,
   draw: (draw, pair) => ({
@@ -86,7 +92,7 @@ export const gracefulStop = lasting(0.5, 20, (machine) => {
   return () => machine.startDaemon();
 });
 
-/** The machine gets its disk of an earlier day: all that this node knew of itself and its peer since is forgotten. */
+/** Restores the machine's disk from an earlier backup, so that the node loses everything that it has stored since. */
 export const stateRestored = lasting(0.3, 10, (machine) => {
   if (!machine.powered || machine.daemon === undefined) return 'missed';
   machine.crash();
@@ -96,7 +102,7 @@ export const stateRestored = lasting(0.3, 10, (machine) => {
 
 export type Act = (machine: Machine) => Mend | 'missed' | undefined;
 
-/** For so many deadtimes. */
+/** Defines a node fault that lasts between `low` and `high` deadtimes. */
 function lasting(low: number, high: number, act: Act): FaultKind<OnNodes> {
   return {
     share: 1,
@@ -130,7 +136,7 @@ function pause(act: Act): FaultKind<Pause> {
   };
 }
 
-/** Missed if it hits none of them. */
+/** Applies `act` to the named nodes and returns the combined repair, or `missed` if it hit none of them. */
 export function onNodes(world: World, nodes: readonly string[], act: Act): Mend | 'missed' {
   const mends: Mend[] = [];
   let hit = 0;

@@ -1,4 +1,7 @@
-/** What people do while the pair runs: ask for groups, clean up, work by hand, edit the files. */
+/**
+ * Operator actions that the simulator injects like faults: handover requests, cleanups, unmanaging a group, and editing
+ * the configuration. `fault.ts` defines how a fault is drawn and injected.
+ */
 import type { StandbyScope } from '../../core/node/groups/command-types.ts';
 import { Draw } from '../world/draw.ts';
 import { changedFiles } from '../world/files.ts';
@@ -11,9 +14,9 @@ interface Command {
   readonly verb: 'standby' | 'takeover' | 'cleanup' | 'acknowledgeSplit';
   readonly nodes: readonly string[];
   readonly scope?: StandbyScope;
-  /** Of all, by place; absent: all of them. */
+  /** The index of the group. Without it, the command applies to all groups. */
   readonly group?: number;
-  /** He goes where something waits for his word. */
+  /** Whether the operator runs the command on the node that is waiting for a confirmation. */
   readonly whereNeeded?: boolean;
 }
 
@@ -50,7 +53,10 @@ function carryOut(world: World, machine: Machine, { verb, scope = 'all', group, 
   }
 }
 
-/** An operator who says that a group is off has seen to it: wherever its stop had failed, it is stopped by hand. */
+/**
+ * Simulates a careful cleanup: the operator first stops the group by hand wherever its stop had failed, and repairs its
+ * agents.
+ */
 export function cleanUp(world: World, machine: Machine, group: string | undefined): void {
   for (const { key } of [...world.setup.groups, ...world.files.groups])
     if (group === undefined || group === key) world.stopByHand(key);
@@ -59,7 +65,7 @@ export function cleanUp(world: World, machine: Machine, group: string | undefine
   machine.daemon?.command(group === undefined ? { verb: 'cleanup' } : { verb: 'cleanup', group });
 }
 
-/** A group is taken out of management or given back. */
+/** Makes a group unmanaged, or managed again. */
 export const workByHand: FaultKind<{
   readonly node: string;
   readonly verb: 'manage' | 'unmanage';
@@ -82,12 +88,12 @@ export const workByHand: FaultKind<{
 };
 
 interface Edit {
-  /** What changes is drawn from it, of the files as they are then. */
+  /** The seed from which the change to the current files is drawn. */
   readonly change: number;
-  /** Instead: what stands in the files afterwards. */
+  /** If this is set, it gives the new contents of the files instead. */
   readonly files?: Partial<Setup>;
   readonly first: string;
-  /** The files of the other node are written so much later; meanwhile they differ. */
+  /** The delay before the second node gets the files. Until then the nodes differ. */
   readonly secondMs: number;
 }
 
@@ -107,7 +113,7 @@ export const reload: FaultKind<Edit> = {
     world.longestDeadtimeMs = Math.max(world.longestDeadtimeMs, written.deadtimeMs);
     world.count('configuration changed');
     machine.write(written);
-    // Who is overtaken by a later change never sees this one.
+    // If another change comes first, the second node gets only that newer change.
     world.plan(toUs(secondMs), () => machine.other.write(world.files), 0);
     return undefined;
   },

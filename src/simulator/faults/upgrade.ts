@@ -1,9 +1,15 @@
-/** A node goes from one release to the other and perhaps back, while its peer stays as it is or follows. */
+/**
+ * A simulator fault that upgrades one node to the present release or downgrades it to the previous one. It checks that
+ * a pair with mixed releases keeps its invariants. `fault.ts` defines how a fault is drawn and injected.
+ */
 import { nodeNames, type Setup } from '../world/setup.ts';
 import type { Version } from '../world/versions.ts';
 import { deadtimes, type FaultKind, toUs } from './fault.ts';
 
-/** `inPlace`: the daemon alone is replaced, under the eyes of its host; otherwise the node stops, and starts again. */
+/**
+ * With `inPlace`, only the daemon is replaced while its agent host keeps running. Otherwise the node shuts down and
+ * starts again.
+ */
 export const upgrade: FaultKind<{
   readonly node: string;
   readonly to: Version;
@@ -11,7 +17,7 @@ export const upgrade: FaultKind<{
   readonly offMs: number;
 }> = {
   share: 1,
-  // The release before refuses a configuration with fence devices.
+  // The previous release refuses a configuration with fence devices.
   applies: ({ fencing }: Setup) => fencing === undefined,
   draw: (draw, pair) => {
     const inPlace = draw.chance(0.5);
@@ -26,14 +32,14 @@ export const upgrade: FaultKind<{
     const machine = world.machines.find(({ name }) => name === node)!;
     const { daemon } = machine;
     if (daemon === undefined || machine.version === to) return 'missed';
-    // The release before refuses a restored peer for good.
+    // The previous release refuses a restored peer forever.
     if (to === 'previous' && world.machines.some(({ disk }) => disk.wasRestored)) return 'missed';
     world.count(to === 'previous' ? 'went back to the previous release' : 'upgraded to the present release');
     machine.version = to;
     if (inPlace) machine.killDaemon();
     else daemon.requestStop();
     const start = (): void => {
-      // A node that cannot stop something stays as it is until it can.
+      // A node with a failed stop cannot shut down, so the start waits until it has.
       if (machine.daemon === daemon) world.plan(toUs(offMs), start, 0);
       else machine.runUnlessFrozen(() => machine.startDaemon());
     };

@@ -1,4 +1,8 @@
-/** What happens to the wires, and who plays with them. A path is one direction of one link: `node1>node2#0`. */
+/**
+ * Simulator faults of the network: lost, duplicated, corrupted, reordered and replayed packets, cut links, and lost
+ * connectivity to clients or ping nodes. A path is one direction of one link, written as `node1>node2#0`. `fault.ts`
+ * defines how a fault is drawn and injected.
+ */
 import type { Draw } from '../world/draw.ts';
 import type { PathFaults } from '../world/network.ts';
 import { nodeNames, type Setup } from '../world/setup.ts';
@@ -47,7 +51,7 @@ export const oneLink = cutOf((draw, { setup }) => {
   return allPaths(setup).filter((path) => path.endsWith(`#${link}`));
 });
 
-/** Somebody has recorded what went over the wires, and plays some of it back, packet by packet. */
+/** Replays packets that were recorded earlier in the run, one at a time. */
 export const replay: FaultKind<{ readonly from: string; readonly packets: number; readonly everyMs: number }> = {
   share: 2,
   draw: (draw, pair) => ({
@@ -69,7 +73,7 @@ export const replay: FaultKind<{ readonly from: string; readonly packets: number
   },
 };
 
-/** Away from the ping nodes, and still able to hear each other. */
+/** Cuts nodes off from the ping nodes. The heartbeat links keep working. */
 export const outsideCut: FaultKind<{ readonly nodes: readonly string[]; readonly forMs: number }> = {
   share: 1,
   applies: ({ pingNodes }) => pingNodes.length > 0,
@@ -85,7 +89,7 @@ export const outsideCut: FaultKind<{ readonly nodes: readonly string[]; readonly
   },
 };
 
-/** The cable that clients come through, at one node or at both; the nodes go on hearing each other. */
+/** Unplugs the client network's cable on one node or both. The heartbeat links keep working. */
 export const unplugged: FaultKind<{ readonly nodes: readonly string[]; readonly forMs: number }> = {
   share: 1,
   draw: (draw, pair) => ({
@@ -132,14 +136,14 @@ export function episode(
   };
 }
 
-/** In both directions, or as one node sends. */
+/** Returns the paths of these links in both directions, or only those that start at the nodes in `from`. */
 export function pathsOver(links: readonly number[], from: readonly string[] = nodeNames): string[] {
   return from.flatMap((node) => links.map((link) => `${node}>${nodeNames.find((to) => to !== node)}#${link}`));
 }
 
 export const allPaths = ({ links }: Setup): string[] => pathsOver([...links.keys()]);
 
-/** At least one of them. */
+/** Draws a random, non-empty set of paths. */
 export function somePaths(draw: Draw, { setup }: Pair): string[] {
   const all = allPaths(setup);
   const some = all.filter(() => draw.chance(0.6));

@@ -1,7 +1,9 @@
 /**
- * Somebody on the wire. He hears everything, also what is lost for others, and keeps some of it for ever; he says what he
- * likes to whom he likes, under any address. He does not know the key. What he makes up himself must have no effect at
- * all (S15, S17); what he plays back, none twice (S16).
+ * A simulated attacker on the heartbeat network. It records all packets, including lost ones, and can send anything to
+ * either node from any address. It does not know the key, except when it acts as a cloned machine.
+ *
+ * The checkers verify that its forged packets have no effect (S15, authenticate first; S17, no impostor), and that no
+ * replayed packet takes effect twice (S16, no replay).
  */
 
 import type { LinkId, NodeName } from '../../core/base/types.ts';
@@ -12,10 +14,10 @@ import { transportSettings } from './engine.ts';
 import type { Machine } from './machine.ts';
 import type { World } from './world.ts';
 
-/** What he does with one packet. */
+/** The kinds of attack, each of which sends one packet. */
 export const tricks = [
   'play back',
-  'play back an earlier life',
+  'play back an earlier incarnation',
   'reflect',
   'mutate',
   'splice',
@@ -32,13 +34,13 @@ interface Recording {
   readonly atUs: number;
 }
 
-/** The last ones of each direction, and some of each life of a daemon. */
+/** The attacker keeps recent packets of each direction, and the first packets of each daemon run. */
 const recentMax = 64;
 const ofEachLife = 12;
 const livesMax = 12;
 
 export class Adversary {
-  /** Whether he is there at all: listening costs time. */
+  /** Whether the run has an attacker. Recording packets slows the simulation. */
   active = false;
   readonly #world: World;
   readonly #draw: Draw;
@@ -68,14 +70,14 @@ export class Adversary {
     if (life.length < ofEachLife) life.push(recording);
   }
 
-  /** Something arrives at this machine that its peer has not just sent. */
+  /** Sends one attack packet to the machine with index `at`. */
   play(trick: Trick, at: number): void {
     const machine = this.#world.machines[at]!;
     this.#world.count(`adversary: ${trick}`);
     switch (trick) {
       case 'play back':
         return this.#playBack(machine, this.#pick(this.#recent[1 - at]!));
-      case 'play back an earlier life':
+      case 'play back an earlier incarnation':
         return this.#playBack(machine, this.#pick(this.#lives[1 - at]!.slice(0, -1).flat()));
       case 'reflect': {
         const own = this.#pick([...this.#recent[at]!, ...this.#lives[at]!.flat()]);
@@ -93,7 +95,7 @@ export class Adversary {
       case 'clash of names':
         return this.#say(machine, { name: machine.name, uuid: machine.uuid, secret: 'guessed' });
       case 'cloned machine':
-        // Only to its namesake: for the other node the two are one.
+        // The clone sends only to the original, because the peer could not distinguish the two.
         return this.#say(machine, {
           name: machine.name,
           uuid: this.#draw.chance(0.5) ? machine.uuid : 'ab'.repeat(16),
@@ -102,7 +104,10 @@ export class Adversary {
     }
   }
 
-  /** What was lost until now has been under way for that long. */
+  /**
+   * Replays a packet. If the original was lost, this is a very late delivery, so the checkers must allow for that
+   * delay.
+   */
   #playBack(machine: Machine, recording: Recording | undefined): void {
     const world = this.#world;
     if (recording === undefined) return;
@@ -114,7 +119,7 @@ export class Adversary {
     const recording = this.#pick([...this.#recent[1 - machine.index]!, ...this.#recent[machine.index]!]);
     const link = recording?.link ?? this.#world.setup.links[0]!;
     const bytes = make(recording?.bytes ?? new Uint8Array());
-    // The end of nothing and the whole of another packet is no forgery.
+    // A mutation or splice can reproduce a real packet, which would be a replay and not a forgery.
     const heard = [...this.#recent.flat(), ...this.#lives.flat(2)];
     if (!heard.some((each) => isSame(each.bytes, bytes))) machine.receive(link, bytes, false, true);
   }
@@ -133,7 +138,7 @@ export class Adversary {
         }
         return copy;
       case 2: {
-        // Digits: lengths, numbers of keys, generations, sequence numbers.
+        // Change a digit, which hits a length, a key number, a generation or a sequence number.
         const digits = [...copy.keys()].filter((at) => copy[at]! >= 0x30 && copy[at]! <= 0x39);
         if (digits.length > 0) copy[draw.pick(digits)] = 0x30 + draw.between(0, 9);
         return copy;
@@ -145,7 +150,7 @@ export class Adversary {
     }
   }
 
-  /** The beginning of one packet and the end of another. */
+  /** Joins the beginning of one packet with the end of another. */
   #spliced(bytes: Uint8Array): Uint8Array {
     const draw = this.#draw;
     const other = this.#pick(this.#recent.flat())?.bytes ?? bytes;
@@ -181,7 +186,9 @@ export class Adversary {
   }
 }
 
-/** A transport of the real kind, with a key of its own or (a cloned machine) with ours. */
+/**
+ * A third machine that runs the real transport, either with another key or, as a cloned machine, with the pair's key.
+ */
 class Stranger {
   readonly #transport: TransportState;
   #nowUs = 1_000_000;

@@ -1,6 +1,7 @@
 /**
- * The agent host of one machine. It runs operations in order for each resource and keeps the inventory. Its guardian is the
- * product's own (`guardian.ts` connects it).
+ * The simulator's model of the agent host, the process that runs resource agents for the daemon. It runs the operations
+ * of each resource in order, applies their results to the ground truth (`truth.ts`), and keeps the inventory of started
+ * resources. Its guardian is the product's real one, connected by `guardian.ts`.
  */
 
 import type { Guardian } from '../../agent-host/guardian/guardian.ts';
@@ -39,7 +40,7 @@ const isStart = ({ action }: Operation): boolean => action === 'start' || action
 interface Job {
   readonly operation: Operation;
   readonly evidence: StartEvidence | undefined;
-  /** Who is told; the guardian tells nobody. */
+  /** The daemon that gets the result. It is `undefined` for an operation of the guardian. */
   readonly client: Daemon | undefined;
   readonly done: (outcome: OperationOutcome) => void;
 }
@@ -53,7 +54,7 @@ interface Lane {
 export class AgentHost {
   alive = true;
   daemon: Daemon | undefined;
-  /** A daemon is connected that will fail to start. */
+  /** Whether a daemon is connected that will fail to start. */
   hasStartingDaemon = false;
   /** For the checkers: the incarnation that last knew of a peer that reads the guardian's reports. */
   incarnationWithListener: string | undefined;
@@ -66,7 +67,10 @@ export class AgentHost {
   readonly #lanes = new Map<string, Lane>();
   #lettingGo: StopOrderTable | undefined;
 
-  /** `recorded`: what the host before it wrote down. Whether any of it still runs is not in the record. */
+  /**
+   * Creates a host with the inventory that its predecessor recorded. The record does not show whether those resources
+   * still run.
+   */
   constructor(machine: Machine, recorded: ReadonlyMap<string, InventoryEntry>) {
     this.#machine = machine;
     this.inventory = new Map([...recorded].map(([key, entry]) => [key, leftBehind(entry)]));
@@ -79,17 +83,19 @@ export class AgentHost {
     });
   }
 
-  /** The guardian has stopped everything, and no daemon knows of it yet: starts are refused. */
+  /**
+   * Whether the guardian has stopped everything and no daemon has acknowledged that yet. Starts are refused meanwhile.
+   */
   get acted(): boolean {
     return this.#guardian.hasActed();
   }
 
-  /** The last keepalive that this process was told of; 0 before the first. */
+  /** The time of the last keepalive that the daemon reported to this process, or 0. */
   get lastBeatUs(): number {
     return this.#guardian.lastKeepaliveUs();
   }
 
-  /** As a daemon last sent it. The guardian knows nothing of a configuration that no daemon has read. */
+  /** The stop order that a daemon last sent. The guardian knows only configurations that a daemon has read. */
   get lettingGo(): StopOrderTable | undefined {
     return this.daemon?.engine.node.options.crm?.lettingGo ?? this.#lettingGo;
   }
@@ -114,7 +120,7 @@ export class AgentHost {
     return hello;
   }
 
-  /** A daemon connects that will end before it sends anything. */
+  /** Simulates the connection of a daemon that will exit before it sends anything. */
   connectWithoutBoot(): void {
     const { deadtimeMs } = this.#machine.files;
     this.hasStartingDaemon = true;
@@ -128,7 +134,7 @@ export class AgentHost {
     this.speech.setCredentials(voice);
   }
 
-  /** The daemon's process has ended. */
+  /** Simulates the exit of the daemon's process. */
   disconnect(): void {
     this.hasStartingDaemon = false;
     this.#lettingGo = this.lettingGo;
@@ -142,7 +148,7 @@ export class AgentHost {
     this.#guardian.keepaliveSent(this.#machine.clock());
   }
 
-  /** The daemon knows that the guardian has acted. */
+  /** Records that the daemon has acknowledged the guardian's action. */
   seen(): void {
     this.#guardian.actionAcknowledged();
   }
@@ -165,7 +171,7 @@ export class AgentHost {
     else this.#machine.world.plan(100, () => this.#machine.runUnlessFrozen(() => done(refused)));
   }
 
-  /** Found running, and left alone for now. */
+  /** Adds resources that were found running to the inventory, without touching them. */
   keep(operations: readonly Operation[]): void {
     this.#guardian.startBegins();
     for (const operation of operations) {
@@ -176,7 +182,7 @@ export class AgentHost {
     }
   }
 
-  /** In one go, before anything that waits. */
+  /** Removes addresses at once, ahead of all queued operations. */
   release(operations: readonly Pick<Operation, 'group' | 'resource'>[]): void {
     for (const { group, resource } of operations) {
       this.#machine.world.stopOrdered(this.#machine, group);
@@ -189,7 +195,7 @@ export class AgentHost {
     }
   }
 
-  /** SIGKILL. What was in flight may or may not have had its effect. */
+  /** Simulates SIGKILL. An operation in flight may or may not have taken effect. */
   kill(): void {
     if (!this.alive) return;
     this.alive = false;
@@ -204,7 +210,7 @@ export class AgentHost {
     this.#lanes.clear();
   }
 
-  /** A group consists of these, in this order. */
+  /** Updates the inventory after the resources of a group were reordered. */
   reorder(group: string, resources: readonly { readonly written: string }[]): void {
     for (const [key, entry] of this.inventory) {
       const index = resources.findIndex(({ written }) => written === key);
@@ -212,23 +218,23 @@ export class AgentHost {
     }
   }
 
-  /** What runs of one group is another one's from now on. */
+  /** Moves the running resources of a renamed group to its new name. */
   rename({ from, group }: GroupRenamed): void {
     for (const [key, entry] of this.inventory) if (entry.group === from) this.inventory.set(key, { ...entry, group });
     this.#machine.world.truth.rename(this.#machine.index, from, group);
   }
 
-  /** The peer counts by another deadtime. */
+  /** Sets the deadtime that the peer now applies to this node. */
   counts(deadtimeMs: number): void {
     this.#guardian.setDeadtime(deadtimeMs, guardianMarginOf(this.#machine, deadtimeMs));
   }
 
-  /** Whether an operation on this resource is in flight. */
+  /** Returns whether an operation on this resource is in flight. */
   isAt(written: string): boolean {
     return this.#lanes.get(written)?.current !== undefined;
   }
 
-  /** It is being started or stopped: it may not serve yet, or no longer. */
+  /** Returns whether the resource is being started or stopped, and so may not be serving. */
   isChanging(written: string): boolean {
     const action = this.#lanes.get(written)?.current?.operation.action;
     return action === 'start' || action === 'stop';
@@ -281,7 +287,7 @@ export class AgentHost {
     this.#next(lane);
   }
 
-  /** A change of a service goes before the questions about it. */
+  /** Cancels the status checks of a resource when a start or stop is queued for it, as the real host does. */
   #overtakeStatus(lane: Lane, { action, resource }: Operation): void {
     if (action === 'status' || resource.type === 'IPaddr') return;
     const isStatus = (job: Job): boolean => job.operation.action === 'status';
@@ -334,7 +340,7 @@ export class AgentHost {
     }
     if (operation.action === 'reload-agent') {
       const held = this.inventory.get(written);
-      // Every other change is one that agents take in while they run.
+      // Half of the parameter changes can be reloaded, and the others fail and need a restart.
       if (held?.state !== 'running' || this.#machine.streams.failures.chance(0.5)) return 'failed';
       this.inventory.set(written, { ...held, resource: operation.resource });
       return 'done';
@@ -360,7 +366,7 @@ export class AgentHost {
     return outcome;
   }
 
-  /** Killed in the middle. */
+  /** Kills the operation in flight. Whether the resource still runs afterwards is random. */
   #abandon(lane: Lane, { operation }: Job): void {
     if (lane.finishing !== undefined) lane.finishing.cancelled = true;
     lane.current = undefined;

@@ -1,4 +1,8 @@
-/** How the agents of one machine behave: in order, slowly, failing, or unable to stop something until an operator has dealt with it. */
+/**
+ * Simulates the resource agents of one machine. For each operation it decides the duration, the result, and whether the
+ * resource runs afterwards. Faults make agents slow, failing, wrong about their status, or broken until an operator
+ * repairs them.
+ */
 
 import { usPerMs } from '../../core/base/types.ts';
 import type { Operation, OperationOutcome } from '../../ports/agents.ts';
@@ -11,11 +15,11 @@ export interface AgentFaults {
   startFails: number;
   stopFails: number;
   slow: number;
-  /** A status that says something else than what is. */
+  /** The probability that a status check returns a random result. */
   wrongStatus: number;
-  /** How many of those that fail do so by running into their timeout. */
+  /** The fraction of failures that are timeouts. */
   hangs: number;
-  /** So many times longer than usual does a slow one take at most. */
+  /** The largest factor by which a slow operation exceeds its normal duration. */
   slowest: number;
 }
 
@@ -23,19 +27,19 @@ export interface Behaviour {
   readonly tookUs: number;
   readonly outcome: OperationOutcome;
   readonly runsAfterwards: boolean;
-  /** It changes nothing, not even for a moment. */
+  /** Set if the agent refuses the operation, so that it has no effect even for a moment. */
   readonly isRefused?: true;
 }
 
 export class Agents {
   readonly faults: AgentFaults = { startFails: 0, stopFails: 0, slow: 0, wrongStatus: 0, hangs: 0.3, slowest: 100 };
-  /** `group#index` of what cannot be started or stopped here, whatever is tried. */
+  /** The resources (`group#index`) whose start or stop always fails on this machine. */
   readonly broken = new Map<string, 'start' | 'stop'>();
-  /** `group#index` of services whose stop takes nearly all of its timeout. */
+  /** The resources (`group#index`) whose stop takes nearly its whole timeout. */
   readonly slowToStop = new Set<string>();
-  /** Services whose script knows no status: it says "stopped", always. */
+  /** The resources whose script does not support `status` and always reports "stopped". */
   readonly mute = new Set<string>();
-  /** What a scenario has the status of `group#index` say, whatever runs. */
+  /** The status results that a scenario forces, by `group#index`. */
   readonly says = new Map<string, OperationOutcome>();
   readonly #world: World;
   readonly #streams: Streams;
@@ -47,7 +51,7 @@ export class Agents {
     this.#node = node;
   }
 
-  /** An operator came and set things right by hand. */
+  /** Simulates an operator who repairs the broken agents of one group, or of all groups. */
   repair(group?: string): void {
     for (const key of [...this.broken.keys()])
       if (group === undefined || key.startsWith(`${group}#`)) this.broken.delete(key);
@@ -78,7 +82,7 @@ export class Agents {
     };
   }
 
-  /** A service ends by itself: a crash, the out-of-memory killer, somebody's `kill`. */
+  /** Makes a resource die, as after a crash or the out-of-memory killer. */
   die(machine: Machine, group: string, index: number): void {
     if (this.mute.has(`${group}#${index}`)) return;
     this.#world.trace(machine, 'fault', () => `${group}#${index} dies`);
@@ -86,14 +90,14 @@ export class Agents {
     if (instance !== undefined) this.#world.truth.stop(machine.index, instance.written);
   }
 
-  /** What the status of a service says that runs, or does not. */
+  /** Returns the result of a status check, given whether the resource really runs. */
   statusOf(operation: Operation, runs: boolean): OperationOutcome {
     const key = `${operation.group}#${operation.index}`;
     const said = this.says.get(key) ?? (this.mute.has(key) ? 'not-running' : undefined);
     if (said !== undefined) return said;
     const draw = this.#streams.status;
     if (operation.resource.type !== 'IPaddr' && draw.chance(this.faults.wrongStatus)) {
-      this.#world.sometimes.count('status lied');
+      this.#world.sometimes.count('status was wrong');
       return draw.pick(['not-running', 'unknown', 'timeout', 'running']);
     }
     return runs ? 'running' : 'not-running';

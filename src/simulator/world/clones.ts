@@ -1,17 +1,27 @@
-/** What clones of crm mode are in the simulated world: instances that may run on both nodes, and roles that go with one of them. */
+/**
+ * Simulates how agents behave for clones, roles and live migration in crm mode. A clone instance may run on both nodes.
+ * The Promoted role is modelled as a separate resource, named after its instance with a suffix, which can run only
+ * where that instance runs.
+ */
 import { instanceOf, promotedSuffix } from '../../core/config/crm-configuration.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { Machine } from './machine.ts';
 import type { Truth } from './truth.ts';
 import type { World } from './world.ts';
 
-/** By the files of either machine as well: one of them may know it by a former name. */
+/**
+ * Returns whether a resource may run on both nodes. It also checks each machine's own files, which may have the
+ * resource under an earlier name.
+ */
 export const isShared = ({ files, machines }: World, group: string): boolean =>
   [files, ...machines.map((machine) => machine.files)].some(({ groups }) =>
     groups.some(({ key, isShared: shared }) => key === group && shared === true),
   );
 
-/** Stock agents refuse to stop what is promoted, and to promote what does not run. */
+/**
+ * Returns whether the agent refuses the operation. Stock agents refuse to stop a promoted instance and to promote a
+ * stopped one.
+ */
 export function isRefused(truth: Truth, node: number, { action, group }: Operation): boolean {
   const instance = instanceOf(group);
   if (action === 'stop') return truth.ofGroup(node, `${group}${promotedSuffix}`).length > 0;
@@ -19,8 +29,8 @@ export function isRefused(truth: Truth, node: number, { action, group }: Operati
 }
 
 /**
- * What migrates is on the other machine when its agent says so, and sometimes when it says that it has failed; or the machine over
- * there has no power, and it is gone.
+ * Simulates `migrate_to`. On success the resource moves to the other machine, and sometimes it moves despite a reported
+ * failure. If the other machine is off, the resource is lost.
  */
 export function migrate(machine: Machine, { resource }: Operation): 'done' | 'failed' {
   const { world, index, other, agents, streams } = machine;
@@ -33,7 +43,7 @@ export function migrate(machine: Machine, { resource }: Operation): 'done' | 'fa
   return hasFailed ? 'failed' : 'done';
 }
 
-/** Nothing that does not run has a role. */
+/** Returns whether this is the demotion of an instance that is no longer running, and so has no role. */
 export const hasGoneWithItsInstance = (truth: Truth, node: number, { action, group }: Operation): boolean =>
   action === 'stop' && instanceOf(group) !== group && truth.ofGroup(node, instanceOf(group)).length === 0;
 

@@ -1,17 +1,21 @@
-/** The configuration stores of both nodes, in runs of crm mode that have them: they take part, and look on like a checker. */
+/**
+ * The interface through which the simulated world drives the CIB stores of both nodes, in crm-mode runs that simulate
+ * commits. The implementation is in the tests. It is also a checker, because it verifies that no committed
+ * configuration is lost.
+ */
 import type { Checker } from '../checkers/checker.ts';
 import type { Machine } from './machine.ts';
 
 export interface Configurations extends Checker {
-  /** A daemon is about to begin there: by what the disk has. */
+  /** Called before a daemon starts on the machine, so that the store loads the configuration from its disk. */
   begins(machine: Machine): void;
-  /** The daemon there has ended, and its planner with it. */
+  /** Called when the daemon on the machine has exited, and its planner with it. */
   ended(machine: Machine): void;
   powerLost(machine: Machine): void;
-  /** Somebody commits a change there, drawn from that number. */
+  /** Commits a change on the machine. The change is drawn from the seed `change`. */
   edit(machine: Machine, change: number): 'missed' | undefined;
-  /** Nothing fails from now on. */
+  /** Ends all faults of the stores. */
   heal(): void;
-  /** What still differs or is still under way. */
+  /** Returns the differences and unfinished commits that remain. The list is empty when the stores agree. */
   missing(): readonly string[];
 }

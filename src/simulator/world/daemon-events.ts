@@ -1,4 +1,7 @@
-/** What a daemon is told and tells its node machine, as src/daemon does. */
+/**
+ * Builds the events that a simulated daemon (`daemon.ts`) feeds to the node state machine: boot, network changes,
+ * operation results and scheduler plans. They mirror the events that the real daemon in `src/daemon` builds.
+ */
 
 import { isAddressResource } from '../../core/network/view.ts';
 import type { CrmPlan } from '../../core/node/crm-plan.ts';
@@ -32,13 +35,13 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
   };
 }
 
-/** As src/daemon/state/run-record.ts reports it. */
+/** Describes how the previous daemon ended, as `src/daemon/state/run-record.ts` does. */
 function predecessorOf({ machine, engine: { node } }: Daemon): Predecessor {
   const end = stageOf(node) === 'left' ? { kind: 'stop' as const, atUs: node.nowUs } : { kind: 'crash' as const };
   return { beganUs: node.bootUs, end, followedUs: machine.clock() };
 }
 
-/** What the kernel says of the device that the addresses are on. */
+/** Builds the event that reports the carrier of the device that has the service addresses. */
 export function cableEvent(machine: Machine, isOut: boolean): NodeEvent {
   const withAddress = machine.files.groups.filter(({ resources }) => resources.some(isAddressResource));
   const groups = withAddress.map(({ key }) => ({
@@ -55,10 +58,13 @@ export function describeBoot(generation: number, { inventory }: HostHello): stri
   return `generation ${generation}${held === '' ? '' : `, host holds ${held}`}`;
 }
 
-/** An operator looks at the other machine before he gives his word that a group is off there. */
+/**
+ * Returns whether a cleanup would falsely confirm that a group is stopped on the peer. The simulated operator checks
+ * first and never does that.
+ */
 export function wouldBeALie({ machine, engine }: Daemon, group: string | undefined): boolean {
   const { world, other } = machine;
-  // His word counts only while the peer is not there to speak for itself.
+  // A cleanup counts as such a confirmation only while the peer is offline.
   if (engine.node.peer.presence === 'up') return false;
   return engine.node.groups.some(
     ({ configuration: { key }, stopFailedAtPeer: stuckAtPeer }) =>
@@ -66,7 +72,7 @@ export function wouldBeALie({ machine, engine }: Daemon, group: string | undefin
   );
 }
 
-/** What came of a question to the planner of crm mode; undefined: it died over it. */
+/** Delivers the planner's answer in crm mode. `undefined` means that the planner died. */
 export function planAnswered(daemon: Daemon, plan: CrmPlan | undefined): void {
   daemon.deliver('control', () => {
     const nowUs = daemon.machine.clock();

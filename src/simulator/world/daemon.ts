@@ -1,6 +1,7 @@
 /**
- * The daemon process: the real engine, and a driver that carries its effects out with the world's ports, the way
- * src/daemon/driver/driver.ts does with the real ones. While the process is stopped everything waits in its queues.
+ * The simulated daemon process. It runs the product's real core (the engine), and carries out its effects on the
+ * simulated network, disk, agent host and fence devices, as `src/daemon/driver/driver.ts` does on the real ones. While
+ * the process is suspended, its input waits in queues.
  */
 
 import type { LinkId } from '../../core/base/types.ts';
@@ -19,13 +20,13 @@ import type { Planned } from './queue.ts';
 import { describeFiles, type Setup } from './setup.ts';
 import type { Core } from './versions.ts';
 
-/** Where something waits for the process: each source keeps its own order. */
+/** The input queues of the process. Order is kept within a queue but not between queues. */
 export type Source = 'sockets' | 'host' | 'disk' | 'control' | 'outside';
 const everySource: readonly Source[] = ['sockets', 'host', 'disk', 'control'];
 
-/** Datagrams that fit into the receive buffer. */
+/** The number of datagrams that fit into the receive buffer. */
 const receiveBufferMax = 60;
-/** Arrivals that are remembered for the checkers. */
+/** The number of arrivals that are remembered for the checkers. */
 const arrivalsMax = 256;
 
 export interface Arrival {
@@ -38,21 +39,21 @@ export class Daemon {
   readonly core: Core;
   readonly engine: Engine;
   readonly bootedUs: number;
-  /** What the daemons before it had written down. */
+  /** The records that earlier daemons wrote to disk. */
   readonly written: StoredRecords;
-  /** SIGSTOP: the machine goes on, this process does not. */
+  /** Whether this process is suspended (SIGSTOP) while its machine keeps running. */
   stopped = false;
   ended = false;
-  /** What its host was last given to speak with. */
+  /** The credentials that were last given to the guardian. */
   voice: GuardianCredentials | undefined;
-  /** World time from which `initdead` or the wait after a rejoin counts. */
+  /** The world time from which `initdead`, or the wait after a rejoin, is counted. */
   waitingSinceUs: number;
   waitMs: number;
-  /** What the kernel took in and nothing damaged, newest last. */
+  /** The undamaged datagrams that reached the socket, newest last. */
   readonly arrivals: Arrival[] = [];
-  /** For the trace: what was last shown. */
+  /** The states that the trace last showed. */
   tracedStates = '';
-  /** A second opinion on what it starts. */
+  /** The reference model that checks this daemon's starts, in runs that use it. */
   model: ReferenceModel | undefined;
   /** Groups that an operator has cleaned up through this daemon. */
   readonly operatorCleaned = new Set<string>();
@@ -84,7 +85,7 @@ export class Daemon {
     machine.world.trace(machine, 'boot', () => describeBoot(engine.transport.generation, hello));
     const { deadtimeMs } = machine.files;
     const promisedMs = hello.promisedDeadtimeMs ?? 0;
-    // The peer goes on counting by what it was told before the restart.
+    // The peer still applies the longer deadtime that was announced before the restart.
     if (promisedMs > deadtimeMs) this.#reconfigure({ ...machine.files, deadtimeMs: promisedMs });
     const { files, index, version } = machine;
     if (files.serviceNetwork === true && version === 'present') {
@@ -97,7 +98,7 @@ export class Daemon {
     if (promisedMs > deadtimeMs) this.#reconfigure(machine.files);
   }
 
-  /** What the kernel says of the device that the addresses are on. The release before does not ask. */
+  /** Reports the carrier of the client network to the core. The previous release does not watch the carrier. */
   tellCable(): void {
     const { machine } = this;
     const isOut = machine.world.network.unplugged[machine.index];
@@ -105,7 +106,7 @@ export class Daemon {
       this.feed({ to: 'node', event: cableEvent(machine, isOut) });
   }
 
-  /** The files were read again. */
+  /** Reloads the machine's configuration files. */
   reload(): void {
     this.deliver('control', () => {
       this.machine.world.trace(this.machine, 'command', () => `reload: ${describeFiles(this.machine.files)}`);
@@ -143,14 +144,14 @@ export class Daemon {
     if (!this.machine.frozen) this.catchUp();
   }
 
-  /** After a pause: what is due, then what waits; or, when the process slept inside its wait for events, the other way round. */
+  /** Processes the backlog after a suspension. Timers come first or last at random, as they do in a real event loop. */
   catchUp(): void {
     if (!this.runs) return;
     const { world, pauseDraw } = this.machine;
     const caughtUp = expectRelease(world, this);
     const timersFirst = pauseDraw.chance(0.6);
     if (timersFirst) this.#runTimers();
-    // A pair without ping nodes draws as before.
+    // Add the ping queue only if there are ping nodes, so that other runs keep their random sequence.
     const sources = world.setup.pingNodes.length > 0 ? [...everySource, 'outside' as const] : everySource;
     for (const source of pauseDraw.shuffled(sources)) {
       const queue = this.#queues[source];
@@ -162,7 +163,7 @@ export class Daemon {
 
   deliver(source: Source, run: () => void): void {
     if (this.ended) return;
-    // What waits already was first.
+    // Queued input must be handled first.
     if (this.runs && this.#queues[source].length === 0) run();
     else this.#queues[source].push(run);
   }
@@ -189,7 +190,7 @@ export class Daemon {
     });
   }
 
-  /** Who looks on reads it as well. */
+  /** Passes a datagram to the core, and shows it to the checkers that inspect packets. */
   #look(bytes: Uint8Array, take: () => void): void {
     const { world, actedOn } = this.machine;
     const model = modelOf(world, this);
@@ -261,7 +262,7 @@ export class Daemon {
     this.#arm();
   }
 
-  /** The clock goes another way from now on. */
+  /** Schedules the timer again after the clock's rate has changed. */
   rearm(): void {
     if (this.#timer !== undefined) this.#timer.cancelled = true;
     this.#timer = undefined;

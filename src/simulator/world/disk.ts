@@ -1,7 +1,7 @@
 /**
- * The disk of one machine under the product's own procedures for its small files (src/io/files/durable-file.ts,
- * src/io/files/node-identity.ts, src/daemon/state/records.ts): the same steps in the same order, in virtual time. It can be slow, refuse a
- * write in each way that a disk knows, spoil a bit, and lose power between any two steps.
+ * The simulated disk of one machine. It runs the product's real procedures for its state files
+ * (`src/io/files/durable-file.ts`, `src/io/files/node-identity.ts`, `src/daemon/state/records.ts`) step by step in
+ * simulated time. It can be slow, fail a write in several ways, flip a bit, and lose power between any two steps.
  */
 
 import { type Result, success } from '../../core/base/result.ts';
@@ -24,24 +24,27 @@ import type { Machine } from './machine.ts';
 import { type Backup, fileError, Platter } from './platter.ts';
 
 export interface DiskFaults {
-  /** Factor on the usual time. */
+  /** The factor on the normal duration of a write. */
   slowness: number;
   fails: number;
 }
 
 const directory = '/var/lib/heartbeat';
-/** How one write fails: no space, an error that only the sync tells of, one of the directory's sync, a disk gone read-only. */
+/**
+ * The ways in which a write can fail: no space, an I/O error at the file's fsync or at the directory's fsync, and a
+ * read-only file system.
+ */
 const failures = ['ENOSPC', 'EIO at fsync', 'EIO at the directory', 'EROFS'] as const;
 type Failing = (typeof failures)[number];
 
-/** Of the time that a write takes. */
+/** The fraction of a write's duration that is spent on the content. The rest is the directory's fsync. */
 const shareOfContent = 0.6;
 
 export class SimDisk {
   readonly faults: DiskFaults = { slowness: 1, fails: 0 };
-  /** The highest that a daemon here has ever had. */
+  /** The highest generation that a daemon on this machine has had. */
   generation = 0;
-  /** Power is lost when this many more steps have been taken. */
+  /** A pending power loss, which happens after the given number of steps. */
   #pull: { steps: number; readonly pulled: () => void } | undefined;
   readonly #machine: Machine;
   readonly #platter = new Platter();
@@ -60,7 +63,10 @@ export class SimDisk {
     this.#oldOrNew = new OldOrNew(machine);
   }
 
-  /** What a new daemon does with it before anything else; `undefined`: it cannot start (or the power went meanwhile). */
+  /**
+   * Does the disk work of a starting daemon: takes a new generation and reads the records. Returns `undefined` if that
+   * fails or the power is lost.
+   */
   open(): { readonly generation: number; readonly written: StoredRecords } | undefined {
     this.#waiting = [];
     this.#writes = this.#newWrites();
@@ -88,12 +94,12 @@ export class SimDisk {
     this.#write(peersFile, peersContent(this.#peers), then);
   }
 
-  /** With the boot that it belongs to: what some records say of running groups ends with it. */
+  /** Writes a record together with the boot ID, because some records are valid only until the next boot. */
   save(name: string, content: string, then: (ok: boolean) => void): void {
     this.#write(name, recordContent(content, this.#bootId), then);
   }
 
-  /** For a daemon that goes on as another incarnation. `undefined`: that could not be written down. */
+  /** Writes a new generation for a daemon that rejoins. The callback gets `undefined` if the write fails. */
   nextGeneration(atLeast: number, then: (generation: number | undefined) => void): void {
     this.#inTurn(this.#nextGeneration(atLeast), { contents: 3, directories: 2 }, (result) => {
       if (result.ok) {
@@ -104,7 +110,7 @@ export class SimDisk {
     });
   }
 
-  /** The machine's power is gone. */
+  /** Simulates a power loss, after which unsynced data may be lost. */
   powerLost(): void {
     if (this.#platter.isUnsure) this.#machine.world.count('power lost with a write under way');
     this.#pull = undefined;
@@ -114,7 +120,7 @@ export class SimDisk {
     this.#platter.powerLost(this.#draw);
   }
 
-  /** The power goes right before the step that comes after so many more. */
+  /** Schedules a power loss just before the given step of the coming writes. */
   pullPlugAfter(steps: number, pulled: () => void): void {
     this.#pull = { steps, pulled };
   }
@@ -127,7 +133,7 @@ export class SimDisk {
     this.#pull = undefined;
   }
 
-  /** One bit of one copy of something is another: `false` if there is none. A second copy is not touched before the first is whole again. */
+  /** Flips one bit in a file whose second copy is intact. Returns `false` if there is no such file. */
   spoil(): boolean {
     const path = this.#draw.pick(
       this.#oldOrNew.copies((name) => this.#platter.read(`${directory}/${name}`, 0) !== undefined),
@@ -136,16 +142,16 @@ export class SimDisk {
     this.#oldOrNew.spoilt(path);
     this.hasRotted = true;
     this.#machine.world.trace(this.#machine, 'fault', () => `a bit of ${path} is spoilt`);
-    this.#machine.world.count('bit spoilt on the disk');
+    this.#machine.world.count('bit flipped on the disk');
     return true;
   }
 
-  /** The machine is off, and gets the disk of its last backup; the next one is made of what it has now. */
+  /** Restores the last backup while the machine is off, and keeps the current contents as the next backup. */
   restoreBackup(): boolean {
     const backup = this.#backup;
     this.#backup = this.#platter.copy();
     const { other, version } = this.#machine;
-    // The release before invites nobody: beside it, an operator would be needed.
+    // The previous release cannot readmit a restored peer without an operator, so the restore is skipped.
     if (backup === undefined || version === 'previous' || other.version === 'previous') return false;
     this.wasRestored = true;
     this.#platter.restore(backup);
@@ -156,15 +162,15 @@ export class SimDisk {
 
   wasRestored = false;
 
-  /** A bit has rotted at some time: a record may have been read in its older copy since. */
+  /** Whether a file was ever corrupted, so that a record may have been read from its previous copy. */
   hasRotted = false;
 
-  /** A spoilt copy has made it forget something of its peer. */
+  /** Whether a corrupted file made this machine forget something about its peer. */
   get hasForgottenPeer(): boolean {
     return this.#forgotPeer;
   }
 
-  /** Once: what it knew of its peer is older than what it once knew. */
+  /** Returns whether the stored peer generation has gone back since the last call. */
   takeForgotPeer(): boolean {
     const forgot = this.#oldOrNew.peersAreOld;
     this.#oldOrNew.peersAreOld = false;
@@ -211,7 +217,7 @@ export class SimDisk {
     this.#writes.write(name, bytes, ({ ok }) => then(ok));
   }
 
-  /** As the daemon has it: of one file, only the newest content waits. */
+  /** Creates the product's own write queue, in which only the newest content of each file waits. */
   #newWrites(): CoalescingWriter {
     return new CoalescingWriter((name, bytes, done) => {
       this.#oldOrNew.writing(name, bytes);
@@ -222,7 +228,7 @@ export class SimDisk {
     });
   }
 
-  /** One procedure at a time; a power cut or the death of the daemon ends it between two steps. */
+  /** Runs file procedures one at a time. A power loss or the death of the daemon ends a procedure between two steps. */
   #inTurn<Value>(
     procedure: FileProcedure<Result<Value>>,
     syncs: { readonly contents: number; readonly directories: number },
@@ -272,7 +278,7 @@ export class SimDisk {
     else begin();
   }
 
-  /** What a process waits for before it does anything else. `undefined`: the power went. */
+  /** Runs a procedure synchronously, as a starting daemon does. Returns `undefined` if the power is lost. */
   #atOnce<Value>(procedure: FileProcedure<Value>, failing: Failing | undefined): Value | undefined {
     let next = procedure.next();
     while (next.done !== true) {

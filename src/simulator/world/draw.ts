@@ -1,12 +1,13 @@
 /**
- * Randomness of a simulation. Each part of the world draws from a stream of its own, split off the seed by name, so
- * that taking one fault out of a run does not reshuffle everything else.
+ * The seeded random numbers of a simulation. Each part of the simulated world has its own stream, derived from the seed
+ * and a name, so that removing one fault from a run does not change the other draws. Changing the name of a stream
+ * changes the run of every seed.
  */
 import { createRandom, nextUint32, type RandomState } from '../../core/base/random.ts';
 
 export class Draw {
   readonly #state: RandomState;
-  /** Come first. */
+  /** Fixed values that are returned before the stream is used. */
   #given: readonly number[] = [];
 
   constructor(seed: number, stream: string) {
@@ -15,14 +16,14 @@ export class Draw {
     this.#state = createRandom(mixed);
   }
 
-  /** These 32-bit numbers first, then a stream. */
+  /** Creates a source that returns these 32-bit values first, and then a fixed stream. */
   static ofValues(values: readonly number[]): Draw {
     const draw = new Draw(1, 'given');
     draw.#given = values;
     return draw;
   }
 
-  /** In [0, 1). */
+  /** Returns a number in [0, 1). */
   fraction(): number {
     return this.uint32() / 4294967296;
   }
@@ -31,17 +32,17 @@ export class Draw {
     return probability > 0 && this.fraction() < probability;
   }
 
-  /** Integer in [low, high]. */
+  /** Returns an integer in [low, high]. */
   between(low: number, high: number): number {
     return low + Math.floor(this.fraction() * (high - low + 1));
   }
 
-  /** Every order of magnitude is equally likely. */
+  /** Returns a number between `low` and `high` such that every order of magnitude is equally likely. */
   logUniform(low: number, high: number): number {
     return low * (high / low) ** this.fraction();
   }
 
-  /** Time to the next of events that come at random with this mean. */
+  /** Returns the waiting time of a Poisson process with this mean. */
   exponential(mean: number): number {
     return -Math.log(1 - this.fraction()) * mean;
   }

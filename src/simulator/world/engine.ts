@@ -1,4 +1,7 @@
-/** The engine of one daemon, put together as src/daemon/engine-factory.ts does it from configuration and disk. */
+/**
+ * Builds the core (the transport and the node state machine) of a simulated daemon from the machine's setup and disk.
+ * It mirrors what the real daemon builds from its configuration files.
+ */
 
 import type { CrmConfiguration } from '../../core/config/crm-configuration.ts';
 import type { Engine } from '../../core/engine.ts';
@@ -61,7 +64,7 @@ function crmConfiguration(files: Setup): CrmConfiguration {
   };
 }
 
-/** What a reload brings. */
+/** Returns the transport settings that a start or a reload applies. */
 export function transportSettings(files: Setup): TransportSettings {
   const { keepaliveMs, deadtimeMs, warntimeMs, initdeadMs, links, messageFormat } = files;
   const timing = { keepaliveMs, deadtimeMs, warntimeMs, initdeadMs, deadpingMs: deadtimeMs };
@@ -81,7 +84,7 @@ function fencingSettings({ fencing }: Setup, lines: FenceLines): FencingSettings
   return { devices, action, timeoutMs, delayMs, waitForAll, probeIntervalMs };
 }
 
-/** In crm mode the daemon may have to begin before it knows what there is to run. */
+/** Returns the node settings. In crm mode, a daemon may have to start before it has a CIB. */
 export function settingsOf({ name, files, fenceLines, isConfigured }: Machine): NodeSettings {
   const settings = nodeSettings(files, fenceLines);
   if (!isConfigured) return { ...settings, groups: [], crm: undefined, unmanaged: true };

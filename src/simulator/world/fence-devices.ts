@@ -1,7 +1,7 @@
 /**
- * The fence devices of a pair, with the truth about what they have done. What a device does to a machine and what it says
- * of it are two things: it may say nothing, too late, or something else than what is. A command that has reached it is
- * carried out, whoever sent it and whether he lives to hear the answer.
+ * Simulates the fence devices of a pair, and records what they really did for the checkers. A device's effect and its
+ * reported result are independent: it may not answer, answer late, or report a wrong result. A command that has reached
+ * a device is carried out even if its sender dies.
  */
 
 import { usPerMs } from '../../core/base/types.ts';
@@ -15,26 +15,29 @@ import type { Setup } from './setup.ts';
 import type { World } from './world.ts';
 
 export interface FenceSetup {
-  /** Against each node as many; the other node has its own. */
+  /** The number of devices that can fence each node. */
   readonly devices: number;
-  /** One box for both nodes, which does one thing at a time. */
+  /** Whether one device serves both nodes, and handles one command at a time. */
   readonly shared: boolean;
   readonly action: FenceAction;
   readonly timeoutMs: number;
   readonly delayMs: number;
   readonly waitForAll: boolean;
-  /** At first only the ha.cf of this node names them. */
+  /** If this is set, only this node's ha.cf has fence lines at the start of the run. */
   readonly onlyOn?: string;
   readonly probeIntervalMs: number;
   readonly latencyUs: readonly [number, number];
-  /** From a reset to the start of the daemon. */
+  /** The range of the time from a reset to the start of the daemon. */
   readonly bootUs: readonly [number, number];
 }
 
-/** What a node's ha.cf says. `devices` undefined: nothing at all about fencing; 0: only of the other node's. */
+/**
+ * The fence lines of one node's ha.cf. `devices` is `undefined` if there are none, and 0 if none of them can fence the
+ * peer.
+ */
 export interface FenceLines {
   readonly devices: number | undefined;
-  /** With other parameters than before. */
+  /** Whether the devices' parameters have changed. */
   readonly areNew: boolean;
 }
 
@@ -43,7 +46,7 @@ export function firstFenceLines({ fencing }: Setup, node: string): FenceLines {
   return { devices: names ? fencing?.devices : undefined, areNew: false };
 }
 
-/** What a device does this time: its effect on the machine, and what it says. */
+/** The ways in which a device can handle a command: its reported result, and its real effect. */
 export const fenceBehaviours = [
   'works',
   'says no, does nothing',
@@ -63,7 +66,7 @@ export interface Attempt {
   readonly by: number;
   readonly beganUs: number;
   readonly behaviour: FenceBehaviour;
-  /** As the daemon counts them. */
+  /** The daemon's number for the attempt. */
   readonly id: number;
   doneUs: number | undefined;
   calledBack: boolean;
@@ -75,13 +78,13 @@ interface Answer {
 }
 
 export class FenceDevices {
-  /** Not reachable: for one node (`node1/fence0`) or at all (`fence0`). */
+  /** The devices that are unreachable from one node (`node1/fence0`) or from both (`fence0`). */
   readonly unreachable = new Set<string>();
-  /** What comes besides `works`, and how often. */
+  /** The current misbehaviour, and its probability per command. */
   behaviour: { readonly is: FenceBehaviour; readonly often: number } | undefined;
-  /** Until each machine has been off: a device said so to the other one, and it was not true. */
+  /** For each machine, whether it was falsely confirmed to be off and has not been off since. */
   readonly #lies: [boolean, boolean] = [false, false];
-  /** When each machine was told that the other is off, by its own clock. */
+  /** The times at which each machine got a confirmation that its peer is off, by its own clock. */
   readonly #confirmed = new Set<string>();
   readonly #power = new Map<number, { readonly is: FencePower; readonly atUs: number; readonly boots: number }>();
   readonly recent: Attempt[] = [];
@@ -94,7 +97,7 @@ export class FenceDevices {
     this.#draw = new Draw(world.seed, 'fence devices');
   }
 
-  /** What a device said of this machine is still believed, and it has not been off since. */
+  /** Returns whether this machine was falsely confirmed to be off and has not been off since. */
   isLiedAbout(machine: Machine): boolean {
     return this.#lies[machine.index]!;
   }
@@ -103,7 +106,7 @@ export class FenceDevices {
     return this.#confirmed.has(`${machine.index} ${atUs}`);
   }
 
-  /** An operator who is mistaken does the same harm as a device that lies. */
+  /** Records an operator's confirmation. A mistaken one counts like a false report of a device. */
   believedOff(machine: Machine): void {
     if (machine.powered) this.#lies[machine.index] = true;
   }
@@ -112,15 +115,18 @@ export class FenceDevices {
     this.#lies[machine.index] = false;
   }
 
-  /** The host ends what runs for it. What the device has taken already it may still do. */
+  /** Cancels an attempt. A device that has already accepted the command may still carry it out. */
   callBack(machine: Machine, id: number): void {
     const attempt = this.recent.findLast((each) => each.by === machine.index && each.id === id);
     if (attempt === undefined || machine.host?.alive !== true) return;
     attempt.calledBack = true;
-    this.#world.count('attempt to fence called back');
+    this.#world.count('attempt to fence cancelled');
   }
 
-  /** An operator's word is a proof from now on: he, or a device, had better be right. */
+  /**
+   * Records that the daemon accepted an operator's confirmation. It is a violation if a device had just reported the
+   * peer as ON.
+   */
   wordTaken(machine: Machine): void {
     if (!machine.other.powered) return;
     const said = this.#power.get(machine.index);
@@ -128,12 +134,12 @@ export class FenceDevices {
     if (device === 'on')
       this.#world.violate(
         'S2',
-        `${machine.name}: believes that ${machine.other.name} is off, and a device has said ON`,
+        `${machine.name}: accepts that ${machine.other.name} is off, although a device has reported ON`,
       );
     this.believedOff(machine.other);
   }
 
-  /** A device has said so to this machine since it was switched on. */
+  /** Returns whether a device has reported the peer as OFF to this machine since its boot. */
   saidOff(machine: Machine): boolean {
     const said = this.#power.get(machine.index);
     return said?.is === 'off' && said.boots === machine.boots;
@@ -182,13 +188,16 @@ export class FenceDevices {
     this.#carryOut(machine, daemon, effect, limitUs, answer);
   }
 
-  /** S6: whoever strikes has not heard his target meanwhile; he would have called the attempt back, of the `host` that began it. */
+  /**
+   * Checks S6 (no needless fencing) when a command takes effect. If its sender has received a keepalive from the target
+   * since, it should have cancelled the attempt.
+   */
   #notTheHealthy(machine: Machine, daemon: Daemon, host: Machine['host'], hit: Machine): void {
     if (machine.daemon !== daemon || !daemon.runs || machine.host !== host || host?.alive !== true) return;
     if (hit === machine) return;
     const { node } = daemon.engine;
     if (node.peer.presence === 'up' && !saysThatStopFailed(node))
-      this.#world.violate('S6', `${hit.name} is switched off by ${machine.name}, which hears it`);
+      this.#world.violate('S6', `${hit.name} is powered off by ${machine.name}, which receives its keepalives`);
   }
 
   #carryOut(
@@ -203,7 +212,7 @@ export class FenceDevices {
     const fencing = world.setup.fencing!;
     const behaviour = this.behaviour !== undefined && draw.chance(this.behaviour.often) ? this.behaviour.is : 'works';
     const tookUs = draw.between(...fencing.latencyUs);
-    // One box does one thing at a time; a command that waits too long is never begun.
+    // A device handles one command at a time, and a command that waits beyond its timeout never begins.
     const box = fencing.shared ? 'shared' : `${machine.other.name}/${effect.device}`;
     const waitsUs = Math.max(0, (this.#busyUntilUs.get(box) ?? 0) - world.nowUs);
     if (waitsUs >= limitUs) return answer(limitUs, unknown, 'busy');
@@ -226,13 +235,13 @@ export class FenceDevices {
     const judge = (): void => {
       if (laterUs === 0 && !attempt.calledBack) this.#notTheHealthy(machine, daemon, host, hit);
     };
-    // Nothing can be called back after its time limit: the sender is judged by what it knew until then.
+    // An attempt cannot be cancelled after its timeout, so the sender is judged by what it knew at that time.
     if (hasEffect(behaviour) && strikesUs > limitUs) world.plan(limitUs, judge);
     if (hasEffect(behaviour))
       world.plan(strikesUs + laterUs, () => {
-        // A command that still waited when its sender died was never begun.
+        // A command that was still queued when its sender died never began.
         if (waitsUs > 0 && (!machine.powered || machine.boots !== boots)) return;
-        // One that acts when it likes cannot be called back.
+        // A device that acts late ignores a cancellation.
         if (attempt.calledBack && laterUs === 0) return;
         if (strikesUs <= limitUs) judge();
         this.#hit(attempt, hit, effect.action);
@@ -250,14 +259,14 @@ export class FenceDevices {
     const other = this.recent.findLast(({ by, doneUs }) => by !== attempt.by && doneUs !== undefined);
     if (other !== undefined && other.doneUs! >= attempt.beganUs) world.count('both nodes fenced each other');
     world.trace(machine, 'fence', () => `${action} strikes`);
-    world.count(action === 'reset' ? 'node reset by a fence device' : 'node switched off by a fence device');
+    world.count(action === 'reset' ? 'node reset by a fence device' : 'node powered off by a fence device');
     if (machine.daemon?.runs === true && machine.other.daemon?.engine.node.peer.presence === 'up')
       world.count('fence effect after the peer was back');
     const wasOn = machine.powered;
     machine.crash();
     const { boots } = machine;
     const [low, high] = world.setup.fencing!.bootUs;
-    // What is off stays off until somebody comes.
+    // A machine that was powered off stays off until an operator powers it on, which takes longer than a reset.
     const inUs = (action === 'reset' ? 1 : 10) * this.#draw.between(low, high);
     if (wasOn || action === 'off')
       world.plan(inUs, () => {
@@ -292,7 +301,7 @@ export class FenceDevices {
   }
 }
 
-/** So soon after a device has said something an operator's word about the same is believed or not. */
+/** The time for which a device's power report must override an operator's confirmation. */
 const wordWithinUs = 1_000_000;
 
 const unknown: Answer = { outcome: 'unknown', verified: false };

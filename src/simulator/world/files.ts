@@ -1,4 +1,10 @@
-/** What an administrator writes into the files of a pair while it runs: one change at a time, of every kind that a reload knows. */
+/**
+ * Draws random configuration changes for a simulation run in haresources mode. Each call makes one change of a kind
+ * that a reload supports: it adds, removes, moves or reorders a resource, adds or removes a group, or changes the owner
+ * or the timing.
+ */
+
+/** The counter that gives each added resource and group a new name. */
 import { nonEmpty } from '../../core/base/non-empty.ts';
 import type { GroupConfiguration, ResourceConfiguration } from '../../core/config/configuration.ts';
 import type { Draw } from './draw.ts';
@@ -6,7 +12,7 @@ import { makeGroup, nodeNames, type Setup } from './setup.ts';
 
 let serial = 0;
 
-/** Names of what is added are never used twice in a run. */
+/** Returns the configuration after one random change. */
 export function changedFiles(files: Setup, draw: Draw): Setup {
   const change = draw.pick([
     addResource,
@@ -30,7 +36,7 @@ function addResource(files: Setup, draw: Draw): Setup {
   return withGroup(files, group, resources);
 }
 
-/** Not the first: it is the name of the group. */
+/** Removes a resource other than the first, which is the name of the group. */
 function takeResource(files: Setup, draw: Draw): Setup {
   const group = draw.pick(files.groups);
   if (group.resources.length === 1) return addResource(files, draw);
@@ -97,7 +103,7 @@ function withGroup(files: Setup, changed: GroupConfiguration, resources: readonl
   };
 }
 
-/** A run begins with the same names, whatever ran in this process before. */
+/** Resets the name counter, so that a run does not depend on earlier runs in the same process. */
 export function beginNames(): void {
   serial = 0;
 }

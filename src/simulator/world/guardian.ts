@@ -1,4 +1,7 @@
-/** Connects the product's guardian (`agent-host/guardian/guardian.ts`) to a simulated agent host and to the time of the world. */
+/**
+ * Connects the product's real guardian (`agent-host/guardian/guardian.ts`) to a simulated agent host and to simulated
+ * time. The guardian is the part of the agent host that stops the node's resources when the daemon dies or stalls.
+ */
 
 import { createGuardian, type Guardian } from '../../agent-host/guardian/guardian.ts';
 import type { GuardianTimers } from '../../agent-host/guardian/guardian-timers.ts';
@@ -12,7 +15,7 @@ interface Operations {
   killInFlight(): void;
 }
 
-/** The margin keeps its share of the deadtime when a reload changes the deadtime. */
+/** Returns the guardian's margin for a deadtime. The margin keeps its proportion when a reload changes the deadtime. */
 export function guardianMarginOf({ world: { setup } }: Machine, deadtimeMs: number): number {
   return Math.round((deadtimeMs * setup.guardianMarginMs) / setup.deadtimeMs);
 }
@@ -40,7 +43,7 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
         timer.cancelled = true;
       };
     },
-    // A simulated release takes no time, and a keepalive is reported by a direct call: there is nothing to wait for.
+    // A simulated release takes no time, and keepalives are reported by a direct call, so neither needs to wait.
     soon: (run) => run(),
     afterReading: (run) => run(),
   };
@@ -56,7 +59,7 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
       submit: (operation, answer) => operations.submit(operation, (outcome) => answer(resultOf(operation, outcome))),
       release(stops, answer) {
         world.sometimes.count('guardian acted');
-        world.trace(machine, 'guardian', () => 'no keepalive: lets go of everything');
+        world.trace(machine, 'guardian', () => 'no keepalive: stops everything');
         host.release(stops);
         for (const stop of stops) answer(resultOf(stop, 'done'));
       },

@@ -1,6 +1,7 @@
 /**
- * A fast keyed stand-in for HMAC: it finds every flipped bit that the simulator makes, and costs a tenth. The real one
- * can be chosen (`--real-mac`); both give the same run, because nothing but "verifies or not" depends on it.
+ * Fast fake cryptography for the simulator. The keyed hash detects every bit that the simulator flips, at a tenth of
+ * the cost of HMAC, and is not secure. `--real-mac` selects the real functions. Both give the same run, because a run
+ * depends only on whether a packet verifies.
  */
 import type { Hashes } from '../../core/transport/auth/mac.ts';
 
@@ -11,7 +12,7 @@ export const standInHashes: Hashes = {
     for (let index = 0; index < secret.length; index++) low = Math.imul(low ^ secret.charCodeAt(index), 0x01000193);
     const words = bytes.length - 3;
     let index = 0;
-    // A word at a time: what differs in one of them makes another `low`, whatever follows.
+    // Hash 32 bits at a time. A difference in any of them changes `low`, whatever follows.
     for (; index < words; index += 4) {
       const word = bytes[index]! | (bytes[index + 1]! << 8) | (bytes[index + 2]! << 16) | (bytes[index + 3]! << 24);
       low = Math.imul(low ^ word, 0x01000193);
@@ -26,7 +27,7 @@ export const standInHashes: Hashes = {
     return method === 'sha256' ? digits + digits : digits;
   },
   derive: (_secret, info, bytes) => Uint8Array.from({ length: bytes }, (_, index) => info[index % info.length]!),
-  /** Nothing is hidden: the tag alone is what a flipped bit runs into. */
+  /** Appends a tag without encrypting. The tag is enough to detect a flipped bit. */
   seal: (_method, key, nonce, plain, clear) => new Uint8Array([...plain, ...tagOf(key, nonce, plain, clear)]),
   open(_method, key, nonce, sealed, clear) {
     const plain = sealed.slice(0, Math.max(0, sealed.length - 16));

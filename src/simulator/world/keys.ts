@@ -1,4 +1,7 @@
-/** The keys of a pair as an administrator keeps them: in authkeys of each node, read again while the daemon runs. */
+/**
+ * Simulates the authkeys file of a node: builds key sets, and reloads them in a running daemon. The key rotation fault
+ * (`../faults/keys.ts`) uses these steps.
+ */
 import type { Authentication, AuthenticationKey } from '../../core/config/configuration.ts';
 import { checkKeyChange } from '../../core/transport/auth/key-change.ts';
 import type { Machine } from './machine.ts';
@@ -27,8 +30,8 @@ export function withOnly(keys: Authentication, index: number): Authentication {
 }
 
 /**
- * Writes authkeys and has the daemon read it, as `src/daemon/reload/change-keys.ts` does: what would cut the pair is refused, and
- * then the file is put back. Whether it was taken; nobody does this to a node that is down.
+ * Writes and reloads authkeys as `src/daemon/reload/change-keys.ts` does, and returns whether the change was applied.
+ * It is not applied if the daemon is down, or if the nodes would lose contact.
  */
 export function changeKeys(machine: Machine, keys: Authentication): boolean {
   const { daemon, world } = machine;
@@ -41,7 +44,7 @@ export function changeKeys(machine: Machine, keys: Authentication): boolean {
   return true;
 }
 
-/** Without asking. */
+/** Writes and reloads authkeys without checking the change. */
 export function writeKeys(machine: Machine, keys: Authentication): void {
   machine.keys = keys;
   machine.daemon?.deliver('control', () => {
@@ -52,7 +55,8 @@ export function writeKeys(machine: Machine, keys: Authentication): void {
       () => `keys: signs with ${keys.sendIndex}, accepts ${keys.keys.map(({ index }) => index).join(' ')}`,
     );
     daemon?.feed({ to: 'transport', event: { type: 'keysChanged', authentication: keys } });
-    // What came before was judged by the keys of then (silence-is-true.ts).
+    // Earlier arrivals were verified with the old keys, so the silence checker must not parse them again
+    // (`silence-is-true.ts`).
     daemon?.arrivals.splice(0);
   });
 }

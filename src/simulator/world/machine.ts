@@ -1,4 +1,7 @@
-/** One computer: its power, its clock, its disk, whether it is frozen, and the processes on it. */
+/**
+ * One simulated computer: its power, clock, disk and configuration files, and its two processes, the daemon and the
+ * agent host. Faults call its methods to cut the power, freeze it, or kill and restart a process.
+ */
 
 import { type LinkId, type NodeName, usPerMs } from '../../core/base/types.ts';
 import type { Authentication } from '../../core/config/configuration.ts';
@@ -27,36 +30,36 @@ export class Machine {
   readonly streams: Streams;
   readonly disk: SimDisk;
   readonly agents: Agents;
-  /** Of the daemons that are started from now on. */
+  /** The release that the next daemon on this machine runs. */
   version: Version;
   readonly actedOn = new ActedOn();
-  /** What its authkeys says. */
+  /** The contents of its authkeys. */
   keys: Authentication;
   /** The configuration on its disk. */
   files: Setup;
-  /** What its ha.cf says of fence devices. */
+  /** The fence lines of its ha.cf. */
   fenceLines: FenceLines;
-  /** Crm mode: the planner has said what there is to run. */
+  /** Whether the daemon has a CIB, in crm mode. It is always true in haresources mode. */
   isConfigured = true;
   powered = false;
-  /** The whole machine: a suspended virtual machine, say. */
+  /** Whether the whole machine is frozen, like a suspended virtual machine. */
   frozen = false;
   daemon: Daemon | undefined;
   /** The last daemon of this boot that has finished booting. While a daemon boots, this is its predecessor. */
   lastBooted: Daemon | undefined;
   host: AgentHost | undefined;
-  /** World time of the last keepalive that a daemon here told the host of. */
+  /** The world time of the last keepalive that a daemon here reported to the agent host. */
   lastBeatUs: number | undefined;
-  /** Nobody may assume that two machines' clocks agree. */
+  /** The machine's own clock, which is unrelated to the other machine's. */
   readonly #clock = new MachineClock();
   boots = 0;
-  /** Daemons that have begun here. */
+  /** The number of daemons that have started on this machine. */
   lives = 0;
-  /** The incarnation that a guardian here ended last; in /run, so until the power goes. */
+  /** The last incarnation that a guardian here ended. The real record is in /run, so a power loss clears it. */
   endedIncarnation: string | undefined;
-  /** When it last ran on after having been frozen. */
+  /** The world time at which the machine last resumed from a freeze. */
   thawedUs = 0;
-  /** Decides in which order it takes up what has waited for it during a pause. */
+  /** The random source for the order in which the machine handles its backlog after a suspension. */
   pauseDraw: Draw;
   #waiting: (() => void)[] = [];
 
@@ -87,12 +90,12 @@ export class Machine {
     return this.#clock.read(worldUs);
   }
 
-  /** What this machine's processes take for so long, in time of the world. */
+  /** Converts a duration on this machine's clock into world time. */
   worldUsFor(us: number): number {
     return this.#clock.worldUsFor(us);
   }
 
-  /** Of its clock, in parts of a million too fast. */
+  /** The drift of its clock, in parts per million. A positive value is fast. */
   speed = 0;
 
   drift(ppm: number): void {
@@ -101,7 +104,7 @@ export class Machine {
     this.daemon?.rearm();
   }
 
-  /** Power on and start the daemon. */
+  /** Powers the machine on and starts the daemon. */
   powerOn(): void {
     if (this.powered) return;
     this.powered = true;
@@ -114,7 +117,7 @@ export class Machine {
     this.startDaemon();
   }
 
-  /** Power off without warning: everything but the disk is gone. */
+  /** Cuts the power without warning. Only the disk keeps its state. */
   crash(): void {
     if (!this.powered) return;
     this.world.trace(this, 'fault', () => 'power lost');
@@ -131,13 +134,13 @@ export class Machine {
     this.world.truth.clear(this.index);
   }
 
-  /** Other files are written here; the daemon, if it runs, reads them at once. */
+  /** Writes new configuration files. A running daemon reloads them at once. */
   write(files: Setup): void {
     this.files = files;
     this.daemon?.reload();
   }
 
-  /** The fence lines of its ha.cf are edited, and the daemon reads them. */
+  /** Changes the fence lines of its ha.cf. A running daemon reloads them at once. */
   writeFenceLines(lines: FenceLines): void {
     this.fenceLines = lines;
     this.daemon?.reload();
@@ -168,7 +171,7 @@ export class Machine {
     daemon.reload();
   }
 
-  /** As an init system does with what could not start. */
+  /** Starts the daemon again after a delay, as an init system does after a failure. */
   #startAgain(): void {
     const { boots, powered } = this;
     if (!powered) return;
@@ -179,7 +182,7 @@ export class Machine {
     );
   }
 
-  /** The daemon cannot go on and says so; its host stays and watches. */
+  /** Simulates a daemon that exits with an error. Its agent host keeps running. */
   daemonFailed(): void {
     this.world.trace(this, 'exit', () => 'the daemon gives up');
     this.daemon?.end();
@@ -188,7 +191,7 @@ export class Machine {
     this.#startAgain();
   }
 
-  /** SIGKILL of the daemon alone. */
+  /** Simulates SIGKILL of the daemon alone. */
   killDaemon(): void {
     if (this.daemon === undefined) return;
     this.world.trace(this, 'fault', () => 'daemon killed');
@@ -197,7 +200,7 @@ export class Machine {
     this.host?.disconnect();
   }
 
-  /** SIGKILL of the agent host; a living daemon starts another. */
+  /** Simulates SIGKILL of the agent host. A live daemon starts a new one after `restartUs`. */
   killHost(restartUs: number): void {
     const { host, daemon } = this;
     if (host === undefined || !host.alive) return;
@@ -215,7 +218,7 @@ export class Machine {
     });
   }
 
-  /** The daemon has left by itself. */
+  /** Simulates the clean exit of the daemon. */
   daemonExited(keepHost: boolean): void {
     this.daemon?.end();
     this.daemon = undefined;
@@ -224,7 +227,7 @@ export class Machine {
     if (!keepHost) {
       this.host.speech.stopSending();
       this.host.kill();
-      // Its record of unmanaged resources stays for the next one.
+      // The inventory of unmanaged resources stays for the next agent host.
       if (this.host.inventory.size === 0) this.host = undefined;
     }
   }
@@ -235,7 +238,7 @@ export class Machine {
     this.frozen = true;
   }
 
-  /** `order`: a seed of its own for each pause, or what is to be drawn. */
+  /** Sets the random source for the next resume. `order` is a seed, or the exact values to draw. */
   drawAfterPause(order: number | readonly number[]): void {
     this.pauseDraw = typeof order === 'number' ? new Draw(order, `pause of ${this.name}`) : Draw.ofValues(order);
   }
@@ -253,14 +256,19 @@ export class Machine {
     if (!hostFirst) for (const run of waiting) run();
   }
 
-  /** For everything on this machine that is not the daemon: waits while the machine is frozen. */
+  /**
+   * Runs work of a process other than the daemon. The work is delayed while the machine is frozen, and dropped while it
+   * is off.
+   */
   runUnlessFrozen(run: () => void): void {
     if (!this.powered) return;
     if (this.frozen) this.#waiting.push(run);
     else run();
   }
 
-  /** `forged`: by somebody who does not know the key, or in this machine's own name. */
+  /**
+   * Delivers a datagram to the daemon. `forged` marks one that was made without the key, or in this machine's own name.
+   */
   receive(link: LinkId, bytes: Uint8Array, intact: boolean, forged = false): void {
     const { daemon } = this;
     if (!this.powered || daemon === undefined) return;

@@ -1,4 +1,8 @@
-/** Maintenance in a simulated pair: what a version of the CIB leaves unmanaged on each node. */
+/**
+ * Applies maintenance to the configuration of a simulated node in crm mode. A simulated CIB version lists, for each
+ * node, the resources that are unmanaged there. This file marks them in the settings of the core and in the stop order
+ * of the guardian.
+ */
 import type { CrmConfiguration, CrmMaintenance } from '../../core/config/crm-configuration.ts';
 
 export interface NodeMaintenance {

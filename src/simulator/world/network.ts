@@ -1,4 +1,8 @@
-/** The wires: one path per direction and link, each with its own faults. */
+/**
+ * The simulated network between the two nodes. Each direction of each link is a path with its own faults: cut, loss,
+ * duplication, corruption, reordering and a size limit. It also models the connectivity to ping nodes and the cable of
+ * the client network.
+ */
 
 import type { LinkId } from '../../core/base/types.ts';
 import { detourLink } from '../../core/transport/detour-state.ts';
@@ -12,13 +16,13 @@ export interface PathFaults {
   duplicate: number;
   corrupt: number;
   reorder: number;
-  /** How much later a packet comes that is overtaken. */
+  /** The largest extra delay of a reordered packet. */
   reorderUs: number;
-  /** Larger packets vanish. */
+  /** The size above which packets are dropped. */
   largestBytes: number;
 }
 
-/** What an adversary has recorded of one direction. */
+/** The number of packets that are recorded per direction for the replay fault. */
 const recordedMax = 64;
 
 export class SimNetwork {
@@ -26,15 +30,18 @@ export class SimNetwork {
   readonly paths: readonly [PathFaults[], PathFaults[]];
   readonly #recorded: readonly [Recording[], Recording[]] = [[], []];
   recording = false;
-  /** Every path drops larger datagrams, for the whole run, as long as `hasOneRelease` holds. */
+  /** The size above which every path drops datagrams for the whole run, as long as `hasOneRelease` is true. */
   readonly payloadLimit: number;
   #hasOneRelease = true;
-  /** Of each direction: what is always drawn, and what only faults draw. */
+  /** The random streams of each direction. Latency has its own stream, so that faults do not change it. */
   readonly #streams: readonly { readonly latency: Draw; readonly draw: Draw }[];
   readonly #recorder: Draw;
-  /** Whether each machine is cut off from the ping nodes: it may still hear the other one. */
+  /** Whether each machine is cut off from the ping nodes. This does not affect the heartbeat links. */
   readonly outsideCut: [boolean, boolean] = [false, false];
-  /** The cable that clients come through is out; undefined as long as nobody has touched any, and no node is told of it. */
+  /**
+   * Whether each machine's client cable is unplugged. It is `undefined`, and not reported to the daemons, until a fault
+   * first touches a cable.
+   */
   readonly unplugged: [boolean | undefined, boolean | undefined] = [undefined, undefined];
 
   constructor(world: World) {
@@ -45,13 +52,13 @@ export class SimNetwork {
     }));
     this.#recorder = new Draw(world.seed, 'recorder');
     this.payloadLimit = world.setup.payloadLimit ?? Number.POSITIVE_INFINITY;
-    // The last one is that of the service network, which no link of the configuration uses.
+    // The last path is the service network, which only the detour uses.
     const ways = world.setup.links.length + (world.setup.serviceNetwork === true ? 1 : 0);
     const make = () => Array.from({ length: ways }, () => perfectPath());
     this.paths = [make(), make()];
   }
 
-  /** No earlier release has been installed in this run. It would need IP fragments. */
+  /** Whether both nodes have run the present release for the whole run. The previous release needs IP fragments. */
   get hasOneRelease(): boolean {
     const [first, second] = this.#world.machines;
     this.#hasOneRelease &&= first?.version === 'present' && second?.version === 'present';
@@ -87,7 +94,7 @@ export class SimNetwork {
     }
   }
 
-  /** Somebody plays back what was said earlier. */
+  /** Replays one recorded packet of the node with index `from`. */
   replay(from: number): void {
     const recordings = this.#recorded[from]!;
     if (recordings.length === 0) return;
@@ -100,7 +107,7 @@ export class SimNetwork {
     return !this.outsideCut[from];
   }
 
-  /** Pulls the cable that clients come through at these nodes, or puts it back. */
+  /** Unplugs or reconnects the client cable of these nodes. */
   plug(nodes: readonly string[], isOut: boolean): void {
     const { machines } = this.#world;
     for (const { index, name } of machines)
@@ -108,7 +115,7 @@ export class SimNetwork {
     for (const { daemon } of machines) daemon?.deliver('control', () => daemon.tellCable());
   }
 
-  /** All faults off. */
+  /** Ends all network faults. */
   heal(): void {
     if (this.unplugged.includes(true)) this.plug(nodeNames, false);
     this.outsideCut.fill(false);

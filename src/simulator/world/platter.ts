@@ -1,14 +1,18 @@
 /**
- * What one disk holds, as pessimistic as a disk may be. Content reaches it page by page, and only a sync makes sure of
- * it; a change of names is sure only once its directory has been synced. When the power goes, any part of what was not
- * sure has happened. Pages are as small as the files are: most of what Pairbeat keeps would fit into one of the usual size.
+ * A pessimistic model of a file system, for crash tests in the simulator. File content is durable only after its fsync,
+ * and a created, renamed or removed name only after the fsync of its directory. At a power loss, any part of the
+ * unsynced changes may survive.
+ */
+
+/**
+ * The unit in which content reaches the disk. It is tiny because most of Pairbeat's files would fit into one real page.
  */
 import { dirname } from 'node:path';
 import type { Draw } from './draw.ts';
 
 export const pageBytes = 32;
 
-/** One file, whatever it is called: what a reader sees, and what is sure to be there after a power cut. */
+/** The content of one file: what a reader sees now (`seen`), and what survives a power loss for certain (`sure`). */
 interface Content {
   seen: Uint8Array;
   sure: Uint8Array;
@@ -22,14 +26,14 @@ type NameChange = (names: Names) => void;
 export class Platter {
   #names: Names = new Map();
   #sureNames: Names = new Map();
-  /** In order, each with the directory that it waits for. */
+  /** The unsynced changes of names, in order, each with the directory whose fsync makes it durable. */
   #unsure: { readonly directory: string; readonly change: NameChange }[] = [];
 
   read(path: string, limitBytes: number): Uint8Array | undefined {
     return this.#names.get(path)?.seen.slice(0, limitBytes + 1);
   }
 
-  /** Creates or replaces. */
+  /** Creates or replaces a file, without syncing it. */
   write(path: string, bytes: Uint8Array): void {
     let content = this.#names.get(path);
     if (content === undefined) {
@@ -45,13 +49,16 @@ export class Platter {
     if (content !== undefined) content.sure = content.seen;
   }
 
-  /** An fsync that fails: what a reader sees stays, and the kernel calls it clean. Nobody writes it any more. */
+  /**
+   * Simulates a failed fsync. Readers still see the new content, but the kernel marks it clean and never writes the
+   * rest.
+   */
   loseUnsynced(path: string, draw: Draw): void {
     const content = this.#names.get(path);
     if (content !== undefined) content.sure = afterPowerLoss(content, draw);
   }
 
-  /** One change: a file never has both names and never none. */
+  /** Renames a file atomically, so that it always has exactly one of the two names. */
   rename(from: string, to: string): void {
     const content = this.#names.get(from);
     if (content === undefined) throw fileError('ENOENT');
@@ -70,17 +77,17 @@ export class Platter {
     this.#unsure = this.#unsure.filter((each) => each.directory !== directory);
   }
 
-  /** The content itself, not to be changed. */
+  /** Returns the content that a reader sees, without a copy. The caller must not change it. */
   seen(path: string): Uint8Array | undefined {
     return this.#names.get(path)?.seen;
   }
 
-  /** What is there whatever a power cut now would lose. */
+  /** Returns the content that would survive a power loss for certain. */
   sure(path: string): Uint8Array | undefined {
     return this.#sureNames.get(path)?.sure;
   }
 
-  /** Whether a power cut now could lose something. */
+  /** Whether a power loss now could lose data. */
   get isUnsure(): boolean {
     return this.#unsure.length > 0 || [...this.#names.values()].some(({ seen, sure }) => seen !== sure);
   }
@@ -95,19 +102,19 @@ export class Platter {
     this.#names = new Map(this.#sureNames);
   }
 
-  /** What a backup of it holds. */
+  /** Returns a backup of all files. */
   copy(): Backup {
     return new Map([...this.#names].map(([path, { seen }]) => [path, seen]));
   }
 
-  /** It holds this and nothing else. */
+  /** Replaces all files with a backup. */
   restore(backup: Backup): void {
     this.#unsure = [];
     this.#names = new Map([...backup].map(([path, bytes]) => [path, { seen: bytes, sure: bytes }]));
     this.#sureNames = new Map(this.#names);
   }
 
-  /** One bit of it is another from now on. `false`: there is nothing to spoil. */
+  /** Flips one bit of a file. Returns `false` if the file is missing or empty. */
   spoil(path: string, draw: Draw): boolean {
     const content = this.#names.get(path);
     if (content === undefined || content.seen.length === 0) return false;
@@ -128,7 +135,10 @@ export function fileError(code: string): Error {
   return Object.assign(new Error(`${code}: simulated`), { code });
 }
 
-/** Old, new, cut off, or some pages of each; a page that was never written reads as zeros. */
+/**
+ * Returns a possible content after a power loss: the old one, the new one, a truncated one, or a mix of pages.
+ * Unwritten pages read as zeros.
+ */
 function afterPowerLoss({ seen, sure }: Content, draw: Draw): Uint8Array {
   switch (draw.between(0, 3)) {
     case 0:

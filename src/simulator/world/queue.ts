@@ -1,6 +1,6 @@
 /**
- * What will happen, ordered by time; what happens at the same instant comes in an order drawn from the seed, so that no
- * order is relied on. A binary heap.
+ * The simulator's event queue, a binary heap ordered by simulated time. Events at the same instant run in an order that
+ * is drawn from the seed, so that the code under test cannot rely on any order.
  */
 export interface Planned {
   readonly atUs: number;
@@ -13,7 +13,7 @@ export class EventQueue {
   readonly #heap: Planned[] = [];
   readonly #tie: () => number;
 
-  /** `tie` decides among equal times; a constant keeps the order of planning for short heaps only. */
+  /** Creates a queue. `tie` supplies the number that orders events with equal times. */
   constructor(tie: () => number) {
     this.#tie = tie;
   }
@@ -33,7 +33,7 @@ export class EventQueue {
     return planned;
   }
 
-  /** The next event that was not cancelled, if it is due by then. */
+  /** Removes and returns the next event that is not cancelled, if it is due by `untilUs`. */
   take(untilUs: number): Planned | undefined {
     const heap = this.#heap;
     while (heap.length > 0 && heap[0]!.atUs <= untilUs) {

@@ -1,4 +1,7 @@
-/** What a simulated pair is like: timing, links, groups, how its agents and disks behave. Drawn per seed or written in a scenario. */
+/**
+ * Defines the setup of a simulated pair: its timing, links, resource groups and fencing, and the speed of its network,
+ * agents and disks. A setup is drawn from the seed or written in a scenario, and `plainSetup` gives the defaults.
+ */
 
 import { nonEmpty } from '../../core/base/non-empty.ts';
 import { groupKey, type LinkId, linkId, type NodeName, nodeName } from '../../core/base/types.ts';
@@ -18,18 +21,18 @@ export interface Setup {
   readonly warntimeMs: number;
   readonly autoFailback: boolean;
   readonly links: readonly LinkId[];
-  /** Besides the heartbeat links there is a network on which the nodes have addresses of their own. */
+  /** Whether the nodes also have addresses on a service network, which the detour can use. */
   readonly serviceNetwork?: boolean;
   readonly groups: readonly GroupConfiguration[];
-  /** Crm mode: each group is a resource of the CIB, and `WorldOptions.planner` says where it runs. */
+  /** Whether the pair runs in crm mode. Each group is then one CIB resource, and `WorldOptions.planner` places it. */
   readonly crm?: boolean;
-  /** Names the version of the CIB that `groups` are of; questions to the planner are about it. */
+  /** The digest of the CIB version that `groups` come from. Requests to the planner refer to it. */
   readonly crmDigest?: string;
-  /** What that version says of the order in which things stop; they start the other way round. */
+  /** The stop order of that CIB version. Resources start in the reverse order. */
   readonly lettingGo?: StopOrderTable;
-  /** By node: what that version leaves unmanaged there. */
+  /** The resources that this CIB version makes unmanaged, by node. */
   readonly maintenance?: Readonly<Record<string, NodeMaintenance>>;
-  /** For whoever looks on: the second of two starts only where the first one runs, and stops before it. */
+  /** The order constraints, for the checkers: `then` starts only where `first` runs, and stops before it. */
   readonly orders?: readonly (readonly [first: string, then: string])[];
   readonly startTimeoutMs: number;
   readonly stopTimeoutMs: number;
@@ -37,30 +40,29 @@ export interface Setup {
   readonly stopRetryMax: number;
   readonly announceIntervalMs: number;
   readonly monitoring: MonitoringOptions;
-  /** Addresses outside, which only a fault of the network makes silent. */
+  /** The addresses of the ping nodes. They always answer unless a network fault intervenes. */
   readonly pingNodes: readonly string[];
   readonly deadpingMs: number;
   readonly ipfail: boolean;
   readonly guardianMarginMs: number;
-  /** `undefined`: silence alone permits a takeover. */
+  /** The fence devices. If there are none, a node takes over without fencing. */
   readonly fencing: FenceSetup | undefined;
-  /** Whether each node begins with the release before this one. */
+  /** The release that each node runs at the start. */
   readonly versions: readonly [Version, Version];
   readonly messageFormat: 'classic' | 'netstring';
-  /** Of the key in authkeys: md5, where nothing is said. */
+  /** The method of the key in authkeys. The default is md5. */
   readonly keyMethod?: 'sha256';
-  /** Which of the two has the lower uuid: it decides some ties. */
+  /** The UUIDs of the nodes. Their order breaks some ties. */
   readonly uuids: readonly [string, string];
-  /** One way on the wire while nothing is wrong. */
   /** The largest UDP payload that the network carries: it drops IP fragments. Absent: any size passes. */
   readonly payloadLimit?: number;
   readonly latencyUs: number;
   readonly latencyJitterUs: number;
-  /** Timers of a real event loop fire a little late. */
+  /** The largest random delay of a timer, as in a real event loop. */
   readonly timerJitterUs: number;
-  /** Every third answer of an agent comes together with another one. */
+  /** Whether every third operation result arrives in a batch with another. */
   readonly answersTogether?: boolean;
-  /** How long a start or stop takes while nothing is wrong. */
+  /** The range of the normal duration of a start or stop. */
   readonly addressActionUs: readonly [number, number];
   readonly serviceActionUs: readonly [number, number];
   readonly diskUs: readonly [number, number];
@@ -112,7 +114,7 @@ export function makeGroup(
   return { key: groupKey(key), index, owner, resources: nonEmpty(resources) };
 }
 
-/** For a trace. */
+/** Formats the deadtime and the groups for a trace. */
 export function describeFiles({ deadtimeMs, groups }: Setup): string {
   const list = groups.map(
     ({ key, owner, resources }) => `${key}@${owner}(${resources.map(({ written }) => written).join(' ')})`,

@@ -1,16 +1,19 @@
-/** What the guardian of a simulated machine speaks with: its clock, its wires and what it wrote down. */
+/**
+ * Connects the product's guardian sender to a simulated machine's clock, network and state. The guardian sender is the
+ * code that reports to the peer which resources are still being stopped after the daemon has died.
+ */
 
 import type { GuardianSenderSystem } from '../../agent-host/guardian/guardian-sender.ts';
 import { type GroupKey, usPerMs } from '../../core/base/types.ts';
 import type { Machine } from './machine.ts';
 
-/** The agent host that speaks. */
+/** The simulated agent host, as the sender sees it. */
 interface Speaker {
   readonly isAlive: () => boolean;
   /** Called for each report that is sent. */
   readonly reported: () => void;
   readonly held: () => readonly GroupKey[];
-  /** Groups with an operation in flight or waiting. */
+  /** Returns the groups that have an operation in flight or queued. */
   readonly busy: () => readonly GroupKey[];
 }
 
@@ -29,7 +32,7 @@ export function speechSystemOf(machine: Machine, speaker: Speaker): GuardianSend
     },
     open: () => ({
       send(datagrams) {
-        world.sometimes.count('guardian spoke');
+        world.sometimes.count('guardian sent a report');
         speaker.reported();
         for (const link of world.setup.links)
           for (const bytes of datagrams) world.network.transmit(machine.index, link, bytes);

@@ -1,4 +1,8 @@
-/** What a start makes run, and whether a proof stood behind it. */
+/**
+ * Builds the ground-truth record (`truth.ts`) of a resource that a simulated agent starts. The record notes whether the
+ * start was unprotected, that is, not backed by true evidence that the peer has stopped the resource. The S1 checker
+ * (single owner) allows an overlap only for such starts.
+ */
 import type { StartEvidence } from '../../core/node/evidence.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { Machine } from './machine.ts';
@@ -17,7 +21,9 @@ export function startedInstance(machine: Machine, operation: Operation, evidence
   };
 }
 
-/** A part of a group proves what the group proves. */
+/**
+ * Returns whether a start is unprotected. A resource that starts within a running group inherits this from the group.
+ */
 export function isUnprotected(
   machine: Machine,
   { group, resource }: Operation,
@@ -30,10 +36,10 @@ export function isUnprotected(
   if (evidence?.kind !== 'heldHere') return false;
   return (
     evidence.first === 'unprotected' ||
-    // With fence devices the silence of the peer excuses nothing.
+    // With fence devices, a silent peer never excuses an overlap.
     (world.setup.fencing === undefined && daemon?.engine.node.peer.presence !== 'up') ||
     world.truth.ofGroup(index, group).some(({ unprotected }) => unprotected) ||
-    // All that there was of the group, perhaps, before it died.
+    // The resource may have been the only running part of its group before it died.
     world.truth.last(index, resource.written)?.unprotected === true
   );
 }

@@ -1,17 +1,17 @@
 /**
- * What one machine draws from while it runs. A stream for each part: that the disk of one node is asked once more changes
- * nothing of its agents, of the wires, or of the other node.
+ * Creates the random streams of one simulated machine. Each part has its own stream, so that one more disk write on a
+ * node changes nothing about its agents, the network or the other node.
  */
 import type { NodeName } from '../../core/base/types.ts';
 import { Draw } from './draw.ts';
 
 export interface Streams {
   readonly disk: Draw;
-  /** How long operations take. */
+  /** The stream for the duration of operations. */
   readonly agents: Draw;
-  /** Whether they fail, and how. */
+  /** The stream for whether and how operations fail. */
   readonly failures: Draw;
-  /** What status scripts that lie say. */
+  /** The stream for wrong status results. */
   readonly status: Draw;
   readonly clock: Draw;
   readonly timers: Draw;

@@ -1,6 +1,7 @@
 /**
- * What really runs where: the ground truth that the nodes only have opinions about. A resource counts as running from
- * the moment its start begins until its stop has succeeded, which is the worst case that an agent allows.
+ * The simulator's ground truth: which resource really runs on which node, regardless of what the nodes report. The
+ * checkers compare the nodes' decisions with it. A resource counts as running from the beginning of its start until its
+ * stop has succeeded, which is the worst case for an agent.
  */
 import { promotedSuffix } from '../../core/config/crm-configuration.ts';
 import type { StartEvidence } from '../../core/node/evidence.ts';
@@ -8,21 +9,26 @@ import type { StartEvidence } from '../../core/node/evidence.ts';
 export interface Instance {
   readonly group: string;
   readonly index: number;
-  /** What it is, whatever group and place it is started as. */
+  /** The resource as it is written in the configuration. This identifies it across changes of its group. */
   readonly written: string;
   readonly isAddress: boolean;
   readonly sinceUs: number;
-  /** What the start was permitted on; `undefined` for what a scenario put there by hand. */
+  /** The evidence that allowed the start. It is `undefined` for a resource that a scenario placed directly. */
   readonly evidence: StartEvidence['kind'] | undefined;
-  /** Started on silence alone, and the two nodes have not agreed about it since: double running is not ruled out. */
+  /**
+   * Whether it was started without fencing and the nodes have not agreed on its owner since. It may then also run on
+   * the peer.
+   */
   unprotected: boolean;
 }
 
 export class Truth {
   readonly #running: readonly [Map<string, Instance>, Map<string, Instance>] = [new Map(), new Map()];
-  /** The last of each, also when it has ended: a part that is restarted in place is what it was. */
+  /**
+   * The latest instance of each resource, even if it has stopped. A restart in place inherits its `unprotected` flag.
+   */
   readonly #last: readonly [Map<string, Instance>, Map<string, Instance>] = [new Map(), new Map()];
-  /** Called for every change, before anything else happens. */
+  /** Called at once for every start and stop. */
   onStarted: (node: number, instance: Instance) => void = () => {};
   onStopped: (node: number, instance: Instance) => void = () => {};
 
@@ -39,11 +45,11 @@ export class Truth {
     if (instance === undefined) return;
     this.#running[node]!.delete(written);
     this.onStopped(node, instance);
-    // With an instance of a clone its role is gone.
+    // A clone instance that stops loses its Promoted role.
     for (const { written: role } of this.ofGroup(node, `${instance.group}${promotedSuffix}`)) this.stop(node, role);
   }
 
-  /** Its group has another name. */
+  /** Moves the instances of a renamed group to its new name. */
   rename(node: number, from: string, group: string): void {
     for (const instances of [this.#running[node]!, this.#last[node]!])
       for (const [key, instance] of instances) if (instance.group === from) instances.set(key, { ...instance, group });
@@ -53,7 +59,7 @@ export class Truth {
     return this.#last[node]!.get(written);
   }
 
-  /** Power is gone. */
+  /** Stops everything on a node that has lost power. */
   clear(node: number): void {
     for (const instance of [...this.#running[node]!.values()]) this.stop(node, instance.written);
   }

@@ -1,6 +1,7 @@
 /**
- * Which core a daemon runs: the present one, or that of the release before where the world was given it. The two meet on
- * the wire and on the disk.
+ * Lets a simulated daemon run either the present core or a frozen copy of the previous release's core. Runs with both
+ * check that the releases work together over the network and on the same disk. The accessors here read the state of
+ * either release.
  */
 
 import { type Engine, engineDeadline, stepEngine, stepTimers } from '../../core/engine.ts';
@@ -33,11 +34,14 @@ export const presentCore: Core = {
   knows: () => true,
 };
 
-/** What a node of either version says of a group: the release before keeps no letter beside the state of the machine. */
+/**
+ * Returns the ownership state of a group. It is derived from the state machine, because the previous release has no
+ * `ownership` field.
+ */
 export const ownershipOf = ({ snapshot }: Pick<GroupState, 'snapshot'>): OwnershipState =>
   ownershipOfMachineState[snapshot.value] ?? 'unknown';
 
-/** What the peer of such a node last said of a group. */
+/** Returns the peer's last reported state of a group, for a node of either release. */
 export function statementOf(
   { peer }: Pick<NodeState, 'peer'>,
   { configuration }: Pick<GroupState, 'configuration'>,

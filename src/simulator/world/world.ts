@@ -1,6 +1,7 @@
 /**
- * The world of one simulation: two machines, the wires between them, one virtual clock, what really runs where, and
- * the checkers that look on. Everything that happens follows from the seed.
+ * The world of one deterministic simulation run: two machines, the network between them, the fence devices, simulated
+ * time, the ground truth of what runs where, and the checkers. It runs the product's real core on each machine, and
+ * stops at the first violation of an invariant. The same seed and setup always give the same run.
  */
 
 import { assert } from '../../core/base/assert.ts';
@@ -38,24 +39,24 @@ export interface WorldOptions {
   readonly setup: Setup;
   readonly checkers: readonly Checker[];
   readonly hashes?: Hashes;
-  /** What a node runs that has not been upgraded yet. */
+  /** The core of the previous release, for runs with an upgrade. */
   readonly previous?: Core;
-  /** Of crm mode; `undefined`: it hangs, and is ended after a while. */
+  /** The planner of crm mode. If it returns `undefined`, it hangs and is killed after a timeout. */
   readonly planner?: (question: CrmQuestion, nowS: number) => CrmPlan | undefined;
-  /** When a daemon that starts is told what there is to run: 0 before it begins, Infinity never. */
+  /** Returns the delay before a starting daemon gets its CIB: 0 for at once, Infinity for never. */
   readonly configuredInMs?: (machine: Machine) => number;
-  /** Of crm mode: what each node runs by is what has been committed there. */
+  /** Creates the CIB stores, for crm-mode runs in which each node uses the configuration that was committed there. */
   readonly configurations?: (world: World) => Configurations;
-  /** Equal times keep the order in which they were planned. */
+  /** If this is set, events with equal times run in the order in which they were scheduled. */
   readonly ordered?: boolean;
   readonly onTrace?: (line: string) => void;
-  /** Datagrams and timers too. */
+  /** If this is set, the trace includes every event, also datagrams. */
   readonly traceAll?: boolean;
 }
 
-/** So long a daemon waits for an answer. */
+/** How long a daemon waits for the planner's answer. */
 const plannerPatienceUs = 2_000_000;
-/** Events at one instant, steps within one of them, effects of one step; more is a livelock. */
+/** The limits on events per instant, steps per event and effects per step. Exceeding one is reported as a livelock. */
 const sameInstantMax = 20_000;
 const stepsPerEventMax = 2000;
 const effectsPerStepMax = 2000;
@@ -70,20 +71,20 @@ export class World {
   readonly fences: FenceDevices;
   readonly adversary: Adversary;
   readonly configurations: Configurations | undefined;
-  /** The reference model judges every start. */
+  /** Whether the reference model checks every start in this run. */
   readonly secondOpinion: boolean;
-  /** An administrator is in the middle of one. */
+  /** The key rotation in progress, if any. */
   keyRotation: { readonly steps: unknown[] } | undefined;
   readonly sometimes = new SometimesCounters();
   readonly hashes: Hashes;
   readonly macMethod: 'md5' | 'sha256';
-  /** What the administrator wants in the end, on both nodes. */
+  /** The latest configuration, which both nodes must have in the end. */
   files: Setup;
-  /** No node has ever been told to wait longer for the other. */
+  /** The longest deadtime that any configuration of this run has had. */
   longestDeadtimeMs: number;
   violation: Violation | undefined;
   readonly faultCounts = new FaultCounts();
-  /** No datagram takes longer; replays apart. */
+  /** The longest extra delay that a fault has given a datagram. */
   longestDelayUs = 0;
   steps = 0;
   hash = 0x811c9dc5;
@@ -122,12 +123,12 @@ export class World {
     };
   }
 
-  /** One more who looks on. */
+  /** Adds a checker or an observer to the run. */
   addChecker(checker: Checker): void {
     this.#checkers.push(checker);
   }
 
-  /** Sometimes the planner is slow, and now and then it dies over a question. */
+  /** Sends a request to the planner. Some answers are slow, and sometimes the planner dies instead of answering. */
   askPlanner(question: CrmQuestion, answered: (plan: CrmPlan | undefined) => void): void {
     const { planner } = this.#options;
     assert(planner !== undefined, 'crm mode has a planner');
@@ -147,11 +148,11 @@ export class World {
   coreOf(version: Version): Core {
     if (version === 'present') return presentCore;
     const { previous } = this.#options;
-    assert(previous !== undefined, 'a world with a node of the release before was given that release');
+    assert(previous !== undefined, "a world with a node of the previous release has that release's core");
     return previous;
   }
 
-  /** Shows every effect of the steps from now on, transmissions too; ends when the returned function is called. */
+  /** Calls `observe` for every effect from now on, including transmissions, until the returned function is called. */
   watchEffects(look: (effect: EngineEffect) => void): () => void {
     const checker: Checker = { stepped: (_world, _daemon, _event, effects) => effects.forEach(look) };
     this.addChecker(checker);
@@ -160,12 +161,15 @@ export class World {
     };
   }
 
-  /** `tie` decides among equal times; without one it is drawn. 0 comes first, and shifts nobody else's draw. */
+  /**
+   * Schedules `run` after `inUs`. `tie` orders events with equal times and is drawn if it is omitted. A `tie` of 0 runs
+   * first and uses no random number.
+   */
   plan(inUs: number, run: () => void, tie?: number): Planned {
     return this.#queue.plan(this.nowUs + inUs, run, tie);
   }
 
-  /** Runs until then, or until a checker objects. */
+  /** Runs the simulation until `untilUs`, or until a checker reports a violation. */
   runUntil(untilUs: number): void {
     while (this.violation === undefined) {
       const next = this.#queue.take(untilUs);
@@ -179,7 +183,7 @@ export class World {
     if (this.violation === undefined) this.nowUs = Math.max(this.nowUs, untilUs);
   }
 
-  /** The operator stops what a failed stop left running, with his own hands. */
+  /** Simulates an operator who stops by hand what a failed stop left running. */
   stopByHand(key: string): void {
     for (const { index, host } of this.machines) {
       const entries = [...(host?.inventory.values() ?? [])].filter(({ group }) => group === key);
@@ -189,7 +193,7 @@ export class World {
     }
   }
 
-  /** One step of a daemon's engine, and everything that it asks for. */
+  /** Runs one step of a daemon's core and carries out its effects. */
   step(daemon: Daemon, event: EngineEvent | undefined, run: () => EngineEffect[]): void {
     if (this.violation !== undefined) return;
     this.steps++;
