@@ -21,10 +21,10 @@ export interface Engine {
   readonly transport: TransportState;
   readonly node: NodeState;
   /** Sees every step of the node machine, for the journal. It changes nothing. */
-  witness?: NodeWitness;
+  witness?: StepObserver;
 }
 
-export interface NodeWitness {
+export interface StepObserver {
   before(state: NodeState, event: NodeEvent): void;
   /** Before any of the effects is carried out: the other node may be waiting for them. */
   decided?(event: NodeEvent, effects: readonly NodeEffect[]): void;
@@ -53,12 +53,12 @@ export function stepEngine(engine: Engine, first: EngineEvent, nowUs: Microsecon
 }
 
 /** Where effects go, in their order. Whoever carries them out may do so at once: nothing here waits for an answer. */
-export interface Outlet {
+export interface EffectSink {
   push(effect: EngineEffect): unknown;
 }
 
 /** As `stepEngine`. An address is on its way while the messages that tell of it are still being signed. */
-export function runEngine(engine: Engine, first: EngineEvent, nowUs: Microseconds, effects: Outlet): void {
+export function runEngine(engine: Engine, first: EngineEvent, nowUs: Microseconds, effects: EffectSink): void {
   // Whatever woke this process, the node must not act on what it believed before it slept.
   if (first.to === 'node' && hasStalled(engine.transport, nowUs)) {
     runEngine(engine, { to: 'transport', event: { type: 'timer', nowUs } }, nowUs, effects);
@@ -118,7 +118,7 @@ export function stepTimers(engine: Engine, nowUs: Microseconds): EngineEffect[] 
   return effects;
 }
 
-export function runTimers(engine: Engine, nowUs: Microseconds, effects: Outlet): void {
+export function runTimers(engine: Engine, nowUs: Microseconds, effects: EffectSink): void {
   const transport = transportDeadline(engine.transport);
   if (transport !== undefined && transport <= nowUs)
     runEngine(engine, { to: 'transport', event: { type: 'timer', nowUs } }, nowUs, effects);
@@ -131,7 +131,7 @@ function fromTransport(
   { node }: Engine,
   produced: readonly TransportEffect[],
   queue: EngineEvent[],
-  effects: Outlet,
+  effects: EffectSink,
 ): void {
   for (const effect of produced) {
     if (effect.type !== 'toNode') effects.push(effect);
@@ -142,7 +142,12 @@ function fromTransport(
 }
 
 /** What this node holds is said before anything else: the peer may be waiting for just that. */
-function fromNode(produced: readonly NodeEffect[], queue: EngineEvent[], effects: Outlet, nowUs: Microseconds): void {
+function fromNode(
+  produced: readonly NodeEffect[],
+  queue: EngineEvent[],
+  effects: EffectSink,
+  nowUs: Microseconds,
+): void {
   const messages: EngineEvent[] = [];
   for (const effect of produced) {
     if (effect.type === 'send') {

@@ -97,7 +97,7 @@ export function nodeSettings(configuration: Configuration, before?: readonly Fen
     fencing: fencingSettings(configuration, before),
     ...(tuning.twoNode ? {} : { isTwoNode: false }),
     crm: configuration.crm,
-    unmanaged: configuration.resourceManager === 'crm' && configuration.crm === undefined,
+    awaitsCib: configuration.resourceManager === 'crm' && configuration.crm === undefined,
   };
 }
 

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
 import type { Configuration } from '../core/config/configuration.ts';
 import type { Engine, EngineEvent } from '../core/engine.ts';
-import { hasClient } from '../core/node/client-questions.ts';
+import { hasClient } from '../core/node/clients/client-queries.ts';
 import { peerStatus } from '../core/node/cluster-events.ts';
 import { isHostRunning } from '../io/agent-host/host-launch.ts';
 import type { Journal } from '../io/journal/journal.ts';

@@ -6,7 +6,7 @@ import { canonicalText } from '../core/cib/digest.ts';
 import type { Cib, RawElement } from '../core/cib/model.ts';
 import { isSecretName } from '../core/cib/secret.ts';
 import { cibFromTree, cibToTree } from '../core/cib/xml.ts';
-import { fencingAttribute } from '../core/node/attributes-state.ts';
+import { fencingAttribute } from '../core/node/attributes/attributes-state.ts';
 
 const mask = '********';
 

@@ -26,7 +26,7 @@ import type {
   OperationResult,
 } from '../core/node/agents.ts';
 import type { FenceAction, FenceOutcome, FencePower } from '../core/node/fencing/settings.ts';
-import type { ServiceView } from '../core/node/helpers/helper.ts';
+import type { RespawnView } from '../core/respawn/program.ts';
 import type { GuardianIdentity } from '../core/transport/liveness/guardian-state.ts';
 import type { AgentCall } from './planner.ts';
 
@@ -202,7 +202,7 @@ export interface AgentHostHandlers {
   /** Called when the machine is about to be reset. It must resolve once the log is on disk. */
   syncLog?(): Promise<void>;
   /** Called with the state of all respawn programs after each change. */
-  services?(services: readonly ServiceView[]): void;
+  services?(services: readonly RespawnView[]): void;
   /** Called with the state of the watchdog device, or undefined if none is configured. */
   watchdog?(watchdog: WatchdogView | undefined): void;
   /** Called with the exit code of `outdate`, or undefined if the command did not finish. */

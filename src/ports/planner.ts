@@ -11,9 +11,9 @@ import type { Problem } from '../core/base/result.ts';
 import type { AlertAgent } from '../core/config/configuration.ts';
 import type { CrmConfiguration } from '../core/config/crm-configuration.ts';
 import type { FenceDevice } from '../core/config/fencing/fence-device.ts';
+import type { PermanentChange } from '../core/node/clients/script-messages.ts';
 import type { CrmPlan, CrmQuestion } from '../core/node/crm-plan.ts';
 import type { FenceAction } from '../core/node/fencing/settings.ts';
-import type { PermanentWish } from '../core/node/script-messages.ts';
 
 /**
  * The agent and parameters of one resource in crm mode. They may contain passwords, so they go to the agent host but
@@ -59,7 +59,7 @@ export interface Configured {
 }
 
 /** A change of a permanent attribute that an agent has requested and that is not committed yet. */
-export interface PendingAttribute extends PermanentWish {
+export interface PendingAttribute extends PermanentChange {
   readonly id: number;
 }
 

@@ -193,7 +193,7 @@ export function createMoments(): Checker {
       if (!effects.some(({ type }) => type === 'log' || type === 'operation' || type === 'persist')) return;
       stages(world);
       stuck(world, daemon);
-      if (daemon.engine.node.peer.deafSinceUs !== undefined) world.count('peer does not receive our packets');
+      if (daemon.engine.node.peer.notReceivingSinceUs !== undefined) world.count('peer does not receive our packets');
       if (isSettling(daemon.engine.node)) world.count('split being settled');
       if (event?.to === 'node' && event.event.type === 'boot') booted(world, daemon);
     },

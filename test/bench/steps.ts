@@ -9,7 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { Command } from 'commander';
 import { parseConfiguration } from '../../src/core/config/parse-configuration.ts';
 import { type EngineEffect, type EngineEvent, engineDeadline, runEngine, runTimers } from '../../src/core/engine.ts';
-import type { NetworkOutlook } from '../../src/core/network/outlook.ts';
+import type { NetworkReachability } from '../../src/core/network/reachability.ts';
 import type { NodeEvent } from '../../src/core/node/events.ts';
 import { createEngine } from '../../src/daemon/engine-factory.ts';
 import { createFlightRecorder } from '../../src/daemon/journal/flight-recorder.ts';
@@ -51,7 +51,7 @@ function measure({ groups, rounds }: Options): void {
   for (const one of pair) {
     const hello = { hostPid: 1, adopted: false, inventory: [], guardianActed: false, lastBeatUs: 0 };
     const cables = one.engine.node.groups.map(({ key }) => ({ key, device: 'eth0', cable: 'connected', missing: [] }));
-    const network = { groups: cables, cutOff: [] } as NetworkOutlook;
+    const network = { groups: cables, cutOff: [] } as NetworkReachability;
     tell(one, { type: 'boot', nowUs: world.nowUs, generation: 1, hello, stickyStopFailures: [], network });
     one.inbox.push({ to: 'transport', event: { type: 'start', nowUs: world.nowUs } });
   }

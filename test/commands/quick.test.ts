@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { pacemakerVersion } from '../../src/cli/common/pacemaker/command.ts';
-import { readScriptMessage } from '../../src/core/node/script-messages.ts';
+import { readScriptMessage } from '../../src/core/node/clients/script-messages.ts';
 import { createClassicStream, readClassicStream } from '../../src/core/transport/codec/classic-stream.ts';
 import { textOf } from '../../src/core/transport/codec/message.ts';
 import { type AttributeFiles, createAttributeFiles } from '../../src/io/files/attribute-files.ts';

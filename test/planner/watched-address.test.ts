@@ -1,6 +1,6 @@
 /** The daemon watches the carrier of every address of a CIB, whichever agent manages it. */
 import { expect, it } from 'vitest';
-import { outlookOf } from '../../src/core/network/outlook.ts';
+import { reachabilityOf } from '../../src/core/network/reachability.ts';
 import type { NetworkView } from '../../src/core/network/view.ts';
 import { withResources } from '../../src/daemon/crm/crm-mode.ts';
 import { prepareConfiguration } from '../../src/planner/prepare-configuration.ts';
@@ -23,7 +23,7 @@ function cablesOf(type: string, parameters: Readonly<Record<string, string>>): r
     <instance_attributes id="p">${pairs.join('')}</instance_attributes></primitive>`);
   const crm = prepareConfiguration(cib, '', 'node1', { ...environment, nameCall: () => 'call' }).configuration;
   const configuration = withResources({ localNode: 'node1', links: [], tuning: {} } as never, crm);
-  return outlookOf(view, configuration).groups.map(({ key, device, cable }) => `${key} ${device} ${cable}`);
+  return reachabilityOf(view, configuration).groups.map(({ key, device, cable }) => `${key} ${device} ${cable}`);
 }
 
 it.each([

@@ -20,11 +20,11 @@ vi.mock('../../src/core/node/step.ts', async (importOriginal) => {
   const stepNode: NodeModule['stepNode'] = (state, event) => {
     // Together: whether two lists are one and the same object means something.
     const twin = structuredClone({ state, event });
-    const restBefore = state.rest;
+    const restBefore = state.idle;
     const effects = original.stepNode(state, event);
     compare(state, effects, twin.state, original.stepInFull(forgetful(twin), twin.event), event);
     seen.steps++;
-    const isAtRest = restBefore !== undefined && state.rest === restBefore;
+    const isAtRest = restBefore !== undefined && state.idle === restBefore;
     if (isAtRest) seen.atRest++;
     if (isAtRest && event.type === 'operationResult') seen.answers++;
     return effects;
@@ -51,7 +51,7 @@ function compare(state: NodeState, effects: unknown, twin: NodeState, expected: 
 }
 
 /** All but what is only there to save work. */
-const known = (state: NodeState): NodeState => ({ ...state, rest: undefined, listsMemo: undefined });
+const known = (state: NodeState): NodeState => ({ ...state, idle: undefined, listsMemo: undefined });
 
 it.each([1, 3, 7])(
   'seed %i: what is left out would have changed nothing',

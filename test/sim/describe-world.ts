@@ -26,7 +26,7 @@ function describeMachine(world: World, machine: Machine): string[] {
   const { peer } = transport;
   lines.push(
     `  node: ${stageOf(node)} generation ${node.generation}, handover ${node.handoverPhase.value}, host ready ${node.hostReady}; peer ${node.peer.presence} ` +
-      `generation ${node.peer.generation} fresh ${node.peer.fresh} deaf ${node.peer.deafSinceUs !== undefined}, report ${node.peer.report?.version ?? '-'} ack ${node.peer.report?.ack ?? '-'} ${node.peer.report?.stage ?? ''}`,
+      `generation ${node.peer.generation} fresh ${node.peer.fresh} deaf ${node.peer.notReceivingSinceUs !== undefined}, report ${node.peer.report?.version ?? '-'} ack ${node.peer.report?.ack ?? '-'} ${node.peer.report?.stage ?? ''}`,
     `  transport: generation ${transport.generation} sequence ${transport.sequence} paused ${transport.paused}; peer ${peer?.heard} generation ${peer?.generation} ` +
       `accepted ${peer?.accepted} confirmation ${peer?.confirmationRequired} pending ${peer?.pending?.generation ?? '-'} missing ${peer?.window.missing.size}; refused ${refusals(transport.accounts.counters)}`,
     ...crmText(node),

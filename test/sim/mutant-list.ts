@@ -107,8 +107,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a word of the guardian that was meant for an earlier life permits a start',
     file: 'src/core/transport/liveness/guardian-report.ts',
-    find: 'if (!isPresent || !isForUs || !isIncarnation) return receiveUnconfirmed(context, peer, packet, word);',
-    replace: 'if (!isPresent || !isIncarnation) return receiveUnconfirmed(context, peer, packet, word);',
+    find: 'if (!isPresent || !isForUs || !isIncarnation) return receiveUnconfirmed(context, peer, packet, report);',
+    replace: 'if (!isPresent || !isIncarnation) return receiveUnconfirmed(context, peer, packet, report);',
     test: 'test/core/transport/liveness/guardian-report.test.ts',
   },
   {
@@ -212,7 +212,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'after an own pause the addresses wait their turn',
     file: 'src/core/node/host-events.ts',
-    find: 'releaseAddresses(state, sleepers);',
+    find: 'releaseAddresses(state, toStop);',
     replace: '',
     by: 'F2',
   },
@@ -601,7 +601,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a stalled daemon counts as a one-way link',
-    file: 'src/core/node/membership/deafness.ts',
+    file: 'src/core/node/membership/one-way-link.ts',
     find: 'else if (gapUs <= graceUs(state) / 2) peer',
     replace: 'else peer',
     test: 'test/sim/heals.test.ts',
@@ -630,8 +630,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a node that reads that it was fenced goes on',
     file: 'src/core/node/fencing/proof.ts',
-    find: 'Number.parseInt(said, 16) === state.generation;',
-    replace: 'Number.parseInt(said, 16) === -1;',
+    find: 'Number.parseInt(fencedText, 16) === state.generation;',
+    replace: 'Number.parseInt(fencedText, 16) === -1;',
     test: 'test/core/node/fencing/workflow.test.ts',
   },
   {
@@ -650,8 +650,8 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a pair is PROTECTED although the other node cannot fence',
-    file: 'src/core/node/protection.ts',
-    find: "(theirs.ability === 'untold' ? undefined : weakness(theirs, peer, self))",
+    file: 'src/core/node/status/protection.ts',
+    find: "(theirs.ability === 'untold' ? undefined : fencingWeakness(theirs, peer, self))",
     replace: 'undefined',
     test: 'test/core/node/fencing/pair-rule.test.ts',
   },
@@ -665,43 +665,43 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'an attempt to fence goes on when its target is heard again',
     file: 'src/core/node/fencing/workflow.ts',
-    find: "if (phase === 'attempting') callBack(state);",
+    find: "if (phase === 'attempting') cancelAttempt(state);",
     replace: '',
-    test: 'test/core/node/fencing/operator-word.test.ts',
+    test: 'test/core/node/fencing/manual-confirmation.test.ts',
   },
   {
     name: 'an operator is believed against a device that says ON',
-    file: 'src/core/node/fencing/operator-word.ts',
+    file: 'src/core/node/fencing/manual-confirmation.ts',
     find: 'if (off !== undefined || on === undefined) {',
     replace: 'if (on !== null) {',
-    test: 'test/core/node/fencing/operator-word.test.ts',
+    test: 'test/core/node/fencing/manual-confirmation.test.ts',
   },
   {
     name: 'after both were switched off nobody serves before somebody comes',
     file: 'src/core/node/fencing/workflow.ts',
     find: "if (off?.is === 'off') return foundOff(state, off);",
     replace: '',
-    test: 'test/core/node/fencing/operator-word.test.ts',
+    test: 'test/core/node/fencing/manual-confirmation.test.ts',
   },
   {
     name: 'what an earlier daemon has proven lets a node that starts alone fence',
     file: 'src/core/node/fencing/proof.ts',
     find: '  if (!withoutGap) return;\n  fencing.peerSeen = true;',
     replace: '  fencing.peerSeen = true;\n  if (!withoutGap) return;',
-    test: 'test/core/node/fencing/operator-word.test.ts',
+    test: 'test/core/node/fencing/manual-confirmation.test.ts',
   },
   {
     name: 'a device that was proven to lie is used again',
     file: 'src/core/node/fencing/power.ts',
     find: ".filter((name) => healthOf(state.fencing, name).state !== 'lied')",
     replace: '',
-    test: 'test/core/node/fencing/operator-word.test.ts',
+    test: 'test/core/node/fencing/manual-confirmation.test.ts',
   },
   // Mistakes of the past that nothing else here would bring back.
   {
     name: 'a handover that a real Heartbeat gave up has no end',
     file: 'src/core/node/haresources/handover.ts',
-    find: 'if (isClassic(state)) return settleClassicTaking(state, handover, groups);',
+    find: 'if (isHeartbeat3Peer(state)) return settleHeartbeat3Taking(state, handover, groups);',
     replace: '',
     test: 'test/core/node/haresources/heartbeat3/given-up.test.ts',
   },
@@ -715,8 +715,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'told twice of a pause, a node stops twice what it is stopping',
     file: 'src/core/node/host-events.ts',
-    find: "const sleepers = others.filter((group) => !again || group.ownership !== 'stopping');",
-    replace: 'const sleepers = again ? others : [...others];',
+    find: "const toStop = others.filter((group) => !again || group.ownership !== 'stopping');",
+    replace: 'const toStop = again ? others : [...others];',
     scenario: 'guardian-acted-daemon-stopped',
   },
   {
@@ -764,7 +764,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'an address of a service is told as one of the node',
     file: 'src/core/node/own-addresses.ts',
-    find: '.filter((each) => !served.has(each))',
+    find: '.filter((address) => !served.has(address))',
     replace: '',
     test: 'test/core/node/own-addresses.test.ts',
   },
@@ -773,7 +773,7 @@ export const mutants: readonly Mutant[] = [
     file: 'src/core/node/ownership/facts.ts',
     find: 'return peer.refusedUntilUs !== undefined && nowUs < peer.refusedUntilUs;',
     replace: 'return false && peer.refusedUntilUs !== undefined && nowUs < peer.refusedUntilUs;',
-    test: 'test/core/node/membership/refused-life.test.ts',
+    test: 'test/core/node/membership/stale-incarnation.test.ts',
   },
   {
     name: 'a recording of a refused life is a sign of life',

@@ -5,14 +5,14 @@ import { expect, it } from 'vitest';
 import { fenceRequestMachine } from '../../src/core/node/fencing/request-machine.ts';
 import { groupMachine } from '../../src/core/node/groups/group-machine.ts';
 import { handoverMachine } from '../../src/core/node/haresources/handover-machine.ts';
-import { lifeMachine } from '../../src/core/node/membership/life-machine.ts';
+import { membershipMachine } from '../../src/core/node/membership/membership-machine.ts';
 import { legends } from './diagram-legends.ts';
 import { diagramOf } from './diagrams.ts';
 
 const folder = join(import.meta.dirname, '../../docs/diagrams');
 
 it.each([
-  ['node', 'The membership of a node', lifeMachine],
+  ['node', 'The membership of a node', membershipMachine],
   ['group', 'The states of a group on one node', groupMachine],
   ['handover', 'The states of a handover', handoverMachine],
   ['fencing', 'The states of a request to fence the peer', fenceRequestMachine],

@@ -10,13 +10,13 @@ import type { Problem } from '../../core/base/result.ts';
 import type { RespawnConfiguration } from '../../core/config/configuration.ts';
 import {
   programText,
-  type ServiceEffect,
-  type ServiceEnd,
-  type ServiceEvent,
-  type ServiceView,
+  type RespawnEffect,
+  type RespawnEvent,
+  type RespawnExit,
+  type RespawnView,
   viewOf,
-} from '../../core/node/helpers/helper.ts';
-import { createServices, servicesDeadline, stepServices } from '../../core/node/helpers/helpers.ts';
+} from '../../core/respawn/program.ts';
+import { createRespawnState, respawnDeadline, stepRespawn } from '../../core/respawn/supervisor.ts';
 import { resetOutOfMemoryScore } from '../../io/process/oom-score.ts';
 import { signal } from '../../io/process/process-identity.ts';
 import { spawnAs } from '../../io/process/spawn-as-user.ts';
@@ -32,7 +32,7 @@ export interface RespawnSystem {
   environment(): Readonly<Record<string, string>>;
   log(level: LogLevel, message: Problem): void;
   /** Called after every step, with the state of all programs. */
-  changed(programs: readonly ServiceView[]): void;
+  changed(programs: readonly RespawnView[]): void;
   /** Called when a failfast program has died. `failed` must be called if the machine cannot be rebooted. */
   reboot(failed: () => void): void;
   readonly findUser?: (name: string) => Promise<User | undefined>;
@@ -41,7 +41,7 @@ export interface RespawnSystem {
 export interface RespawnRunner {
   configure(programs: readonly RespawnConfiguration[]): void;
   retry(): void;
-  views(): readonly ServiceView[];
+  views(): readonly RespawnView[];
   /**
    * Stops all programs in reverse order, and calls `done` when none is left. A call of `configure` in the meantime
    * drops `done`.
@@ -50,7 +50,7 @@ export interface RespawnRunner {
 }
 
 export function createRespawnRunner(system: RespawnSystem): RespawnRunner {
-  const state = createServices();
+  const state = createRespawnState();
   /** The programs that are starting or running, by ID. The value is undefined until the process exists. */
   const processes = new Map<string, ChildProcess | undefined>();
   const pendingSignals = new Map<string, 'SIGTERM' | 'SIGKILL'>();
@@ -60,10 +60,10 @@ export function createRespawnRunner(system: RespawnSystem): RespawnRunner {
     if (count > 0) system.log('warning', { code: 'services-left-behind', fields: { count } });
   });
 
-  const step = (event: ServiceEvent): void => {
-    for (const effect of stepServices(state, event, system.clock.nowUs())) performEffect(effect);
+  const step = (event: RespawnEvent): void => {
+    for (const effect of stepRespawn(state, event, system.clock.nowUs())) performEffect(effect);
     clearTimeout(timer);
-    const dueUs = servicesDeadline(state);
+    const dueUs = respawnDeadline(state);
     if (dueUs !== undefined)
       timer = setTimeout(() => step({ type: 'timer' }), Math.max(0, Math.ceil((dueUs - system.clock.nowUs()) / 1000)));
     system.changed(state.list.map(viewOf));
@@ -73,7 +73,7 @@ export function createRespawnRunner(system: RespawnSystem): RespawnRunner {
     done?.();
   };
 
-  const performEffect = (effect: ServiceEffect): void => {
+  const performEffect = (effect: RespawnEffect): void => {
     switch (effect.type) {
       case 'log':
         return system.log(effect.level, effect.message);
@@ -101,7 +101,7 @@ export function createRespawnRunner(system: RespawnSystem): RespawnRunner {
   };
 
   /** Starts the program. Returns a result only if the start failed synchronously. */
-  const start = (id: string, configuration: RespawnConfiguration, user: User): ServiceEnd | undefined => {
+  const start = (id: string, configuration: RespawnConfiguration, user: User): RespawnExit | undefined => {
     try {
       const { child, withGroups } = spawnAs(user, configuration.file, configuration.args, {
         cwd: '/',
@@ -139,7 +139,7 @@ export function createRespawnRunner(system: RespawnSystem): RespawnRunner {
     pendingSignals.delete(id);
   };
 
-  const onEnded = (id: string, end: ServiceEnd): void => {
+  const onEnded = (id: string, end: RespawnExit): void => {
     processes.delete(id);
     pendingSignals.delete(id);
     record();
@@ -167,7 +167,7 @@ function userVariables({ name, home }: User): Record<string, string> {
   return { USER: name, LOGNAME: name, HOME: home ?? '/' };
 }
 
-const notStarted = (reason: string): ServiceEnd => ({ kind: 'not-started', reason });
+const notStarted = (reason: string): RespawnExit => ({ kind: 'not-started', reason });
 
 const codeOf = (error: unknown): string =>
   (error as NodeJS.ErrnoException).code ?? (error instanceof Error ? error.message : String(error));

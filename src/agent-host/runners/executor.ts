@@ -9,7 +9,7 @@
 
 import type { GroupKey } from '../../core/base/types.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
-import { saysGone } from '../../core/node/agents.ts';
+import { isNotRunningResult } from '../../core/node/agents.ts';
 import { usesFallbackAgent } from '../../io/agents/built-in/lookup.ts';
 import type { BuiltInResult, BuiltInRunner } from '../../io/agents/built-in/runner.ts';
 import type { HostSettings } from '../../io/agents/host-settings.ts';
@@ -116,7 +116,11 @@ export function createExecutor(system: ExecutorSystem): Executor {
     if (isRecorded) system.inventory.begin(operation, token);
     const { gone, ...result } = await catchingFaults(operation, () => runCheckingFallback(current, operation, token));
     if (isRecorded && !current.superseded)
-      system.inventory.end(operation, result.outcome, gone || (operation.endsHold === true && saysGone(result)));
+      system.inventory.end(
+        operation,
+        result.outcome,
+        gone || (operation.endsHold === true && isNotRunningResult(result)),
+      );
     delete queue.current;
     onResult({ id: operation.id, ...result, startedUs, finishedUs: system.clock.nowUs() });
   };

@@ -1,5 +1,5 @@
 /** Where crm_attribute, crm_standby, crm_failcount and crm_master find what they are asked for in a CIB, and how they change it. */
-import { countOn } from '../base/count-on.ts';
+import { applyIncrement } from '../base/increment.ts';
 import type { Cib } from './model.ts';
 import { ensureChild, ensureSection, type MutableElement, walk } from './mutable-tree.ts';
 
@@ -48,7 +48,7 @@ export function pairsIn(root: MutableElement, location: PairLocation): FoundPair
 export function setPair(root: MutableElement, location: PairLocation, name: string, value: string): void {
   const existing = pairsIn(root, location).find(({ pair }) => pair.attributes['name'] === name);
   if (existing !== undefined) {
-    existing.pair.attributes['value'] = countOn(name, value, existing.pair.attributes['value']);
+    existing.pair.attributes['value'] = applyIncrement(name, value, existing.pair.attributes['value']);
     return;
   }
   const setParent = setParentOf(root, location, true)!;
@@ -59,7 +59,11 @@ export function setPair(root: MutableElement, location: PairLocation, name: stri
       location.set === undefined ? !children.some((child) => child.name === 'rule') : attributes['id'] === setId,
     ) ?? addSet(setParent, setNameOf(location), setId);
   const id = `${set.attributes['id']}-${name}`.replace(/[^\w.-]/g, '.');
-  set.children.push({ name: 'nvpair', attributes: { id, name, value: countOn(name, value, undefined) }, children: [] });
+  set.children.push({
+    name: 'nvpair',
+    attributes: { id, name, value: applyIncrement(name, value, undefined) },
+    children: [],
+  });
 }
 
 export function removePair({ pair, set }: FoundPair): void {

@@ -97,7 +97,7 @@ function openedBy(record: FailoverRecord, current: Episode | undefined): Episode
     case 'boot':
       return { ...opened, kind: 'start', from: record.node, zeroUs: record.us, self: record.node };
     case 'start':
-      if (!isAfterFailure(record) || goesOn(current, record)) return undefined;
+      if (!isAfterFailure(record) || continues(current, record)) return undefined;
       return continuedBy(
         { ...opened, kind: 'failure', from: record.peer ?? current?.from ?? '', zeroUs: record.us },
         record,
@@ -121,7 +121,7 @@ function isAfterFailure({ evidence }: Extract<FailoverRecord, { kind: 'start' }>
 }
 
 /** The next resource of a group that is being taken over already, or another group beside it. */
-function goesOn(current: Episode | undefined, record: Extract<FailoverRecord, { kind: 'start' }>): boolean {
+function continues(current: Episode | undefined, record: Extract<FailoverRecord, { kind: 'start' }>): boolean {
   return current?.kind === 'failure' && record.us - current.lastUs < pauseUs;
 }
 

@@ -66,7 +66,7 @@ export const isDegraded = ({ outcome, exitCode }: Pick<OperationResult, 'outcome
 /** OCF: its software is not installed. */
 export const notInstalled = 5;
 
-export function saysGone({ outcome, exitCode }: Pick<OperationResult, 'outcome' | 'exitCode'>): boolean {
+export function isNotRunningResult({ outcome, exitCode }: Pick<OperationResult, 'outcome' | 'exitCode'>): boolean {
   return outcome === 'not-running' || (outcome === 'failed' && exitCode === notInstalled);
 }
 

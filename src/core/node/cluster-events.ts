@@ -11,28 +11,28 @@ import type { NodeState } from './state.ts';
 import { stageOf } from './state.ts';
 
 /** A message of the peer. Its status messages are told as changes of its status, not one by one. */
-export function tellMessage(state: NodeState, message: Message, from: NodeName): void {
+export function emitPeerMessage(state: NodeState, message: Message, from: NodeName): void {
   if (textOf(message, 't') === 'status') return;
-  tell(state, { ...textFields(message), src: from }, state.published.peerStatus);
+  emitClusterEvent(state, { ...textFields(message), src: from }, state.published.peerStatus);
 }
 
 /** This node's own messages: hooks run on the node that sends as well. */
-export function tellOwnMessages(state: NodeState): void {
+export function emitOwnMessages(state: NodeState): void {
   if (state.effects.length === 0) return;
   const status = ownStatus(state);
   for (const effect of [...state.effects]) {
-    if (effect.type === 'send' && !isOurs(effect.message))
-      tell(state, { ...textFields(effect.message), src: state.options.self }, status);
+    if (effect.type === 'send' && !isInternalMessage(effect.message))
+      emitClusterEvent(state, { ...textFields(effect.message), src: state.options.self }, status);
   }
 }
 
 /** What Pairbeat nodes compare their files with is nobody else's business. */
-function isOurs(message: Message): boolean {
+function isInternalMessage(message: Message): boolean {
   return ['pbask', 'pbmeaning'].includes(textOf(message, 't') ?? '');
 }
 
 /** As a level: told once for each change, whatever caused it. A node's own status is not told, as in Heartbeat. */
-export function tellStatusChanges(state: NodeState): void {
+export function emitStatusChanges(state: NodeState): void {
   const { peer, self } = state.options;
   const status = peerStatus(state);
   if (status === state.published.peerStatus) return;
@@ -40,23 +40,23 @@ export function tellStatusChanges(state: NodeState): void {
   state.published.peerStatus = status;
   // The result of fencing: it was not needed, or there is no device.
   const result = state.peer.presence === 'left' ? 'unneeded' : 'n_stnth';
-  if (status === 'dead') tell(state, { t: 'stonith', node: peer, result, src: self }, former);
+  if (status === 'dead') emitClusterEvent(state, { t: 'stonith', node: peer, result, src: self }, former);
   const { generation, deadtimeMs } = state.peer;
   const fields = { t: 'status', st: status, dt: deadtimeMs.toString(16), hg: generation.toString(16), src: peer };
-  tell(state, fields, former);
+  emitClusterEvent(state, fields, former);
 }
 
-export function tellLink(state: NodeState, node: NodeName, link: LinkId, up: boolean): void {
-  tell(state, { t: 'ifstat', node, ifname: link, st: up ? 'up' : 'dead' }, state.published.peerStatus);
+export function emitLinkChange(state: NodeState, node: NodeName, link: LinkId, up: boolean): void {
+  emitClusterEvent(state, { t: 'ifstat', node, ifname: link, st: up ? 'up' : 'dead' }, state.published.peerStatus);
 }
 
 /** A group is about to be given to the peer that asked for it, or agreed to take it: the hook `local_giveip`. */
-export function tellGiving(state: NodeState, key: string): void {
-  tell(state, { t: 'local_giveip', ipaddr: key, src: state.options.peer }, state.published.peerStatus);
+export function emitGiveIp(state: NodeState, key: string): void {
+  emitClusterEvent(state, { t: 'local_giveip', ipaddr: key, src: state.options.peer }, state.published.peerStatus);
 }
 
 /** Fields in the words of a message. */
-export function tell(state: NodeState, fields: ClusterEvent['fields'], formerStatus: string): void {
+export function emitClusterEvent(state: NodeState, fields: ClusterEvent['fields'], formerStatus: string): void {
   state.effects.push({ type: 'clusterEvent', event: { fields, formerStatus } });
 }
 

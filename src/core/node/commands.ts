@@ -3,16 +3,17 @@
 import type { Problem } from '../base/result.ts';
 import type { Message } from '../transport/codec/message.ts';
 import { endAlarm } from './alarms.ts';
-import { askPeerToChange } from './attribute-exchange.ts';
-import { changeAttribute } from './attributes.ts';
-import { askClient } from './client-questions.ts';
+import { askPeerToChange } from './attributes/attribute-exchange.ts';
+import { changeAttribute } from './attributes/attributes.ts';
+import { queryPeerClient } from './clients/client-queries.ts';
+import { outdatePeer } from './clients/dopd.ts';
+import { checkScriptMessage } from './clients/script-messages.ts';
 import { forwardCleanup, matchesResourceName } from './crm/cleanup.ts';
 import { isNotInstalled } from './crm/failures.ts';
 import { setFailures } from './crm/set-failures.ts';
 import { clearShutdownLocks } from './crm/shutdown-lock.ts';
-import { outdatePeer } from './dopd.ts';
 import type { NodeCommand, NodeEvent } from './events.ts';
-import { believeAgain } from './fencing/devices.ts';
+import { trustDevicesAgain } from './fencing/devices.ts';
 import { orderFencing } from './fencing/order.ts';
 import { confirmPeerOff } from './fencing/workflow.ts';
 import { endBackOff } from './groups/back-off.ts';
@@ -26,7 +27,6 @@ import { manage, unmanage } from './groups/unmanage.ts';
 import { type Manager, replyToCommand } from './manager.ts';
 import { peerStatementOf } from './ownership/facts.ts';
 import { isHeld } from './ownership/ownership-state.ts';
-import { whyNotSaid } from './script-messages.ts';
 import { type NodeState, stageOf } from './state.ts';
 import { traitsOf } from './traits.ts';
 
@@ -57,11 +57,11 @@ export function runCommand(state: NodeState, event: CommandEvent, manager: Manag
     case 'outdatePeer':
       return outdatePeer(state, command.resource, command.timeoutMs, requestId);
     case 'askClient':
-      return askClient(state, command.client, requestId);
+      return queryPeerClient(state, command.client, requestId);
     case 'attribute':
-      return changeOn(state, command, requestId);
+      return changeAttributeOn(state, command, requestId);
     case 'say':
-      return say(state, command.message, requestId);
+      return sendScriptMessage(state, command.message, requestId);
   }
 }
 
@@ -77,28 +77,28 @@ export function cleanup(
     (group) => key === undefined || matchesResourceName(state, group.configuration.key, key),
   );
   // A node without a configuration cannot tell which names exist, and may have failures from an earlier daemon.
-  if (groups.length === 0 && key !== undefined && state.options.unmanaged !== true) {
+  if (groups.length === 0 && key !== undefined && state.options.awaitsCib !== true) {
     replyToCommand(state, requestId, noSuchGroup(state, key));
     return;
   }
-  let stuckThere: string | undefined;
+  let stopFailedAtPeerKey: string | undefined;
   for (const group of groups) {
     const ownership = group.ownership;
     clearMonitorFailures(state, group);
     for (const action of ['start', 'stop'] as const) endBackOff(state, group, action);
     const isMissing = isNotInstalled(state, group.key);
-    if (ownership === 'stopFailed' && canTell(state, group)) probeAfterFailedStop(state, group);
+    if (ownership === 'stopFailed' && hasReliableMonitor(state, group)) probeAfterFailedStop(state, group);
     else if (ownership === 'startFailed' || ownership === 'stopFailed') sendToGroup(state, group, { type: 'cleanup' });
     clearLeftOut(state, group);
-    if (looks === true || isMissing) lookAtGroup(state, group);
+    if (looks === true || isMissing) probeAfterCleanup(state, group);
     if (ownership === 'stopped' && state.peer.presence === 'up' && group.stopFailedAtPeer)
-      stuckThere = group.configuration.key;
+      stopFailedAtPeerKey = group.configuration.key;
     if (state.peer.presence !== 'up' && group.stopFailedAtPeer) group.confirmedStoppedBy = who;
     for (const code of ['group-stop-failed', 'address-in-use', 'address-shared'])
       endAlarm(state, code, group.configuration.key);
   }
   manager.clearFailures(state, key);
-  if (key === undefined) believeAgain(state);
+  if (key === undefined) trustDevicesAgain(state);
   endAlarm(state, 'leave-refused');
   endAlarm(state, 'guardian-acted');
   persistFailedStops(state);
@@ -108,43 +108,43 @@ export function cleanup(
     message: { code: 'cleanup-done', fields: { group: key ?? 'all', who } },
   });
   // That node is there: only it can say whether the group has stopped.
-  const problem = { code: 'cleanup-at-peer', fields: { group: stuckThere ?? '', peer: state.options.peer } };
+  const problem = { code: 'cleanup-at-peer', fields: { group: stopFailedAtPeerKey ?? '', peer: state.options.peer } };
   const isAsked = traitsOf(state).forwardsCleanup(state);
-  replyToCommand(state, requestId, stuckThere === undefined || isAsked ? undefined : problem);
+  replyToCommand(state, requestId, stopFailedAtPeerKey === undefined || isAsked ? undefined : problem);
 }
 
 /** In crm mode resources have agents whose monitor can be relied on; of a role, only its instance can tell. */
-function canTell(state: NodeState, { configuration: { resources, roleOf } }: GroupState): boolean {
+function hasReliableMonitor(state: NodeState, { configuration: { resources, roleOf } }: GroupState): boolean {
   return (
     traitsOf(state).probesOnCleanup(state) && roleOf === undefined && resources.every(({ kind }) => kind === 'call')
   );
 }
 
 /** What runs here is asked whether it does, and what does not, as at the start of a node: somebody may have been at it by hand. */
-function lookAtGroup(state: NodeState, group: GroupState): void {
+function probeAfterCleanup(state: NodeState, group: GroupState): void {
   if (group.ownership === 'running') checkAllNow(state, group);
   else if (group.ownership === 'stopped' && !isHeld(peerStatementOf(state, group)?.ownership ?? 'stopped'))
     startProbe(state, group, []);
 }
 
 /** Each node writes its own attributes. */
-function changeOn(
+function changeAttributeOn(
   state: NodeState,
-  { verb: _, node, ...wish }: Extract<NodeCommand, { verb: 'attribute' }>,
+  { verb: _, node, ...change }: Extract<NodeCommand, { verb: 'attribute' }>,
   requestId: number,
 ): void {
   const { self, peer } = state.options;
   if (node === undefined || node === self) {
-    const changed = changeAttribute(state, wish);
+    const changed = changeAttribute(state, change);
     return replyToCommand(state, requestId, changed.ok ? undefined : changed.problem);
   }
   const problem: Problem | undefined =
     node !== peer
       ? { code: 'node-unknown', fields: { node, nodes: `${self} ${peer}` } }
       : state.peer.presence !== 'up'
-        ? { code: 'attribute-node-not-there', fields: { node, name: wish.name } }
+        ? { code: 'attribute-node-not-there', fields: { node, name: change.name } }
         : undefined;
-  if (problem === undefined) askPeerToChange(state, wish);
+  if (problem === undefined) askPeerToChange(state, change);
   replyToCommand(state, requestId, problem);
 }
 
@@ -155,8 +155,8 @@ function acknowledgeSplit(state: NodeState, requestId: number): void {
   replyToCommand(state, requestId, undefined);
 }
 
-function say(state: NodeState, message: Message, requestId: number): void {
-  const problem = stageOf(state) === 'left' ? notAMember(state) : whyNotSaid(message);
+function sendScriptMessage(state: NodeState, message: Message, requestId: number): void {
+  const problem = stageOf(state) === 'left' ? notAMember(state) : checkScriptMessage(message);
   if (problem === undefined) state.effects.push({ type: 'send', message });
   replyToCommand(state, requestId, problem);
 }

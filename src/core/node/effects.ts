@@ -70,7 +70,7 @@ export type NodeEffect =
   /** Crm mode: what is to run where? Then `planned`, unless the planner is lost. */
   | { readonly type: 'ask'; readonly question: CrmQuestion }
   /** For tools: an attribute of a node as it was last said; without a value it is gone. */
-  | ({ readonly type: 'attribute' } & SaidAttribute)
+  | ({ readonly type: 'attribute' } & AttributeValue)
   /** Ask each address once for an echo; `pingAnswer` tells of those that answer. */
   | { readonly type: 'ping'; readonly targets: readonly PingTarget[] }
   /** Answer of a command. */
@@ -85,7 +85,7 @@ export type NodeEffect =
   | { readonly type: 'exit'; readonly code: number; readonly keepHost: boolean }
   | LogEffect;
 
-export interface SaidAttribute {
+export interface AttributeValue {
   readonly node: NodeName;
   readonly name: string;
   readonly value?: string;

@@ -4,15 +4,15 @@
  */
 
 import type { Microseconds } from '../base/types.ts';
-import type { NetworkOutlook } from '../network/outlook.ts';
+import type { NetworkReachability } from '../network/reachability.ts';
 import type { Message } from '../transport/codec/message.ts';
 import type { PeerEvent } from '../transport/events.ts';
 import type { AddressConflict, HostHello, InventoryEntry, OperationResult } from './agents.ts';
-import type { AttributeWish } from './attributes-state.ts';
+import type { AttributeChange } from './attributes/attributes-state.ts';
 import type { OwnFailure } from './crm/crm-state.ts';
 import type { CrmPlan } from './crm-plan.ts';
 import type { FenceProof } from './evidence.ts';
-import type { FencingRule } from './fencing/fencing-word.ts';
+import type { FencingRule } from './fencing/fencing-report.ts';
 import type { PeerContact, Predecessor } from './fencing/predecessor-state.ts';
 import type { FenceAction, FenceOutcome, FencePower } from './fencing/settings.ts';
 import type { StandbyScope, UnmanagedGroup } from './groups/command-types.ts';
@@ -49,11 +49,11 @@ export type NodeEvent =
       readonly peerContact?: PeerContact;
       readonly predecessor?: Predecessor;
       /** Attributes that an earlier daemon of this boot kept of this node. */
-      readonly attributes?: readonly AttributeWish[];
+      readonly attributes?: readonly AttributeChange[];
       /** What has failed here in crm mode under an earlier daemon of this boot. */
       readonly crmFailures?: readonly OwnFailure[];
       /** As a `network` event right after it: known before anything is decided or said. */
-      readonly network?: NetworkOutlook;
+      readonly network?: NetworkReachability;
     }
   /** Next `nodeDeadline(state)` has passed. */
   | { readonly type: 'timer'; readonly nowUs: Microseconds }
@@ -109,7 +109,7 @@ export type NodeEvent =
   /** A ping node has answered a question of this process (`ping`). */
   | { readonly type: 'pingAnswer'; readonly nowUs: Microseconds; readonly address: string }
   /** Carriers or addresses of this machine have changed in a way that counts for the groups. */
-  | { readonly type: 'network'; readonly nowUs: Microseconds; readonly outlook: NetworkOutlook }
+  | { readonly type: 'network'; readonly nowUs: Microseconds; readonly outlook: NetworkReachability }
   // --- from the planner of crm mode ---
   | { readonly type: 'planned'; readonly nowUs: Microseconds; readonly plan: CrmPlan }
   | { readonly type: 'plannerLost'; readonly nowUs: Microseconds }
@@ -140,7 +140,7 @@ export type NodeCommand =
   /** Does a helper run on the peer? */
   | { readonly verb: 'askClient'; readonly client: string }
   /** An attribute of this node, or of the one that is named. */
-  | ({ readonly verb: 'attribute'; readonly node?: string } & AttributeWish)
+  | ({ readonly verb: 'attribute'; readonly node?: string } & AttributeChange)
   /**
    * Forget failures (failed stop, failed start) of a group, or of all: the operator says that they are dealt with. On this node; in
    * crm mode on both, or on the one that is named.

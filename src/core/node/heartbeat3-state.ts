@@ -12,7 +12,7 @@ export type ClassFlags = Readonly<Record<ResourceClass, boolean>>;
 
 export const noClass: ClassFlags = { ours: false, theirs: false };
 
-export interface ClassicPeer {
+export interface Heartbeat3Peer {
   /** Number of its answer to a `reqnodes` of our present incarnation: what it numbers higher is said knowing us. */
   knowsUsSince: number | undefined;
   firstAskedUs: Microseconds | undefined;
@@ -58,7 +58,7 @@ export interface ClassicPeer {
   triedToGive: ReadonlySet<string>;
 }
 
-export function createClassicPeer(): ClassicPeer {
+export function createHeartbeat3Peer(): Heartbeat3Peer {
   return {
     knowsUsSince: undefined,
     firstAskedUs: undefined,

@@ -7,7 +7,7 @@ import type { Problem } from '../base/result.ts';
 import { usPerMs } from '../base/types.ts';
 import type { AddressConflict, HostHello, InventoryEntry, OperationResult } from './agents.ts';
 import { endAlarm, raiseAlarm } from './alarms.ts';
-import { adoptAttributes } from './attributes.ts';
+import { adoptAttributes } from './attributes/attributes.ts';
 import { adoptFailures } from './crm/failures.ts';
 import { handleNotifyResult } from './crm/notifications.ts';
 import type { NodeEvent } from './events.ts';
@@ -15,7 +15,7 @@ import { probeFenceDevices } from './fencing/devices.ts';
 import { adoptRule } from './fencing/pair-rule.ts';
 import { inheritPeer } from './fencing/predecessor.ts';
 import { adoptProof } from './fencing/proof.ts';
-import { standDownFencing } from './fencing/workflow.ts';
+import { resetFencing } from './fencing/workflow.ts';
 import { armPeriodicAnnounce, releaseAddresses } from './groups/addresses.ts';
 import { endBackOff } from './groups/back-off.ts';
 import { adoptInventory, handleGroupResult, sendToGroup } from './groups/group-driver.ts';
@@ -31,8 +31,8 @@ import { isAgentNameInInventory, resolveInventory } from './groups/renaming/iden
 import { reprobe } from './groups/reprobe.ts';
 import { adoptUnmanaged } from './groups/unmanage.ts';
 import type { Manager } from './manager.ts';
-import { sendToLife, waitForPeer } from './membership/life.ts';
-import { renewed } from './membership/refused-life.ts';
+import { sendToMembership, waitForPeer } from './membership/stage.ts';
+import { renewed } from './membership/stale-incarnation.ts';
 import { forgetPeerReports } from './ownership/facts.ts';
 import { isHeld } from './ownership/ownership-state.ts';
 import { adoptUnmanagedAtPeer } from './ownership/unmanaged-at-peer.ts';
@@ -51,19 +51,20 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   adoptStopOrder(state, event.hello.lettingGo);
   state.firstStart = isFirstStart(state, event);
   // Somebody works on it, and it is that which it was: nothing is asked or done.
-  const byHand = new Set<string>((event.unmanaged ?? []).map(({ group }) => nameNow(group)));
+  const unmanagedKeys = new Set<string>((event.unmanaged ?? []).map(({ group }) => nameNow(group)));
   const isDoubtful = ({ key, ownership }: GroupState): boolean =>
-    ownership === 'running' && renamed.has(key) && !byHand.has(key);
+    ownership === 'running' && renamed.has(key) && !unmanagedKeys.has(key);
   for (const group of state.groups) {
     adoptInventory(state, group, event.hello.inventory);
     const isSticky = event.stickyStopFailures.includes(group.configuration.key);
-    if (event.hello.inventoryLost === true && group.ownership === 'stopped') lostTrackOf(state, group, isSticky);
-    else if (!isSticky && isLeftRunning(state, group, event.hello, byHand))
+    if (event.hello.inventoryLost === true && group.ownership === 'stopped')
+      handleLostInventory(state, group, isSticky);
+    else if (!isSticky && isLeftRunning(state, group, event.hello, unmanagedKeys))
       startProbe(state, group, entriesOf(group, event.hello), true);
-    else if (!isSticky && (isOpen(state, group, event.hello) || isDoubtful(group))) {
+    else if (!isSticky && (needsProbe(state, group, event.hello) || isDoubtful(group))) {
       if (renamed.has(group.key)) group.isNew = false;
       startProbe(state, group, entriesOf(group, event.hello));
-    } else if (!wasGuarded(state, event.hello)) letGo(state, group);
+    } else if (!wasGuarded(state, event.hello)) stopUnguarded(state, group);
     if (isSticky) sendToGroup(state, group, { type: 'sticky' });
     if (group.ownership === 'running') {
       const fields = { group: group.configuration.key };
@@ -107,17 +108,17 @@ function wasGuarded(state: NodeState, hello: HostHello): boolean {
 
 /** A daemon that was restarted before it had decided goes on with the same question. */
 function isFirstStart(state: NodeState, { firstStart, peerNeverHeard, hello }: EventOf<'boot'>): boolean {
-  const goesOn = wasGuarded(state, hello) && hello.inventory.some(({ found }) => found === true);
-  return peerNeverHeard === true && (firstStart === true || goesOn);
+  const continuesProbe = wasGuarded(state, hello) && hello.inventory.some(({ found }) => found === true);
+  return peerNeverHeard === true && (firstStart === true || continuesProbe);
 }
 
 /**
  * Nobody has watched it: nothing of it may run, or all of it, or what the boot of the machine has started. What was being
  * started or stopped when its host died, and what the guardian is letting go of, is stopped whatever it says.
  */
-function isOpen(state: NodeState, group: NodeState['groups'][number], hello: HostHello): boolean {
+function needsProbe(state: NodeState, group: NodeState['groups'][number], hello: HostHello): boolean {
   // Without a configuration nobody knows what rests on it: what ran before an earlier host died is asked, and not simply stopped.
-  if (state.options.unmanaged === true)
+  if (state.options.awaitsCib === true)
     return group.ownership === 'unknown' && wasGuarded(state, hello) && hasRun(entriesOf(group, hello));
   if (!isListSettled(group)) return false;
   const entries = entriesOf(group, hello);
@@ -128,9 +129,14 @@ function isOpen(state: NodeState, group: NodeState['groups'][number], hello: Hos
 }
 
 /** An unmanaged resource outlives daemon and agent host, and is probed however short the gap was. */
-function isLeftRunning(state: NodeState, group: GroupState, hello: HostHello, byHand: ReadonlySet<string>): boolean {
+function isLeftRunning(
+  state: NodeState,
+  group: GroupState,
+  hello: HostHello,
+  unmanagedKeys: ReadonlySet<string>,
+): boolean {
   const entries = entriesOf(group, hello);
-  if (entries.length === 0 || group.ownership === 'stopFailed' || byHand.has(group.key)) return false;
+  if (entries.length === 0 || group.ownership === 'stopFailed' || unmanagedKeys.has(group.key)) return false;
   if (!wasLeftRunning(state, group, entries)) return false;
   return !hello.guardianActed || !isStoppedByGuardian(group, entries);
 }
@@ -148,8 +154,8 @@ const entriesOf = (
 ): readonly InventoryEntry[] => inventory.filter((entry) => entry.group === configuration.key);
 
 /** The inventory is damaged, so the resource may run. A managed one is stopped; an unmanaged one is probed. */
-function lostTrackOf(state: NodeState, group: GroupState, isSticky: boolean): void {
-  if (isSticky || !isUnmanaged(state, group)) return mayRun(state, group, 'its record is damaged');
+function handleLostInventory(state: NodeState, group: GroupState, isSticky: boolean): void {
+  if (isSticky || !isUnmanaged(state, group)) return markSuspect(state, group, 'its record is damaged');
   const { key, resources } = group.configuration;
   startProbe(
     state,
@@ -158,11 +164,11 @@ function lostTrackOf(state: NodeState, group: GroupState, isSticky: boolean): vo
   );
 }
 
-function letGo(state: NodeState, group: NodeState['groups'][number]): void {
-  if (group.ownership === 'running') mayRun(state, group, 'unguarded');
+function stopUnguarded(state: NodeState, group: NodeState['groups'][number]): void {
+  if (group.ownership === 'running') markSuspect(state, group, 'unguarded');
 }
 
-function mayRun(state: NodeState, group: NodeState['groups'][number], outcome: string): void {
+function markSuspect(state: NodeState, group: NodeState['groups'][number], outcome: string): void {
   const fields = { group: group.configuration.key, outcome };
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'found-running-at-boot', fields } });
   sendToGroup(state, group, { type: 'suspect' });
@@ -205,7 +211,7 @@ export function hostReady(state: NodeState, hello: HostHello): void {
 }
 
 /** This node was silent for longer than its deadtime: the peer may own everything by now. */
-export function ownPause(state: NodeState, event: EventOf<'ownPause'>): void {
+export function handleStall(state: NodeState, event: EventOf<'ownPause'>): void {
   pause(state, event.gapUs / usPerMs);
 }
 
@@ -245,7 +251,7 @@ export function rejoined(state: NodeState, generation: number): void {
   state.rejoinAsked = false;
   state.rejoinDue = false;
   forgetPeerReports(state);
-  sendToLife(state, { type: 'rejoined' });
+  sendToMembership(state, { type: 'rejoined' });
   waitForPeer(state, 2 * state.options.deadtimeMs);
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'rejoined', fields: { generation } } });
 }
@@ -255,7 +261,7 @@ export function rejoined(state: NodeState, generation: number): void {
  * that. As a new incarnation we come back like any node that was dead.
  */
 export function declaredDead(state: NodeState): void {
-  standDown(state, { code: 'declared-dead-by-peer', fields: { peer: state.options.peer } });
+  releaseAndRejoin(state, { code: 'declared-dead-by-peer', fields: { peer: state.options.peer } });
 }
 
 /**
@@ -266,15 +272,15 @@ export function fencedAlive(state: NodeState): boolean {
   const stage = stageOf(state);
   if (stage !== 'member' && stage !== 'joining') return false;
   const problem = { code: 'fenced-but-alive', fields: { peer: state.options.peer } };
-  state.fencing.livedThrough = state.generation;
+  state.fencing.survivedGeneration = state.generation;
   raiseAlarm(state, problem);
-  standDown(state, problem);
+  releaseAndRejoin(state, problem);
   return true;
 }
 
 function pause(state: NodeState, gapMs: number | undefined, inventory: readonly InventoryEntry[] = []): void {
   const { deadtimeMs } = state.options;
-  standDown(
+  releaseAndRejoin(
     state,
     gapMs === undefined ? { code: 'guardian-acted', fields: {} } : { code: 'own-pause', fields: { gapMs, deadtimeMs } },
     inventory,
@@ -282,7 +288,7 @@ function pause(state: NodeState, gapMs: number | undefined, inventory: readonly 
 }
 
 /** Unmanaged resources are probed instead of stopped. The next incarnation keeps them only if the gate permits it. */
-function standDown(state: NodeState, message: Problem, inventory: readonly InventoryEntry[] = []): void {
+function releaseAndRejoin(state: NodeState, message: Problem, inventory: readonly InventoryEntry[] = []): void {
   const again = state.rejoinDue;
   const stays = (group: GroupState): boolean => staysRunning(state, group) && !isStoppedByGuardian(group, inventory);
   const [staying, others] = [state.groups.filter(stays), state.groups.filter((group) => !stays(group))];
@@ -290,15 +296,15 @@ function standDown(state: NodeState, message: Problem, inventory: readonly Inven
   for (const group of staying) reprobe(state, group);
   state.rejoinDue = true;
   // Told twice (by the clock and by the guardian), what is being stopped already goes on being stopped.
-  const sleepers = others.filter((group) => !again || group.ownership !== 'stopping');
-  releaseAddresses(state, sleepers);
+  const toStop = others.filter((group) => !again || group.ownership !== 'stopping');
+  releaseAddresses(state, toStop);
   state.effects.push({ type: 'log', level: 'critical', message });
-  sendToLife(state, { type: 'paused' });
+  sendToMembership(state, { type: 'paused' });
   forgetPeerReports(state);
-  standDownFencing(state);
+  resetFencing(state);
   // Also a peer that had left: it may have come back while this node stood still.
   state.peer.presence = 'never';
-  for (const group of sleepers) {
+  for (const group of toStop) {
     if (isHeld(group.ownership) && group.ownership !== 'stopFailed') sendToGroup(state, group, { type: 'suspect' });
   }
 }

@@ -13,14 +13,14 @@ import type { GroupState } from './groups/group-state.ts';
 import { staysRunning } from './groups/maintenance.ts';
 import { mayRunHere } from './groups/migration.ts';
 import type { Manager } from './manager.ts';
-import { lifeMachine } from './membership/life-machine.ts';
+import { membershipMachine } from './membership/membership-machine.ts';
 import { presentReport } from './publish.ts';
-import { isClassic, type NodeState, stageOf } from './state.ts';
+import { isHeartbeat3Peer, type NodeState, stageOf } from './state.ts';
 
 /** `shutdone` is said more than once: it cannot be asked for again after this process is gone. */
 const lingerMs: readonly number[] = [15, 40];
 /** A real Heartbeat hears it once, and asks for it when it has noticed that it missed it. */
-const lingerBesideHeartbeatMs: readonly number[] = [1000];
+const lingerWithHeartbeat3Ms: readonly number[] = [1000];
 const lastLinger = 'linger last';
 
 export function stopRequested(state: NodeState): void {
@@ -31,7 +31,7 @@ export function stopRequested(state: NodeState): void {
     record: { kind: 'handoverRequested', us: state.nowUs, reason: 'stop', from: self, to: peer },
   });
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'leaving', fields: {} } });
-  state.membership = advance<undefined, typeof lifeMachine>(lifeMachine, state.membership, {
+  state.membership = advance<undefined, typeof membershipMachine>(membershipMachine, state.membership, {
     type: 'stopRequested',
   }).snapshot;
 }
@@ -44,7 +44,7 @@ export function settleLeaving(state: NodeState, manager: Manager): void {
     if (held.every((group) => group.ownership === 'stopFailed')) refuseToLeave(state, held[0]?.configuration.key ?? '');
     return;
   }
-  state.membership = advance<undefined, typeof lifeMachine>(lifeMachine, state.membership, {
+  state.membership = advance<undefined, typeof membershipMachine>(membershipMachine, state.membership, {
     type: 'emptied',
   }).snapshot;
   const groups = state.groups.filter(mayRunHere).map(({ key }) => key);
@@ -52,9 +52,9 @@ export function settleLeaving(state: NodeState, manager: Manager): void {
     const message = { code: 'left-running', fields: { groups: groups.join(' ') } };
     state.effects.push({ type: 'log', level: 'notice', message });
   }
-  sayShutdone(state, manager);
-  const besideHeartbeat = isClassic(state) && state.peer.presence === 'up';
-  const pausesMs = besideHeartbeat ? lingerBesideHeartbeatMs : lingerMs;
+  sendShutdone(state, manager);
+  const hasHeartbeat3Peer = isHeartbeat3Peer(state) && state.peer.presence === 'up';
+  const pausesMs = hasHeartbeat3Peer ? lingerWithHeartbeat3Ms : lingerMs;
   for (const [index, afterMs] of pausesMs.entries()) {
     const name = index + 1 === pausesMs.length ? lastLinger : `linger ${index}`;
     arm(state.timers, name, state.nowUs + afterMs * usPerMs);
@@ -66,11 +66,11 @@ const isLeftRunning = (state: NodeState, group: GroupState): boolean =>
   staysRunning(state, group) && (group.probe === undefined || group.probe.isReported);
 
 export function linger(state: NodeState, name: string, manager: Manager): void {
-  if (!isClassic(state)) sayShutdone(state, manager);
+  if (!isHeartbeat3Peer(state)) sendShutdone(state, manager);
   if (name === lastLinger) state.effects.push({ type: 'exit', code: 0, keepHost: false });
 }
 
-function sayShutdone(state: NodeState, manager: Manager): void {
+function sendShutdone(state: NodeState, manager: Manager): void {
   const { fields } = messageOf('shutdone', { st: 'dead' });
   const report = state.groups.some(mayRunHere) ? presentReport(state, manager) : [];
   state.effects.push({ type: 'send', message: { fields: [...fields, ...report] } });

@@ -16,20 +16,22 @@ export function noteOwnAddresses(state: NodeState, event: Extract<NodeEvent, { t
 }
 
 /** Asked for with every message, so it is put together only when something behind it has changed. */
-export function addressesToTell(state: NodeState): string {
+export function addressesToAdvertise(state: NodeState): string {
   const { ownAddresses: own, groups, options } = state;
   // Under another manager nobody here knows which addresses are those of services.
-  if (own === undefined || options.unmanaged === true) return '';
-  if (own.told !== undefined && isMadeFrom(own.told.resources, groups)) return own.told.text;
+  if (own === undefined || options.awaitsCib === true) return '';
+  if (own.cached !== undefined && isMadeFrom(own.cached.resources, groups)) return own.cached.text;
   const resources = groups.flatMap(listsOf);
   const named = resources
     .flat()
     .flatMap(({ written, args }) => [written, ...args, args.join('::')].flatMap(addressesIn));
   // What was a service once may still be configured while its group is being taken away.
   const served = new Set([...own.served, ...named]);
-  const free = own.addresses.flatMap((address) => canonicalAddress(address) ?? []).filter((each) => !served.has(each));
+  const free = own.addresses
+    .flatMap((address) => canonicalAddress(address) ?? [])
+    .filter((address) => !served.has(address));
   const text = encodeAddresses(own.port, [...new Set(free)]);
-  state.ownAddresses = { ...own, served: [...served], told: { resources, text } };
+  state.ownAddresses = { ...own, served: [...served], cached: { resources, text } };
   return text;
 }
 
@@ -37,8 +39,8 @@ const none: readonly never[] = [];
 
 /** `192.0.2.1/24/eth0`, `IPaddr2::192.0.2.1`, `ip=2001:db8::1`, `2001:db8::1,2001:db8::2`. */
 function addressesIn(text: string): string[] {
-  const words = [...text.split(/[^0-9a-fA-F:.]+/), ...text.split(/::(?=\d+\.\d+\.\d+\.\d+)|[^0-9.]+/)];
-  return words.flatMap((word) => canonicalAddress(word) ?? []);
+  const tokens = [...text.split(/[^0-9a-fA-F:.]+/), ...text.split(/::(?=\d+\.\d+\.\d+\.\d+)|[^0-9.]+/)];
+  return tokens.flatMap((token) => canonicalAddress(token) ?? []);
 }
 
 type Lists = readonly (readonly ResourceConfiguration[])[];

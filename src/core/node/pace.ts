@@ -15,36 +15,36 @@ const timerName = 'go on';
 /** A start is two of them. */
 const effectsMax = 32;
 /** With so many to come the agent host has work for longer than `gatherUs`. */
-const manyAnswers = 16;
+const manyResults = 16;
 const gatherUs = 25 * usPerMs;
 
 /** True: whatever can wait is left to the next step. */
 export function isStepFull(state: NodeState): boolean {
   if (state.effects.length < effectsMax) return false;
-  goOnWithin(state, 0);
+  scheduleNextStep(state, 0);
   return true;
 }
 
 /** How long the consequences of this event may wait for those of others. `undefined`: not at all, like whatever has gone wrong. */
-export function mayWaitUs(state: NodeState, event: NodeEvent): Microseconds | undefined {
+export function settleDelayUs(state: NodeState, event: NodeEvent): Microseconds | undefined {
   if (event.type !== 'operationResult') return undefined;
   const { outcome } = event.result;
   if (outcome !== 'done' && outcome !== 'running' && outcome !== 'not-running') return undefined;
-  if (answersToCome(state) > manyAnswers) return gatherUs;
+  if (pendingResults(state) > manyResults) return gatherUs;
   return event.isFollowed === true ? 0 : undefined;
 }
 
-function answersToCome({ groups, probes }: NodeState): number {
+function pendingResults({ groups, probes }: NodeState): number {
   let count = probes.size;
   for (const { inFlight } of groups) if (inFlight !== undefined) count++;
   return count;
 }
 
-export function goOnWithin({ timers, nowUs }: NodeState, waitUs: Microseconds): void {
+export function scheduleNextStep({ timers, nowUs }: NodeState, waitUs: Microseconds): void {
   arm(timers, timerName, Math.min(nowUs + waitUs, timers.armed.get(timerName) ?? Number.POSITIVE_INFINITY));
 }
 
 /** A step in full, whatever event has brought it. */
-export function goingOn({ timers }: NodeState): void {
+export function cancelNextStep({ timers }: NodeState): void {
   disarm(timers, timerName);
 }

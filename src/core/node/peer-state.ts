@@ -1,7 +1,7 @@
 import type { Microseconds } from '../base/types.ts';
 import type { GuardianHold } from '../transport/liveness/guardian-state.ts';
-import type { ClassicPeer } from './heartbeat3-state.ts';
-import { createClassicPeer } from './heartbeat3-state.ts';
+import type { Heartbeat3Peer } from './heartbeat3-state.ts';
+import { createHeartbeat3Peer } from './heartbeat3-state.ts';
 import type { Report } from './ownership/report-state.ts';
 export interface GuardianStatement {
   readonly generation: number;
@@ -21,7 +21,7 @@ export interface PeerState {
   uuid: string;
   product: 'pairbeat' | 'heartbeat' | 'unknown';
   /** What a real Heartbeat has said; without meaning beside a Pairbeat node. */
-  classic: ClassicPeer;
+  heartbeat3: Heartbeat3Peer;
   linkViewVersion: number;
   lastHeardUs: Microseconds;
   /** When it said `returning` after silence; used to settle a split. */
@@ -32,14 +32,14 @@ export interface PeerState {
   report: Report | undefined;
   reportUs: Microseconds;
   /** Its last report, also one that was not written for us: good enough to give way to, never to start on. */
-  overheard: Report | undefined;
+  latestReport: Report | undefined;
   fresh: boolean;
   configurationDigest: string | undefined;
   /** The peer says it does not hear us, since. */
-  deafSinceUs: Microseconds | undefined;
-  /** When it last reported that, and for how long it has done so without gaps (membership/deafness.ts). */
-  deafReportedUs: Microseconds;
-  deafSteadilyUs: Microseconds;
+  notReceivingSinceUs: Microseconds | undefined;
+  /** When it last reported that, and for how long it has done so without gaps (core/node/membership/one-way-link.ts). */
+  notReceivingReportedUs: Microseconds;
+  notReceivingForUs: Microseconds;
   /** It has come back in a new generation and its groups may go home (auto_failback). */
   failbackDue: boolean;
   /** It lives but is refused as old, or refuses us; until then nothing is started on its silence. */
@@ -54,7 +54,7 @@ export function unknownPeer(): PeerState {
     generation: 0,
     uuid: '',
     product: 'unknown',
-    classic: createClassicPeer(),
+    heartbeat3: createHeartbeat3Peer(),
     linkViewVersion: 0,
     lastHeardUs: 0,
     returnedUs: undefined,
@@ -63,12 +63,12 @@ export function unknownPeer(): PeerState {
     status: 'init',
     report: undefined,
     reportUs: 0,
-    overheard: undefined,
+    latestReport: undefined,
     fresh: false,
     configurationDigest: undefined,
-    deafSinceUs: undefined,
-    deafReportedUs: 0,
-    deafSteadilyUs: 0,
+    notReceivingSinceUs: undefined,
+    notReceivingReportedUs: 0,
+    notReceivingForUs: 0,
     failbackDue: false,
     guardian: undefined,
   };

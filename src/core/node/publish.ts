@@ -6,18 +6,18 @@
 import type { Unfinished } from '../base/types.ts';
 import { type Field, messageOf } from '../transport/codec/message.ts';
 import type { NodeStatus } from '../transport/events.ts';
-import { attributeFields, attributesChanged, attributeText } from './attributes.ts';
-import { fencingFields, fencingWordText } from './fencing/pair-rule.ts';
+import { attributeFields, attributesChanged, attributeText } from './attributes/attributes.ts';
+import { fencingFields, fencingReportKey } from './fencing/pair-rule.ts';
 import { fencedGeneration } from './fencing/proof.ts';
 import { isAddress } from './groups/addresses.ts';
 import type { GroupState } from './groups/group-state.ts';
 import { staysRunning } from './groups/maintenance.ts';
 import { probeResultOf } from './groups/probe.ts';
 import { reportedLists } from './groups/reservations.ts';
-import { claimOf, heldClass } from './haresources/claim.ts';
+import { heldClass, heldClassesOf } from './haresources/held-classes.ts';
 import type { Manager } from './manager.ts';
 import { digestDigits } from './membership/configuration-difference.ts';
-import { addressesToTell } from './own-addresses.ts';
+import { addressesToAdvertise } from './own-addresses.ts';
 import { isSameCrmReport } from './ownership/crm-report.ts';
 import { unpublished } from './ownership/ownership-record.ts';
 import { isInTransition } from './ownership/ownership-state.ts';
@@ -25,74 +25,80 @@ import { encodeReport, reportContent } from './ownership/report.ts';
 import type { CrmReport, GroupStatement, Report } from './ownership/report-state.ts';
 import { servedHere } from './ping/carrier-view.ts';
 import { reachReport } from './ping/reach.ts';
-import { isClassic, type NodeState, stageOf } from './state.ts';
+import { isHeartbeat3Peer, type NodeState, stageOf } from './state.ts';
 import { traitsOf } from './traits.ts';
 
 export function publish(state: NodeState, manager: Manager): void {
-  const word = manager.crmReport(state);
+  const crmReport = manager.crmReport(state);
   const ack = state.peer.report?.version ?? 0;
   const status = wireStatus(state);
   const before = state.published.report;
-  const changed = !isStillTrue(state, word) && takeReport(state, word);
+  const changed = !isReportCurrent(state, crmReport) && updateReport(state, crmReport);
   const digest = state.options.configurationDigest;
-  const isNews =
+  const hasReportChange =
     changed ||
     ack !== state.published.ack ||
     status !== state.published.status ||
     digest !== state.published.configurationDigest;
-  const isMoved = addressesToTell(state) !== (state.published.addresses ?? '');
-  const isElse = isMoved || attributesChanged(state) || fencingWordText(state) !== state.fencing.wordTold;
-  const isDue = isNews || isElse;
-  if (!isDue && !isClassic(state)) return;
+  const hasAddressChange = addressesToAdvertise(state) !== (state.published.addresses ?? '');
+  const hasOtherChange =
+    hasAddressChange || attributesChanged(state) || fencingReportKey(state) !== state.fencing.publishedReportKey;
+  const isDue = hasReportChange || hasOtherChange;
+  if (!isDue && !isHeartbeat3Peer(state)) return;
   const fields = encodeReport(state.published.report!, { version: state.reportVersion, ack });
-  const isPassing = changed && ack === state.published.ack && isReleasingAddresses(state, before);
-  const immediately = isElse || status !== state.published.status || !(isPassing || isLookingAround(state));
+  const isTransient = changed && ack === state.published.ack && isReleasingAddresses(state, before);
+  const immediately = hasOtherChange || status !== state.published.status || !(isTransient || isProbingMany(state));
   if (isDue) advertise(state, status, ack, fields, immediately);
-  if ((changed && !isPassing) || isClassic(state)) sayResource(state, fields);
+  if ((changed && !isTransient) || isHeartbeat3Peer(state)) publishHeldClasses(state, fields);
 }
 
 /** The report as it is now, for a message that must not be read without it. */
 export function presentReport(state: NodeState, manager: Manager): Field[] {
-  takeReport(state, manager.crmReport(state));
+  updateReport(state, manager.crmReport(state));
   return encodeReport(state.published.report!, { version: state.reportVersion, ack: state.peer.report?.version ?? 0 });
 }
 
 /** The report is put together anew; true: it says something else than the last one. */
-function takeReport(state: NodeState, word: CrmReport | undefined): boolean {
-  const report = buildReport(state, word);
+function updateReport(state: NodeState, crmReport: CrmReport | undefined): boolean {
+  const report = buildReport(state, crmReport);
   const content = reportContent(report);
   state.published.report = report;
   // What was changed and changed back is said once more: a start waits until the peer has read this very change.
-  if (content === state.published.reportContent && !state.groups.some(isUnsaid)) return false;
+  if (content === state.published.reportContent && !state.groups.some(hasUnpublishedChange)) return false;
   takeNewVersion(state, content, report.lists);
   return true;
 }
 
 /** An offer that came and went in one step was never said. To say that again and again would keep both nodes talking for ever. */
-const isUnsaid = ({ offeredAtVersion, heldAtVersion, withdrawnAtVersion }: GroupState): boolean =>
+const hasUnpublishedChange = ({ offeredAtVersion, heldAtVersion, withdrawnAtVersion }: GroupState): boolean =>
   offeredAtVersion !== unpublished && (heldAtVersion === unpublished || withdrawnAtVersion === unpublished);
 
 /**
  * Whether the report last said is what `buildReport` would give now: every part of it is looked at, so that nobody has
  * to tell when it has changed. Asked for in every step, and nearly always so.
  */
-function isStillTrue(state: NodeState, word: CrmReport | undefined): boolean {
+function isReportCurrent(state: NodeState, crmReport: CrmReport | undefined): boolean {
   const { groups } = state;
-  const said = state.published.report;
-  if (said === undefined || said.ackGeneration !== state.peer.generation || said.stage !== stageOf(state)) return false;
-  if (said.groups.length !== groups.length || !isSameReach(said.pings, reachReport(state))) return false;
-  if ((said.fenced ?? 0) !== fencedGeneration(state)) return false;
+  const published = state.published.report;
+  if (
+    published === undefined ||
+    published.ackGeneration !== state.peer.generation ||
+    published.stage !== stageOf(state)
+  )
+    return false;
+  if (published.groups.length !== groups.length || !isSameReach(published.pings, reachReport(state))) return false;
+  if ((published.fenced ?? 0) !== fencedGeneration(state)) return false;
   const { digest, lists } = reportedLists(state);
-  if (digest !== said.lists) return false;
-  if (!isSameCrmReport(said.crm, word)) return false;
+  if (digest !== published.lists) return false;
+  if (!isSameCrmReport(published.crm, crmReport)) return false;
   for (let at = 0; at < groups.length; at++) {
     const { configuration, takenUnfenced, unmanaged } = groups[at]!;
-    const statement = said.groups[at]!;
+    const statement = published.groups[at]!;
     if (statement.key !== configuration.key || statement.owner !== configuration.owner) return false;
     if (
       statement.ownership !== groups[at]!.ownership ||
       statement.takenUnfenced !== takenUnfenced ||
-      isUnsaid(groups[at]!)
+      hasUnpublishedChange(groups[at]!)
     )
       return false;
     if (statement.served !== servedHere(state, groups[at]!)) return false;
@@ -104,15 +110,15 @@ function isStillTrue(state: NodeState, word: CrmReport | undefined): boolean {
   return true;
 }
 
-function isSameReach(said: Report['pings'], now: Report['pings']): boolean {
-  return said?.live === now?.live && said?.disputed === now?.disputed;
+function isSameReach(published: Report['pings'], now: Report['pings']): boolean {
+  return published?.live === now?.live && published?.disputed === now?.disputed;
 }
 
 /**
  * Crm mode plans nothing before all is known that runs, and hundreds of agents may be asked at the start. As long as more of them are yet
  * to answer than one could wait for in vain, the next keepalive is soon enough for each answer.
  */
-const isLookingAround = (state: NodeState): boolean =>
+const isProbingMany = (state: NodeState): boolean =>
   traitsOf(state).batchesProbeReports && state.probes.size >= manyProbes;
 const manyProbes = 8;
 
@@ -122,7 +128,11 @@ const manyProbes = 8;
  */
 function isReleasingAddresses(state: NodeState, before: Report | undefined): boolean {
   const { groups } = state;
-  if (!traitsOf(state).skipsReportOfAddressRelease || isClassic(state) || before?.groups.length !== groups.length)
+  if (
+    !traitsOf(state).skipsReportOfAddressRelease ||
+    isHeartbeat3Peer(state) ||
+    before?.groups.length !== groups.length
+  )
     return false;
   const changed = groups.filter(({ ownership }, at) => ownership !== before.groups[at]!.ownership);
   return (
@@ -144,8 +154,8 @@ function advertise(
   state.published.status = status;
   state.published.configurationDigest = state.options.configurationDigest;
   state.published.attributes = attributeText(state);
-  state.fencing.wordTold = fencingWordText(state);
-  const addresses = addressesToTell(state);
+  state.fencing.publishedReportKey = fencingReportKey(state);
+  const addresses = addressesToAdvertise(state);
   if (addresses !== (state.published.addresses ?? '')) state.published.addresses = addresses;
   state.effects.push({
     type: 'advertise',
@@ -169,7 +179,7 @@ export function resourceClass(state: NodeState): 'local' | 'foreign' | 'all' | '
   return heldClass(state);
 }
 
-function buildReport(state: NodeState, word: CrmReport | undefined): Report {
+function buildReport(state: NodeState, crmReport: CrmReport | undefined): Report {
   const pings = reachReport(state);
   const { digest, lists } = reportedLists(state);
   const fenced = fencedGeneration(state);
@@ -182,7 +192,7 @@ function buildReport(state: NodeState, word: CrmReport | undefined): Report {
     stage: stageOf(state),
     groups: state.groups.map((group, at) => statementFor(state, group, lists?.[at])),
     lists: digest,
-    ...(word === undefined ? {} : { crm: word }),
+    ...(crmReport === undefined ? {} : { crm: crmReport }),
   };
 }
 
@@ -220,27 +230,28 @@ function takeNewVersion(state: NodeState, content: string, lists: string | undef
 }
 
 /** R1: what this node holds, by class; `isstable` once nothing moves. */
-function sayResource(state: NodeState, fields: readonly Field[]): void {
-  const claim = claimOf(state);
+function publishHeldClasses(state: NodeState, fields: readonly Field[]): void {
+  const claim = heldClassesOf(state);
   if (claim === undefined) return;
   const { hold, stable, info } = claim;
-  const said = `${hold} ${stable ? 1 : 0} ${info ?? ''}`;
-  if (said === state.published.heldClasses) return;
-  state.published.heldClasses = said;
-  const words = {
+  const published = `${hold} ${stable ? 1 : 0} ${info ?? ''}`;
+  if (published === state.published.heldClasses) return;
+  state.published.heldClasses = published;
+  const claimFields = {
     rsc_hold: hold,
     rtype: 'full',
     isstable: stable ? '1' : '0',
     ...(info === undefined ? {} : { info }),
   };
-  state.effects.push({ type: 'send', message: { fields: [...messageOf('resource', words).fields, ...fields] } });
+  state.effects.push({ type: 'send', message: { fields: [...messageOf('resource', claimFields).fields, ...fields] } });
 }
 
 function wireStatus(state: NodeState): NodeStatus {
   const stage = stageOf(state);
   // A real Heartbeat is active as soon as the other node has answered it, before anything is decided about resources.
-  if (stage === 'joining' && isClassic(state) && state.peer.classic.knowsUsSince !== undefined) return 'active';
+  if (stage === 'joining' && isHeartbeat3Peer(state) && state.peer.heartbeat3.knowsUsSince !== undefined)
+    return 'active';
   // It takes `dead` for a death and every status after that for a return after a partition: it would restart itself.
-  if (stage === 'left' && isClassic(state)) return 'active';
+  if (stage === 'left' && isHeartbeat3Peer(state)) return 'active';
   return stage === 'joining' || stage === 'paused' ? 'up' : stage === 'left' ? 'dead' : 'active';
 }

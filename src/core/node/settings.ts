@@ -42,5 +42,5 @@ export interface NodeSettings {
   /** Crm mode with a configuration: its resources are the groups, and the planner says where they run. */
   readonly crm?: CrmConfiguration | undefined;
   /** Crm mode without one: nothing is started or stopped until there is one, and everybody is told so. */
-  readonly unmanaged?: boolean;
+  readonly awaitsCib?: boolean;
 }

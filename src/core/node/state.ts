@@ -7,18 +7,18 @@ import { type Microseconds, usPerMs } from '../base/types.ts';
 import type { ResourceConfiguration } from '../config/configuration.ts';
 import type { StopOrderTable } from '../config/resources/stop-order.ts';
 import type { Field } from '../transport/codec/message.ts';
-import { type AttributeStore, createAttributes } from './attributes-state.ts';
-import { type ClientQuestions, createClientQuestions } from './client-questions-state.ts';
+import { type AttributeStore, createAttributes } from './attributes/attributes-state.ts';
+import { type ClientQueries, createClientQueries } from './clients/client-queries-state.ts';
+import { createDopd, type DopdState } from './clients/dopd-state.ts';
 import { type CrmState, createCrm } from './crm/crm-state.ts';
-import { createDopd, type DopdState } from './dopd-state.ts';
 import type { NodeEffect } from './effects.ts';
 import { createFencing, type FencingState } from './fencing/fencing-state.ts';
 import type { StandbyRequest } from './groups/command-types.ts';
 import { createGroup, type GroupState, type Handover, type PendingTakeover } from './groups/group-state.ts';
 import type { FormerGroup } from './groups/renaming/former-group.ts';
 import { handoverMachine } from './haresources/handover-machine.ts';
-import { createMeaningExchange, type MeaningExchange } from './membership/exchange-state.ts';
-import { lifeMachine } from './membership/life-machine.ts';
+import { type ConfigurationExchange, createConfigurationExchange } from './membership/exchange-state.ts';
+import { membershipMachine } from './membership/membership-machine.ts';
 import { type LastPersisted, type LastPublished, nothingPersisted, nothingPublished } from './output-state.ts';
 import type { OwnershipRecord } from './ownership/ownership-record.ts';
 import type { ReportStage } from './ownership/report-state.ts';
@@ -34,7 +34,7 @@ export interface OwnAddresses {
   /** Named by a resource at any time since this process began. */
   readonly served: readonly string[];
   /** What may be told of them, and the resource lists that it was made from. */
-  readonly told?: { readonly resources: readonly (readonly ResourceConfiguration[])[]; readonly text: string };
+  readonly cached?: { readonly resources: readonly (readonly ResourceConfiguration[])[]; readonly text: string };
 }
 
 export interface SplitRecord {
@@ -46,7 +46,7 @@ export interface SplitRecord {
 export interface NodeState {
   options: NodeOptions;
   /** In what the peer's files differ from ours. */
-  readonly exchange: MeaningExchange;
+  readonly exchange: ConfigurationExchange;
   nowUs: Microseconds;
   generation: number;
   bootUs: Microseconds;
@@ -64,7 +64,7 @@ export interface NodeState {
   pendingTakeover: PendingTakeover | undefined;
   /** Waits for a real Heartbeat (haresources/heartbeat3/deferred-standby.ts). */
   deferredStandby?: { readonly request: StandbyRequest; readonly untilUs: Microseconds } | undefined;
-  readonly questions: ClientQuestions;
+  readonly questions: ClientQueries;
   reportVersion: number;
   readonly published: LastPublished;
   readonly persisted: LastPersisted;
@@ -100,7 +100,7 @@ export interface NodeState {
   readonly alarms: Map<string, Alarm>;
   readonly timers: Timers;
   /** Nothing followed from the last event, nor will from the same once more. */
-  rest: Rest | undefined;
+  idle: IdleKeepalive | undefined;
   /** Effects of the step that is running. */
   effects: NodeEffect[];
 }
@@ -108,13 +108,13 @@ export interface NodeState {
 export function createNode(options: NodeOptions, generation: number): NodeState {
   return {
     options,
-    exchange: createMeaningExchange(),
+    exchange: createConfigurationExchange(),
     nowUs: 0,
     generation,
     bootUs: 0,
     waitingSinceUs: 0,
     waitMs: options.initdeadMs,
-    membership: begin(lifeMachine, undefined),
+    membership: begin(membershipMachine, undefined),
     hostReady: false,
     firstStart: false,
     peer: unknownPeer(),
@@ -122,7 +122,7 @@ export function createNode(options: NodeOptions, generation: number): NodeState 
     handoverPhase: begin(handoverMachine, undefined),
     handover: undefined,
     pendingTakeover: undefined,
-    questions: createClientQuestions(),
+    questions: createClientQueries(),
     reportVersion: 0,
     published: nothingPublished(),
     persisted: nothingPersisted(),
@@ -138,10 +138,10 @@ export function createNode(options: NodeOptions, generation: number): NodeState 
     attributes: createAttributes(),
     dopd: createDopd(),
     fencing: createFencing(),
-    ...(options.crm === undefined && options.unmanaged !== true ? {} : { crm: createCrm() }),
+    ...(options.crm === undefined && options.awaitsCib !== true ? {} : { crm: createCrm() }),
     alarms: new Map(),
     timers: createTimers(),
-    rest: undefined,
+    idle: undefined,
     effects: [],
   };
 }
@@ -162,7 +162,7 @@ export interface Alarm {
 }
 
 /** The keepalive of the peer that was heard last, and that had no effect, under these options. */
-export interface Rest {
+export interface IdleKeepalive {
   readonly options: NodeOptions;
   readonly fields: readonly Field[];
   readonly generation: number;
@@ -175,4 +175,4 @@ export function needsProof({ options, fencing }: NodeState): boolean {
 }
 
 /** The other node is a real Heartbeat: it says `status` without `pbver`. */
-export const isClassic = (state: NodeState): boolean => state.peer.product === 'heartbeat';
+export const isHeartbeat3Peer = (state: NodeState): boolean => state.peer.product === 'heartbeat';

@@ -8,28 +8,28 @@
 import { assert, unreachable } from '../base/assert.ts';
 import { arm, earliest, takeDue } from '../base/timers.ts';
 import { type Microseconds, usPerSecond } from '../base/types.ts';
-import type { NetworkOutlook } from '../network/outlook.ts';
+import type { NetworkReachability } from '../network/reachability.ts';
 import { textOf } from '../transport/codec/message.ts';
 import { endAlarm, raiseAlarm } from './alarms.ts';
-import { changesNothing, noteRest } from './at-rest.ts';
-import { attributeMessage, tellAttributes } from './attribute-exchange.ts';
-import { readAttributes, settleAttributes } from './attributes.ts';
-import { clientMessage } from './client-questions.ts';
-import { tellLink, tellMessage, tellOwnMessages, tellStatusChanges } from './cluster-events.ts';
+import { attributeMessage, publishAttributes } from './attributes/attribute-exchange.ts';
+import { readAttributes, settleAttributes } from './attributes/attributes.ts';
+import { clientMessage } from './clients/client-queries.ts';
+import { dopdHostLost, dopdMessage, outdateDone, settleDopd } from './clients/dopd.ts';
+import { noteNodeList } from './clients/node-list-messages.ts';
+import { emitLinkChange, emitOwnMessages, emitPeerMessage, emitStatusChanges } from './cluster-events.ts';
 import { cleanup, runCommand } from './commands.ts';
 import { readCleanupRequest } from './crm/cleanup.ts';
 import { finishCleanups, recordFailures } from './crm/failures.ts';
 import { handlePlan, handlePlannerLost } from './crm/manager.ts';
 import { handleFailCountRequest } from './crm/set-failures.ts';
 import { clearShutdownLocks } from './crm/shutdown-lock.ts';
-import { dopdHostLost, dopdMessage, outdateDone, settleDopd } from './dopd.ts';
 import type { NodeEffect } from './effects.ts';
 import type { NodeEvent } from './events.ts';
 import { fenceDeviceProbed, fenceDevicesChanged, probeFenceDevices } from './fencing/devices.ts';
-import { wishToBeFenced } from './fencing/order.ts';
-import { keepRule, readFencingWord, recordRule } from './fencing/pair-rule.ts';
+import { receiveFenceRequest } from './fencing/order.ts';
+import { keepRule, readFencingReport, recordRule } from './fencing/pair-rule.ts';
 import { recordContact } from './fencing/predecessor.ts';
-import { heardFencedPeer, isOfFencedIncarnation, recordProof, saysThatWeAreFenced } from './fencing/proof.ts';
+import { heardFencedPeer, isOfFencedIncarnation, namesUsAsFenced, recordProof } from './fencing/proof.ts';
 import { fenceRecordWritten, fenceResult, settleFencing } from './fencing/workflow.ts';
 import { announceAddresses, armPeriodicAnnounce } from './groups/addresses.ts';
 import type { StandbyScope } from './groups/command-types.ts';
@@ -45,21 +45,22 @@ import { republishHolds, settleDisputes } from './groups/split-brain.ts';
 import { recordUnmanaged, settleUnmanaged } from './groups/unmanage.ts';
 import { askStandby, handoverMessage, handoverTimer } from './haresources/handover.ts';
 import { askedGroups } from './haresources/handover-scope.ts';
-import { settleClassicPeer } from './haresources/heartbeat3/join.ts';
-import { readClassicMessage } from './haresources/heartbeat3/messages.ts';
-import { settleClassicSplit } from './haresources/heartbeat3/split.ts';
+import { settleHeartbeat3Peer } from './haresources/heartbeat3/join.ts';
+import { readHeartbeat3Message } from './haresources/heartbeat3/messages.ts';
+import { settleHeartbeat3Split } from './haresources/heartbeat3/split.ts';
 import {
   addressConflict,
   boot,
   fencedAlive,
   guardianActed,
+  handleStall,
   hostLost,
   hostReady,
   operationResult,
-  ownPause,
   rejoined,
   settlePaused,
 } from './host-events.ts';
+import { handleWhileIdle, updateIdleState } from './idle.ts';
 import { linger, settleLeaving, stopRequested } from './leave.ts';
 import type { Manager } from './manager.ts';
 import { managerOf } from './managers.ts';
@@ -73,19 +74,18 @@ import {
   peerSilent,
   settleMembership,
 } from './membership/membership.ts';
-import { refusedHere, refusedPeer, settleRefusal } from './membership/refused-life.ts';
-import { noteNodeList } from './node-list-messages.ts';
+import { refusedHere, refusedPeer, settleRefusal } from './membership/stale-incarnation.ts';
 import { noteOwnAddresses } from './own-addresses.ts';
 import { handleGuardianReport, settleGuardian } from './ownership/peer-guardian.ts';
 import { recordUnmanagedAtPeer } from './ownership/unmanaged-at-peer.ts';
-import { goingOn, goOnWithin, mayWaitUs } from './pace.ts';
+import { cancelNextStep, scheduleNextStep, settleDelayUs } from './pace.ts';
 import { networkChanged } from './ping/carrier-view.ts';
-import { ipfailMessage, sayIpfailCount } from './ping/ipfail-messages.ts';
+import { ipfailMessage, publishIpfailCount } from './ping/ipfail-messages.ts';
 import { pingDeadline } from './ping/ping-nodes.ts';
 import { settlePingd } from './ping/pingd.ts';
 import { askPingNodes, beginReach, pingNodeAnswered } from './ping/reach.ts';
 import { publish } from './publish.ts';
-import { isClassic, type NodeState, stageOf } from './state.ts';
+import { isHeartbeat3Peer, type NodeState, stageOf } from './state.ts';
 
 /** How long a disk that failed is left alone. */
 const writeAgainUs = usPerSecond;
@@ -97,27 +97,27 @@ export function stepNode(state: NodeState, event: NodeEvent): NodeEffect[] {
   assert(event.nowUs >= state.nowUs, `time runs forward: ${event.nowUs} after ${state.nowUs}`);
   state.nowUs = event.nowUs;
   state.effects = [];
-  if (changesNothing(state, event)) return state.effects;
-  const waitUs = mayWaitUs(state, event);
+  if (handleWhileIdle(state, event)) return state.effects;
+  const waitUs = settleDelayUs(state, event);
   if (waitUs === undefined) return stepInFull(state, event);
-  take(state, event, managerOf(state));
-  state.rest = undefined;
-  goOnWithin(state, waitUs);
+  applyEvent(state, event, managerOf(state));
+  state.idle = undefined;
+  scheduleNextStep(state, waitUs);
   return state.effects;
 }
 
 /** The step whose consequences nobody knows yet. */
 export function stepInFull(state: NodeState, event: NodeEvent): NodeEffect[] {
   const manager = managerOf(state);
-  goingOn(state);
-  take(state, event, manager);
+  cancelNextStep(state);
+  applyEvent(state, event, manager);
   askPingNodes(state);
   if (stageOf(state) !== 'left') settle(state, manager);
   settleDopd(state);
   settlePingd(state);
   settleAttributes(state);
-  tellAttributes(state);
-  sayIpfailCount(state);
+  publishAttributes(state);
+  publishIpfailCount(state);
   publish(state, manager);
   persistGroupFlags(state);
   recordUnmanaged(state);
@@ -126,9 +126,9 @@ export function stepInFull(state: NodeState, event: NodeEvent): NodeEffect[] {
   recordProof(state);
   recordRule(state);
   recordContact(state);
-  tellStatusChanges(state);
-  tellOwnMessages(state);
-  noteRest(state, event);
+  emitStatusChanges(state);
+  emitOwnMessages(state);
+  updateIdleState(state, event);
   return state.effects;
 }
 
@@ -139,7 +139,7 @@ export function nodeDeadline(state: NodeState): Microseconds | undefined {
   return timer === undefined || ping === undefined ? (timer ?? ping) : Math.min(timer, ping);
 }
 
-function take(state: NodeState, event: NodeEvent, manager: Manager): void {
+function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void {
   if (stageOf(state) === 'paused' && isFromPeer(event)) return;
   switch (event.type) {
     case 'boot':
@@ -168,7 +168,7 @@ function take(state: NodeState, event: NodeEvent, manager: Manager): void {
     case 'peerDoesNotHearUs':
       return peerDoesNotHearUs(state);
     case 'ownPause':
-      return ownPause(state, event);
+      return handleStall(state, event);
     case 'lateHeartbeat':
       return;
     case 'linkState':
@@ -206,7 +206,7 @@ function take(state: NodeState, event: NodeEvent, manager: Manager): void {
       return handlePlannerLost(state);
     case 'network':
       networkChanged(state, event.outlook);
-      return lookForAddresses(state, event.outlook);
+      return recheckMissingAddresses(state, event.outlook);
     case 'recordPersisted':
       fenceRecordWritten(state, event.recordId);
       return recordPersisted(state, event.ok);
@@ -233,7 +233,7 @@ function settle(state: NodeState, manager: Manager): void {
   for (let round = 0; ; round++) {
     assert(round < settleRoundsMax, 'the rules come to an end');
     const before = outlineOf(state, manager);
-    settleClassicPeer(state);
+    settleHeartbeat3Peer(state);
     settleRefusal(state);
     settleMembership(state);
     settleGuardian(state);
@@ -241,7 +241,7 @@ function settle(state: NodeState, manager: Manager): void {
     settleResources(state);
     settleGroups(state, manager);
     settleMonitoring(state);
-    if (!settleClassicSplit(state)) settleDisputes(state);
+    if (!settleHeartbeat3Split(state)) settleDisputes(state);
     manager.settle(state);
     settleLeaving(state, manager);
     settlePaused(state);
@@ -258,18 +258,18 @@ function outlineOf(state: NodeState, manager: Manager): string {
 }
 
 function message(state: NodeState, event: Extract<NodeEvent, { type: 'message' }>): void {
-  if (saysThatWeAreFenced(state, event.message) && fencedAlive(state)) return;
+  if (namesUsAsFenced(state, event.message) && fencedAlive(state)) return;
   if (isOfFencedIncarnation(state, event.generation)) return heardFencedPeer(state);
   if (!peerMessage(state, event)) return;
-  if (isClassic(state)) readClassicMessage(state, event);
+  if (isHeartbeat3Peer(state)) readHeartbeat3Message(state, event);
   if (configurationMessage(state, event) || attributeMessage(state, event)) return;
-  if (wishToBeFenced(state, event.message) || handleFailCountRequest(state, event.message)) return;
+  if (receiveFenceRequest(state, event.message) || handleFailCountRequest(state, event.message)) return;
   const wish = readCleanupRequest(state, event.message);
   if (wish !== undefined) {
     if (wish.looks === true) clearShutdownLocks(state, wish.group);
     return wish.node === undefined ? cleanup(state, wish, 0, state.options.peer, managerOf(state)) : undefined;
   }
-  tellMessage(state, event.message, event.from);
+  emitPeerMessage(state, event.message, event.from);
   const type = textOf(event.message, 't');
   if (type === 'ask_resources') handoverMessage(state, event);
   if (type === 'hb_takeover') {
@@ -283,7 +283,7 @@ function message(state: NodeState, event: Extract<NodeEvent, { type: 'message' }
   dopdMessage(state, event.message);
   if (type !== 'status') return;
   readAttributes(state, event.message);
-  readFencingWord(state, event.message);
+  readFencingReport(state, event.message);
 }
 
 /** The other node's `local` is our `foreign`. */
@@ -312,7 +312,7 @@ function timer(state: NodeState): void {
   }
 }
 
-function lookForAddresses(state: NodeState, { groups }: NetworkOutlook): void {
+function recheckMissingAddresses(state: NodeState, { groups }: NetworkReachability): void {
   for (const { key, missing } of groups) {
     const group = findGroup(state, key);
     if (group !== undefined) for (const at of missing) checkResourceNow(state, group, at);
@@ -326,7 +326,7 @@ function linkState(state: NodeState, event: Extract<NodeEvent, { type: 'linkStat
     level: event.up ? 'notice' : 'warning',
     message: { code: event.up ? 'link-up' : 'link-dead', fields },
   });
-  tellLink(state, event.node, event.link, event.up);
+  emitLinkChange(state, event.node, event.link, event.up);
 }
 
 function recordPersisted(state: NodeState, ok: boolean): void {

@@ -5,7 +5,7 @@
 import type { Socket } from 'node:net';
 import { failure, type Problem, type Result } from '../../core/base/result.ts';
 import { admitClient, anonymousClient } from '../../core/config/runtime/client-access.ts';
-import { fencingAttribute } from '../../core/node/attributes-state.ts';
+import { fencingAttribute } from '../../core/node/attributes/attributes-state.ts';
 import { createFrameSplitter, encodeFrame } from '../../protocol/frames.ts';
 import { type Answer, noRequest, type Request } from '../../protocol/messages.ts';
 import type { VerbArguments } from '../../protocol/schemas.ts';

@@ -3,7 +3,11 @@
  * is allowed goes to the cluster. There is nobody to answer to, so every refusal is a line in the log.
  */
 import type { Problem, Result } from '../../core/base/result.ts';
-import { type PermanentWish, readScriptMessage, type ScriptWish } from '../../core/node/script-messages.ts';
+import {
+  type PermanentChange,
+  readScriptMessage,
+  type ScriptRequest,
+} from '../../core/node/clients/script-messages.ts';
 import {
   abandonClassicStream,
   type ClassicItem,
@@ -24,14 +28,14 @@ export interface ScriptMessagesOptions {
   readonly driver: Pick<Driver, 'command'>;
   readonly administration: Administration;
   /** Where there is a configuration to commit it to. */
-  readonly keepPermanent: ((request: PermanentWish) => boolean) | undefined;
+  readonly keepPermanent: ((request: PermanentChange) => boolean) | undefined;
   /** A command that came with a `receipt` was taken. */
   readonly received: (receipt: string) => void;
   readonly log: Log;
   readonly nowMs: () => number;
 }
 
-type Command = Exclude<ScriptWish, { readonly kind: 'permanent' }>;
+type Command = Exclude<ScriptRequest, { readonly kind: 'permanent' }>;
 
 export interface ScriptMessages {
   data(bytes: Uint8Array): void;

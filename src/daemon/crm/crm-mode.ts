@@ -14,10 +14,10 @@ import type {
 import { type CrmConfiguration, type CrmResource, promotedRole } from '../../core/config/crm-configuration.ts';
 import { clusterAddressType } from '../../core/config/resources/cluster-address.ts';
 import type { Engine } from '../../core/engine.ts';
+import type { PermanentChange } from '../../core/node/clients/script-messages.ts';
 import { situationNow } from '../../core/node/crm/question.ts';
 import type { CrmQuestion } from '../../core/node/crm-plan.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
-import type { PermanentWish } from '../../core/node/script-messages.ts';
 import type { Message } from '../../core/transport/codec/message.ts';
 import type { PendingAttributes } from '../../io/files/pending-attributes.ts';
 import { nodeHashes } from '../../io/system/hashes.ts';
@@ -194,7 +194,7 @@ export class CrmMode {
   }
 
   /** False: it was not taken. */
-  keepPermanent(request: PermanentWish): boolean {
+  keepPermanent(request: PermanentChange): boolean {
     const { pendingAttributes, planner } = this.#parts;
     const isTaken = pendingAttributes.add(request);
     if (isTaken) planner.setPendingAttributes(pendingAttributes.list);

@@ -1,9 +1,9 @@
-import type { NetworkOutlook } from '../../core/network/outlook.ts';
-import type { AttributeWish } from '../../core/node/attributes-state.ts';
+import type { NetworkReachability } from '../../core/network/reachability.ts';
+import type { AttributeChange } from '../../core/node/attributes/attributes-state.ts';
 import type { OwnFailure } from '../../core/node/crm/crm-state.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
 import type { FenceProof } from '../../core/node/evidence.ts';
-import type { FencingRule } from '../../core/node/fencing/fencing-word.ts';
+import type { FencingRule } from '../../core/node/fencing/fencing-report.ts';
 import type { PeerContact, Predecessor } from '../../core/node/fencing/predecessor-state.ts';
 import type { UnmanagedGroup } from '../../core/node/groups/command-types.ts';
 import type { UnmanagedAtPeer } from '../../core/node/ownership/report-state.ts';
@@ -24,7 +24,7 @@ export interface PersistedState {
   readonly fencingRule: FencingRule | undefined;
   readonly peerContact?: PeerContact | undefined;
   readonly predecessor?: Predecessor | undefined;
-  readonly attributes?: readonly AttributeWish[];
+  readonly attributes?: readonly AttributeChange[];
 }
 
 export interface BootInputs {
@@ -33,7 +33,7 @@ export interface BootInputs {
   readonly hello: HostHello;
   readonly persisted: PersistedState;
   /** Undefined if the kernel's network state cannot be read. */
-  readonly network: NetworkOutlook | undefined;
+  readonly network: NetworkReachability | undefined;
 }
 
 export function bootEvent({ nowUs, generation, hello, persisted, network }: BootInputs): NodeEvent {

@@ -5,7 +5,7 @@
 import type { Result } from '../../core/base/result.ts';
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { CrmQuestion } from '../../core/node/crm-plan.ts';
-import type { ClusterEvent, SaidAttribute } from '../../core/node/effects.ts';
+import type { AttributeValue, ClusterEvent } from '../../core/node/effects.ts';
 import type { FailoverRecord } from '../../core/node/milestones.ts';
 import type { Message } from '../../core/transport/codec/message.ts';
 import type { GuardianIdentity } from '../../core/transport/liveness/guardian-state.ts';
@@ -28,7 +28,7 @@ export interface DriverPorts {
   /** For hooks and other listeners; nothing comes back from there. */
   readonly clusterEvent: (event: ClusterEvent) => void;
   /** An attribute as tools are to see it. */
-  readonly attributeChanged?: ((attribute: SaidAttribute) => void) | undefined;
+  readonly attributeChanged?: ((attribute: AttributeValue) => void) | undefined;
   /** The planner of crm mode is asked. */
   readonly ask?: (question: CrmQuestion) => void;
   /** The peer's configuration store says something to the one here. */

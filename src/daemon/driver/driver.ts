@@ -1,13 +1,13 @@
 import {
+  type EffectSink,
   type Engine,
   type EngineEffect,
   type EngineEvent,
   isKeepaliveDue,
-  type Outlet,
   runEngine,
   runTimers,
 } from '../../core/engine.ts';
-import type { NetworkOutlook } from '../../core/network/outlook.ts';
+import type { NetworkReachability } from '../../core/network/reachability.ts';
 import type { NodeCommand } from '../../core/node/events.ts';
 import type { HostHello } from '../../ports/agents.ts';
 import { bootEvent, type PersistedState } from './boot-event.ts';
@@ -19,7 +19,7 @@ import { type CommandProgress, PendingCommands } from './pending-commands.ts';
 
 export interface Driver {
   /** Starts the core. `hello` is the agent host's greeting, which lists the resources that already run on this node. */
-  boot(hello: HostHello, persisted: PersistedState, network?: NetworkOutlook): void;
+  boot(hello: HostHello, persisted: PersistedState, network?: NetworkReachability): void;
   feed(event: EngineEvent): void;
   /** Passes an operator's command to the core. `who` describes the caller for the log. */
   command(command: NodeCommand, who: string): CommandProgress;
@@ -54,7 +54,7 @@ class EventLoop {
   readonly #executor: EffectExecutor;
   readonly #timer: DeadlineTimer;
   /** Receives each effect from the core. */
-  readonly #effects: Outlet = { push: (effect) => this.#onEffect(effect) };
+  readonly #effects: EffectSink = { push: (effect) => this.#onEffect(effect) };
   /** The steps that wait for the current step to end. */
   readonly #steps: (() => void)[] = [];
   #isStepping = false;
@@ -79,7 +79,7 @@ class EventLoop {
     });
   }
 
-  boot(hello: HostHello, persisted: PersistedState, network: NetworkOutlook | undefined): void {
+  boot(hello: HostHello, persisted: PersistedState, network: NetworkReachability | undefined): void {
     const { clock } = this.#ports;
     this.#runStep(() => this.#readEnvironment(clock.nowUs()));
     // The node machine boots before the transport starts, so that the first keepalive already reports what runs on this node.

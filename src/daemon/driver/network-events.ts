@@ -1,7 +1,7 @@
 /** From what the kernel says of the network to what the core must know of it. */
 import type { Configuration } from '../../core/config/configuration.ts';
-import { type NetworkOutlook, outlookOf } from '../../core/network/outlook.ts';
 import { ownAddresses } from '../../core/network/own-addresses.ts';
+import { type NetworkReachability, reachabilityOf } from '../../core/network/reachability.ts';
 import { emptyView, type NetworkView } from '../../core/network/view.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
@@ -19,7 +19,7 @@ export interface NetworkEventsParts {
 
 export interface NetworkEvents {
   /** From now on the core is told. What holds at this moment is returned, for its boot. */
-  open(): NetworkOutlook | undefined;
+  open(): NetworkReachability | undefined;
   /** The configuration is another one: the same network may mean something else. */
   reevaluate(): void;
   close(): void;
@@ -45,7 +45,7 @@ export function createNetworkEvents({ watch, configuration, driver, clock, log }
     view = now;
     if (!isOpen) return;
     reportAddresses();
-    const reachability = outlookOf(view, configuration);
+    const reachability = reachabilityOf(view, configuration);
     const text = JSON.stringify(reachability);
     if (text === lastReachability) return;
     lastReachability = text;
@@ -62,7 +62,7 @@ export function createNetworkEvents({ watch, configuration, driver, clock, log }
       isOpen = true;
       view = opened.value;
       reportAddresses();
-      const reachability = outlookOf(view, configuration);
+      const reachability = reachabilityOf(view, configuration);
       lastReachability = JSON.stringify(reachability);
       return reachability;
     },

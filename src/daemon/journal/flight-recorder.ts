@@ -9,7 +9,7 @@
 
 import type { Problem } from '../../core/base/result.ts';
 import { type LinkId, type Microseconds, type NodeName, usPerSecond } from '../../core/base/types.ts';
-import type { Engine, EngineEffect, NodeWitness } from '../../core/engine.ts';
+import type { Engine, EngineEffect, StepObserver } from '../../core/engine.ts';
 import { createStepWriter, type StepSink } from '../../core/journal/recording/step-writer.ts';
 import type { JournalRecord, PacketCount, PacketsRecord } from '../../core/journal/records.ts';
 import { type Episode, type FailoverReport, observe, reports } from '../../core/journal/waterfall.ts';
@@ -23,7 +23,7 @@ import { newVerdicts } from './packet-verdicts.ts';
 
 export interface FlightRecorder extends DriverJournal {
   /** For the engine: sees every step of the node machine. */
-  readonly witness: NodeWitness;
+  readonly witness: StepObserver;
   /** For the beginning of a segment. */
   checkpoint(): CheckpointContent;
   /** Appends what is held back. */

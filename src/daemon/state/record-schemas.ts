@@ -8,7 +8,7 @@
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import type { OwnFailure } from '../../core/node/crm/crm-state.ts';
 import type { FenceProof } from '../../core/node/evidence.ts';
-import type { FencingRule } from '../../core/node/fencing/fencing-word.ts';
+import type { FencingRule } from '../../core/node/fencing/fencing-report.ts';
 import type { UnmanagedGroup } from '../../core/node/groups/command-types.ts';
 import type { UnmanagedAtPeer } from '../../core/node/ownership/report-state.ts';
 

@@ -8,10 +8,10 @@ import { assert } from '../../core/base/assert.ts';
 import type { JsonParser } from '../../core/base/json.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { type NodeName, nodeName } from '../../core/base/types.ts';
-import type { AttributeWish } from '../../core/node/attributes-state.ts';
+import type { AttributeChange } from '../../core/node/attributes/attributes-state.ts';
 import type { OwnFailure } from '../../core/node/crm/crm-state.ts';
 import type { FenceProof } from '../../core/node/evidence.ts';
-import type { FencingRule } from '../../core/node/fencing/fencing-word.ts';
+import type { FencingRule } from '../../core/node/fencing/fencing-report.ts';
 import { type PeerContact, peerContactFile } from '../../core/node/fencing/predecessor-state.ts';
 import type { UnmanagedGroup } from '../../core/node/groups/command-types.ts';
 import type { UnmanagedAtPeer } from '../../core/node/ownership/report-state.ts';
@@ -64,7 +64,7 @@ export interface Records extends DurableRecords, StoredRecords {
   /** No daemon was ever started with this state directory. */
   readonly firstStart?: boolean;
   /** Attributes that an earlier daemon of this boot kept of this node. */
-  readonly attributes?: readonly AttributeWish[];
+  readonly attributes?: readonly AttributeChange[];
 }
 
 export async function openRecords(

@@ -3,8 +3,8 @@
 import type { Problem } from '../../core/base/result.ts';
 import { type Microseconds, usPerMs } from '../../core/base/types.ts';
 import type { Engine } from '../../core/engine.ts';
-import { type Trouble, troublesOf } from '../../core/node/condition.ts';
 import type { NodeState } from '../../core/node/state.ts';
+import { type ConditionProblem, conditionProblems } from '../../core/node/status/condition.ts';
 import { obstaclesSince } from '../../core/transport/view.ts';
 import { describe } from '../../messages/catalogue.ts';
 import type { ConditionReport, NodeReport } from '../../protocol/status.ts';
@@ -15,7 +15,11 @@ export function conditionReport(
   alarms: readonly Problem[],
   nowUs: Microseconds,
 ): ConditionReport {
-  const known = [...troublesOf(node), ...rejectedPacketTroubles(node, transport, nowUs), ...deadLinks(node, nodes)];
+  const known = [
+    ...conditionProblems(node),
+    ...rejectedPacketTroubles(node, transport, nowUs),
+    ...deadLinks(node, nodes),
+  ];
   // An alarm is a reason of its own only where nothing else says that something is wrong.
   const all = known.length > 0 ? known : alarms.map((problem) => ({ state: 'degraded' as const, problem }));
   const troubles = all.map(({ state, problem }) => {
@@ -30,8 +34,8 @@ function rejectedPacketTroubles(
   { peer, options }: NodeState,
   transport: Engine['transport'],
   nowUs: Microseconds,
-): Trouble[] {
-  if (peer.presence === 'up' && peer.deafSinceUs === undefined) return [];
+): ConditionProblem[] {
+  if (peer.presence === 'up' && peer.notReceivingSinceUs === undefined) return [];
   const sinceUs = nowUs - Math.max(2 * options.deadtimeMs, 2000) * usPerMs;
   return obstaclesSince(transport, sinceUs).map((problem) => ({ state: 'degraded', problem }));
 }

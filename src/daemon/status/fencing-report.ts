@@ -51,7 +51,7 @@ function historyOf({ fencing }: NodeState, nowUs: number): Pick<FencingReport, '
 }
 
 function peerReport({ peer, fencing }: NodeState, nowUs: number): Pick<FencingReport, 'peer'> {
-  const { peerWord: reported } = fencing;
+  const { peerReport: reported } = fencing;
   if (peer.presence !== 'up' || reported === undefined || reported.ability === 'untold') return {};
   const { ability, device, saidUs } = reported;
   return {

@@ -8,9 +8,9 @@ import type { Configuration } from '../../core/config/configuration.ts';
 import type { WatchdogView } from '../../core/config/runtime/watchdog.ts';
 import type { Engine } from '../../core/engine.ts';
 import { ownStatus, peerStatus } from '../../core/node/cluster-events.ts';
-import type { ServiceView } from '../../core/node/helpers/helper.ts';
-import { protectionOf } from '../../core/node/protection.ts';
 import { stageOf } from '../../core/node/state.ts';
+import { protectionOf } from '../../core/node/status/protection.ts';
+import type { RespawnView } from '../../core/respawn/program.ts';
 import type { Journal } from '../../io/journal/journal.ts';
 import type { AgentHost, AgentHostHandlers } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -31,7 +31,7 @@ export interface MachineSupervision {
   /** Before the daemon ends on purpose: stops the programs, last first. */
   end(): Promise<void>;
   report(): {
-    readonly services: readonly ServiceView[];
+    readonly services: readonly RespawnView[];
     readonly watchdog: WatchdogView | undefined;
     readonly alarms: readonly DaemonAlarm[];
   };
@@ -92,7 +92,7 @@ export function createMachineSupervision(parts: MachineSupervisionParts): Machin
 function statusLine({ node }: Engine): string {
   const { self, peer } = node.options;
   const running = node.groups.filter((group) => group.ownership === 'running').map((group) => group.configuration.key);
-  const runs = node.options.unmanaged
+  const runs = node.options.awaitsCib
     ? 'crm mode, manages no resources'
     : running.length === 0
       ? 'runs no group'

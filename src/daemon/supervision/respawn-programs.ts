@@ -3,7 +3,7 @@
  * alarms say of them, and that they are stopped before the daemon ends. The agent host runs them.
  */
 import type { RespawnConfiguration } from '../../core/config/configuration.ts';
-import type { ServiceView } from '../../core/node/helpers/helper.ts';
+import type { RespawnView } from '../../core/respawn/program.ts';
 import type { AgentHost } from '../../ports/agents.ts';
 import type { DaemonAlarms } from '../daemon-alarms.ts';
 
@@ -11,19 +11,19 @@ export interface RespawnPrograms {
   /** The cluster has formed: every node was heard or declared dead. Said again and again; only another list makes a difference. */
   begin(programs: readonly RespawnConfiguration[]): void;
   /** From the agent host, after each change. */
-  onViews(views: readonly ServiceView[]): void;
+  onViews(views: readonly RespawnView[]): void;
   /** An operator's cleanup: programs that were given up are tried again. */
   retry(): void;
   /** Resolves when all have ended, or when the time is over. */
   stopAll(timeoutMs: number): Promise<void>;
-  views(): readonly ServiceView[];
+  views(): readonly RespawnView[];
 }
 
 export function createRespawnPrograms(
   host: Pick<AgentHost, 'setRespawnPrograms' | 'retryRespawnPrograms'>,
   alarms: DaemonAlarms,
 ): RespawnPrograms {
-  let views: readonly ServiceView[] = [];
+  let views: readonly RespawnView[] = [];
   let wanted: readonly RespawnConfiguration[] | undefined;
   let ending = false;
   let allStopped: (() => void) | undefined;

@@ -7,7 +7,7 @@ import type { Socket } from 'node:net';
 import type { Problem } from '../../core/base/result.ts';
 import type { Microseconds } from '../../core/base/types.ts';
 import type { WatchdogView } from '../../core/config/runtime/watchdog.ts';
-import type { ServiceView } from '../../core/node/helpers/helper.ts';
+import type { RespawnView } from '../../core/respawn/program.ts';
 import type {
   AddressConflict,
   FenceProbeResult,
@@ -39,7 +39,7 @@ export interface HostConnectionHandlers {
   fenced(result: FenceResult): void;
   fenceDeviceProbed(result: FenceProbeResult): void;
   hookEnded(number: number): void;
-  services(services: readonly ServiceView[]): void;
+  services(services: readonly RespawnView[]): void;
   watchdog(watchdog: WatchdogView | undefined): void;
   log(level: LogLevel, message: Problem): void;
   syncLog(): Promise<void>;

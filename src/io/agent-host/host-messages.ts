@@ -11,7 +11,7 @@ import type { Problem } from '../../core/base/result.ts';
 import type { GroupKey } from '../../core/base/types.ts';
 import type { RespawnConfiguration } from '../../core/config/configuration.ts';
 import type { WatchdogView } from '../../core/config/runtime/watchdog.ts';
-import type { ServiceView } from '../../core/node/helpers/helper.ts';
+import type { RespawnView } from '../../core/respawn/program.ts';
 import type {
   AddressConflict,
   FenceCall,
@@ -93,7 +93,7 @@ export type MessageFromHost =
   | { readonly type: 'fenced'; readonly result: FenceResult }
   | { readonly type: 'fenceDeviceProbed'; readonly result: FenceProbeResult }
   | { readonly type: 'conflict'; readonly conflict: AddressConflict }
-  | { readonly type: 'services'; readonly services: readonly ServiceView[] }
+  | { readonly type: 'services'; readonly services: readonly RespawnView[] }
   | { readonly type: 'watchdog'; readonly watchdog?: WatchdogView }
   | { readonly type: 'log'; readonly level: LogLevel; readonly message: Problem }
   /**

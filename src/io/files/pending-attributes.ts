@@ -4,7 +4,7 @@
  */
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { PermanentWish } from '../../core/node/script-messages.ts';
+import type { PermanentChange } from '../../core/node/clients/script-messages.ts';
 import type { PendingAttribute } from '../../ports/planner.ts';
 import { fileNameOf, nameOfFile } from './attribute-files.ts';
 
@@ -32,7 +32,7 @@ export class PendingAttributes {
   }
 
   /** False: it was not taken, and whoever waits for its file will see none. */
-  add(change: PermanentWish): boolean {
+  add(change: PermanentChange): boolean {
     if (!this.#pending.has(keyOf(change)) && this.#pending.size >= pendingMax) return false;
     return this.#attempt(() => {
       const file = this.#fileOf(change);
@@ -54,14 +54,14 @@ export class PendingAttributes {
     }
   }
 
-  #remember(change: PermanentWish): void {
+  #remember(change: PermanentChange): void {
     this.#lastId += 1;
     // Behind all others: later ones win.
     this.#pending.delete(keyOf(change));
     this.#pending.set(keyOf(change), { ...change, id: this.#lastId });
   }
 
-  #fileOf({ node, name }: PermanentWish): string {
+  #fileOf({ node, name }: PermanentChange): string {
     const folder = node === undefined ? ['crm_config'] : ['forever', fileNameOf(node)];
     return join(this.#directory, ...folder, fileNameOf(name));
   }
@@ -77,9 +77,9 @@ export class PendingAttributes {
   }
 }
 
-const keyOf = ({ node, set, name }: PermanentWish): string => JSON.stringify([node, set, name]);
+const keyOf = ({ node, set, name }: PermanentChange): string => JSON.stringify([node, set, name]);
 
-function readChanges(directory: string): PermanentWish[] {
+function readChanges(directory: string): PermanentChange[] {
   const files = readdirSync(directory, { recursive: true, withFileTypes: true }).filter((file) => file.isFile());
   return files.flatMap(({ parentPath, name: file }) => {
     if (file === '.new') return [];

@@ -15,7 +15,7 @@ export function hearEachOther(world: World): boolean {
       transport.peer?.heard === 'up' &&
       node.peer.presence === 'up' &&
       node.peer.fresh &&
-      node.peer.deafSinceUs === undefined &&
+      node.peer.notReceivingSinceUs === undefined &&
       node.peer.generation === peer?.generation
     );
   });

@@ -25,7 +25,7 @@ function sizes({ engine: { transport, node } }: Daemon): readonly (readonly [str
     // The previous release does not have the next three collections.
     ['messages waiting to be sent', transport.outbox?.messages.length ?? 0, 256],
     ['incomplete messages', transport.accounts.parts?.size ?? 0, 32],
-    ['changed attributes', node.attributes.telling?.changes.size ?? 0, 100],
+    ['changed attributes', node.attributes.outgoing?.changes.size ?? 0, 100],
     ['timers', node.timers.armed.size, 30 + 10 * groups],
     ['alarms', node.alarms.size, 20 + 10 * groups],
     ['probes', node.probes.size, 50 * Math.max(1, groups)],

@@ -4,7 +4,7 @@
  */
 
 import { usPerMs } from '../../core/base/types.ts';
-import { protectionOf } from '../../core/node/protection.ts';
+import { protectionOf } from '../../core/node/status/protection.ts';
 import { ownershipOf, presentCore } from '../world/versions.ts';
 import type { Checker } from './checker.ts';
 import { agree } from './contact.ts';

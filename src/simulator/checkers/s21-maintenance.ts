@@ -30,7 +30,7 @@ export function createMaintenance(): Checker {
     },
     effect(world, { machine, engine: { node } }, effect) {
       const { crm } = node.options;
-      const isOrdered = node.fencing.ordered !== undefined || node.fencing.word !== undefined;
+      const isOrdered = node.fencing.ordered !== undefined || node.fencing.confirmation !== undefined;
       if (effect.type === 'fence' && crm?.maintenance?.isClusterWide === true && !isOrdered)
         world.violate('S21', `${machine.name}: fences ${effect.target} in maintenance mode`);
       if (effect.type !== 'operation' || effect.operation.action !== 'start') return;
@@ -43,7 +43,7 @@ export function createMaintenance(): Checker {
 function isClaimedByPeer({ world, daemon }: Machine, group: string): boolean {
   const peer = daemon?.engine.node.peer;
   if (peer?.presence !== 'up' || isShared(world, group)) return false;
-  return [peer.report, peer.overheard].some((report) =>
+  return [peer.report, peer.latestReport].some((report) =>
     report?.groups.some(({ key, ownership }) => key === group && isHeld(ownership)),
   );
 }

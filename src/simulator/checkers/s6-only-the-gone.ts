@@ -18,7 +18,7 @@ export function createOnlyTheGone(): Checker {
       if (engine.node.options.fencing?.devices.every(({ name }) => name !== effect.device))
         object(`with ${effect.device}, which is not its device`);
       // An administrator may fence a stopped node that has left unmanaged resources running.
-      const { word, ordered } = engine.node.fencing;
+      const { confirmation: word, ordered } = engine.node.fencing;
       if ((word ?? ordered) !== undefined && hasLeftResourcesRunning(engine.node)) return;
       if (engine.node.peer.presence === 'left') object('which has shut down cleanly');
       if (peer === undefined || peer.heard === 'never') return;

@@ -22,7 +22,7 @@ export function createSplitKeeper(linksAreSymmetric = false): Checker {
       if (!isLog(effect, 'split-yielded')) return;
       world.count('split yielded');
       const { machine, engine } = daemon;
-      if (engine.node.peer.deafSinceUs !== undefined) {
+      if (engine.node.peer.notReceivingSinceUs !== undefined) {
         world.count('yielded over a one-way link');
         if (!linksAreSymmetric) return;
       }

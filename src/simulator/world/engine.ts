@@ -87,7 +87,7 @@ function fencingSettings({ fencing }: Setup, lines: FenceLines): FencingSettings
 /** Returns the node settings. In crm mode, a daemon may have to start before it has a CIB. */
 export function settingsOf({ name, files, fenceLines, isConfigured }: Machine): NodeSettings {
   const settings = nodeSettings(files, fenceLines);
-  if (!isConfigured) return { ...settings, groups: [], crm: undefined, unmanaged: true };
+  if (!isConfigured) return { ...settings, groups: [], crm: undefined, awaitsCib: true };
   const { crm } = settings;
   return crm === undefined ? settings : { ...settings, crm: withMaintenance(crm, files.maintenance?.[name]) };
 }
@@ -109,7 +109,7 @@ function nodeSettings(files: Setup, lines: FenceLines): NodeSettings {
     announceIntervalMs: files.announceIntervalMs,
     monitoring: files.monitoring,
     fencing: fencingSettings(files, lines),
-    ...(files.crm === true ? { crm: crmConfiguration(files), unmanaged: false } : {}),
+    ...(files.crm === true ? { crm: crmConfiguration(files), awaitsCib: false } : {}),
     reach: {
       pingNodes: files.pingNodes.map((name) => ({
         name,

@@ -8,7 +8,7 @@ import { createRespawnRecord } from '../../../src/agent-host/respawn/respawn-rec
 import { createRespawnRunner, type RespawnRunner } from '../../../src/agent-host/respawn/respawn-runner.ts';
 import type { Problem } from '../../../src/core/base/result.ts';
 import type { RespawnConfiguration } from '../../../src/core/config/configuration.ts';
-import type { ServiceView } from '../../../src/core/node/helpers/helper.ts';
+import type { RespawnView } from '../../../src/core/respawn/program.ts';
 import { createClock } from '../../../src/io/system/clock.ts';
 import type { User } from '../../../src/io/system/users.ts';
 import type { Clock } from '../../../src/ports/clock.ts';
@@ -17,7 +17,7 @@ import { soon } from '../../soon.ts';
 
 let directory: string;
 let logged: Problem[];
-let views: readonly ServiceView[];
+let views: readonly RespawnView[];
 let reboots: number;
 let runners: RespawnRunner[];
 

@@ -12,7 +12,7 @@ import type {
   OperationOutcome,
   OperationResult,
 } from '../../../src/core/node/agents.ts';
-import type { AttributeWish } from '../../../src/core/node/attributes-state.ts';
+import type { AttributeChange } from '../../../src/core/node/attributes/attributes-state.ts';
 import type { OwnFailure } from '../../../src/core/node/crm/crm-state.ts';
 import type { NodeEffect } from '../../../src/core/node/effects.ts';
 import type { NodeCommand, NodeEvent } from '../../../src/core/node/events.ts';
@@ -143,7 +143,7 @@ export class LoneNode {
       readonly unmanaged?: readonly UnmanagedGroup[];
       readonly firstStart?: boolean;
       readonly peerNeverHeard?: boolean;
-      readonly attributes?: readonly AttributeWish[];
+      readonly attributes?: readonly AttributeChange[];
       readonly crmFailures?: readonly OwnFailure[];
     } = {},
   ): this {

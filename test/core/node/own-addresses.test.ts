@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { nonEmpty } from '../../../src/core/base/non-empty.ts';
 import { groupKey } from '../../../src/core/base/types.ts';
-import { addressesToTell } from '../../../src/core/node/own-addresses.ts';
+import { addressesToAdvertise } from '../../../src/core/node/own-addresses.ts';
 import { LoneNode, vip } from './lone-node.ts';
 
 const own = ['192.0.2.1', '192.0.2.100', '2001:db8::1', '2001:db8::100', 'fe80::1', '127.0.0.1', '198.51.100.1'];
@@ -24,7 +24,7 @@ function nodeWith(...resources: readonly (readonly string[])[]): LoneNode {
   return node;
 }
 
-const told = (node: LoneNode): string[] => addressesToTell(node.state).split(' ');
+const told = (node: LoneNode): string[] => addressesToAdvertise(node.state).split(' ');
 
 describe('what a node tells of its own addresses', () => {
   it('is the port, and all at which another machine can reach it', () => {

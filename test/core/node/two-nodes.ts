@@ -15,7 +15,7 @@ import {
 import type { HostHello, InventoryEntry, Operation, OperationOutcome } from '../../../src/core/node/agents.ts';
 import type { NodeCommand, NodeEvent } from '../../../src/core/node/events.ts';
 import type { FenceProof } from '../../../src/core/node/evidence.ts';
-import type { FencingRule } from '../../../src/core/node/fencing/fencing-word.ts';
+import type { FencingRule } from '../../../src/core/node/fencing/fencing-report.ts';
 import type { FencePower } from '../../../src/core/node/fencing/settings.ts';
 import type { NodeOptions } from '../../../src/core/node/settings.ts';
 import { createNode } from '../../../src/core/node/state.ts';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { failure, type Problem, success } from '../../../src/core/base/result.ts';
+import type { PermanentChange } from '../../../src/core/node/clients/script-messages.ts';
 import type { NodeCommand } from '../../../src/core/node/events.ts';
-import type { PermanentWish } from '../../../src/core/node/script-messages.ts';
 import { createScriptMessages } from '../../../src/daemon/control/script-messages.ts';
 
 beforeEach(() => void vi.useFakeTimers());
@@ -10,7 +10,7 @@ afterEach(() => void vi.useRealTimers());
 function messages(problem?: Problem) {
   const commands: NodeCommand[] = [];
   const logged: Problem[] = [];
-  const kept: PermanentWish[] = [];
+  const kept: PermanentChange[] = [];
   const receipts: string[] = [];
   let nowMs = 1000;
   const administration = {

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import type { RespawnConfiguration } from '../../../src/core/config/configuration.ts';
-import type { ServiceView } from '../../../src/core/node/helpers/helper.ts';
+import type { RespawnView } from '../../../src/core/respawn/program.ts';
 import { createDaemonAlarms } from '../../../src/daemon/daemon-alarms.ts';
 import { createRespawnPrograms } from '../../../src/daemon/supervision/respawn-programs.ts';
 
 const a: RespawnConfiguration = { kind: 'respawn', user: 'root', file: '/a', args: [] };
-const view = (phase: ServiceView['phase'], program = '/a'): ServiceView => ({
+const view = (phase: RespawnView['phase'], program = '/a'): RespawnView => ({
   kind: 'respawn',
   user: 'root',
   program,

@@ -7,7 +7,7 @@ import type { Cib } from '../../../src/core/cib/model.ts';
 import { parseCib, printCib } from '../../../src/core/cib/xml.ts';
 import { promotedSuffix } from '../../../src/core/config/crm-configuration.ts';
 import type { Operation } from '../../../src/core/node/agents.ts';
-import { wantAttribute } from '../../../src/core/node/attributes.ts';
+import { setDampenedAttribute } from '../../../src/core/node/attributes/attributes.ts';
 import { situationOf } from '../../../src/core/node/crm/question.ts';
 import type { CrmQuestion } from '../../../src/core/node/crm-plan.ts';
 import { PlanService } from '../../../src/planner/plan-service.ts';
@@ -83,7 +83,7 @@ export class PairAtWork {
   }
 
   say(name: Name, attribute: string, value: string): void {
-    wantAttribute(this.#pair.nodes[name].state, attribute, value, 0);
+    setDampenedAttribute(this.#pair.nodes[name].state, attribute, value, 0);
     this.#pair.nodes[name].heard();
   }
 

@@ -61,7 +61,7 @@ export const survivors: readonly Judgement[] = [
   },
   {
     mutant:
-      'src/core/node/membership/membership.ts readReport: report.version >= peer.overheard.version => report.version > peer.overheard.version',
+      'src/core/node/membership/membership.ts readReport: report.version >= peer.latestReport.version => report.version > peer.latestReport.version',
     judgement: 'equivalent',
     why: 'Two reports of one version are the same report.',
   },
@@ -84,13 +84,13 @@ export const survivors: readonly Judgement[] = [
     why: 'A process that has left ends within milliseconds; a generation more costs nothing.',
   },
   {
-    mutant: "src/core/node/host-events.ts standDown: !again || group.ownership !== 'stopping' => !again",
+    mutant: "src/core/node/host-events.ts releaseAndRejoin: !again || group.ownership !== 'stopping' => !again",
     judgement: 'harmless',
     why: 'Told a second time of one pause: everything was let go of the first time, and nothing can have been started since.',
   },
   {
     mutant:
-      "src/core/node/host-events.ts standDown: isHeld(group.ownership) && group.ownership !== 'stopFailed' => isHeld(group.ownership)",
+      "src/core/node/host-events.ts releaseAndRejoin: isHeld(group.ownership) && group.ownership !== 'stopFailed' => isHeld(group.ownership)",
     judgement: 'equivalent',
     why: 'A group whose stop has failed stays as it is when it becomes suspect.',
   },
@@ -112,7 +112,7 @@ export const survivors: readonly Judgement[] = [
   },
   {
     mutant:
-      "src/core/node/groups/split-brain.ts isHeldBehindOneWayLink: peer.presence !== 'up' || peer.fresh || peer.deafSinceUs === undefined => peer.presence !== 'up' || peer.fresh",
+      "src/core/node/groups/split-brain.ts isHeldBehindOneWayLink: peer.presence !== 'up' || peer.fresh || peer.notReceivingSinceUs === undefined => peer.presence !== 'up' || peer.fresh",
     judgement: 'equivalent',
     why: 'Without a beginning no time has passed that could be long enough.',
   },
@@ -182,19 +182,19 @@ export const survivors: readonly Judgement[] = [
   },
   {
     mutant:
-      'src/core/node/fencing/proof.ts saysThatWeAreFenced: said !== undefined && /^[0-9a-f]{1,12}$/.test(said) => /^[0-9a-f]{1,12}$/.test(said)',
+      'src/core/node/fencing/proof.ts namesUsAsFenced: fencedText !== undefined && /^[0-9a-f]{1,12}$/.test(fencedText) => /^[0-9a-f]{1,12}$/.test(fencedText)',
     judgement: 'equivalent',
     why: 'What is not said does not match.',
   },
   {
     mutant:
-      'src/core/node/fencing/proof.ts saysThatWeAreFenced: said !== undefined && /^[0-9a-f]{1,12}$/.test(said) => said !== undefined',
+      'src/core/node/fencing/proof.ts namesUsAsFenced: fencedText !== undefined && /^[0-9a-f]{1,12}$/.test(fencedText) => fencedText !== undefined',
     judgement: 'harmless',
     why: 'Only a peer that has the key and writes rubbish behind the number would be read differently.',
   },
   {
     mutant:
-      'src/core/node/fencing/proof.ts saysThatWeAreFenced: said !== undefined && /^[0-9a-f]{1,12}$/.test(said) && Number.parseInt(said, 16) === state.generation => Number.parseInt(said, 16) === state.generation',
+      'src/core/node/fencing/proof.ts namesUsAsFenced: fencedText !== undefined && /^[0-9a-f]{1,12}$/.test(fencedText) && Number.parseInt(fencedText, 16) === state.generation => Number.parseInt(fencedText, 16) === state.generation',
     judgement: 'harmless',
     why: 'Only a peer that has the key and writes rubbish behind the number would be read differently.',
   },

@@ -1,7 +1,7 @@
 /** What `cibadmin -C -M -R -D` do to a configuration, on its tree. */
 
 import { ensureChild, ensureSection, type MutableElement, walk } from '../../../admin/cib-session.ts';
-import { countOn } from '../../../core/base/count-on.ts';
+import { applyIncrement } from '../../../core/base/increment.ts';
 
 export type Refusal = 'exists' | 'missing' | 'old';
 
@@ -117,7 +117,7 @@ const isSame = (first: MutableElement, other: MutableElement): boolean =>
 /** Attributes of `wanted` win; children of the same name and id are merged, others added. */
 export function merge(existing: MutableElement, input: MutableElement): void {
   for (const [name, value] of Object.entries(input.attributes))
-    existing.attributes[name] = countOn(name, value, existing.attributes[name]);
+    existing.attributes[name] = applyIncrement(name, value, existing.attributes[name]);
   for (const child of input.children) {
     const same = existing.children.find((candidate) => isSame(candidate, child));
     if (same !== undefined) merge(same, child);

@@ -2,8 +2,8 @@
 
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { JournalEntry } from '../../../core/journal/records.ts';
-import { type Incident, type MergedTimeline, mergeStories } from '../../../core/journal/timeline/merged.ts';
-import { createStoryReader, type Epoch } from '../../../core/journal/timeline/story.ts';
+import { createEpochReader, type Epoch } from '../../../core/journal/timeline/epochs.ts';
+import { type Incident, type MergedTimeline, mergeEpochs } from '../../../core/journal/timeline/merged.ts';
 import { formatTime } from '../../common/time.ts';
 import type { PairbeatServices } from '../session.ts';
 
@@ -27,7 +27,7 @@ export async function timelineOf(
   if (own === undefined) return failure('journal-empty', { path: journal });
   if (other !== undefined && own.peer !== '' && other.node !== own.peer)
     return failure('timeline-other-pair', { theirs: other.node || 'nobody', peer: own.peer });
-  const merged = ours.value.map((epoch) => mergeStories(epoch, theirs.value));
+  const merged = ours.value.map((epoch) => mergeEpochs(epoch, theirs.value));
   const reportable = merged.flatMap(({ incidents }) => incidents).filter(isReportable);
   const incidents =
     sinceSeconds === undefined
@@ -54,7 +54,7 @@ async function epochsOf(services: Pick<PairbeatServices, 'openJournal'>, path: s
 }
 
 async function read(entries: AsyncIterable<JournalEntry>): Promise<Epoch[]> {
-  const reader = createStoryReader();
+  const reader = createEpochReader();
   for await (const entry of entries) if (entry.type === 'record') reader.take(entry.record);
   return [...reader.end()];
 }

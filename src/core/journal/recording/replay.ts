@@ -21,7 +21,7 @@ import {
 import { digestOf } from './digest.ts';
 import { areQuiet, type LastStatus, noteStatus, unpackQuiet } from './quiet-steps.ts';
 import { unpackReconfigure } from './shared-groups.ts';
-import { sayingOf } from './step-writer.ts';
+import { summaryOf } from './step-writer.ts';
 
 export interface ReplayOptions {
   /** The core under test; another one only in tests of the replay itself. */
@@ -106,7 +106,7 @@ export function createReplay(options: ReplayOptions = {}): Replay {
   const gaps: Gap[] = [];
   let segment: SegmentRecord | undefined;
   let state: NodeState | undefined;
-  let made = 0;
+  let stepNumber = 0;
   let lastUs: Microseconds = 0;
   let agreedAtStep = 0;
   let divergence: Divergence | undefined;
@@ -135,37 +135,37 @@ export function createReplay(options: ReplayOptions = {}): Replay {
   }
 
   /** The effects; none when the core broke. A step without an end in the journal is one in which the recorded core broke. */
-  function make(
+  function replayStep(
     event: NodeEvent,
     recorded: readonly unknown[] | undefined,
     unfinished: boolean,
   ): readonly NodeEffect[] | undefined {
-    made += 1;
+    stepNumber += 1;
     counts.events += 1;
     const { nowUs: us } = event;
     untilWallSeconds = wallSecondsAt(us);
     fromWallSeconds ??= untilWallSeconds;
     try {
       const effects = step(state!, event);
-      if (unfinished) diverge({ step: made, us, event, what: 'fault', recorded, replayed: effects });
+      if (unfinished) diverge({ step: stepNumber, us, event, what: 'fault', recorded, replayed: effects });
       return unfinished ? undefined : effects;
     } catch (error) {
       const fault = error instanceof Error ? error.message : String(error);
-      if (!unfinished) diverge({ step: made, us, event, what: 'fault', recorded, replayed: [], fault });
+      if (!unfinished) diverge({ step: stepNumber, us, event, what: 'fault', recorded, replayed: [], fault });
       return undefined;
     }
   }
 
-  function tell(event: NodeEvent, effects: readonly NodeEffect[]): void {
+  function noteAgreement(event: NodeEvent, effects: readonly NodeEffect[]): void {
     counts.stepsCompared += 1;
     counts.decisions += effects.filter(isDecision).length;
     if (effects.length > 0)
-      options.onStep?.({ step: made, wallSeconds: wallSecondsAt(event.nowUs), event, effects, state: state! });
+      options.onStep?.({ step: stepNumber, wallSeconds: wallSecondsAt(event.nowUs), event, effects, state: state! });
   }
 
   function begin(record: CheckpointRecord): void {
-    const goesOn = state !== undefined && record.step !== undefined && record.step > 0 && record.step === made;
-    if (goesOn) compareState(record.us, record.digest ?? '');
+    const continues = state !== undefined && record.step !== undefined && record.step > 0 && record.step === stepNumber;
+    if (continues) compareState(record.us, record.digest ?? '');
     if (divergence !== undefined) return;
     state = undefined;
     last.event = undefined;
@@ -176,59 +176,59 @@ export function createReplay(options: ReplayOptions = {}): Replay {
     namesVersion = namesVersionOf(content.node);
     isOwnShape = digestInFormerNames(restored, namesVersion) === record.digest;
     otherRelease ||= !isOwnShape;
-    if (!goesOn) counts.daemons += record.step === 0 || counts.daemons === 0 ? 1 : 0;
+    if (!continues) counts.daemons += record.step === 0 || counts.daemons === 0 ? 1 : 0;
     state = restored;
-    made = record.step;
-    agreedAtStep = made;
+    stepNumber = record.step;
+    agreedAtStep = stepNumber;
   }
 
   function compareState(us: Microseconds, digest: string): void {
     if (!isOwnShape) return;
     if (digestInFormerNames(state!, namesVersion) !== digest)
-      return diverge({ step: made, us, event: undefined, what: 'state', recorded: undefined, replayed: [] });
+      return diverge({ step: stepNumber, us, event: undefined, what: 'state', recorded: undefined, replayed: [] });
     counts.statesCompared += 1;
-    agreedAtStep = made;
+    agreedAtStep = stepNumber;
   }
 
   function takeStep(record: StepRecord): void {
     if (state === undefined) return gap('headless', record.us, 1);
     // In the state that the segment begins with.
-    if (record.step === made && agreedAtStep === made) return;
-    if (record.step !== made + 1) return gap('lost', record.us, Math.max(1, record.step - made - 1));
+    if (record.step === stepNumber && agreedAtStep === stepNumber) return;
+    if (record.step !== stepNumber + 1) return gap('lost', record.us, Math.max(1, record.step - stepNumber - 1));
     const event = unpackEvent(state, record.event as NodeEvent, namesVersion);
     const unfinished = record.said === undefined && record.digest === undefined;
-    const effects = make(event, record.effects, unfinished);
+    const effects = replayStep(event, record.effects, unfinished);
     noteStatus(last, event);
     if (unfinished) state = undefined;
     if (effects === undefined) return;
-    if (digestOf([effects, sayingOf(state!)]) !== (record.digest ?? digestOf([record.effects, record.said])))
+    if (digestOf([effects, summaryOf(state!)]) !== (record.digest ?? digestOf([record.effects, record.said])))
       return diverge({
-        step: made,
+        step: stepNumber,
         us: record.us,
         event,
         what: 'effects',
         recorded: record.effects,
         replayed: effects,
       });
-    tell(event, effects);
+    noteAgreement(event, effects);
   }
 
   function takeQuiet(record: QuietStepsRecord): void {
     if (state === undefined) return gap('headless', record.us, record.steps.length);
-    if (record.step - record.steps.length !== made) return gap('lost', record.us, 1);
+    if (record.step - record.steps.length !== stepNumber) return gap('lost', record.us, 1);
     for (const quiet of record.steps) {
       const event = unpackQuiet(last, quiet, record.fromUs);
       if (event === undefined) return gap('damage', record.us, 1);
       if (isAfter(event.nowUs)) return;
-      const before = sayingOf(state);
-      const effects = make(event, quiet[2] === undefined ? [] : undefined, false);
+      const before = summaryOf(state);
+      const effects = replayStep(event, quiet[2] === undefined ? [] : undefined, false);
       if (effects === undefined) return;
       const digest = effects.length === 0 ? undefined : digestOf(effects);
-      if (!areQuiet(effects) || digest !== quiet[2] || sayingOf(state) !== before) {
+      if (!areQuiet(effects) || digest !== quiet[2] || summaryOf(state) !== before) {
         const recorded = quiet[2] === undefined ? [] : undefined;
-        return diverge({ step: made, us: event.nowUs, event, what: 'quiet', recorded, replayed: effects });
+        return diverge({ step: stepNumber, us: event.nowUs, event, what: 'quiet', recorded, replayed: effects });
       }
-      tell(event, effects);
+      noteAgreement(event, effects);
     }
   }
 
@@ -253,7 +253,7 @@ export function createReplay(options: ReplayOptions = {}): Replay {
       if (record.kind === 'steps') return takeQuiet(record);
       if (isAfter(record.us)) return;
       if (record.kind === 'digest') {
-        if (state !== undefined && record.step === made) compareState(record.us, record.digest);
+        if (state !== undefined && record.step === stepNumber) compareState(record.us, record.digest);
       } else if (isStep(record)) takeStep(record);
     },
     damage(torn) {

@@ -57,7 +57,7 @@ export function createStepWriter(sink: StepSink): StepWriter {
   let underWay: { readonly event: NodeEvent; readonly packed: unknown } | undefined;
   let digested: { readonly step: number; readonly us: Microseconds } = { step: 0, us: 0 };
   let decided = false;
-  let rest: NodeState['rest'];
+  let rest: NodeState['idle'];
 
   function writeQuiet(): void {
     if (quiet === undefined) return;
@@ -92,15 +92,15 @@ export function createStepWriter(sink: StepSink): StepWriter {
   return {
     before(state, event) {
       if (step === 0) boundary();
-      rest = state.rest;
+      rest = state.idle;
       underWay = { event, packed: event.type === 'reconfigure' ? packReconfigure(state, event) : event };
     },
     after(state, event, effects) {
       const packed = underWay?.packed ?? event;
       underWay = undefined;
-      // The same rest as before: the event was dealt with at a glance (at-rest.ts), and nothing is different.
-      if (rest !== undefined && state.rest === rest && effects.length === 0) return hold(event, undefined);
-      const now = sayingOf(state);
+      // The same rest as before: the event was dealt with at a glance (idle.ts), and nothing is different.
+      if (rest !== undefined && state.idle === rest && effects.length === 0) return hold(event, undefined);
+      const now = summaryOf(state);
       if (now === said && mayBeQuiet(event) && areQuiet(effects)) {
         hold(event, effects.length === 0 ? undefined : digestOf(effects));
         return;
@@ -156,7 +156,7 @@ const decisive: ReadonlySet<NodeEffect['type']> = new Set([
 ]);
 
 /** What a node would say of itself, short: any decision shows here or in the effects. */
-export function sayingOf(state: NodeState): string {
+export function summaryOf(state: NodeState): string {
   const letters = state.groups
     .map((group) => encodeOwnership(group.ownership) + (group.takenUnfenced ? '*' : ''))
     .join('');

@@ -4,7 +4,7 @@
  * between the tightest bounds; how far they are apart is the uncertainty, and it is stated.
  */
 import { type Microseconds, usPerSecond } from '../../base/types.ts';
-import type { Epoch, Passed } from './story.ts';
+import type { Epoch, MessageTime } from './epochs.ts';
 
 export interface ClockDifference {
   /** Add to a time of the other node to get a time of ours. */
@@ -34,13 +34,13 @@ export interface ClockComparison {
 
 export function compareClocks(ours: Epoch, theirs: Epoch): ClockComparison {
   // Theirs went out and came in here: our time is later than theirs at least by nothing.
-  const upper = matches(theirs.said, ours.heard).map(({ saidUs, heardUs }) => ({
+  const upper = matches(theirs.sent, ours.received).map(({ saidUs: sentUs, heardUs }) => ({
     us: heardUs,
-    bound: heardUs - saidUs,
+    bound: heardUs - sentUs,
   }));
-  const lower = matches(ours.said, theirs.heard).map(({ saidUs, heardUs }) => ({
-    us: saidUs,
-    bound: heardUs - saidUs,
+  const lower = matches(ours.sent, theirs.received).map(({ saidUs: sentUs, heardUs }) => ({
+    us: sentUs,
+    bound: heardUs - sentUs,
   }));
   const answers = new Map<number, ClockDifference>();
   const at = (ourUs: Microseconds): ClockDifference => {
@@ -82,13 +82,13 @@ function tightest(bounds: readonly Bound[], aroundUs: Microseconds): Microsecond
 }
 
 function matches(
-  said: readonly Passed[],
-  heard: readonly Passed[],
+  said: readonly MessageTime[],
+  heard: readonly MessageTime[],
 ): { readonly saidUs: Microseconds; readonly heardUs: Microseconds }[] {
   const sent = new Map(said.map(({ generation, sequence, us }) => [`${generation}/${sequence}`, us]));
   return heard.flatMap(({ generation, sequence, us: heardUs }) => {
-    const saidUs = sent.get(`${generation}/${sequence}`);
-    return saidUs === undefined ? [] : [{ saidUs, heardUs }];
+    const sentUs = sent.get(`${generation}/${sequence}`);
+    return sentUs === undefined ? [] : [{ saidUs: sentUs, heardUs }];
   });
 }
 

@@ -7,8 +7,8 @@ import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import { wallSecondsOf } from '../records.ts';
 import { type Episode, type FailoverReport, reports } from '../waterfall.ts';
 import { type ClockComparison, type ClockDifference, compareClocks } from './clocks.ts';
-import type { HeldSpan } from './holdings.ts';
-import type { Epoch, Moment } from './story.ts';
+import type { Epoch, Moment } from './epochs.ts';
+import type { RunSpan } from './run-spans.ts';
 
 export interface MergedTimeline {
   readonly nodes: readonly string[];
@@ -44,7 +44,7 @@ export interface OwnedByBoth {
   readonly uncertaintyMs: number;
   /** How the shorter of the two came to its end. */
   readonly endedOn: string;
-  readonly end: HeldSpan['end'];
+  readonly end: RunSpan['end'];
 }
 
 interface Placed extends Moment {
@@ -67,7 +67,7 @@ const begins: ReadonlySet<string> = new Set([
 ]);
 
 /** `ours`: the epoch that is told, with whatever of the other node's falls into its time. */
-export function mergeStories(ours: Epoch, theirs: readonly Epoch[]): MergedTimeline {
+export function mergeEpochs(ours: Epoch, theirs: readonly Epoch[]): MergedTimeline {
   const pairs = theirs.map((epoch) => ({ epoch, clocks: compareClocks(ours, epoch) }));
   const overlapping = pairs.filter(({ epoch, clocks }) => overlaps(ours, epoch, clocks.at(ours.lastUs)));
   const placed: Placed[] = ours.moments.map((moment) => ({ ...moment, atUs: moment.us }));

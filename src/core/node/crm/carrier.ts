@@ -13,8 +13,8 @@ import { findGroup } from '../groups/find-group.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { lostForUs } from '../ping/carrier-state.ts';
-import { outlookFor, servedHere } from '../ping/carrier-view.ts';
-import { cableHoldsUs } from '../ping/delays.ts';
+import { reachabilityFor, servedHere } from '../ping/carrier-view.ts';
+import { carrierStableUs } from '../ping/delays.ts';
 import type { NodeState } from '../state.ts';
 import type { AddressCarrier, Carrier, CrmState } from './crm-state.ts';
 
@@ -39,7 +39,7 @@ export function settleCarriers(state: NodeState, crm: CrmState): void {
     if (state.nowUs < sinceUs + forUs) nextUs = Math.min(nextUs, sinceUs + forUs);
     return state.nowUs >= sinceUs + forUs;
   };
-  for (const { key } of state.carrier.outlook?.groups ?? []) {
+  for (const { key } of state.carrier.reachability?.groups ?? []) {
     const group = findGroup(state, key);
     const carrier = group && updateAddressCarrier(state, group, before[key], hasLasted);
     if (carrier !== undefined) carriers[key] = carrier;
@@ -77,7 +77,7 @@ function updateAddressCarrier(
   const own: Side = { node: self, carrier: here, runs: group.ownership === 'running' };
   const other: Side = { node: peer, carrier: there, runs: statement?.ownership === 'running' };
   const isAvoided = ({ node, carrier }: Side): boolean =>
-    before?.avoids === node && carrier !== undefined && !(carrier.isUp && hasLasted(carrier, cableHoldsUs(state)));
+    before?.avoids === node && carrier !== undefined && !(carrier.isUp && hasLasted(carrier, carrierStableUs(state)));
   const avoided = shouldAvoid(own, other, hasLasted)
     ? own
     : shouldAvoid(other, own, hasLasted)
@@ -117,7 +117,7 @@ function settleUnreachable(
   // A move gets as long again to begin, and it begins with the stops of the dependent resources.
   if (!hasLasted(here, 2 * lostForUs) || hasAlarm(state, code, key)) return;
   if (carrier?.avoids === state.options.self && state.groups.some(({ ownership }) => ownership === 'stopping')) return;
-  const fields = { group: key, device: outlookFor(state, key)?.device ?? '', peer: state.options.peer };
+  const fields = { group: key, device: reachabilityFor(state, key)?.device ?? '', peer: state.options.peer };
   raiseAlarm(state, { code, fields }, key);
   state.effects.push({ type: 'log', level: 'critical', message: { code, fields } });
 }
@@ -129,7 +129,7 @@ function settleLost(state: NodeState, carriers: Readonly<Record<string, AddressC
   if (keys.length === 0) return endAlarm(state, code, node);
   const groups = keys.join(' ');
   if (state.alarms.get(`${code} ${node}`)?.problem.fields['groups'] === groups) return;
-  const devices = [...new Set(keys.map((key) => outlookFor(state, key)?.device))].join(' ');
+  const devices = [...new Set(keys.map((key) => reachabilityFor(state, key)?.device))].join(' ');
   const fields = { node, groups, ...(node === state.options.self ? { devices } : {}) };
   raiseAlarm(state, { code, fields }, node);
   state.effects.push({ type: 'log', level: 'warning', message: { code, fields } });

@@ -3,7 +3,7 @@
  * attribute `terminate`. Whoever coordinates strikes, or asks to be struck. The victim itself must say so, the failure in its report
  * (S6) or the attribute, and where the plan is against both the coordinator goes on (S5).
  */
-import { fencingAttribute } from '../attributes-state.ts';
+import { fencingAttribute } from '../attributes/attributes-state.ts';
 import { isDegradedResult } from '../crm-plan.ts';
 import type { Report } from '../ownership/report-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
@@ -14,7 +14,7 @@ export function settleLivePeerFencing(state: NodeState, crm: CrmState): void {
   if (crm.fenceListGeneration !== state.peer.generation) resetForNewIncarnation(state, crm);
   // Whoever is lost is fenced for that. Once it is heard again a plan that knows that has to say why.
   if (state.peer.presence !== 'up') crm.fence = [];
-  state.fencing.isPeerToEnd = mustFenceLivePeer(state, crm);
+  state.fencing.mustFencePeer = mustFenceLivePeer(state, crm);
 }
 
 /** What a plan wanted of an earlier life of the peer is not wanted of this one, not even where it says the same. */
@@ -29,7 +29,7 @@ function mustFenceLivePeer(state: NodeState, crm: CrmState): boolean {
   const { fencing, peer: peerState } = state;
   // It is off already, and counts as heard for another deadtime.
   const isFenced = (fencing.proof ?? fencing.unrecorded)?.peerGeneration === peerState.generation;
-  if (fencing.isPeerToEnd && isFenced && peerState.presence === 'up') return true;
+  if (fencing.mustFencePeer && isFenced && peerState.presence === 'up') return true;
   const peerReport = peerCrmReport(state);
   if (peerReport === undefined || state.options.crm?.requiresFencing !== true) return false;
   const { self, peer } = state.options;

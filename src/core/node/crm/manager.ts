@@ -187,7 +187,7 @@ function decisionSummary({ crm, fencing, groups }: NodeState): string {
   const suspendedMonitors = groups
     .filter(({ isMonitorSuspended }) => isMonitorSuspended === true)
     .map(({ key }) => key);
-  return `${suspendedMonitors.join()} ${fencing.isPeerToEnd} ${crm.coordinator} ${crm.pendingQuestion?.id} ${crm.plan?.id} ${crm.plan?.begun.size} ${crm.plan?.done.size}`;
+  return `${suspendedMonitors.join()} ${fencing.mustFencePeer} ${crm.coordinator} ${crm.pendingQuestion?.id} ${crm.plan?.id} ${crm.plan?.begun.size} ${crm.plan?.done.size}`;
 }
 
 function coordinate(state: NodeState, crm: CrmState): void {

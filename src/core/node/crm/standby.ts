@@ -1,6 +1,6 @@
 /** `hb_standby` and `hb_takeover` in crm mode: the node attribute that the policy goes by. It ends with this life of the node. */
 import type { Problem } from '../../base/result.ts';
-import { wantAttribute } from '../attributes.ts';
+import { setDampenedAttribute } from '../attributes/attributes.ts';
 import type { StandbyScope } from '../groups/command-types.ts';
 import type { NodeState } from '../state.ts';
 
@@ -11,6 +11,6 @@ export function setStandby(
   standby: boolean,
 ): Problem | undefined {
   if ((standby && scope !== 'all') || groups !== undefined) return { code: 'crm-whole-node', fields: {} };
-  wantAttribute(state, 'standby', standby ? 'on' : 'off', 0);
+  setDampenedAttribute(state, 'standby', standby ? 'on' : 'off', 0);
   return undefined;
 }

@@ -42,7 +42,7 @@ export const crmTraits: ManagerTraits = {
 /** Until the configuration is known, the table that the previous daemon gave to the agent host applies. */
 function isUnmanaged({ options, formerOrder }: NodeState, key: string): boolean {
   if (options.crm !== undefined) return isUnmanagedIn(options.crm, key);
-  return options.unmanaged === true && formerOrder?.[key]?.isUnmanaged === true;
+  return options.awaitsCib === true && formerOrder?.[key]?.isUnmanaged === true;
 }
 
 /** A success ends a failure that is still present, and the exit code of a promotable instance also shows its role. */

@@ -77,7 +77,7 @@ export function noteHealth(state: NodeState, device: string, ok: boolean, detail
 }
 
 /** The peer has said so: it was alive when the device had confirmed its end. Until somebody has mended it (`cleanup`). */
-export function deviceHasLied(state: NodeState, device: string): void {
+export function distrustDevice(state: NodeState, device: string): void {
   const { peer } = state.options;
   const detail = `it said that ${peer} was off, and ${peer} was alive`;
   state.fencing.devices.set(device, { state: 'lied', saidUs: state.nowUs, detail });
@@ -86,17 +86,17 @@ export function deviceHasLied(state: NodeState, device: string): void {
   log(state, 'critical', problem.code, problem.fields);
 }
 
-export const liars = ({ fencing }: NodeState): string[] =>
-  [...fencing.devices].flatMap(([name, { state: said }]) => (said === 'lied' ? [name] : []));
+export const distrustedDevices = ({ fencing }: NodeState): string[] =>
+  [...fencing.devices].flatMap(([name, { state: health }]) => (health === 'lied' ? [name] : []));
 
 /** An operator's cleanup: they have been mended, and are asked anew. */
-export function believeAgain(state: NodeState): void {
-  const lying = liars(state);
-  for (const device of lying) {
+export function trustDevicesAgain(state: NodeState): void {
+  const distrusted = distrustedDevices(state);
+  for (const device of distrusted) {
     state.fencing.devices.delete(device);
     endAlarm(state, 'fence-device-lied', device);
   }
-  if (lying.length > 0) fenceDevicesChanged(state);
+  if (distrusted.length > 0) fenceDevicesChanged(state);
 }
 
 function forgetOthers(state: NodeState, named: ReadonlySet<string>): void {

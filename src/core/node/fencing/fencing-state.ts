@@ -3,7 +3,7 @@
 import { begin, type StoredSnapshot } from '../../base/machine.ts';
 import type { Microseconds } from '../../base/types.ts';
 import type { FenceProof } from '../evidence.ts';
-import type { PeerFencingWord } from './fencing-word.ts';
+import type { PeerFencingReport } from './fencing-report.ts';
 import { noContact, type PeerContact } from './predecessor-state.ts';
 import { fenceRequestMachine } from './request-machine.ts';
 import type { FenceAction, FenceOutcome, FencePower } from './settings.ts';
@@ -28,7 +28,7 @@ export interface FenceOrder {
 }
 
 /** An attempt that is over. */
-export interface FencePast {
+export interface PastAttempt {
   readonly atUs: Microseconds;
   readonly device: string;
   readonly action: FenceAction;
@@ -59,13 +59,13 @@ export interface FencingState {
   recordId: number | undefined;
   proof: FenceProof | undefined;
   /** The peer is heard, and the resource manager wants it off all the same: it cannot stop something. */
-  isPeerToEnd: boolean;
+  mustFencePeer: boolean;
   /** Somebody wants the peer fenced, whether it lives or not. */
   ordered: FenceOrder | undefined;
   /** Who waits here for this node itself to be fenced by the peer. */
-  wishId: number | undefined;
+  selfFenceRequestId: number | undefined;
   /** The last attempts, newest last. */
-  history: FencePast[];
+  history: PastAttempt[];
   /** The record on disk as last written. */
   recorded: string;
   /** This life, or an earlier daemon of this boot, has heard the peer: it is not waited for as after a boot (S7). */
@@ -82,25 +82,25 @@ export interface FencingState {
   /** The record of that as last written. */
   ruleRecorded: string;
   /** What the peer last said of its fencing, as it came and as it was understood. */
-  peerSaid: string | undefined;
-  peerWord: PeerFencingWord | undefined;
+  peerReportText: string | undefined;
+  peerReport: PeerFencingReport | undefined;
   /** What this node last said of its own. */
-  wordTold: string;
+  publishedReportKey: string;
   /** An operator says that the peer is off, and the devices are asked. */
-  word: OperatorWord | undefined;
+  confirmation: ManualConfirmation | undefined;
   /** When a device last said ON against an operator's word. */
   contradictedUs: Microseconds | undefined;
   /** What a device last said of the peer's power, since it was last heard. */
   power: SeenPower | undefined;
   /** When the devices are to be asked again while this node waits for the peer. */
-  lookUs: Microseconds;
-  looks: number;
+  nextPowerPollUs: Microseconds;
+  powerPolls: number;
   /** An attempt that was called back because the peer was heard, and until when it may strike all the same. */
-  calledBack: { readonly device: string; readonly untilUs: Microseconds; readonly told: boolean } | undefined;
+  cancelled: { readonly device: string; readonly untilUs: Microseconds; readonly isReported: boolean } | undefined;
   /** Whom a device of ours has confirmed to be off: if that incarnation lived, the device has lied. */
-  struck: { readonly device: string; readonly generation: number } | undefined;
+  lastFenced: { readonly device: string; readonly generation: number } | undefined;
   /** The incarnation of this node that its peer's device said to be off, and that lived to read it; 0: none. */
-  livedThrough: number;
+  survivedGeneration: number;
 }
 
 export interface DeviceHealth {
@@ -127,9 +127,9 @@ export function createFencing(): FencingState {
     unrecorded: undefined,
     recordId: undefined,
     proof: undefined,
-    isPeerToEnd: false,
+    mustFencePeer: false,
     ordered: undefined,
-    wishId: undefined,
+    selfFenceRequestId: undefined,
     history: [],
     recorded: noProof,
     peerSeen: false,
@@ -139,17 +139,17 @@ export function createFencing(): FencingState {
     pairNeedsProof: false,
     waitsOn: false,
     ruleRecorded: '{"needsProof":false,"liars":[]}',
-    peerSaid: undefined,
-    peerWord: undefined,
-    wordTold: '',
-    word: undefined,
+    peerReportText: undefined,
+    peerReport: undefined,
+    publishedReportKey: '',
+    confirmation: undefined,
     contradictedUs: undefined,
     power: undefined,
-    lookUs: 0,
-    looks: 0,
-    calledBack: undefined,
-    struck: undefined,
-    livedThrough: 0,
+    nextPowerPollUs: 0,
+    powerPolls: 0,
+    cancelled: undefined,
+    lastFenced: undefined,
+    survivedGeneration: 0,
   };
 }
 
@@ -158,7 +158,7 @@ export const noProof = '{}';
 
 export const fencePhaseOf = (fencing: FencingState): FencePhase => fencing.phase.value as FencePhase;
 
-export interface OperatorWord {
+export interface ManualConfirmation {
   readonly requestId: number;
   readonly who: string;
   /** What each device has said of the peer's power since he spoke; `undefined`: not asked yet, it is busy. */

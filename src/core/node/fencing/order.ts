@@ -7,7 +7,7 @@ import { type Message, messageOf, textOf } from '../../transport/codec/message.t
 import { replyToCommand } from '../manager.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { fencePhaseOf } from './fencing-state.ts';
-import { believedDevices } from './power.ts';
+import { trustedDevices } from './power.ts';
 import type { FenceAction } from './settings.ts';
 
 const messageType = 'pbfence';
@@ -20,12 +20,12 @@ export function orderFencing(
   who: string,
 ): void {
   const { fencing, options } = state;
-  const refuse = (problem: Problem): void => say(state, requestId, problem);
+  const refuse = (problem: Problem): void => reportOutcome(state, requestId, problem);
   if (node === options.self) return askPeer(state, action, requestId, who);
   if (node !== options.peer)
     return refuse({ code: 'node-unknown', fields: { node, nodes: `${options.self} ${options.peer}` } });
   if (stageOf(state) !== 'member') return refuse({ code: 'not-a-member', fields: { stage: stageOf(state) } });
-  if (options.fencing === undefined || believedDevices(state).length === 0)
+  if (options.fencing === undefined || trustedDevices(state).length === 0)
     return refuse({ code: 'fence-order-no-device', fields: { node } });
   if (fencing.ordered !== undefined) return refuse({ code: 'fence-order-under-way', fields: { node } });
   const before = fencePhaseOf(fencing) === 'idle' ? 0 : fencing.attempts;
@@ -40,7 +40,7 @@ export function settleOrder(state: NodeState): void {
   if (ordered === undefined) return;
   const phase = fencePhaseOf(fencing);
   if (phase === 'confirmed') {
-    say(state, ordered.requestId, undefined);
+    reportOutcome(state, ordered.requestId, undefined);
     ordered.requestId = undefined;
     // It is off, and counts as heard for another deadtime: until then the order is why what is proven holds.
     if (peer.presence !== 'up') fencing.ordered = undefined;
@@ -48,7 +48,7 @@ export function settleOrder(state: NodeState): void {
   }
   if (stageOf(state) !== 'member') return endOrder(state, { code: 'not-a-member', fields: { stage: stageOf(state) } });
   const isRoundOver =
-    phase === 'waiting' && fencing.attempts - ordered.before >= Math.max(1, believedDevices(state).length);
+    phase === 'waiting' && fencing.attempts - ordered.before >= Math.max(1, trustedDevices(state).length);
   if (!isRoundOver) return;
   const fields = { node: options.peer, detail: fencing.lastFailure ?? '' };
   endOrder(state, { code: 'fence-order-failed', fields });
@@ -57,11 +57,11 @@ export function settleOrder(state: NodeState): void {
 function endOrder(state: NodeState, problem: Problem): void {
   const { ordered } = state.fencing;
   state.fencing.ordered = undefined;
-  say(state, ordered?.requestId, problem);
+  reportOutcome(state, ordered?.requestId, problem);
 }
 
 /** The peer is heard as another incarnation, or after a silence: that is not the one that was meant. */
-export function peerIsAnother(state: NodeState): void {
+export function endOrderOnPeerReturn(state: NodeState): void {
   const { fencing, options } = state;
   if (fencing.ordered === undefined) return;
   if (fencePhaseOf(fencing) === 'confirmed') fencing.ordered = undefined;
@@ -69,12 +69,12 @@ export function peerIsAnother(state: NodeState): void {
 }
 
 /** True: the message was the peer's wish to be fenced, or why nothing came of ours. */
-export function wishToBeFenced(state: NodeState, message: Message): boolean {
+export function receiveFenceRequest(state: NodeState, message: Message): boolean {
   if (textOf(message, 't') !== messageType) return false;
   const why = textOf(message, 'why');
   if (why !== undefined) {
-    const { wishId } = state.fencing;
-    state.fencing.wishId = undefined;
+    const { selfFenceRequestId: wishId } = state.fencing;
+    state.fencing.selfFenceRequestId = undefined;
     const problem = { code: 'fence-order-failed', fields: { node: state.options.self, detail: why } };
     if (wishId !== undefined) replyToCommand(state, wishId, problem);
     return true;
@@ -87,17 +87,17 @@ export function wishToBeFenced(state: NodeState, message: Message): boolean {
 function askPeer(state: NodeState, action: FenceAction, requestId: number | undefined, who: string): void {
   const { options, peer, fencing } = state;
   const fields = { node: options.self, peer: options.peer };
-  const can = fencing.peerWord?.ability;
+  const can = fencing.peerReport?.ability;
   if (peer.presence !== 'up' || (can !== 'works' && can !== 'unasked'))
-    return say(state, requestId, { code: 'fence-order-peer-cannot', fields });
+    return reportOutcome(state, requestId, { code: 'fence-order-peer-cannot', fields });
   const message = messageOf(messageType, { action, who: `${who}@${options.self}` });
   state.effects.push({ type: 'send', message, dest: options.peer });
   // Nobody here lives to hear that it is done.
-  fencing.wishId = requestId;
+  fencing.selfFenceRequestId = requestId;
 }
 
 /** To whoever waits here, or else to the peer, whose own wish it was. */
-function say(state: NodeState, requestId: number | undefined, problem: Problem | undefined): void {
+function reportOutcome(state: NodeState, requestId: number | undefined, problem: Problem | undefined): void {
   if (requestId !== undefined) return replyToCommand(state, requestId, problem);
   if (problem === undefined) return;
   log(state, problem.code, problem.fields);

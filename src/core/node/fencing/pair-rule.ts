@@ -11,77 +11,78 @@ import { type Microseconds, usPerSecond } from '../../base/types.ts';
 import { type Field, type Message, textOf } from '../../transport/codec/message.ts';
 import type { NodeState } from '../state.ts';
 import { needsProof } from '../state.ts';
-import { deviceHasLied, liars } from './devices.ts';
+import { distrustDevice, distrustedDevices } from './devices.ts';
+import type { FencingReport, FencingRule, PeerFencingReport } from './fencing-report.ts';
+import { abilities } from './fencing-report.ts';
 import { healthOf } from './fencing-state.ts';
-import type { FencingRule, FencingWord, PeerFencingWord } from './fencing-word.ts';
-import { abilities } from './fencing-word.ts';
 
-export function ownWord(state: NodeState): FencingWord {
+export function ownFencingReport(state: NodeState): FencingReport {
   const settings = state.options.fencing;
-  const word = { needsProof: needsProof(state), device: '', saidUs: 0 };
-  if (settings === undefined) return { ...word, ability: 'unconfigured' };
+  const report = { needsProof: needsProof(state), device: '', saidUs: 0 };
+  if (settings === undefined) return { ...report, ability: 'unconfigured' };
   const health = settings.devices.map(({ name }) => ({ name, ...healthOf(state.fencing, name) }));
-  for (const [said, ability] of [
+  for (const [deviceState, ability] of [
     ['ok', 'works'],
     ['unknown', 'unasked'],
     ['failing', 'failing'],
     ['lied', 'lied'],
   ] as const) {
-    const device = health.find((one) => one.state === said);
-    if (device !== undefined) return { ...word, ability, device: device.name, saidUs: device.saidUs };
+    const device = health.find((candidate) => candidate.state === deviceState);
+    if (device !== undefined) return { ...report, ability, device: device.name, saidUs: device.saidUs };
   }
-  return { ...word, ability: 'none' };
+  return { ...report, ability: 'none' };
 }
 
 export function fencingFields(state: NodeState): Field[] {
-  const { livedThrough } = state.fencing;
-  const lives = livedThrough === 0 ? [] : [{ name: 'pbalive', value: livedThrough.toString(16) }];
-  return [{ name: 'pbprot', value: ruleText(state) }, ...lives];
+  const { survivedGeneration: livedThrough } = state.fencing;
+  const survived = livedThrough === 0 ? [] : [{ name: 'pbalive', value: livedThrough.toString(16) }];
+  return [{ name: 'pbprot', value: ruleText(state) }, ...survived];
 }
 
 function ruleText(state: NodeState): string {
-  const { needsProof: proof, ability, device, saidUs } = ownWord(state);
+  const { needsProof: proof, ability, device, saidUs } = ownFencingReport(state);
   if (!proof) return 'silence';
   const age = saidUs === 0 ? '-' : String(Math.floor((state.nowUs - saidUs) / usPerSecond));
   return `proof ${ability} ${age} ${device}`.trimEnd();
 }
 
 /** The same without an age that grows: has there been anything new to tell since the last keepalive? */
-export function fencingWordText(state: NodeState): string {
-  const { needsProof: proof, ability, device, saidUs } = ownWord(state);
-  return `${proof} ${ability} ${device} ${saidUs} ${state.fencing.livedThrough}`;
+export function fencingReportKey(state: NodeState): string {
+  const { needsProof: proof, ability, device, saidUs } = ownFencingReport(state);
+  return `${proof} ${ability} ${device} ${saidUs} ${state.fencing.survivedGeneration}`;
 }
 
 /** A status of the peer's present incarnation. */
-export function readFencingWord(state: NodeState, status: Message): void {
+export function readFencingReport(state: NodeState, status: Message): void {
   const { fencing, peer } = state;
   fencing.waitsOn = false;
-  readLife(state, status);
+  readSurvivedGeneration(state, status);
   const text = textOf(status, 'pbprot');
-  if (text !== fencing.peerSaid || fencing.peerWord === undefined) {
-    fencing.peerSaid = text;
-    fencing.peerWord = decode(text, state.nowUs);
+  if (text !== fencing.peerReportText || fencing.peerReport === undefined) {
+    fencing.peerReportText = text;
+    fencing.peerReport = decode(text, state.nowUs);
   }
-  const theirs = isConfigured(fencing.peerWord) || (text === undefined && state.exchange.theirs?.some(isFenceLine));
+  const theirs = isConfigured(fencing.peerReport) || (text === undefined && state.exchange.theirs?.some(isFenceLine));
   // Read at once; given up only together with a peer that knows this node as it is now.
   if (theirs === true || state.options.fencing !== undefined) fencing.pairNeedsProof = true;
   else if (peer.fresh || peer.product === 'heartbeat') fencing.pairNeedsProof = false;
 }
 
 /** The incarnation that a device of ours confirmed to be off has lived to read it: that device is not believed any more. */
-function readLife(state: NodeState, status: Message): void {
-  const { struck } = state.fencing;
+function readSurvivedGeneration(state: NodeState, status: Message): void {
+  const { lastFenced: struck } = state.fencing;
   const lived = textOf(status, 'pbalive');
   if (struck === undefined || lived === undefined || Number.parseInt(lived, 16) !== struck.generation) return;
-  state.fencing.struck = undefined;
-  deviceHasLied(state, struck.device);
+  state.fencing.lastFenced = undefined;
+  distrustDevice(state, struck.device);
 }
 
 const isFenceLine = (line: string): boolean => /^stonith(_host)? /.test(line);
 
-const isConfigured = (word: PeerFencingWord): boolean => word.ability !== 'unconfigured' && word.ability !== 'untold';
+const isConfigured = (report: PeerFencingReport): boolean =>
+  report.ability !== 'unconfigured' && report.ability !== 'untold';
 
-function decode(text: string | undefined, nowUs: Microseconds): PeerFencingWord {
+function decode(text: string | undefined, nowUs: Microseconds): PeerFencingReport {
   if (text === 'silence') return { needsProof: false, ability: 'unconfigured', device: '', saidUs: 0 };
   const match = /^proof ([a-z]+) (-|\d{1,9})(?: ([!-~]{1,200}))?$/.exec(text ?? '');
   const ability = abilities.find((name) => name === match?.[1]);
@@ -103,7 +104,7 @@ export function keepRule({ peer, fencing, options }: NodeState): void {
 /** The last part of a step: the rule outlives the daemon. */
 export function recordRule(state: NodeState): void {
   const { fencing } = state;
-  const content = ruleRecord(needsProof(state), liars(state));
+  const content = ruleRecord(needsProof(state), distrustedDevices(state));
   if (content === fencing.ruleRecorded) return;
   fencing.ruleRecorded = content;
   state.effects.push({ type: 'persist', recordId: state.nextRecordId++, name: 'fencing-rule.json', content });
@@ -115,8 +116,8 @@ export function adoptRule(state: NodeState, rule: FencingRule | undefined): void
   state.fencing.pairNeedsProof = rule.needsProof;
   state.fencing.ruleRecorded = ruleRecord(rule.needsProof, rule.liars);
   for (const device of rule.liars)
-    if (state.options.fencing?.devices.some(({ name }) => name === device) === true) deviceHasLied(state, device);
+    if (state.options.fencing?.devices.some(({ name }) => name === device) === true) distrustDevice(state, device);
 }
 
-const ruleRecord = (proof: boolean, lying: readonly string[]): string =>
-  JSON.stringify({ needsProof: proof, liars: lying });
+const ruleRecord = (proof: boolean, distrusted: readonly string[]): string =>
+  JSON.stringify({ needsProof: proof, liars: distrusted });

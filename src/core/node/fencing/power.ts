@@ -10,14 +10,14 @@ import { healthOf } from './fencing-state.ts';
 import type { FencePower } from './settings.ts';
 
 /** Between two looks while this node waits for the peer: doubled each time, from the first to the last. */
-const lookFirstUs = 2 * usPerSecond;
-const lookLastUs = 30 * usPerSecond;
+const pollFirstUs = 2 * usPerSecond;
+const pollLongestUs = 30 * usPerSecond;
 /** Once the peer is known to be off nothing waits for the answer but the words of `status`. */
-const lookWhenOffUs = 300 * usPerSecond;
+const pollWhenOffUs = 300 * usPerSecond;
 const timer = 'fencing look';
 
 /** Those whose word counts. One that has lied is asked for nothing before somebody has mended it. */
-export function believedDevices(state: NodeState): string[] {
+export function trustedDevices(state: NodeState): string[] {
   const devices = state.options.fencing?.devices ?? [];
   return devices.map(({ name }) => name).filter((name) => healthOf(state.fencing, name).state !== 'lied');
 }
@@ -25,7 +25,7 @@ export function believedDevices(state: NodeState): string[] {
 export function askPower(state: NodeState): void {
   const { fencing, peer } = state.options;
   if (fencing === undefined) return;
-  for (const device of believedDevices(state))
+  for (const device of trustedDevices(state))
     state.effects.push({
       type: 'probeFenceDevice',
       device,
@@ -36,13 +36,13 @@ export function askPower(state: NodeState): void {
 }
 
 /** While nothing else can be done: now, and again and again. */
-export function lookForPower(state: NodeState): void {
+export function pollPower(state: NodeState): void {
   const { fencing, nowUs } = state;
-  if (nowUs < fencing.lookUs || fencing.word !== undefined) return;
-  fencing.looks++;
-  const lastUs = fencing.proof === undefined ? lookLastUs : lookWhenOffUs;
-  fencing.lookUs = nowUs + Math.min(lookFirstUs * 2 ** Math.min(fencing.looks - 1, 16), lastUs);
-  arm(state.timers, timer, fencing.lookUs);
+  if (nowUs < fencing.nextPowerPollUs || fencing.confirmation !== undefined) return;
+  fencing.powerPolls++;
+  const lastUs = fencing.proof === undefined ? pollLongestUs : pollWhenOffUs;
+  fencing.nextPowerPollUs = nowUs + Math.min(pollFirstUs * 2 ** Math.min(fencing.powerPolls - 1, 16), lastUs);
+  arm(state.timers, timer, fencing.nextPowerPollUs);
   askPower(state);
 }
 
@@ -54,7 +54,7 @@ export function hasPowerAgain({ fencing }: NodeState): boolean {
 
 export function powerAnswered(state: NodeState, device: string, is: FencePower): void {
   const { fencing } = state;
-  if (!believedDevices(state).includes(device)) return;
-  fencing.word?.answers?.set(device, is);
+  if (!trustedDevices(state).includes(device)) return;
+  fencing.confirmation?.answers?.set(device, is);
   if (is !== 'unknown') fencing.power = { is, device, saidUs: state.nowUs };
 }

@@ -7,7 +7,7 @@
 
 import { compareText } from '../../base/types.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
-import { isClassic, isOwnerOf, type NodeState } from '../state.ts';
+import { isHeartbeat3Peer, isOwnerOf, type NodeState } from '../state.ts';
 
 /** 0: at once. */
 export function delayBeforeFirstAttemptMs(state: NodeState): number {
@@ -24,8 +24,8 @@ export function delayBeforeFirstAttemptMs(state: NodeState): number {
 
 /** By the peer's own names, as it counts itself: only one of the two may have read of a change. */
 function countHeldThere(state: NodeState): number {
-  const { classic, report } = state.peer;
-  if (isClassic(state))
+  const { heartbeat3: classic, report } = state.peer;
+  if (isHeartbeat3Peer(state))
     return state.groups.filter((group) => classic.held[isOwnerOf(state, group) ? 'ours' : 'theirs']).length;
   return (report?.groups ?? []).filter(({ ownership }) => isHeld(ownership)).length;
 }

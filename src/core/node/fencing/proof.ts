@@ -23,7 +23,7 @@ export function takeProof(state: NodeState, proof: FenceProof): void {
   const { peer } = state.options;
   const { by, name, action, verified, peerGeneration } = proof;
   if (by === 'operator') return;
-  state.fencing.struck = { device: name, generation: peerGeneration };
+  state.fencing.lastFenced = { device: name, generation: peerGeneration };
   const fields = { peer, device: name, action, verified };
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'peer-fenced', fields } });
 }
@@ -80,9 +80,13 @@ export function heardFencedPeer(state: NodeState): void {
 }
 
 /** The peer says that it has fenced an incarnation: is it this one, which lives and reads it? */
-export function saysThatWeAreFenced(state: NodeState, message: Message): boolean {
-  const said = textOf(message, 'pbfen');
-  return said !== undefined && /^[0-9a-f]{1,12}$/.test(said) && Number.parseInt(said, 16) === state.generation;
+export function namesUsAsFenced(state: NodeState, message: Message): boolean {
+  const fencedText = textOf(message, 'pbfen');
+  return (
+    fencedText !== undefined &&
+    /^[0-9a-f]{1,12}$/.test(fencedText) &&
+    Number.parseInt(fencedText, 16) === state.generation
+  );
 }
 
 /** The last part of a step: on disk is what a restarted daemon of this boot may go on believing. */

@@ -14,13 +14,13 @@ import type { NodeEvent } from '../events.ts';
 import { livesUnbelieved } from '../ownership/facts.ts';
 import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
 import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
-import { callBack, settleCalledBack } from './called-back.ts';
+import { cancelAttempt, settleCancelledAttempt } from './cancelled-attempt.ts';
 import { noteHealth } from './devices.ts';
 import { type FenceAttempt, type FencePhase, fencePhaseOf, type SeenPower } from './fencing-state.ts';
 import { hasLeftResourcesRunning, isFencingSuspended, noteSparedPeer } from './maintenance.ts';
-import { type ConfirmOff, confirmOff, settleWord } from './operator-word.ts';
+import { type ConfirmOff, confirmOff, settleConfirmation } from './manual-confirmation.ts';
 import { settleOrder } from './order.ts';
-import { believedDevices, lookForPower } from './power.ts';
+import { pollPower, trustedDevices } from './power.ts';
 import { delayBeforeFirstAttemptMs } from './precedence.ts';
 import { lastPeerGeneration } from './predecessor.ts';
 import { takeProof, useProof } from './proof.ts';
@@ -42,32 +42,32 @@ type EventOf<Type extends NodeEvent['type']> = Extract<NodeEvent, { type: Type }
 
 /** Called after every event. */
 export function settleFencing(state: NodeState): void {
-  settleCalledBack(state);
-  settleWord(state, wordEffects);
+  settleCancelledAttempt(state);
+  settleConfirmation(state, confirmationActions);
   settleOrder(state);
   const phase = fencePhaseOf(state.fencing);
   const isSpared = phase !== 'recording' && phase !== 'confirmed' && isTarget(state) && isFencingSuspended(state);
   noteSparedPeer(state, isSpared && needsProof(state));
-  if (!isTarget(state)) return standDownFencing(state);
+  if (!isTarget(state)) return resetFencing(state);
   if (isSpared) return giveUpRequest(state, phase);
   if (phase === 'idle') settleIdle(state);
   else if (!isInCluster(state)) giveUpRequest(state, phase);
   else if (phase === 'waiting') settleWaiting(state);
   else if (phase === 'attempting') settleAttempting(state);
   else if (phase === 'recording' && state.nowUs >= state.fencing.dueUs) confirmed(state);
-  else if (phase === 'confirmed') lookForPower(state);
+  else if (phase === 'confirmed') pollPower(state);
 }
 
 /** Nothing is asked of a device, and nothing that was proven holds any longer. */
-export function standDownFencing(state: NodeState): void {
+export function resetFencing(state: NodeState): void {
   const { fencing } = state;
   endAlarm(state, 'waiting-for-peer');
   fencing.power = undefined;
-  fencing.looks = 0;
+  fencing.powerPolls = 0;
   fencing.contradictedUs = undefined;
   const phase = fencePhaseOf(fencing);
   if (phase === 'idle') return;
-  if (phase === 'attempting') callBack(state);
+  if (phase === 'attempting') cancelAttempt(state);
   step(state, { type: 'notNeeded' });
   fencing.unrecorded = undefined;
   fencing.proof = undefined;
@@ -88,10 +88,15 @@ export function fenceResult(state: NodeState, event: EventOf<'fenceResult'>): vo
 }
 
 /** An operator has seen to it that the peer is off, or a device that was asked because of him says so. */
-function believe(state: NodeState, who: string, device: string | undefined, reason: string | undefined): void {
+function acceptConfirmation(
+  state: NodeState,
+  who: string,
+  device: string | undefined,
+  reason: string | undefined,
+): void {
   const { fencing, options, nowUs } = state;
-  const said = { ...(device === undefined ? {} : { device }), ...(reason === undefined ? {} : { reason }) };
-  const message = { code: 'operator-confirmed-off', fields: { peer: options.peer, who, ...said } };
+  const details = { ...(device === undefined ? {} : { device }), ...(reason === undefined ? {} : { reason }) };
+  const message = { code: 'operator-confirmed-off', fields: { peer: options.peer, who, ...details } };
   state.effects.push({ type: 'log', level: 'warning', message });
   record(state, {
     by: 'operator',
@@ -106,21 +111,21 @@ function believe(state: NodeState, who: string, device: string | undefined, reas
 }
 
 /** He has insisted: at once, whatever the pause after the last attempt. */
-function strikeNow(state: NodeState): void {
+function attemptNow(state: NodeState): void {
   if (fencePhaseOf(state.fencing) === 'idle') return begin(state, 0);
   wakeAt(state, state.nowUs);
   settleWaiting(state);
 }
 
 /** Whether it is heard or not. */
-const isToEnd = ({ fencing }: NodeState): boolean => fencing.isPeerToEnd || fencing.ordered !== undefined;
+const isFencingDemanded = ({ fencing }: NodeState): boolean => fencing.mustFencePeer || fencing.ordered !== undefined;
 
-const isTarget = (state: NodeState): boolean => isToEnd(state) || isPeerGone(state);
+const isTarget = (state: NodeState): boolean => isFencingDemanded(state) || isPeerGone(state);
 
-const wordEffects = { believe, isGone: isPeerGone, strike: strikeNow };
+const confirmationActions = { believe: acceptConfirmation, isGone: isPeerGone, strike: attemptNow };
 
 export const confirmPeerOff = (state: NodeState, what: ConfirmOff, requestId: number, who: string): void =>
-  confirmOff(state, what, requestId, who, wordEffects);
+  confirmOff(state, what, requestId, who, confirmationActions);
 
 /** `recordPersisted`, whether it worked or not: the alarm about the disk is raised elsewhere. */
 export function fenceRecordWritten(state: NodeState, recordId: number): void {
@@ -141,19 +146,19 @@ const isInCluster = (state: NodeState): boolean => stageOf(state) === 'member' |
 
 /** What is proven stays proven while this node leaves: the daemon that follows it may need it. */
 function giveUpRequest(state: NodeState, phase: FencePhase): void {
-  if (phase === 'waiting' || phase === 'attempting') standDownFencing(state);
+  if (phase === 'waiting' || phase === 'attempting') resetFencing(state);
 }
 
 function settleIdle(state: NodeState): void {
   const { options, fencing } = state;
-  const isIdle = !needsProof(state) || options.unmanaged === true || state.groups.length === 0;
+  const isIdle = !needsProof(state) || options.awaitsCib === true || state.groups.length === 0;
   if (isIdle && fencing.ordered === undefined) return;
   if (stageOf(state) === 'joining') return settleJoining(state);
   if (stageOf(state) !== 'member') return;
-  if (mayFence(state)) return begin(state, isToEnd(state) ? 0 : delayBeforeFirstAttemptMs(state));
+  if (mayFence(state)) return begin(state, isFencingDemanded(state) ? 0 : delayBeforeFirstAttemptMs(state));
   const off = state.fencing.power;
   if (off?.is === 'off') return foundOff(state, off);
-  lookForPower(state);
+  pollPower(state);
   if (hasAlarm(state, 'waiting-for-peer')) return;
   const problem = { code: 'waiting-for-peer', fields: { peer: options.peer } };
   raiseAlarm(state, problem);
@@ -162,7 +167,7 @@ function settleIdle(state: NodeState): void {
 
 /** S7: after a boot the peer is waited for, unless the administrator has said otherwise. */
 function mayFence(state: NodeState): boolean {
-  if (state.peer.presence === 'silent' || isToEnd(state)) return true;
+  if (state.peer.presence === 'silent' || isFencingDemanded(state)) return true;
   // Keepalives that are still addressed to the previous daemon prolong the wait: their sender is alive.
   if (state.fencing.inherited !== undefined && state.nowUs < waitsUntilUs(state)) return false;
   return fencesUnheardPeer(state);
@@ -170,7 +175,7 @@ function mayFence(state: NodeState): boolean {
 
 function settleJoining(state: NodeState): void {
   const off = offWhileJoining(state);
-  if (off === undefined) lookForPower(state);
+  if (off === undefined) pollPower(state);
   else foundOff(state, off);
 }
 
@@ -198,10 +203,10 @@ function begin(state: NodeState, delayMs: number): void {
   step(state, { type: 'needed' });
   endAlarm(state, 'waiting-for-peer');
   wakeAt(state, state.nowUs + delayMs * usPerMs);
-  const code = fencing.isPeerToEnd ? 'fencing-failed-stop' : 'fencing-needed';
+  const code = fencing.mustFencePeer ? 'fencing-failed-stop' : 'fencing-needed';
   const message = { code, fields: { peer: options.peer, delayMs } };
   // An order has been told already.
-  if (believedDevices(state).length > 0 && fencing.ordered === undefined)
+  if (trustedDevices(state).length > 0 && fencing.ordered === undefined)
     state.effects.push({ type: 'log', level: 'warning', message });
   settleWaiting(state);
 }
@@ -209,17 +214,21 @@ function begin(state: NodeState, delayMs: number): void {
 function settleWaiting(state: NodeState): void {
   const { fencing, options } = state;
   // Struck once because an operator insisted; by itself this node still waits for its peer.
-  if (!mayFence(state) && fencing.word?.strikesAfter === undefined) return standDownFencing(state);
-  if (options.fencing === undefined || believedDevices(state).length === 0) return withoutDevice(state);
+  if (!mayFence(state) && fencing.confirmation?.strikesAfter === undefined) return resetFencing(state);
+  if (options.fencing === undefined || trustedDevices(state).length === 0) return withoutDevice(state);
   endAlarm(state, 'fencing-no-device');
   // Devices are being asked because of an operator's word: what they say of the peer comes first.
-  if (state.nowUs < fencing.dueUs || (fencing.word !== undefined && fencing.word.strikesAfter === undefined)) return;
+  if (
+    state.nowUs < fencing.dueUs ||
+    (fencing.confirmation !== undefined && fencing.confirmation.strikesAfter === undefined)
+  )
+    return;
   // An attempt for an earlier silence may still be under way: a device does one thing at a time.
   if (fencing.attempt !== undefined) {
     if (state.nowUs < fencing.attempt.limitUs) return holdUp(state, fencing.attempt.limitUs);
     fencing.attempt = undefined;
   }
-  strike(state);
+  startAttempt(state);
 }
 
 function withoutDevice(state: NodeState): void {
@@ -229,14 +238,14 @@ function withoutDevice(state: NodeState): void {
   state.effects.push({ type: 'log', level: 'critical', message: problem });
 }
 
-function strike(state: NodeState): void {
+function startAttempt(state: NodeState): void {
   const { fencing, options, nowUs } = state;
   const settings = options.fencing;
-  const devices = believedDevices(state);
+  const devices = trustedDevices(state);
   assert(settings !== undefined && devices.length > 0, 'there is a device to fence with');
   const isGone = state.peer.presence !== 'up' && (state.peer.presence !== 'left' || hasLeftResourcesRunning(state));
   assert(
-    isGone || fencing.ordered !== undefined || (fencing.isPeerToEnd && state.peer.presence === 'up'),
+    isGone || fencing.ordered !== undefined || (fencing.mustFencePeer && state.peer.presence === 'up'),
     'S6: only a peer that is gone, says that a stop failed, or was named by somebody is fenced',
   );
   const name = devices[fencing.attempts % devices.length]!;
@@ -293,8 +302,8 @@ function attemptEnded(
   fencing.history.push({ atUs: nowUs, device, action, outcome, who: fencing.ordered?.who });
   if (fencing.history.length > historyMax) fencing.history.shift();
   // As a real Heartbeat says it: for hooks and listeners, nothing depends on it.
-  const words = { node: options.peer, result: isConfirmed ? 'OK' : 'bad' };
-  state.effects.push({ type: 'send', message: messageOf('stonith', words) });
+  const stonithFields = { node: options.peer, result: isConfirmed ? 'OK' : 'bad' };
+  state.effects.push({ type: 'send', message: messageOf('stonith', stonithFields) });
   if (!isConfirmed) return tryAgain(state, attempt, outcome, detail);
   step(state, { type: 'succeeded' });
   record(state, {
@@ -313,7 +322,7 @@ function tryAgain(state: NodeState, { device }: FenceAttempt, outcome: FenceOutc
   const { fencing, options, nowUs } = state;
   fencing.lastFailure = `${device}: ${outcome}${detail === '' ? '' : ` (${detail})`}`;
   step(state, { type: 'failed' });
-  const devices = Math.max(1, believedDevices(state).length);
+  const devices = Math.max(1, trustedDevices(state).length);
   const roundEnded = fencing.attempts % devices === 0;
   const rounds = Math.min(Math.floor(fencing.attempts / devices), 16);
   const backoffUs = roundEnded ? Math.min(backoffFirstUs * 2 ** (rounds - 1), backoffLastUs) : 0;
@@ -336,7 +345,7 @@ function confirmed(state: NodeState): void {
   assert(fencing.unrecorded !== undefined, 'a confirmation is being recorded');
   step(state, { type: 'recorded' });
   useProof(state, fencing.unrecorded);
-  fencing.looks = 0;
+  fencing.powerPolls = 0;
   endAlarm(state, 'fencing-failed');
   endAlarm(state, 'fencing-no-device');
   endAlarm(state, 'waiting-for-peer');

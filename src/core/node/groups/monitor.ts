@@ -315,7 +315,7 @@ function giveUp(state: NodeState, group: GroupState): void {
 /** It is there, hears us, and has not failed with this group itself. */
 export function peerCanTake(state: NodeState, group: GroupState): boolean {
   const { peer } = state;
-  if (peer.presence !== 'up' || !peer.fresh || peer.deafSinceUs !== undefined) return false;
+  if (peer.presence !== 'up' || !peer.fresh || peer.notReceivingSinceUs !== undefined) return false;
   const ownership = peerStatementOf(state, group)?.ownership;
   return peer.report?.stage === 'member' && (ownership === 'stopped' || ownership === 'offered');
 }

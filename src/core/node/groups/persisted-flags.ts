@@ -21,13 +21,13 @@ export function adoptTakenUnfenced(state: NodeState, keys: readonly string[]): v
 export function adoptStopFailedAtPeer(state: NodeState, keys: readonly string[]): void {
   state.persisted.stopFailedAtPeer = keys.join(' ');
   for (const group of state.groups) group.stopFailedAtPeer = keys.includes(group.configuration.key);
-  if (state.options.unmanaged === true) state.stuckUnnamed = keys;
+  if (state.options.awaitsCib === true) state.stuckUnnamed = keys;
 }
 
 /** The configuration is known: what was remembered without one holds for its groups. */
 export function applyDeferredFailedStops(state: NodeState): void {
   const { stuckUnnamed = none } = state;
-  if (stuckUnnamed.length === 0 || state.options.unmanaged === true) return;
+  if (stuckUnnamed.length === 0 || state.options.awaitsCib === true) return;
   for (const group of state.groups) if (stuckUnnamed.includes(group.configuration.key)) group.stopFailedAtPeer = true;
   state.stuckUnnamed = none;
 }

@@ -20,13 +20,13 @@ import { arm } from '../../base/timers.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import type { ResourceConfiguration } from '../../config/configuration.ts';
 import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
-import { type InventoryEntry, type Operation, type OperationResult, saysGone } from '../agents.ts';
+import { type InventoryEntry, isNotRunningResult, type Operation, type OperationResult } from '../agents.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import { factsFor, peerStatementOf } from '../ownership/facts.ts';
 import { effectiveOwner, evidenceForFound } from '../ownership/gate.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import type { ProbeResult } from '../ownership/report-state.ts';
-import { isClassic, type NodeState, stageOf } from '../state.ts';
+import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import { isAddress, releaseAddresses } from './addresses.ts';
 import { isOutdated, sameResource } from './change.ts';
@@ -188,7 +188,7 @@ function decideVerdict(state: NodeState, group: GroupState, probe: Probe): Verdi
 
 /** No configuration names it any more, and it goes on all the same: under another name, or as it is. */
 const survivesRemoval = (state: NodeState, group: GroupState): boolean =>
-  state.options.crm?.keepsRemoved === true || state.options.unmanaged === true || isBeingRenamed(state, group);
+  state.options.crm?.keepsRemoved === true || state.options.awaitsCib === true || isBeingRenamed(state, group);
 
 /** New to a cluster of which this node is all there is: the gate knows whether that is certain. */
 function mayKeepAddedGroup(state: NodeState, group: GroupState): boolean {
@@ -231,8 +231,8 @@ function winsTieBreak(
 /** False: the gate does not permit it, or not yet. */
 function tryKeep(state: NodeState, group: GroupState, probe: Probe): boolean {
   const evidence = evidenceForFound(
-    factsFor(state, group, isClassic(state) && isGivingAway(state, group)),
-    !isClassic(state),
+    factsFor(state, group, isHeartbeat3Peer(state) && isGivingAway(state, group)),
+    !isHeartbeat3Peer(state),
   );
   if (!evidence.ok) return false;
   const key = group.configuration.key;
@@ -377,7 +377,8 @@ function countsAsRunning({ configuration, probe }: GroupState, index: number, re
   const resource = configuration.resources[index]!;
   if (probe?.unproven.includes(index) === true) return true;
   // No stop follows in these cases, so a probe that fails or times out must not count as "stopped".
-  if (probe?.followsFailedStop === true || (probe?.wasUnmanaged === true && probe.recorded)) return !saysGone(result);
+  if (probe?.followsFailedStop === true || (probe?.wasUnmanaged === true && probe.recorded))
+    return !isNotRunningResult(result);
   if (isAddress(resource)) return outcome !== 'not-running';
   if (outcome === 'failed') return resource.kind !== 'script' && failedButActiveCodes.has(exitCode ?? 0);
   return outcome === 'running';

@@ -20,7 +20,7 @@ import { arm, disarm } from '../../base/timers.ts';
 import { compareText } from '../../base/types.ts';
 import type { GroupConfiguration, ResourceConfiguration } from '../../config/configuration.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
-import { ownMeaningChanged } from '../membership/configuration-difference.ts';
+import { ownConfigurationChanged } from '../membership/configuration-difference.ts';
 import { mayRunAtPeer } from '../ownership/facts.ts';
 import { unpublished } from '../ownership/ownership-record.ts';
 import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
@@ -78,7 +78,7 @@ export function reconfigure(state: NodeState, settings: NodeSettings): void {
     armPeriodicAnnounce(state);
   }
   changePingNodes(state, settings.reach);
-  ownMeaningChanged(state);
+  ownConfigurationChanged(state);
   if (stageOf(state) === 'joining' && state.waitMs === before.initdeadMs) {
     state.waitMs = settings.initdeadMs;
     arm(state.timers, 'wait', waitsUntilUs(state));
@@ -91,7 +91,7 @@ export function reconfigure(state: NodeState, settings: NodeSettings): void {
 export function settleResources(state: NodeState): void {
   const stage = stageOf(state);
   // Without a configuration nothing says that what runs is to stop.
-  if ((stage !== 'member' && stage !== 'joining') || state.options.unmanaged === true) return;
+  if ((stage !== 'member' && stage !== 'joining') || state.options.awaitsCib === true) return;
   settleRemoved(state);
   let context: ListContext | undefined;
   const differs = listsDifferFromPeer(state);

@@ -46,7 +46,7 @@ export function settleGroups(state: NodeState, manager: Manager): void {
 /** Both nodes agree again that only we hold it, and the peer has read that we do: it is ours like any other from now on. */
 function settleTakenUnfenced(state: NodeState, group: GroupState): void {
   const { peer } = state;
-  if (peer.presence !== 'up' || !peer.fresh || peer.deafSinceUs !== undefined) return;
+  if (peer.presence !== 'up' || !peer.fresh || peer.notReceivingSinceUs !== undefined) return;
   if (!peerHasAcknowledgedHold(state, group)) return;
   if (!knowsPeerLists(state)) return;
   if (group.isShared || !isHeld(competingPeerStatement(state, group)?.ownership ?? 'stopped'))

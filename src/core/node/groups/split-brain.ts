@@ -10,14 +10,14 @@
 
 import { compareText, usPerMs } from '../../base/types.ts';
 import { declarationGraceMs } from '../heartbeat3-state.ts';
-import { isLinkOneWay } from '../membership/deafness.ts';
+import { isLinkOneWay } from '../membership/one-way-link.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { unpublished } from '../ownership/ownership-record.ts';
 import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import type { GroupStatement } from '../ownership/report-state.ts';
 import { betterReach, freezeReach, thawReach } from '../ping/reach.ts';
 import type { NodeState } from '../state.ts';
-import { isClassic } from '../state.ts';
+import { isHeartbeat3Peer } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import { announceAddresses, isAddress, releaseAddresses } from './addresses.ts';
 import { sendToGroup, stopGroup } from './group-driver.ts';
@@ -91,15 +91,15 @@ export const peerHasAcknowledgedHold = ({ peer }: NodeState, { heldAtVersion }: 
 
 /** In crm mode only the configuration says what is a clone: until it is known, only what was taken on silence is in dispute. */
 function mayBeOnBoth({ options }: NodeState, { isShared, takenUnfenced }: GroupState): boolean {
-  return isShared || (options.unmanaged === true && !takenUnfenced);
+  return isShared || (options.awaitsCib === true && !takenUnfenced);
 }
 
 function mustYield(state: NodeState, group: GroupState, peerStatement: GroupStatement): boolean {
-  if (isClassic(state)) return mustYieldToHeartbeat(state);
+  if (isHeartbeat3Peer(state)) return mustYieldToHeartbeat(state);
   // What is only being started is not started any further; what runs goes on where both took it on silence.
   if (peerStatement.ownership === 'stopFailed')
     return group.takenUnfenced && (!peerStatement.takenUnfenced || group.ownership === 'starting');
-  if (state.peer.deafSinceUs !== undefined) return isLinkOneWay(state);
+  if (state.peer.notReceivingSinceUs !== undefined) return isLinkOneWay(state);
   // Until it has read our claim, what it says may be older than that, and the two of us would answer different questions.
   if (!peerHasAcknowledgedHold(state, group)) return false;
   if (group.takenUnfenced !== peerStatement.takenUnfenced) return group.takenUnfenced;
@@ -114,11 +114,11 @@ function mustYield(state: NodeState, group: GroupState, peerStatement: GroupStat
  */
 function isHeldBehindOneWayLink(state: NodeState, group: GroupState): boolean {
   const { peer } = state;
-  if (peer.presence !== 'up' || peer.fresh || peer.deafSinceUs === undefined) return false;
+  if (peer.presence !== 'up' || peer.fresh || peer.notReceivingSinceUs === undefined) return false;
   const ownState = group.ownership;
   if ((ownState !== 'starting' && ownState !== 'running') || !isLinkOneWay(state)) return false;
   const { key: own, rivals: exclusiveKeys = [] } = group.configuration;
-  return (peer.overheard?.groups ?? []).some(
+  return (peer.latestReport?.groups ?? []).some(
     (peerStatement) =>
       (peerStatement.ownership === 'starting' || peerStatement.ownership === 'running') &&
       (peerStatement.key === own ||
@@ -162,7 +162,7 @@ function beginDispute(state: NodeState, group: GroupState): void {
 
 /** Since when the two went separate ways; a peer that only did not hear us was never silent here. */
 function contactLostUs({ peer, nowUs }: NodeState): number {
-  return peer.silentSinceUs > 0 ? Math.min(peer.silentSinceUs, nowUs) : (peer.deafSinceUs ?? nowUs);
+  return peer.silentSinceUs > 0 ? Math.min(peer.silentSinceUs, nowUs) : (peer.notReceivingSinceUs ?? nowUs);
 }
 
 /** The keeper's last act: everybody who learned the other node's hardware address learns ours. */
@@ -171,7 +171,7 @@ function endDispute(state: NodeState, group: GroupState, stillHeldByPeer: boolea
   group.disputedSinceUs = undefined;
   // A peer that has not read our claim has not given way to it: it may start the group again at any time.
   const isActiveHere = group.ownership === 'starting' || group.ownership === 'running';
-  if (!isActiveHere || isClassic(state) || peerHasAcknowledgedHold(state, group)) group.takenUnfenced = false;
+  if (!isActiveHere || isHeartbeat3Peer(state) || peerHasAcknowledgedHold(state, group)) group.takenUnfenced = false;
   const fields = {
     group: group.configuration.key,
     keeper: group.ownership === 'running' ? state.options.self : state.options.peer,

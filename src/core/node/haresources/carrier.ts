@@ -11,11 +11,11 @@ import type { GroupState } from '../groups/group-state.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { lostForUs } from '../ping/carrier-state.ts';
-import { outlookFor, servedHere } from '../ping/carrier-view.ts';
+import { reachabilityFor, servedHere } from '../ping/carrier-view.ts';
 import { settleCutOff } from '../ping/cut-off.ts';
 import { livePingNodes } from '../ping/ping-nodes.ts';
 import { peerReach } from '../ping/reach.ts';
-import { isClassic, type NodeState, stageOf } from '../state.ts';
+import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { askStandby } from './handover.ts';
 
 const askAgainUs = 10 * usPerSecond;
@@ -23,13 +23,13 @@ const askAgainUs = 10 * usPerSecond;
 /** Called after every event. */
 export function settleCarrier(state: NodeState): void {
   const { carrier } = state;
-  if (carrier.outlook === undefined) return;
+  if (carrier.reachability === undefined) return;
   noteTimes(state);
   settleCutOff(state);
   const lost = state.groups.filter((group) => group.ownership === 'running' && carrier.lostSinceUs.has(keyOf(group)));
   const due = lost.filter((group) => state.nowUs >= dueUsOf(state, group));
   if (due.length > 0 && !isHandingOver(state)) give(state, due);
-  for (const group of state.groups) sayUnreachable(state, group, lost.includes(group));
+  for (const group of state.groups) updateUnreachableAlarm(state, group, lost.includes(group));
   armNext(state, lost);
 }
 
@@ -54,10 +54,10 @@ function isReady(state: NodeState): boolean {
   const { peer } = state;
   return (
     stageOf(state) === 'member' &&
-    !isClassic(state) &&
+    !isHeartbeat3Peer(state) &&
     peer.presence === 'up' &&
     peer.fresh &&
-    peer.deafSinceUs === undefined &&
+    peer.notReceivingSinceUs === undefined &&
     peer.report?.stage === 'member'
   );
 }
@@ -93,13 +93,13 @@ function give(state: NodeState, groups: readonly GroupState[]): void {
   askStandby(state, 'all', 'carrier', undefined, keys);
   if (!isHandingOver(state)) return;
   state.carrier.askAgainUs = state.nowUs + askAgainUs;
-  const { device } = outlookFor(state, keys[0]!)!;
+  const { device } = reachabilityFor(state, keys[0]!)!;
   const fields = { groups: keys.join(' '), device, peer: state.options.peer };
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'carrier-gives', fields } });
 }
 
 /** It runs here, no client reaches it, and it goes nowhere. */
-function sayUnreachable(state: NodeState, group: GroupState, isLost: boolean): void {
+function updateUnreachableAlarm(state: NodeState, group: GroupState, isLost: boolean): void {
   const key = keyOf(group);
   const sinceUs = state.carrier.lostSinceUs.get(key);
   const isStuck = isLost && sinceUs !== undefined && state.nowUs >= sinceUs + lostForUs && !isHandingOver(state);
@@ -111,7 +111,7 @@ function sayUnreachable(state: NodeState, group: GroupState, isLost: boolean): v
   const dueUs = dueUsOf(state, group);
   if (state.nowUs < dueUs && dueUs <= state.nowUs + lostForUs) return;
   if (hasAlarm(state, 'address-unreachable', key)) return;
-  const { device } = outlookFor(state, key)!;
+  const { device } = reachabilityFor(state, key)!;
   const problem = { code: 'address-unreachable', fields: { group: key, device, peer: state.options.peer } };
   raiseAlarm(state, problem, key);
   state.effects.push({ type: 'log', level: 'critical', message: problem });

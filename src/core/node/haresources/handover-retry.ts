@@ -6,8 +6,8 @@
 import { pauseAfterWaiting } from '../../base/back-off.ts';
 import { arm } from '../../base/timers.ts';
 import { usPerMs, usPerSecond } from '../../base/types.ts';
-import { isClassic, type NodeState } from '../state.ts';
-import { sayDoneForNothing } from './heartbeat3/unfinished.ts';
+import { isHeartbeat3Peer, type NodeState } from '../state.ts';
+import { sendUnblockingDone } from './heartbeat3/unfinished.ts';
 
 /** A request that has no answer after this time has failed, as in Heartbeat. */
 export const askGiveUpUs = 10 * usPerSecond;
@@ -18,7 +18,7 @@ const askHeartbeatForUs = 60 * usPerSecond;
 
 export function armAskAgain(state: NodeState): void {
   const waitedUs = state.nowUs - (state.handover?.startedUs ?? state.nowUs);
-  const pauseUs = isClassic(state) ? askHeartbeatAgainUs : pauseAfterWaiting(waitedUs, askAgainUs);
+  const pauseUs = isHeartbeat3Peer(state) ? askHeartbeatAgainUs : pauseAfterWaiting(waitedUs, askAgainUs);
   arm(state.timers, 'handover again', state.nowUs + pauseUs);
 }
 
@@ -30,11 +30,11 @@ export function warnOfIgnoredRequest({ handover, nowUs, options, effects }: Node
 }
 
 /** Called when a request to a real Heartbeat times out. Returns true if it gets more time. */
-export function goesOnAsking(state: NodeState): boolean {
+export function extendRequest(state: NodeState): boolean {
   const { handover, nowUs } = state;
   if (handover === undefined || state.handoverPhase.value !== 'asking') return false;
   if (nowUs >= handover.startedUs + askHeartbeatForUs) return false;
-  sayDoneForNothing(state);
+  sendUnblockingDone(state);
   arm(state.timers, 'handover limit', nowUs + askGiveUpUs);
   return true;
 }

@@ -9,7 +9,7 @@ import type { Problem } from '../../base/result.ts';
 import { arm, disarm } from '../../base/timers.ts';
 import { compareText, type NodeName, usPerMs, usPerSecond } from '../../base/types.ts';
 import { messageOf, textOf } from '../../transport/codec/message.ts';
-import { tellGiving } from '../cluster-events.ts';
+import { emitGiveIp } from '../cluster-events.ts';
 import type { NodeEvent } from '../events.ts';
 import type { StandbyScope } from '../groups/command-types.ts';
 import { findGroup } from '../groups/find-group.ts';
@@ -19,25 +19,25 @@ import { isHandingOver, isInHandover } from '../groups/handover-phase.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { isInTransition, isOffered, type OwnershipState } from '../ownership/ownership-state.ts';
 import { isStepFull } from '../pace.ts';
-import { isClassic, type NodeState, stageOf } from '../state.ts';
-import { holdsEmptyClass } from './claim.ts';
-import { mayFailBack, noteFetched } from './going-home.ts';
+import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
+import { mayFailBack, noteFetched } from './failback.ts';
 import { type HandoverEvent, handoverMachine } from './handover-machine.ts';
-import { armAskAgain, askGiveUpUs, goesOnAsking, warnOfIgnoredRequest } from './handover-retry.ts';
+import { armAskAgain, askGiveUpUs, extendRequest, warnOfIgnoredRequest } from './handover-retry.ts';
 import { askedGroups, cannotNarrow, groupsInScope } from './handover-scope.ts';
 import { deferStandby, resumeStandby, takeRequest } from './heartbeat3/deferred-standby.ts';
 import {
   cannotGive,
   canTake,
-  classicDone,
   givenByPeer,
   groupsToGive,
   groupsToTake,
   noteHanded,
   noteTakingEnded,
+  receiveHeartbeat3Done,
   takenByPeer,
 } from './heartbeat3/handover.ts';
 import { noteUnfinished, settleUnfinished } from './heartbeat3/unfinished.ts';
+import { holdsEmptyClass } from './held-classes.ts';
 
 /** Scripts may take long; heartbeat allows an hour as well. */
 const handingGiveUpUs = 3600 * usPerSecond;
@@ -61,7 +61,7 @@ export function askStandby(
     if (requestId !== undefined) state.effects.push({ type: 'reply', requestId, ok: false, problem, final: true });
     return;
   }
-  const given = isClassic(state) ? groupsToGive(state, scope) : givableGroups(state, scope, only);
+  const given = isHeartbeat3Peer(state) ? groupsToGive(state, scope) : givableGroups(state, scope, only);
   const keys = given.map((group) => group.configuration.key);
   state.handover = { reason, scope, keys, requestId, startedUs: state.nowUs, moving: false };
   step(state, { type: 'ask' });
@@ -70,11 +70,11 @@ export function askStandby(
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'handover-asked', fields } });
   if (requestId !== undefined) state.effects.push({ type: 'reply', requestId, ok: true, final: false });
   // It has agreed to an earlier one, and still waits to hear that something is its own.
-  if (isClassic(state) && state.peer.classic.waitsForDone) {
-    state.peer.classic.waitsForDone = false;
+  if (isHeartbeat3Peer(state) && state.peer.heartbeat3.waitsForDone) {
+    state.peer.heartbeat3.waitsForDone = false;
     return peerAgrees(state);
   }
-  sayAsk(state, 'me');
+  sendAskResources(state, 'me');
   armAskAgain(state);
   arm(state.timers, 'handover limit', state.nowUs + askGiveUpUs);
 }
@@ -87,16 +87,16 @@ export function handoverMessage(state: NodeState, event: MessageEvent): void {
   if (info === 'other' && state.handoverPhase.value === 'asking') peerAgrees(state);
   if (info === 'no' && state.handoverPhase.value === 'asking')
     finish(state, { type: 'refused' }, { code: 'peer-refused', fields: { peer: state.options.peer } });
-  if (info === 'done' && isClassic(state)) classicDone(state, event);
+  if (info === 'done' && isHeartbeat3Peer(state)) receiveHeartbeat3Done(state, event);
 }
 
 export function handoverTimer(state: NodeState, name: string): void {
   if (name === 'handover again' && state.handoverPhase.value === 'asking') {
-    if (isClassic(state)) warnOfIgnoredRequest(state);
-    sayAsk(state, 'me');
+    if (isHeartbeat3Peer(state)) warnOfIgnoredRequest(state);
+    sendAskResources(state, 'me');
     armAskAgain(state);
   }
-  if (name === 'handover limit' && isClassic(state) && goesOnAsking(state)) return;
+  if (name === 'handover limit' && isHeartbeat3Peer(state) && extendRequest(state)) return;
   if (name === 'handover limit')
     finish(state, { type: 'timeout' }, { code: 'handover-timeout', fields: { peer: state.options.peer } });
 }
@@ -119,7 +119,7 @@ export function settleHandover(state: NodeState): void {
 /** auto_failback on: the peer is back and well, and we hold what is its own. Once for each time it comes back. */
 export function settleFailback(state: NodeState): void {
   const { peer } = state;
-  if (!peer.failbackDue || peer.presence !== 'up' || !peer.fresh || peer.deafSinceUs !== undefined) return;
+  if (!peer.failbackDue || peer.presence !== 'up' || !peer.fresh || peer.notReceivingSinceUs !== undefined) return;
   if (stageOf(state) !== 'member' || peer.report?.stage !== 'member' || isHandingOver(state)) return;
   if (state.groups.some((group) => isInTransition(group.ownership) || group.disputedSinceUs !== undefined)) return;
   if (!mayFailBack(state)) return;
@@ -127,7 +127,7 @@ export function settleFailback(state: NodeState): void {
   state.reach.fetched = false;
   state.carrier.fetched = false;
   if (!state.options.autoFailback) return;
-  const empty = isClassic(state) && holdsEmptyClass(state, 'theirs');
+  const empty = isHeartbeat3Peer(state) && holdsEmptyClass(state, 'theirs');
   if (givableGroups(state, 'foreign').length > 0 || empty) askStandby(state, 'foreign', 'failback', undefined);
 }
 
@@ -150,7 +150,7 @@ function cannotHandOver(state: NodeState, scope: StandbyScope, only?: readonly s
   if (state.peer.presence !== 'up') return { code: 'peer-not-there', fields };
   if (!state.peer.fresh || state.peer.report?.stage !== 'member') return { code: 'peer-not-ready', fields };
   if (state.groups.some((group) => isInTransition(group.ownership))) return { code: 'transition-in-progress', fields };
-  if (isClassic(state)) return cannotGive(state, scope);
+  if (isHeartbeat3Peer(state)) return cannotGive(state, scope);
   const held = groupsInScope(state, scope, only).filter((group) => group.ownership === 'running');
   if (held.length === 0) return { code: 'nothing-to-give', fields };
   if (held.every(({ unmanaged }) => unmanaged !== undefined)) return { code: 'only-unmanaged', fields };
@@ -166,17 +166,17 @@ function cannotHandOver(state: NodeState, scope: StandbyScope, only?: readonly s
 /** Both asked at once: the lower node name goes on, the other takes. A real Heartbeat always goes on. */
 function peerAsks(state: NodeState, event: MessageEvent, named: readonly string[]): void {
   const scope = scopeOf(event);
-  const keys = isClassic(state) ? groupsToTake(state, scope).map((group) => group.configuration.key) : named;
-  const fresh = isClassic(state)
+  const keys = isHeartbeat3Peer(state) ? groupsToTake(state, scope).map((group) => group.configuration.key) : named;
+  const fresh = isHeartbeat3Peer(state)
     ? canTake(state, scope)
     : Number.parseInt(textOf(event.message, 'pbto') ?? '0', 16) === state.generation;
-  const peerFirst = isClassic(state) || compareText(state.options.self, state.options.peer) > 0;
+  const peerFirst = isHeartbeat3Peer(state) || compareText(state.options.self, state.options.peer) > 0;
   const crossing = state.handoverPhase.value === 'asking' && peerFirst;
   // Nothing moves in the peer's handover, so an operator's request follows it and does not fail.
-  const postponed = crossing && fresh && keys.length === 0 && isClassic(state) ? takeRequest(state) : undefined;
+  const postponed = crossing && fresh && keys.length === 0 && isHeartbeat3Peer(state) ? takeRequest(state) : undefined;
   if (crossing) finish(state, { type: 'refused' }, { code: 'peer-asked-first', fields: { peer: state.options.peer } });
   if (state.handoverPhase.value === 'asking' || state.handoverPhase.value === 'releasing') return;
-  const something = keys.length > 0 || isClassic(state);
+  const something = keys.length > 0 || isHeartbeat3Peer(state);
   const willing = fresh && stageOf(state) === 'member' && state.hostReady && something;
   if (willing && state.handoverPhase.value === 'idle') {
     state.handover = { reason: 'peer', scope, keys, requestId: undefined, startedUs: state.nowUs, moving: false };
@@ -186,7 +186,7 @@ function peerAsks(state: NodeState, event: MessageEvent, named: readonly string[
     arm(state.timers, 'handover limit', state.nowUs + askGiveUpUs);
   }
   if (postponed !== undefined) askStandby(state, postponed.scope, 'standby', postponed.requestId);
-  if (willing || !isClassic(state)) return sayAsk(state, willing ? 'other' : 'no');
+  if (willing || !isHeartbeat3Peer(state)) return sendAskResources(state, willing ? 'other' : 'no');
   // It keeps everything when nobody answers.
   const fields = { peer: state.options.peer, scope };
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'handover-not-taken', fields } });
@@ -215,7 +215,7 @@ function stopToGive(state: NodeState, keys: readonly string[]): void {
   for (; at < keys.length && !mayWait(); at++) {
     const group = findGroup(state, keys[at]);
     if (group?.ownership !== 'running') continue;
-    tellGiving(state, group.key);
+    emitGiveIp(state, group.key);
     stopGroup(state, group, 'offered');
   }
   if (state.handover !== undefined) state.handover.yetToStop = at < keys.length ? keys.slice(at) : undefined;
@@ -225,13 +225,16 @@ function settleReleasing(state: NodeState, groups: readonly GroupState[]): void 
   if (state.handover?.yetToStop !== undefined) stopToGive(state, state.handover.yetToStop);
   if (state.handover?.yetToStop !== undefined) return;
   if (groups.some((group) => group.ownership === 'stopping' || group.ownership === 'unknown')) return;
-  const stuck = groups.find((group) => group.ownership === 'stopFailed');
-  if (stuck !== undefined) {
-    if (isClassic(state)) noteUnfinished(state);
+  const stopFailed = groups.find((group) => group.ownership === 'stopFailed');
+  if (stopFailed !== undefined) {
+    if (isHeartbeat3Peer(state)) noteUnfinished(state);
     finish(
       state,
       { type: 'failed' },
-      { code: 'group-stop-failed', fields: { group: stuck.configuration.key, reason: stuck.lastFailure ?? '' } },
+      {
+        code: 'group-stop-failed',
+        fields: { group: stopFailed.configuration.key, reason: stopFailed.lastFailure ?? '' },
+      },
     );
     return;
   }
@@ -240,12 +243,12 @@ function settleReleasing(state: NodeState, groups: readonly GroupState[]): void 
     type: 'record',
     record: { kind: 'handoverReleased', us: state.nowUs, from: state.options.self },
   });
-  sayAsk(state, 'done');
-  if (isClassic(state) && state.handover !== undefined) noteHanded(state, state.handover.scope);
+  sendAskResources(state, 'done');
+  if (isHeartbeat3Peer(state) && state.handover !== undefined) noteHanded(state, state.handover.scope);
 }
 
 function settleHanding(state: NodeState, groups: readonly GroupState[]): void {
-  if (isClassic(state)) return settleClassicHanding(state, groups);
+  if (isHeartbeat3Peer(state)) return settleHeartbeat3Handing(state, groups);
   // Start-failed here: it has come back already, and did not start here either.
   if (groups.some((group) => group.ownership === 'offered')) return;
   const states = groups.map((group) => peerStatementOf(state, group)?.ownership ?? 'stopped');
@@ -260,7 +263,7 @@ function settleHanding(state: NodeState, groups: readonly GroupState[]): void {
     );
 }
 
-function settleClassicHanding(state: NodeState, groups: readonly GroupState[]): void {
+function settleHeartbeat3Handing(state: NodeState, groups: readonly GroupState[]): void {
   const outcome = takenByPeer(state, groups);
   if (outcome === 'taken') finish(state, { type: 'taken' }, undefined);
   const fields = { group: groups[0]?.configuration.key ?? '', peer: state.options.peer };
@@ -270,9 +273,10 @@ function settleClassicHanding(state: NodeState, groups: readonly GroupState[]): 
 function settleTaking(state: NodeState, groups: readonly GroupState[]): void {
   const { handover } = state;
   if (handover === undefined) return;
-  if (groups.length === 0 && !givenByPeer(state, handover.scope)) return settleClassicTaking(state, handover, groups);
+  if (groups.length === 0 && !givenByPeer(state, handover.scope))
+    return settleHeartbeat3Taking(state, handover, groups);
   if (groups.every((group) => group.ownership === 'running')) {
-    sayAsk(state, 'done');
+    sendAskResources(state, 'done');
     finish(state, { type: 'taken' }, undefined);
     return;
   }
@@ -280,12 +284,12 @@ function settleTaking(state: NodeState, groups: readonly GroupState[]): void {
   const unable = groups.find((group) => group.ownership === 'startFailed' || group.ownership === 'stopFailed');
   if (unable !== undefined) {
     const fields = { group: unable.configuration.key, reason: unable.lastFailure ?? '' };
-    if (isClassic(state) && groups.some((group) => isInTransition(group.ownership))) return;
-    if (isClassic(state)) sayAsk(state, 'done');
+    if (isHeartbeat3Peer(state) && groups.some((group) => isInTransition(group.ownership))) return;
+    if (isHeartbeat3Peer(state)) sendAskResources(state, 'done');
     finish(state, { type: 'failed' }, { code: 'group-start-failed', fields });
     return;
   }
-  if (isClassic(state)) return settleClassicTaking(state, handover, groups);
+  if (isHeartbeat3Peer(state)) return settleHeartbeat3Taking(state, handover, groups);
   const states = groups.map((group) => peerStatementOf(state, group)?.ownership ?? 'stopped');
   if (!handover.moving && states.some((ownership) => ownership !== 'running')) {
     handover.moving = true;
@@ -297,7 +301,7 @@ function settleTaking(state: NodeState, groups: readonly GroupState[]): void {
 }
 
 /** A real Heartbeat is not stable while it gives; stable again without having said `done`, it has given up. */
-function settleClassicTaking(state: NodeState, handover: Handover, groups: readonly GroupState[]): void {
+function settleHeartbeat3Taking(state: NodeState, handover: Handover, groups: readonly GroupState[]): void {
   const isStable = state.peer.report?.stage === 'member';
   if (!isStable && !handover.moving) {
     handover.moving = true;
@@ -350,7 +354,7 @@ function recordRequest(state: NodeState, reason: 'standby' | 'failback', from: N
   state.effects.push({ type: 'record', record: { kind: 'handoverRequested', us: state.nowUs, reason, from, to } });
 }
 
-function sayAsk(state: NodeState, info: 'me' | 'other' | 'no' | 'done'): void {
+function sendAskResources(state: NodeState, info: 'me' | 'other' | 'no' | 'done'): void {
   const { handover } = state;
   const fields = { rsc_hold: handover?.scope ?? 'all', info, pbask: handover?.keys.join(' ') ?? '' };
   state.effects.push({ type: 'send', message: messageOf('ask_resources', fields) });

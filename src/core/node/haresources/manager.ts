@@ -10,7 +10,7 @@ import { evidenceFor } from '../ownership/gate.ts';
 import { isOffered } from '../ownership/ownership-state.ts';
 import { isStepFull } from '../pace.ts';
 import { isTooCutOffFor } from '../ping/carrier-view.ts';
-import { isClassic, type NodeState, stageOf } from '../state.ts';
+import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { settleCarrier } from './carrier.ts';
 import { askStandby, settleFailback, settleHandover } from './handover.ts';
 import { settleFailedClass } from './heartbeat3/failure.ts';
@@ -37,7 +37,7 @@ export const haresources: Manager = {
     if (group.ownership !== 'stopped' || !isReadyToStart(state, group)) return;
     const evidence = evidenceFor(factsFor(state, group, isPromised(state, group)));
     if (!evidence.ok || isTooCutOffFor(state, evidence.value)) return;
-    if (isNowOrNever(state, group) || !isStepFull(state)) startGroup(state, group, evidence.value);
+    if (mustStartNow(state, group) || !isStepFull(state)) startGroup(state, group, evidence.value);
   },
   decisionSummary: (state) => String(isHandingOver(state)),
   operationFinished: () => {},
@@ -63,13 +63,14 @@ export const haresources: Manager = {
 };
 
 /** An offer ends when it has been read, an operator's word with the next report, and a real Heartbeat counts by classes. */
-function isNowOrNever(state: NodeState, group: GroupState): boolean {
-  if (isClassic(state) || group.confirmedStoppedBy !== undefined) return true;
+function mustStartNow(state: NodeState, group: GroupState): boolean {
+  if (isHeartbeat3Peer(state) || group.confirmedStoppedBy !== undefined) return true;
   return state.peer.presence === 'up' && isOffered(peerStatementOf(state, group)?.ownership ?? 'stopped');
 }
 
 /** What is on its way to a real Heartbeat is not started again here while it is: its permission is our `done`. */
-const isPromised = (state: NodeState, group: GroupState): boolean => isClassic(state) && isGivingAway(state, group);
+const isPromised = (state: NodeState, group: GroupState): boolean =>
+  isHeartbeat3Peer(state) && isGivingAway(state, group);
 
 /** An offer ends when the peer has read it: it runs the group now, or it did not want it. */
 function settleOffer(state: NodeState, group: GroupState): void {

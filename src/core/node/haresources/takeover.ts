@@ -12,7 +12,7 @@ import type { PendingTakeover } from '../groups/group-state.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';
 import { replyToCommand } from '../manager.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
-import { isClassic, type NodeState, stageOf } from '../state.ts';
+import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { cannotNarrow, groupsInScope } from './handover-scope.ts';
 export const takeoverLimitUs = 3600 * usPerSecond;
 /** A peer that is busy with something else does not answer. A real Heartbeat takes its time over each request. */
@@ -26,12 +26,12 @@ export function settleTakeoverRequest(state: NodeState): void {
   if (pending === undefined) return;
   const { peer } = state.options;
   const groups = state.groups.filter((group) => setOf(pending.keys).has(group.key));
-  const stuck = groups.find((group) => peerStatementOf(state, group)?.ownership === 'stopFailed');
+  const stopFailed = groups.find((group) => peerStatementOf(state, group)?.ownership === 'stopFailed');
   if (groups.every((group) => group.ownership === 'running')) answerTakeover(state, undefined);
   else if (groups.some((group) => group.ownership === 'startFailed'))
     answerTakeover(state, { code: 'group-start-failed', fields: { group: pending.keys.join(' '), reason: '' } });
-  else if (stuck !== undefined)
-    answerTakeover(state, { code: 'peer-stop-failed', fields: { group: stuck.configuration.key, peer } });
+  else if (stopFailed !== undefined)
+    answerTakeover(state, { code: 'peer-stop-failed', fields: { group: stopFailed.configuration.key, peer } });
   else if (state.nowUs >= pending.limitUs) answerTakeover(state, { code: 'handover-timeout', fields: { peer } });
   else askAgain(state, pending);
 }
@@ -43,7 +43,7 @@ function askAgain(state: NodeState, pending: PendingTakeover): void {
     return answerTakeover(state, { code: 'handover-timeout', fields: { peer: state.options.peer } });
   state.effects.push({ type: 'send', message: again.question });
   const waitedUs = state.nowUs - (again.untilUs - askedForUs);
-  const pauseUs = isClassic(state) ? askHeartbeatAgainUs : pauseAfterWaiting(waitedUs, askAgainUs);
+  const pauseUs = isHeartbeat3Peer(state) ? askHeartbeatAgainUs : pauseAfterWaiting(waitedUs, askAgainUs);
   pending.again = { ...again, atUs: Math.min(state.nowUs + pauseUs, again.untilUs) };
   arm(state.timers, 'takeover again', pending.again.atUs);
 }

@@ -14,8 +14,8 @@ import { parseDecimalNumber } from '../../transport/codec/bytes.ts';
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
 import type { NodeEvent } from '../events.ts';
 import type { NodeState } from '../state.ts';
-import type { ConfigurationDifference, MeaningExchange } from './exchange-state.ts';
-import { createMeaningExchange } from './exchange-state.ts';
+import type { ConfigurationDifference, ConfigurationExchange } from './exchange-state.ts';
+import { createConfigurationExchange } from './exchange-state.ts';
 
 /** In `pbcaps` of whoever answers `pbask`. */
 export const configurationCapability = 'configuration';
@@ -61,14 +61,14 @@ export function configurationMessage(state: NodeState, { message }: Extract<Node
 }
 
 /** A reload: what the peer has told stays true, and is compared with other lines of our own. */
-export function ownMeaningChanged({ exchange, options }: NodeState): void {
+export function ownConfigurationChanged({ exchange, options }: NodeState): void {
   if (exchange.theirs === undefined) return;
   exchange.difference = differenceOf(options.configurationMeaning, exchange.theirs);
 }
 
-function forget(exchange: MeaningExchange): void {
+function forget(exchange: ConfigurationExchange): void {
   const { answers } = exchange;
-  Object.assign(exchange, createMeaningExchange(), { answers });
+  Object.assign(exchange, createConfigurationExchange(), { answers });
 }
 
 function ask(state: NodeState): void {

@@ -6,7 +6,7 @@ export interface ConfigurationDifference {
   readonly onlyThere: readonly string[];
 }
 
-export interface MeaningExchange {
+export interface ConfigurationExchange {
   /** Digest of the peer's that is asked about, as its keepalive carries it; empty while there is no difference. */
   digest: string;
   /** Our own digest when that began. */
@@ -24,7 +24,7 @@ export interface MeaningExchange {
   answers: { sinceUs: Microseconds; count: number };
 }
 
-export function createMeaningExchange(): MeaningExchange {
+export function createConfigurationExchange(): ConfigurationExchange {
   return {
     digest: '',
     own: '',

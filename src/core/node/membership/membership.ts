@@ -9,17 +9,17 @@ import { type Message, textOf } from '../../transport/codec/message.ts';
 import { isShortStatus } from '../../transport/codec/short-status.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
-import { peerIsAnother } from '../fencing/order.ts';
-import { standDownFencing } from '../fencing/workflow.ts';
+import { endOrderOnPeerReturn } from '../fencing/order.ts';
+import { resetFencing } from '../fencing/workflow.ts';
 import { forgetPeerReports, peerStatementOf } from '../ownership/facts.ts';
 import { decodeReport } from '../ownership/report.ts';
 import type { Report } from '../ownership/report-state.ts';
 import { noteUnmanagedIn, unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
-import { isClassic, type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
+import { isHeartbeat3Peer, type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { followDifference } from './configuration-difference.ts';
-import { readHearing } from './deafness.ts';
-import { sendToLife } from './life.ts';
-import { isRefusedHere } from './refused-life.ts';
+import { readPeerVisibility } from './one-way-link.ts';
+import { sendToMembership } from './stage.ts';
+import { isRefusedHere } from './stale-incarnation.ts';
 
 type EventOf<Type extends NodeEvent['type']> = Extract<NodeEvent, { type: Type }>;
 
@@ -30,11 +30,11 @@ export function peerHeard(state: NodeState, event: EventOf<'peerHeard'>): void {
   if (event.generation !== peer.generation || event.uuid !== peer.uuid) forgetPeerReports(state);
   // What it said before the silence may no longer hold.
   peer.fresh = false;
-  peer.classic = { ...peer.classic, knowsUsSince: undefined, nodesAskedUs: undefined, firstAskedUs: undefined };
-  peerIsAnother(state);
-  standDownFencing(state);
+  peer.heartbeat3 = { ...peer.heartbeat3, knowsUsSince: undefined, nodesAskedUs: undefined, firstAskedUs: undefined };
+  endOrderOnPeerReturn(state);
+  resetFencing(state);
   // Nor is what was wanted of it a reason to strike now: its next report has to name one (S6).
-  state.fencing.isPeerToEnd = false;
+  state.fencing.mustFencePeer = false;
   state.fencing.peerSeen = true;
   state.fencing.inherited = undefined;
   peer.generation = event.generation;
@@ -72,7 +72,7 @@ export function peerSilent(state: NodeState, event: EventOf<'peerSilent'>): bool
   const fields = { peer: event.node, silentMs, deadtimeMs: event.deadtimeMs };
   const code = peer.guardian?.certain === true ? 'peer-daemon-gone' : 'peer-silent';
   state.effects.push({ type: 'log', level: 'warning', message: { code, fields } });
-  peer.deafSinceUs = undefined;
+  peer.notReceivingSinceUs = undefined;
   return true;
 }
 
@@ -123,7 +123,7 @@ export function peerMessage(state: NodeState, event: EventOf<'message'>): boolea
     return false;
   }
   // A real Heartbeat sends none: what its messages say is read by the rules beside it.
-  if (!isClassic(state)) readReport(state, event);
+  if (!isHeartbeat3Peer(state)) readReport(state, event);
   return true;
 }
 
@@ -137,7 +137,7 @@ export function peerLeft(state: NodeState, shutdone: Message): boolean {
   const message =
     groups === '' ? { code: 'peer-left', fields: { peer } } : { code: 'peer-left-running', fields: { peer, groups } };
   state.effects.push({ type: 'log', level: 'notice', message });
-  state.peer.deafSinceUs = undefined;
+  state.peer.notReceivingSinceUs = undefined;
   return true;
 }
 
@@ -155,7 +155,7 @@ export function settleMembership(state: NodeState): void {
 
 function join(state: NodeState): void {
   const alone = state.peer.presence !== 'up';
-  sendToLife(state, { type: 'joined' });
+  sendToMembership(state, { type: 'joined' });
   // With fence devices nothing is started without knowing more, and fencing says what is waited for.
   if (alone && needsProof(state)) return;
   state.effects.push({
@@ -176,7 +176,7 @@ function readStatus(state: NodeState, event: EventOf<'message'>): void {
   readProduct(state, isHeartbeat ? 'heartbeat' : 'pairbeat');
   peer.configurationDigest = textOf(event.message, 'pbdig') ?? (isHeartbeat ? undefined : peer.configurationDigest);
   compareConfigurations(state, event.message);
-  readHearing(state, textOf(event.message, 'pbsees'));
+  readPeerVisibility(state, textOf(event.message, 'pbsees'));
 }
 
 /** Its groups will be offered one by one as they stop; the outage of each is counted from here. */
@@ -227,13 +227,13 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
   const { peer } = state;
   const report = decodeReport(event.message);
   if (report === undefined) return;
-  if (peer.overheard === undefined || report.version >= peer.overheard.version) peer.overheard = report;
+  if (peer.latestReport === undefined || report.version >= peer.latestReport.version) peer.latestReport = report;
   const knowsUs = Number.parseInt(textOf(event.message, 'pbto') ?? '0', 16) === state.generation;
   const last = peer.report;
   if (last !== undefined && report.version < last.version) return;
   if (!knowsUs || report.ackGeneration !== state.generation || report.ack < (last?.ack ?? 0)) {
     // It has given us up (an operator called us off) and reads us no more: what it last said to us is no longer so.
-    if (peer.deafSinceUs !== undefined && report.version > (last?.version ?? 0)) peer.fresh = false;
+    if (peer.notReceivingSinceUs !== undefined && report.version > (last?.version ?? 0)) peer.fresh = false;
     return;
   }
   if (beginsToLeave(last, report)) peerIsLeaving(state);

@@ -1,7 +1,7 @@
 /** Lays out for the ownership gate what is known about one group. Derived anew for every question, never kept. */
 
 import { byKey, derived } from '../../base/derived.ts';
-import { createClassicPeer } from '../heartbeat3-state.ts';
+import { createHeartbeat3Peer } from '../heartbeat3-state.ts';
 import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { digestDigits } from './crm-report.ts';
 import type { OwnershipFacts } from './gate.ts';
@@ -74,9 +74,9 @@ export function livesUnbelieved({ peer, nowUs }: NodeState): boolean {
 export function forgetPeerReports(state: NodeState): void {
   const { peer } = state;
   peer.report = undefined;
-  peer.classic = createClassicPeer();
-  peer.overheard = undefined;
+  peer.heartbeat3 = createHeartbeat3Peer();
+  peer.latestReport = undefined;
   peer.fresh = false;
-  peer.deafSinceUs = undefined;
+  peer.notReceivingSinceUs = undefined;
   forgetGuardian(state);
 }

@@ -1,14 +1,14 @@
 /** What the node machine keeps about the cables of its devices. */
 
 import { type Microseconds, usPerSecond } from '../../base/types.ts';
-import type { NetworkOutlook } from '../../network/outlook.ts';
+import type { NetworkReachability } from '../../network/reachability.ts';
 
 /** A cable that is moved to another port, or a switch port that starts anew, is no reason to move anything. */
 export const lostForUs = 2 * usPerSecond;
 
 export interface CarrierState {
   /** Undefined: nobody has said anything about the network yet. */
-  outlook: NetworkOutlook | undefined;
+  reachability: NetworkReachability | undefined;
   /** Groups whose device here has no carrier, since. */
   readonly lostSinceUs: Map<string, Microseconds>;
   /** Groups of which the peer says that clients could reach them there, since. */
@@ -23,7 +23,7 @@ export interface CarrierState {
 
 export function createCarrier(): CarrierState {
   return {
-    outlook: undefined,
+    reachability: undefined,
     lostSinceUs: new Map(),
     servedThereSinceUs: new Map(),
     cutOffUs: undefined,

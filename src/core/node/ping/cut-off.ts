@@ -9,7 +9,7 @@ export function settleCutOff(state: NodeState): void {
   const { carrier, options } = state;
   if (isCutOff(state)) {
     if (hasAlarm(state, 'no-carrier')) return;
-    const devices = carrier.outlook?.cutOff.join(' ') ?? '';
+    const devices = carrier.reachability?.cutOff.join(' ') ?? '';
     const problem = { code: 'no-carrier', fields: { devices, peer: options.peer } };
     raiseAlarm(state, problem);
     state.effects.push({ type: 'log', level: 'error', message: problem });

@@ -11,14 +11,14 @@ export function delayUs({ options }: NodeState): Microseconds {
   return Math.max(2 * options.keepaliveMs, leastDelayMs) * usPerMs;
 }
 
-export function homewardUs(state: NodeState): Microseconds {
+export function failbackDelayUs(state: NodeState): Microseconds {
   const deadUs = Math.max(0, ...state.reach.nodes.map((node) => (node.options.listed ? node.options.deadUs : 0)));
   return deadUs + delayUs(state);
 }
 
 /** deadping is as deadtime unless written. No shorter than a lost carrier is waited for: a loose plug moves nothing to and fro. */
-export function cableHoldsUs(state: NodeState): Microseconds {
+export function carrierStableUs(state: NodeState): Microseconds {
   const isAsking = state.reach.nodes.some(({ options }) => options.listed);
-  const waitUs = isAsking ? homewardUs(state) : state.options.deadtimeMs * usPerMs + delayUs(state);
+  const waitUs = isAsking ? failbackDelayUs(state) : state.options.deadtimeMs * usPerMs + delayUs(state);
   return Math.max(waitUs, lostForUs);
 }

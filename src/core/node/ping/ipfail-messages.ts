@@ -19,44 +19,44 @@ export function ipfailMessage(state: NodeState, message: Message): void {
     case 'num_ping_nodes': {
       const text = textOf(message, 'num_ping') ?? '';
       if (!/^\d{1,4}$/.test(text)) return;
-      reach.classicCount = Number(text);
-      if (reach.classicCount === ours) say(state, 'abort_giveup');
-      else if (reach.classicCount < ours) say(state, 'you_are_dead');
-      else reach.classicTold = undefined;
+      reach.heartbeat3Count = Number(text);
+      if (reach.heartbeat3Count === ours) sendIpfailMessage(state, 'abort_giveup');
+      else if (reach.heartbeat3Count < ours) sendIpfailMessage(state, 'you_are_dead');
+      else reach.heartbeat3CountSent = undefined;
       return;
     }
     case 'you_are_dead':
-      reach.classicCount = ours + 1;
+      reach.heartbeat3Count = ours + 1;
       return;
     case 'abort_giveup':
-      reach.classicCount = ours;
+      reach.heartbeat3Count = ours;
       return;
     case 'hbapi-clstat':
       // Its ipfail has come or gone: one that has just come knows nothing, one that is gone compares nothing.
       if (textOf(message, 'from_id') !== 'ipfail') return;
-      if (textOf(message, 'st') === 'leave') reach.classicCount = undefined;
-      reach.classicTold = undefined;
+      if (textOf(message, 'st') === 'leave') reach.heartbeat3Count = undefined;
+      reach.heartbeat3CountSent = undefined;
   }
 }
 
 /** Called after every event: the own count is told whenever it has changed, or the peer has not heard it. */
-export function sayIpfailCount(state: NodeState): void {
+export function publishIpfailCount(state: NodeState): void {
   const { reach } = state;
   if (!isWanted(state) || state.peer.presence !== 'up') {
-    reach.classicTold = undefined;
+    reach.heartbeat3CountSent = undefined;
     return;
   }
   const ours = livePingNodes(reach.nodes);
-  if (reach.classicTold === ours) return;
-  reach.classicTold = ours;
-  say(state, 'num_ping_nodes', { num_ping: String(ours) });
+  if (reach.heartbeat3CountSent === ours) return;
+  reach.heartbeat3CountSent = ours;
+  sendIpfailMessage(state, 'num_ping_nodes', { num_ping: String(ours) });
 }
 
 function isWanted({ options, peer }: NodeState): boolean {
   return options.reach.ipfail && peer.product === 'heartbeat';
 }
 
-function say(state: NodeState, type: string, fields: Readonly<Record<string, string>> = {}): void {
+function sendIpfailMessage(state: NodeState, type: string, fields: Readonly<Record<string, string>> = {}): void {
   const message = messageOf(type, { ...fields, ...client });
   state.effects.push({ type: 'send', message, dest: state.options.peer });
 }

@@ -45,7 +45,7 @@ export interface PingStep {
 }
 
 export function createPingNodes(options: readonly PingNodeOptions[]): PingNode[] {
-  return options.map((one) => ({ options: one, status: 'init', heardUs: 0, answered: false, nextAskUs: undefined }));
+  return options.map((node) => ({ options: node, status: 'init', heardUs: 0, answered: false, nextAskUs: undefined }));
 }
 
 /** From now on they are asked. */

@@ -5,7 +5,7 @@
 
 import { usPerMs } from '../../base/types.ts';
 import type { PingdConfiguration } from '../../config/configuration.ts';
-import { wantAttribute } from '../attributes.ts';
+import { setDampenedAttribute } from '../attributes/attributes.ts';
 import type { NodeState } from '../state.ts';
 import type { PingNode } from './ping-nodes.ts';
 
@@ -16,7 +16,7 @@ export function settlePingd(state: NodeState): void {
     // Nothing is said before the first answers can be in: a node that starts is not one that has lost its network.
     if (watched.some((node) => node.status === 'init')) continue;
     const live = watched.filter((node) => node.status === 'ping').length;
-    wantAttribute(state, pingd.attribute, String(live * pingd.multiplier), pingd.dampenMs * usPerMs);
+    setDampenedAttribute(state, pingd.attribute, String(live * pingd.multiplier), pingd.dampenMs * usPerMs);
   }
 }
 

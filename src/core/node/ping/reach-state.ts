@@ -27,9 +27,9 @@ export interface ReachState {
   disputed: number | undefined;
   disputedAtVersion: number;
   /** What a real ipfail on the other node said last. */
-  classicCount: number | undefined;
+  heartbeat3Count: number | undefined;
   /** The own count as last told to a real ipfail. */
-  classicTold: number | undefined;
+  heartbeat3CountSent: number | undefined;
 }
 
 export function createReach(options: ReachOptions): ReachState {
@@ -41,7 +41,7 @@ export function createReach(options: ReachOptions): ReachState {
     fetched: false,
     disputed: undefined,
     disputedAtVersion: 0,
-    classicCount: undefined,
-    classicTold: undefined,
+    heartbeat3Count: undefined,
+    heartbeat3CountSent: undefined,
   };
 }

@@ -7,7 +7,7 @@ import type { NodeEvent } from '../events.ts';
 import { unpublished } from '../ownership/ownership-record.ts';
 import type { PingReport } from '../ownership/report-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
-import { tellPingChange } from './ping-events.ts';
+import { reportPingChange } from './ping-events.ts';
 import {
   beginAsking,
   createPingNodes,
@@ -43,11 +43,11 @@ export function askPingNodes(state: NodeState): void {
   if (nodes.length === 0) return;
   const { ask, changes } = stepPingNodes(nodes, state.nowUs);
   if (ask.length > 0) state.effects.push({ type: 'ping', targets: ask });
-  tell(state, changes);
+  reportChanges(state, changes);
 }
 
 export function pingNodeAnswered(state: NodeState, event: Extract<NodeEvent, { type: 'pingAnswer' }>): void {
-  tell(state, pingAnswered(state.reach.nodes, event.address, state.nowUs));
+  reportChanges(state, pingAnswered(state.reach.nodes, event.address, state.nowUs));
 }
 
 /** For the report; nothing when ha.cf names no ping node. */
@@ -59,8 +59,8 @@ export function reachReport({ reach }: NodeState): PingReport | undefined {
 
 /** How many ping nodes the peer reaches; undefined when it does not say, or not now. */
 export function peerReach({ peer, reach }: NodeState): number | undefined {
-  if (peer.presence !== 'up' || peer.deafSinceUs !== undefined) return undefined;
-  if (peer.product === 'heartbeat') return reach.classicCount;
+  if (peer.presence !== 'up' || peer.notReceivingSinceUs !== undefined) return undefined;
+  if (peer.product === 'heartbeat') return reach.heartbeat3Count;
   return peer.fresh ? peer.report?.pings?.live : undefined;
 }
 
@@ -92,6 +92,6 @@ export function betterReach(state: NodeState): 'ours' | 'theirs' | 'nobody' | 'u
   return reach.disputed > theirs.disputed ? 'ours' : 'theirs';
 }
 
-function tell(state: NodeState, changes: readonly PingChange[]): void {
-  for (const change of changes) tellPingChange(state, change);
+function reportChanges(state: NodeState, changes: readonly PingChange[]): void {
+  for (const change of changes) reportPingChange(state, change);
 }

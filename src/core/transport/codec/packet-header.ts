@@ -85,8 +85,6 @@ export function isTransportType(type: string): boolean {
 function readPairbeatFields(message: Message): PairbeatFields | undefined | null {
   if (textOf(message, 'pbver') === undefined) return undefined;
   const acceptedGeneration = parseHexNumber(textOf(message, 'pbto'));
-  const [life, acceptedLife] = textOf(message, 'pblife')?.split(' ') ?? [];
-  return acceptedGeneration === undefined
-    ? null
-    : { acceptedGeneration, incarnationId: life, acceptedIncarnationId: acceptedLife };
+  const [incarnationId, acceptedIncarnationId] = textOf(message, 'pblife')?.split(' ') ?? [];
+  return acceptedGeneration === undefined ? null : { acceptedGeneration, incarnationId, acceptedIncarnationId };
 }

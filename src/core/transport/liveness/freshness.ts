@@ -58,9 +58,10 @@ function noteIgnoredPacket(context: StepContext, peer: TransportPeer, packet: Ve
  */
 function noteOneWayStatus(context: StepContext, peer: TransportPeer, { generation, sequence }: VerifiedPacket): void {
   const { state } = context;
-  const { oneWayStatus: deafPeer } = state.accounts;
+  const { oneWayStatus } = state.accounts;
   const isNew =
-    generation > deafPeer.generation || (generation === deafPeer.generation && sequence > deafPeer.sequence);
+    generation > oneWayStatus.generation ||
+    (generation === oneWayStatus.generation && sequence > oneWayStatus.sequence);
   if (!isNew) return;
   state.accounts.oneWayStatus = { generation, sequence, atUs: context.nowUs };
   context.effects.push({ type: 'toNode', event: { type: 'peerDoesNotHearUs', nowUs: context.nowUs, node: peer.name } });

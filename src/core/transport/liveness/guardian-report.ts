@@ -42,14 +42,14 @@ export function updateGuardianIdentity(context: StepContext): void {
   const listening = peerReadsReports ? peer.generation : 0;
   const addresses = options.detour === true && peerReadsReports ? peer.addresses : noAddresses;
   const datagramBytes = peerReadsReports && largeMessages(state) === 'parts' ? smallestLimit(state) : undefined;
-  const said = state.guardianCredentials;
+  const previous = state.guardianCredentials;
   const isSame =
-    said?.options === options &&
-    said.authentication === authentication &&
-    said.generation === generation &&
-    said.listening === listening &&
-    said.datagramBytes === datagramBytes &&
-    said.addresses === addresses;
+    previous?.options === options &&
+    previous.authentication === authentication &&
+    previous.generation === generation &&
+    previous.listening === listening &&
+    previous.datagramBytes === datagramBytes &&
+    previous.addresses === addresses;
   if (isSame) return;
   state.guardianCredentials = { options, authentication, generation, listening, datagramBytes, addresses };
   const voice: GuardianIdentity = {
@@ -111,8 +111,8 @@ export function isEndedByGuardian(context: StepContext, peer: TransportPeer, pac
 
 /** Returns whether it was news. */
 export function receiveGuardianReport(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): boolean {
-  const word = decodeGuardianReport(packet.message);
-  if (word === undefined) {
+  const report = decodeGuardianReport(packet.message);
+  if (report === undefined) {
     refuse(context, 'malformed', packet.link);
     return false;
   }
@@ -127,18 +127,18 @@ export function receiveGuardianReport(context: StepContext, peer: TransportPeer,
   const isForUs = packet.forPairbeat?.acceptedGeneration === context.state.generation;
   const { incarnation } = peer;
   const isIncarnation = incarnation?.uuid === packet.uuid && incarnation.generation === packet.generation;
-  if (!isPresent || !isForUs || !isIncarnation) return receiveUnconfirmed(context, peer, packet, word);
-  if (incarnation.name !== word.incarnation) {
+  if (!isPresent || !isForUs || !isIncarnation) return receiveUnconfirmed(context, peer, packet, report);
+  if (incarnation.name !== report.incarnation) {
     refuse(context, 'stale-incarnation', packet.link);
     return false;
   }
   // The same word comes on every link.
-  if (word.number <= (incarnation.lastReportNumber ?? 0)) {
+  if (report.number <= (incarnation.lastReportNumber ?? 0)) {
     count(context, 'duplicate');
     return false;
   }
-  peer.incarnation = { ...incarnation, lastReportNumber: word.number };
-  deliverReport(context, peer, packet, word, true);
+  peer.incarnation = { ...incarnation, lastReportNumber: report.number };
+  deliverReport(context, peer, packet, report, true);
   // After its word: what may be started on the silence is asked with the word in mind.
   if (peer.heard === 'up') declareSilent(context, peer);
   return true;
@@ -156,18 +156,18 @@ function receiveUnconfirmed(
   context: StepContext,
   peer: TransportPeer,
   packet: VerifiedPacket,
-  word: GuardianReport,
+  report: GuardianReport,
 ): boolean {
   const { accounts } = context.state;
   const last = accounts.unconfirmedGuardianReport;
   const isNew =
-    packet.generation > last.generation || (packet.generation === last.generation && word.number > last.number);
-  if (!isNew || word.holds.length === 0) {
+    packet.generation > last.generation || (packet.generation === last.generation && report.number > last.number);
+  if (!isNew || report.holds.length === 0) {
     refuse(context, 'unconfirmed', packet.link);
     return false;
   }
-  accounts.unconfirmedGuardianReport = { generation: packet.generation, number: word.number };
-  deliverReport(context, peer, packet, word, false);
+  accounts.unconfirmedGuardianReport = { generation: packet.generation, number: report.number };
+  deliverReport(context, peer, packet, report, false);
   return true;
 }
 
@@ -175,13 +175,13 @@ function deliverReport(
   context: StepContext,
   peer: TransportPeer,
   packet: VerifiedPacket,
-  word: GuardianReport,
+  report: GuardianReport,
   certain: boolean,
 ): void {
   const { generation } = packet;
-  const { incarnation, number, holds, unmanaged } = word;
+  const { incarnation, number, holds, unmanaged } = report;
   const { nowUs } = context;
-  const said = {
+  const previous = {
     type: 'guardianSaid',
     nowUs,
     node: peer.name,
@@ -192,7 +192,7 @@ function deliverReport(
     holds,
     ...(unmanaged.length === 0 ? {} : { unmanaged }),
   } as const;
-  context.effects.push({ type: 'toNode', event: said });
+  context.effects.push({ type: 'toNode', event: previous });
 }
 
 function decodeGuardianReport(message: Message): GuardianReport | undefined {
@@ -201,7 +201,11 @@ function decodeGuardianReport(message: Message): GuardianReport | undefined {
   const text = textOf(message, 'pbhold');
   if (!incarnation || number === undefined || text === undefined) return undefined;
   const entries = text === '' ? [] : text.split(' ');
-  const holds = entries.map((word) => ({ letter: word.slice(0, 1), key: word.slice(2), colon: word.slice(1, 2) }));
+  const holds = entries.map((report) => ({
+    letter: report.slice(0, 1),
+    key: report.slice(2),
+    colon: report.slice(1, 2),
+  }));
   const isWellFormed = holds.every(
     ({ letter, key, colon }) => (letter === 'p' || letter === 'f') && colon === ':' && key !== '',
   );

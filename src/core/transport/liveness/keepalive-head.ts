@@ -97,8 +97,8 @@ function hasSameInputs(left: KeepaliveHead['from'], right: KeepaliveHead['from']
 }
 
 /** One generation may be used twice: after a restored backup, or on a copied machine. */
-const incarnationIdsOf = ({ incarnationId: life, peer }: TransportState): string =>
-  `${life} ${(peer?.accepted && peer.incarnationId) || '0'}`;
+const incarnationIdsOf = ({ incarnationId, peer }: TransportState): string =>
+  `${incarnationId} ${(peer?.accepted && peer.incarnationId) || '0'}`;
 
 const acceptedGenerationOf = ({ peer }: TransportState): number => (peer?.accepted ? peer.generation : 0);
 

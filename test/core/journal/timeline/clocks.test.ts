@@ -1,20 +1,25 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareClocks } from '../../../../src/core/journal/timeline/clocks.ts';
-import type { Epoch, Passed } from '../../../../src/core/journal/timeline/story.ts';
+import type { Epoch, MessageTime } from '../../../../src/core/journal/timeline/epochs.ts';
 
 const second = 1_000_000;
 
-function epoch(wallSeconds: number, said: Passed[], heard: Passed[]): Epoch {
+function epoch(wallSeconds: number, said: MessageTime[], heard: MessageTime[]): Epoch {
   const segment = { kind: 'segment', us: 0, format: 1, number: 1, bootId: 'b', wallSeconds } as const;
   const rest = { moments: [], held: [], episodes: [], lastUs: 100 * second };
-  return { bootId: 'b', node: 'n', peer: 'p', segment, said, heard, ...rest };
+  return { bootId: 'b', node: 'n', peer: 'p', segment, sent: said, received: heard, ...rest };
 }
 
 /** Messages once a second in both directions; `theirs = ours - offset`, running apart by the drift. */
 function pair(offsetUs: number, drift: number, delaysUs: readonly number[]) {
   const theirTime = (us: number) => Math.round(us * (1 + drift) - offsetUs);
-  const [said, heard, theirSaid, theirHeard]: [Passed[], Passed[], Passed[], Passed[]] = [[], [], [], []];
+  const [said, heard, theirSaid, theirHeard]: [MessageTime[], MessageTime[], MessageTime[], MessageTime[]] = [
+    [],
+    [],
+    [],
+    [],
+  ];
   delaysUs.forEach((delayUs, at) => {
     const us = at * second;
     said.push({ generation: 7, sequence: at, us });

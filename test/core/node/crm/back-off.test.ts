@@ -1,7 +1,7 @@
 /** Whatever an agent answers, an action that keeps failing is repeated at growing intervals, and succeeds once the agent does. */
 import { describe, expect, it } from 'vitest';
 import type { Operation, OperationOutcome } from '../../../../src/core/node/agents.ts';
-import { wantAttribute } from '../../../../src/core/node/attributes.ts';
+import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { LoneNode, wordsOf } from '../lone-node.ts';
 import { type Name, other, Pair } from './pair.ts';
@@ -34,7 +34,7 @@ function passSeconds(pair: Pair, seconds: number): Pair {
 }
 
 function setAttribute(pair: Pair, at: Name, name: string, value: string): void {
-  wantAttribute(pair.nodes[at].state, name, value, 0);
+  setDampenedAttribute(pair.nodes[at].state, name, value, 0);
   pair.nodes[at].heard();
 }
 

@@ -1,6 +1,6 @@
 /** A clone that runs on both nodes, one of them promoted, and then the configuration says something else. */
 import { describe, expect, it } from 'vitest';
-import { wantAttribute } from '../../../../src/core/node/attributes.ts';
+import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { LoneNode } from '../lone-node.ts';
 import { type Name, Pair } from './pair.ts';
@@ -17,7 +17,7 @@ const promotable = { promotable: 'true' };
 
 function promotedOn(home: Name, cib = clone(promotable)): Pair {
   const pair = new Pair(cib);
-  wantAttribute(pair.nodes[home].state, 'master-db', '10', 0);
+  setDampenedAttribute(pair.nodes[home].state, 'master-db', '10', 0);
   pair.nodes[home].heard();
   expect(pair.rounds(14).held[home]).toContain(role);
   return pair;
@@ -52,7 +52,7 @@ const later = {
 it('an instance that was taken in hand while its promotion was being planned is not promoted', () => {
   const pair = new Pair(clone(promotable));
   const [coordinator, node] = [pair.nodes.node1, pair.nodes.node2.forget()];
-  wantAttribute(node.state, 'master-db', '10', 0);
+  setDampenedAttribute(node.state, 'master-db', '10', 0);
   node.heard();
   const isOffered = () =>
     coordinator.state.groups.some(({ key, ownership }) => key === role && ownership === 'offered');
@@ -99,7 +99,7 @@ describe.each(['node1', 'node2'] as const)('a clone that is promoted on %s', (ho
 
 it('two that were promoted become one when promoted-max is lowered', () => {
   const pair = promotedOn('node1', clone({ ...promotable, 'promoted-max': '2' }));
-  wantAttribute(pair.nodes.node2.state, 'master-db', '10', 0);
+  setDampenedAttribute(pair.nodes.node2.state, 'master-db', '10', 0);
   pair.nodes.node2.heard();
   expect(pair.rounds(14).held.node2).toContain(role);
   const cib = clone(promotable);

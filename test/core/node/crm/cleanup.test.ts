@@ -134,10 +134,10 @@ describe('on a node that has no configuration yet', () => {
   function waiting(): LoneNode {
     const failure = { task: 'start', intervalMs: 0, exitCode: 1, count: 1_000_000, lastUs: 0 } as const;
     const crmFailures = resources.map(({ id }) => ({ ...failure, resource: id }));
-    return new LoneNode({ groups: [], unmanaged: true }).boot({ adopted: true }, { crmFailures }).heard();
+    return new LoneNode({ groups: [], awaitsCib: true }).boot({ adopted: true }, { crmFailures }).heard();
   }
   const failedAfterLoading = (node: LoneNode): string[] => {
-    node.give({ type: 'reconfigure', settings: nodeOptions('node1', { crm, groups, unmanaged: false }) });
+    node.give({ type: 'reconfigure', settings: nodeOptions('node1', { crm, groups, awaitsCib: false }) });
     return node.state.crm!.failures.map(({ resource }) => resource);
   };
   const others = resources.map(({ id }) => id).filter((id) => id !== 'db');

@@ -1,6 +1,6 @@
 /** Clones on a pair with the real planner: instances on both nodes, and a role that one of them has. */
 import { describe, expect, it } from 'vitest';
-import { wantAttribute } from '../../../../src/core/node/attributes.ts';
+import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { type Name, other, Pair } from './pair.ts';
 
@@ -10,7 +10,7 @@ const promotable = cibOf(`<clone id="all">${meta('promotable', 'true')}${dummy('
 
 /** The agents have said how fit they are, as `crm_attribute -p` does. */
 function score(pair: Pair, at: Name, value: string): Pair {
-  wantAttribute(pair.nodes[at].state, 'master-db', value, 0);
+  setDampenedAttribute(pair.nodes[at].state, 'master-db', value, 0);
   pair.nodes[at].heard();
   return pair.rounds(14);
 }
@@ -116,11 +116,11 @@ describe('a database that ends with its demotion', () => {
     pair.rounds(120);
     node.forget().answer = ({ action, group }) => {
       // As agents do, it tells of its end by an attribute, so that the plan is made anew in the middle.
-      if (action === 'stop' && group === role) wantAttribute(node.state, 'db-status', 'STOP', 0);
+      if (action === 'stop' && group === role) setDampenedAttribute(node.state, 'db-status', 'STOP', 0);
       if (action === 'status') return isPromoted(pair, home) ? 'running' : 'not-running';
       return action === 'notify' ? 'hold' : 'done';
     };
-    wantAttribute(node.state, 'standby', 'on', 0);
+    setDampenedAttribute(node.state, 'standby', 'on', 0);
     for (let call = 0; call < 10; call++) {
       // An agent takes its time: a monitor is due in the middle.
       pair.rounds(45);
@@ -204,7 +204,7 @@ describe('a clone with notify=true', () => {
     node.answer = ({ action }) => (action === 'notify' ? 'hold' : 'done');
     score(pair, home, '10');
     for (const place of ['7', '8']) {
-      wantAttribute(node.state, 'db-xlog-loc', place, 0);
+      setDampenedAttribute(node.state, 'db-xlog-loc', place, 0);
       node.heard();
       pair.rounds(14);
     }
@@ -222,7 +222,7 @@ describe('a clone with notify=true', () => {
       const before = { node1: calls(pair, 'node1').length, node2: calls(pair, 'node2').length };
       const node = pair.nodes[home];
       node.answer = ({ action, group }) => {
-        if (group === role && action === 'start') wantAttribute(node.state, 'readable', '1', 0);
+        if (group === role && action === 'start') setDampenedAttribute(node.state, 'readable', '1', 0);
         return 'done';
       };
       score(pair, home, '10').rounds(20);

@@ -1,7 +1,7 @@
 /** Instances that differ, and one Promoted role for all of them: `db:0#promoted` and `db:1#promoted` rule each other out. */
 
 import { expect, it } from 'vitest';
-import { wantAttribute } from '../../../../src/core/node/attributes.ts';
+import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import { encodeReport } from '../../../../src/core/node/ownership/report.ts';
 import { messageOf } from '../../../../src/core/transport/codec/message.ts';
 import { holdOf } from '../../../../src/core/transport/liveness/guardian-state.ts';
@@ -21,10 +21,10 @@ const promotedIn = ({ held }: Pair): string[] =>
 function want(pair: Pair, at: Name, score: string): void {
   for (const number of [0, 1]) {
     const name = `master-db:${number}`;
-    wantAttribute(pair.nodes[at].state, name, score, 0);
+    setDampenedAttribute(pair.nodes[at].state, name, score, 0);
     // In messages of their own, which this pair does not carry.
     const { attributes, peer } = pair.nodes[other(at)].state;
-    Object.assign(attributes.heard, { generation: peer.generation, upTo: 1 });
+    Object.assign(attributes.incoming, { generation: peer.generation, upTo: 1 });
     attributes.peer = new Map([...attributes.peer, [name, score]]);
   }
   for (const node of Object.values(pair.nodes)) node.heard();

@@ -1,6 +1,6 @@
 /** What else may happen while a resource is on its way from one node to the other: it must not end up running twice, or unseen. */
 import { describe, expect, it } from 'vitest';
-import { wantAttribute } from '../../../../src/core/node/attributes.ts';
+import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { type Name, other, Pair } from './pair.ts';
 
@@ -15,7 +15,7 @@ function underWay(): { readonly pair: Pair; readonly home: Name; readonly there:
   const home = pair.held.node1.includes('vm') ? 'node1' : 'node2';
   const source = pair.nodes[home];
   source.answer = ({ action }) => (action === 'migrate_to' ? 'hold' : 'done');
-  wantAttribute(source.state, 'standby', 'on', 0);
+  setDampenedAttribute(source.state, 'standby', 'on', 0);
   source.heard();
   pair.rounds(10);
   expect(source.held).toMatchObject([{ action: 'migrate_to' }]);
@@ -77,7 +77,7 @@ describe('while a resource is on its way to the other node', () => {
     const { generation } = source.state.peer;
     const node = source.state.options.peer;
     source.give({ type: 'guardianSaid', node, generation, incarnation: 'a', number: 1, certain: true, holds: [] });
-    wantAttribute(source.state, 'standby', 'off', 0);
+    setDampenedAttribute(source.state, 'standby', 'off', 0);
     arrive();
     source.pass(10);
     const starts = source

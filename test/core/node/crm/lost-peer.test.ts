@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { groupKey } from '../../../../src/core/base/types.ts';
-import { wantAttribute } from '../../../../src/core/node/attributes.ts';
+import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
 import { holdOf } from '../../../../src/core/transport/liveness/guardian-state.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
@@ -28,7 +28,7 @@ function daemonDies(primary: Name, notify: boolean, constraints = '') {
     fencing,
   });
   for (const [at, score] of [[primary, '10'] as const, [other(primary), '5'] as const]) {
-    wantAttribute(pair.nodes[at].state, 'master-db', score, 0);
+    setDampenedAttribute(pair.nodes[at].state, 'master-db', score, 0);
     pair.nodes[at].heard();
     pair.rounds(20);
   }

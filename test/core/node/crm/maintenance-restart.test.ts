@@ -1,12 +1,12 @@
 /** A daemon that starts in maintenance leaves its resources alone, also if the configuration is not the one that started them. */
 import { describe, expect, it } from 'vitest';
 import type { HostHello, InventoryEntry } from '../../../../src/core/node/agents.ts';
-import { troublesOf } from '../../../../src/core/node/condition.ts';
 import { isQuiet } from '../../../../src/core/node/crm/question.ts';
 import { sameResource } from '../../../../src/core/node/groups/change.ts';
 import { factsFor } from '../../../../src/core/node/ownership/facts.ts';
 import { evidenceFor } from '../../../../src/core/node/ownership/gate.ts';
 import type { NodeOptions } from '../../../../src/core/node/settings.ts';
+import { conditionProblems } from '../../../../src/core/node/status/condition.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { emptyHello, inventoryOf, LoneNode } from '../lone-node.ts';
 import { Pair } from './pair.ts';
@@ -80,7 +80,7 @@ describe.each(Object.keys(ends))('after %s', (end) => {
 
 it('status says that a resource still runs if maintenance has ended before the peer is heard', () => {
   const node = restarted(optionsOf(web('/old', inMaintenance)), optionsOf(web('/old')), 'a stop');
-  expect(troublesOf(node.state)).toMatchObject([
+  expect(conditionProblems(node.state)).toMatchObject([
     { state: 'degraded', problem: { code: 'condition-found-waiting', fields: { group: 'web' } } },
     { problem: { code: 'condition-peer-never' } },
   ]);

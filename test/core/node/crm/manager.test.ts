@@ -180,7 +180,7 @@ describe('the coordinator', () => {
 describe('without a configuration', () => {
   /** A daemon before this one started them. */
   function restarted(): LoneNode {
-    const node = new LoneNode({ groups: [], unmanaged: true });
+    const node = new LoneNode({ groups: [], awaitsCib: true });
     const inventory = groups.flatMap((group) => inventoryOf(group));
     return node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs }).heard().says({}).says({});
   }
@@ -188,14 +188,14 @@ describe('without a configuration', () => {
   it('stops nothing that runs, and asks the planner when there is one', () => {
     const node = restarted().pass(20_000);
     expect(node.changes).toEqual([]);
-    node.give({ type: 'reconfigure', settings: nodeOptions('node1', { groups, crm, unmanaged: false }) });
+    node.give({ type: 'reconfigure', settings: nodeOptions('node1', { groups, crm, awaitsCib: false }) });
     node.says({}, word(node1)).says({}, word(node1));
     expect(questions(node).at(-1)?.nodes[0]?.resources).toMatchObject({ a: 'running', b: 'running' });
     expect(node.changes).toEqual([]);
   });
 
   it('asks, and does not stop, what has run since before an earlier host died (S10)', () => {
-    const node = new LoneNode({ groups: [], unmanaged: true });
+    const node = new LoneNode({ groups: [], awaitsCib: true });
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
     const [ground, above] = groups.flatMap((group) => inventoryOf(group));
     const inventory = [{ ...ground!, state: 'unknown', wasRunning: true }, above!] as const;
@@ -205,7 +205,7 @@ describe('without a configuration', () => {
   });
 
   it('gives up a role before its instance where it has asked for both, and the other node has them', () => {
-    const node = new LoneNode({ groups: [], unmanaged: true });
+    const node = new LoneNode({ groups: [], awaitsCib: true });
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
     const inventory = ['a', 'a#promoted'].map(
       (group) =>
@@ -225,9 +225,9 @@ describe('without a configuration', () => {
   });
 
   it('remembers what the other node could not stop (S9)', () => {
-    const node = new LoneNode({ groups: [], unmanaged: true }).boot({}, { stuckAtPeer: ['a'] }).pass(1000);
+    const node = new LoneNode({ groups: [], awaitsCib: true }).boot({}, { stuckAtPeer: ['a'] }).pass(1000);
     expect(node.ofType('persist').filter(({ name }) => name === 'stuck-at-peer.json')).toEqual([]);
-    node.give({ type: 'reconfigure', settings: nodeOptions('node1', { groups, crm, unmanaged: false }) });
+    node.give({ type: 'reconfigure', settings: nodeOptions('node1', { groups, crm, awaitsCib: false }) });
     expect(node.state.groups.map(({ stopFailedAtPeer: stuckAtPeer }) => stuckAtPeer)).toEqual([true, false]);
   });
 

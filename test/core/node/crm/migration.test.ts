@@ -1,6 +1,6 @@
 /** Live migration on a pair with the real planner. */
 import { describe, expect, it } from 'vitest';
-import { wantAttribute } from '../../../../src/core/node/attributes.ts';
+import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { type Name, other, Pair } from './pair.ts';
 
@@ -13,7 +13,7 @@ const begin = (): { readonly pair: Pair; readonly home: Name } => {
 };
 
 function standby(pair: Pair, at: Name, value = 'on'): void {
-  wantAttribute(pair.nodes[at].state, 'standby', value, 0);
+  setDampenedAttribute(pair.nodes[at].state, 'standby', value, 0);
   pair.nodes[at].heard();
 }
 

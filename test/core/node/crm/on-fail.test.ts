@@ -1,6 +1,6 @@
 /** A monitor that fails once, on two nodes with the real planner: what each `on-fail` comes to in the end. */
 import { expect, it } from 'vitest';
-import { wantAttribute } from '../../../../src/core/node/attributes.ts';
+import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { Pair } from './pair.ts';
@@ -64,7 +64,7 @@ it('on-fail=fence: the other node strikes, and starts it when that is proven', (
 it('on-fail=demote: the role is given up and taken up again, and the instance goes on', () => {
   const meta = '<meta_attributes id="c"><nvpair id="p" name="promotable" value="true"/></meta_attributes>';
   const pair = new Pair(cibOf(`<clone id="all">${meta}${dummy('db', monitor('demote', 'role="Promoted"'))}</clone>`));
-  wantAttribute(pair.nodes.node1.state, 'master-db', '10', 0);
+  setDampenedAttribute(pair.nodes.node1.state, 'master-db', '10', 0);
   pair.nodes.node1.heard();
   expect(pair.rounds(14).held.node1).toContain('db#promoted');
   expect(dies(pair, 'db#promoted')).toEqual(['stop db#promoted#0', 'start db#promoted#0']);
@@ -77,10 +77,10 @@ it('a failed promotion is a failed start: it is not tried again and again, and t
   const { node1, node2 } = pair.nodes;
   node1.answer = ({ action, group }) =>
     action === 'status' ? 'running' : action === 'start' && group === 'db#promoted' ? 'failed' : 'done';
-  wantAttribute(node1.state, 'master-db', '10', 0);
+  setDampenedAttribute(node1.state, 'master-db', '10', 0);
   node1.forget().heard();
   pair.rounds(30);
-  wantAttribute(node2.state, 'master-db', '5', 0);
+  setDampenedAttribute(node2.state, 'master-db', '5', 0);
   node2.heard();
   pair.rounds(30);
   expect(node1.changes).toEqual(['start db#promoted#0', 'stop db#promoted#0', 'stop db#0']);

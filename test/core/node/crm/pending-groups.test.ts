@@ -1,7 +1,7 @@
 /** A group whose resources are not in force keeps its list, so every agent result and every migration finds a resource to act on. */
 import { describe, expect, it } from 'vitest';
 import { dumpNode, restoreNode } from '../../../../src/core/journal/recording/checkpoint.ts';
-import { wantAttribute } from '../../../../src/core/node/attributes.ts';
+import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
 import { findGroup } from '../../../../src/core/node/groups/find-group.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
@@ -28,7 +28,7 @@ function waitingForFencing(primary: Name, next: string) {
   for (const node of Object.values(pair.nodes))
     node.answer = ({ action, intervalMs }) =>
       action !== 'status' ? 'done' : intervalMs === undefined ? 'not-running' : 'hold';
-  wantAttribute(pair.nodes[primary].state, 'master-db', '10', 0);
+  setDampenedAttribute(pair.nodes[primary].state, 'master-db', '10', 0);
   pair.nodes[primary].heard();
   expect(pair.rounds(14).held[primary]).toContain(role);
   pair.cutPower(primary).reload(other(primary), cibOf(next, fenced));
@@ -73,7 +73,7 @@ it('a migrating resource arrives although only the source has read a commit that
   const home = pair.held.node1.includes('vm') ? 'node1' : 'node2';
   const source = pair.nodes[home];
   source.answer = ({ action }) => (action === 'migrate_to' ? 'hold' : 'done');
-  wantAttribute(source.state, 'standby', 'on', 0);
+  setDampenedAttribute(source.state, 'standby', 'on', 0);
   source.heard();
   pair.rounds(10);
   const target = pair.nodes[other(home)].forget();

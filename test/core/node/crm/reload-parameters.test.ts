@@ -1,6 +1,6 @@
 /** Other parameters for what runs: its agent takes them in, or it is restarted with all that rests on it. */
 import { describe, expect, it } from 'vitest';
-import { wantAttribute } from '../../../../src/core/node/attributes.ts';
+import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { answering } from '../lone-node.ts';
 import { type Name, other, Pair } from './pair.ts';
@@ -76,7 +76,7 @@ it('one call is for an instance and its role', () => {
       ${dummy('db', parameters(value))}</clone>`);
   const pair = new Pair(clone('1'));
   for (const node of Object.values(pair.nodes)) node.answer = answering({ 'reload-agent db#0': 'done' });
-  wantAttribute(pair.nodes.node1.state, 'master-db', '10', 0);
+  setDampenedAttribute(pair.nodes.node1.state, 'master-db', '10', 0);
   pair.nodes.node1.heard();
   expect(pair.rounds(14).held.node1).toContain('db#promoted');
   const next = clone('2');

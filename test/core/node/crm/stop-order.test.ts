@@ -171,11 +171,11 @@ describe('a daemon that was killed while it stopped what is configured no more',
     ['none yet', undefined],
   ])('goes on in the order that held: with %s', (_, cib) => {
     const { crm, groups } = new Pair(cibOf(dummy('beside'))).nodes.node1.state.options;
-    const node = new LoneNode(cib === undefined ? { groups: [], unmanaged: true } : { crm: crm!, groups });
+    const node = new LoneNode(cib === undefined ? { groups: [], awaitsCib: true } : { crm: crm!, groups });
     node.answer = holdStops;
     node.boot({ adopted: true, inventory, lettingGo, lastBeatUs: node.nowUs });
     if (cib === undefined)
-      node.give({ type: 'reconfigure', settings: { ...node.state.options, crm: crm!, groups, unmanaged: false } });
+      node.give({ type: 'reconfigure', settings: { ...node.state.options, crm: crm!, groups, awaitsCib: false } });
     node.heard().says();
     expect(stopsOf(node)).toEqual(['website', 'database', 'disk']);
   });

@@ -1,8 +1,8 @@
 /** Whether silence permits a takeover, and whether the pair is PROTECTED, is decided by both nodes and not by one file. */
 import { describe, expect, it } from 'vitest';
 import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
-import { protectionOf } from '../../../../src/core/node/protection.ts';
 import type { NodeSettings } from '../../../../src/core/node/settings.ts';
+import { protectionOf } from '../../../../src/core/node/status/protection.ts';
 import { nodeOptions } from '../lone-node.ts';
 import { type Name, TwoNodes } from '../two-nodes.ts';
 import { fencing, type Pair, pairWith } from './fenced-pair.ts';

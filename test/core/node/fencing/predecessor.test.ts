@@ -2,8 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import type { HostHello } from '../../../../src/core/node/agents.ts';
 import type { DaemonEnd, PeerContact } from '../../../../src/core/node/fencing/predecessor-state.ts';
-import { protectionOf } from '../../../../src/core/node/protection.ts';
 import { quorumOf } from '../../../../src/core/node/quorum.ts';
+import { protectionOf } from '../../../../src/core/node/status/protection.ts';
 import { TwoNodes } from '../two-nodes.ts';
 import { evidenceOf, fencing, hasLogged, lastProof, type Pair, pairWith } from './fenced-pair.ts';
 

@@ -197,9 +197,9 @@ it('beside a real Heartbeat the classes that it claims are what it has to lose',
   const node = new LoneNode({ fencing: { ...fencing, delayMs: 5000 }, groups: [vip] }).boot().heard();
   node.message(messageOf('status', { st: 'active', dt: '12c' }));
   const { peer } = node.state;
-  peer.classic = { ...peer.classic, held: { ours: true, theirs: false } };
+  peer.heartbeat3 = { ...peer.heartbeat3, held: { ours: true, theirs: false } };
   expect(delayBeforeFirstAttemptMs(node.state)).toBe(5000);
-  peer.classic = { ...peer.classic, held: { ours: false, theirs: true } };
+  peer.heartbeat3 = { ...peer.heartbeat3, held: { ours: false, theirs: true } };
   expect(delayBeforeFirstAttemptMs(node.state)).toBe(0);
 });
 

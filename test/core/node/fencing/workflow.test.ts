@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { healthOf } from '../../../../src/core/node/fencing/fencing-state.ts';
 import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
-import { protectionOf } from '../../../../src/core/node/protection.ts';
+import { protectionOf } from '../../../../src/core/node/status/protection.ts';
 import { templateOf } from '../../../../src/messages/catalogue.ts';
 import { LoneNode } from '../lone-node.ts';
 import { evidenceOf, fencing, hasLogged, lastProof, type Pair, pairWith } from './fenced-pair.ts';

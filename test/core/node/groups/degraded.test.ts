@@ -1,12 +1,12 @@
 /** OCF API 1.1: 190 and 191 say that it runs, and that something is wrong with it. */
 import { expect, it } from 'vitest';
-import { troublesOf } from '../../../../src/core/node/condition.ts';
+import { conditionProblems } from '../../../../src/core/node/status/condition.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { Pair } from '../crm/pair.ts';
 import { LoneNode } from '../lone-node.ts';
 
 const monitoring = { intervalMs: 1000, intervalsMs: {}, failuresMax: 3, failureWindowMs: 600_000 };
-const say = (node: LoneNode): string[] => troublesOf(node.state).map(({ problem }) => problem.code);
+const say = (node: LoneNode): string[] => conditionProblems(node.state).map(({ problem }) => problem.code);
 
 /** The next status of `apache` ends with this. */
 function answerWith(node: LoneNode, exitCode: number): void {
@@ -26,7 +26,7 @@ it('what is degraded goes on, is shown with its reason, and is well again when i
   expect(say(node)).toEqual([]);
   node.forget();
   for (let time = 0; time < 4; time += 1) answerWith(node, 190);
-  expect(troublesOf(node.state)).toEqual([
+  expect(conditionProblems(node.state)).toEqual([
     {
       state: 'degraded',
       problem: {

@@ -1,11 +1,11 @@
 /** A pulled cable: who gives what to whom, and who takes nothing. */
 import { describe, expect, it } from 'vitest';
 import type { Cable } from '../../../../src/core/network/cable.ts';
-import type { NetworkOutlook } from '../../../../src/core/network/outlook.ts';
+import type { NetworkReachability } from '../../../../src/core/network/reachability.ts';
 import { peerStatus } from '../../../../src/core/node/cluster-events.ts';
 import { type Name, TwoNodes } from '../two-nodes.ts';
 
-const outlook = (cable: Cable | 'unknown', missing: number[] = []): NetworkOutlook => ({
+const outlook = (cable: Cable | 'unknown', missing: number[] = []): NetworkReachability => ({
   groups: [{ key: 'vip', device: 'eth0', cable, missing }],
   cutOff: [],
 });
@@ -83,7 +83,7 @@ describe('a group whose device has lost its carrier', () => {
 });
 
 describe('a node without any carrier', () => {
-  const cutOff = (devices: string[]): NetworkOutlook => ({
+  const cutOff = (devices: string[]): NetworkReachability => ({
     ...outlook(devices.length > 0 ? 'lost' : 'connected'),
     cutOff: devices,
   });

@@ -39,8 +39,8 @@ describe('what a peer has said', () => {
     };
     aloud(5);
     aloud(3);
-    expect(node.state.peer.overheard?.version).toBe(5);
-    expect(aloud(6).state.peer.overheard?.version).toBe(6);
+    expect(node.state.peer.latestReport?.version).toBe(5);
+    expect(aloud(6).state.peer.latestReport?.version).toBe(6);
   });
 });
 

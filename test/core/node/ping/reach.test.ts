@@ -66,9 +66,9 @@ describe('what the peer reaches', () => {
   it('is not known of one that is silent, or does not hear this node', () => {
     const { state } = found(1, { live: 2 });
     expect(peerReach(state)).toBe(2);
-    state.peer.deafSinceUs = state.nowUs;
+    state.peer.notReceivingSinceUs = state.nowUs;
     expect(peerReach(state)).toBeUndefined();
-    state.peer.deafSinceUs = undefined;
+    state.peer.notReceivingSinceUs = undefined;
     state.peer.presence = 'silent';
     expect(peerReach(state)).toBeUndefined();
   });

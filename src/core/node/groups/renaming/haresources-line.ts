@@ -9,7 +9,7 @@ import { factsFor } from '../../ownership/facts.ts';
 import { evidenceFor } from '../../ownership/gate.ts';
 import { createOwnershipRecord } from '../../ownership/ownership-record.ts';
 import type { Report } from '../../ownership/report-state.ts';
-import { isClassic, type NodeState } from '../../state.ts';
+import { isHeartbeat3Peer, type NodeState } from '../../state.ts';
 import { traitsOf } from '../../traits.ts';
 import type { GroupState } from '../group-state.ts';
 import { firstPlaceAtPeer, resourceId } from '../resource-lists.ts';
@@ -23,7 +23,7 @@ export function runsUntilPeerReloads(
   const { peer } = state;
   if (
     !traitsOf(state).regroupsResources ||
-    isClassic(state) ||
+    isHeartbeat3Peer(state) ||
     (group.ownership !== 'running' && group.ownership !== 'starting')
   )
     return false;

@@ -7,7 +7,7 @@
 import { arm } from '../../../base/timers.ts';
 import { usPerSecond } from '../../../base/types.ts';
 import type { StandbyRequest } from '../../groups/command-types.ts';
-import { isClassic, type NodeState } from '../../state.ts';
+import { isHeartbeat3Peer, type NodeState } from '../../state.ts';
 
 /** After this time the request is tried whatever Heartbeat does, and is refused if Heartbeat is still busy. */
 const deferUs = 15 * usPerSecond;
@@ -15,7 +15,7 @@ const deferUs = 15 * usPerSecond;
 /** Returns true if the request has been put aside. */
 export function deferStandby(state: NodeState, request: StandbyRequest): boolean {
   const { handover } = state;
-  const movesNothing = isClassic(state) && handover?.reason === 'peer' && handover.keys.length === 0;
+  const movesNothing = isHeartbeat3Peer(state) && handover?.reason === 'peer' && handover.keys.length === 0;
   if (!movesNothing || state.deferredStandby !== undefined) return false;
   state.deferredStandby = { request, untilUs: state.nowUs + deferUs };
   arm(state.timers, 'deferred standby', state.deferredStandby.untilUs);

@@ -8,23 +8,23 @@ import type { GroupState } from '../../groups/group-state.ts';
 import { isHandingOver } from '../../groups/handover-phase.ts';
 import { peerStatementOf } from '../../ownership/facts.ts';
 import { isHeld, isInTransition } from '../../ownership/ownership-state.ts';
-import { isClassic, type NodeState, stageOf } from '../../state.ts';
+import { isHeartbeat3Peer, type NodeState, stageOf } from '../../state.ts';
 import { askStandby } from '../handover.ts';
 import { cannotGive } from './handover.ts';
 import { classOf } from './peer.ts';
 
 /** Called after every event. */
 export function settleFailedClass(state: NodeState): void {
-  if (!isClassic(state)) return;
+  if (!isHeartbeat3Peer(state)) return;
   const { peer } = state;
   const failed = state.groups.filter((group) => group.ownership === 'startFailed');
   const keys = new Set(failed.map((group) => group.configuration.key as string));
-  peer.classic.triedToGive = new Set([...peer.classic.triedToGive].filter((key) => keys.has(key)));
+  peer.heartbeat3.triedToGive = new Set([...peer.heartbeat3.triedToGive].filter((key) => keys.has(key)));
   const group = failed.find((candidate) => mayGive(state, candidate));
   if (group === undefined) return;
   const scope = classOf(state, group) === 'ours' ? 'local' : 'foreign';
   if (cannotGive(state, scope) !== undefined) return;
-  peer.classic.triedToGive = new Set([...peer.classic.triedToGive, group.configuration.key]);
+  peer.heartbeat3.triedToGive = new Set([...peer.heartbeat3.triedToGive, group.configuration.key]);
   const fields = { group: group.configuration.key, scope, peer: state.options.peer };
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'class-follows-failed-group', fields } });
   askStandby(state, scope, 'standby', undefined);
@@ -36,5 +36,5 @@ function mayGive(state: NodeState, group: GroupState): boolean {
   if (stageOf(state) !== 'member' || isHandingOver(state)) return false;
   if (state.groups.some((other) => isInTransition(other.ownership))) return false;
   const theirs = peerStatementOf(state, group)?.ownership ?? 'unknown';
-  return !isHeld(theirs) && !peer.classic.triedToGive.has(group.configuration.key);
+  return !isHeld(theirs) && !peer.heartbeat3.triedToGive.has(group.configuration.key);
 }

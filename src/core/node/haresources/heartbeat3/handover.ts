@@ -12,7 +12,7 @@ import { type ClassFlags, noClass } from '../../heartbeat3-state.ts';
 import { peerStatementOf } from '../../ownership/facts.ts';
 import { isHeld } from '../../ownership/ownership-state.ts';
 import { type NodeState, stageOf } from '../../state.ts';
-import { holdsEmptyClass } from '../claim.ts';
+import { holdsEmptyClass } from '../held-classes.ts';
 import { noteGiven, noteTaken } from './messages.ts';
 import { classesInScope, classOf, eitherOf } from './peer.ts';
 import { isTakingOver } from './takeover-under-way.ts';
@@ -34,10 +34,10 @@ export function cannotGive(state: NodeState, scope: StandbyScope): Problem | und
   const fields = { peer: state.options.peer, scope };
   if (state.options.legacyFailback === true) return { code: 'peer-legacy', fields };
   const groups = groupsToGive(state, scope);
-  const stuck = groups.find((group) => group.ownership === 'stopFailed');
-  if (stuck !== undefined) {
-    const reason = stuck.lastFailure ?? '';
-    return { code: 'group-stop-failed', fields: { group: stuck.configuration.key, reason } };
+  const stopFailed = groups.find((group) => group.ownership === 'stopFailed');
+  if (stopFailed !== undefined) {
+    const reason = stopFailed.lastFailure ?? '';
+    return { code: 'group-stop-failed', fields: { group: stopFailed.configuration.key, reason } };
   }
   // It would start the whole class, and with it what goes on running here.
   const unmanaged = groups.find((group) => group.unmanaged !== undefined);
@@ -45,7 +45,9 @@ export function cannotGive(state: NodeState, scope: StandbyScope): Problem | und
     return { code: 'class-unmanaged', fields: { ...fields, group: unmanaged.configuration.key } };
   const holds = groups.some((group) => group.ownership === 'running' || group.ownership === 'startFailed');
   const classes = classesInScope(scope, 'us');
-  const empty = (['ours', 'theirs'] as const).some((one) => classes[one] && holdsEmptyClass(state, one));
+  const empty = (['ours', 'theirs'] as const).some(
+    (resourceClass) => classes[resourceClass] && holdsEmptyClass(state, resourceClass),
+  );
   return holds || empty ? undefined : { code: 'nothing-to-give', fields };
 }
 
@@ -60,28 +62,28 @@ export function canTake(state: NodeState, scope: StandbyScope): boolean {
 
 /** As taker: the peer has said that it is done with giving all of the scope. */
 export function givenByPeer(state: NodeState, scope: StandbyScope): boolean {
-  const { offered } = state.peer.classic;
+  const { offered } = state.peer.heartbeat3;
   const { ours, theirs } = classesInScope(scope, 'peer');
   return (!ours || offered.ours) && (!theirs || offered.theirs);
 }
 
 /** Our `done` as giver has been said: from now on the peer may start all of it. */
 export function noteHanded(state: NodeState, scope: StandbyScope): void {
-  const { classic } = state.peer;
-  classic.handed = eitherOf(classic.handed, classesInScope(scope, 'us'));
-  classic.takenSequence = undefined;
+  const { heartbeat3 } = state.peer;
+  heartbeat3.handed = eitherOf(heartbeat3.handed, classesInScope(scope, 'us'));
+  heartbeat3.takenSequence = undefined;
 }
 
 /** Our taking has ended, well or not: what was offered to us is no permission any more. */
 export function noteTakingEnded(state: NodeState): void {
-  state.peer.classic.offered = noClass;
+  state.peer.heartbeat3.offered = noClass;
 }
 
 /** `ask_resources done` of the peer. */
-export function classicDone(state: NodeState, event: MessageEvent): void {
+export function receiveHeartbeat3Done(state: NodeState, event: MessageEvent): void {
   const phase = state.handoverPhase.value;
   const { handover } = state;
-  const { handed } = state.peer.classic;
+  const { handed } = state.peer.heartbeat3;
   // The answer to a `done` that belonged to no handover (unfinished.ts).
   if (phase !== 'taking' && (handed.ours || handed.theirs)) return noteTaken(state, event);
   if (handover === undefined) return;
@@ -90,7 +92,7 @@ export function classicDone(state: NodeState, event: MessageEvent): void {
 
 /** As giver: the peer has said that it is done, and what it holds now. */
 export function takenByPeer(state: NodeState, groups: readonly GroupState[]): 'waiting' | 'taken' | 'failed' {
-  const { handed } = state.peer.classic;
+  const { handed } = state.peer.heartbeat3;
   if (handed.ours || handed.theirs) return 'waiting';
   return groups.every((group) => heldByPeer(state, group)) ? 'taken' : 'failed';
 }

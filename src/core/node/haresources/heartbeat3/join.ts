@@ -10,36 +10,36 @@ import { messageOf } from '../../../transport/codec/message.ts';
 import { hasAlarm, raiseAlarm } from '../../alarms.ts';
 import { isHandingOver } from '../../groups/handover-phase.ts';
 import { declarationGraceMs } from '../../heartbeat3-state.ts';
-import { isClassic, type NodeState, stageOf } from '../../state.ts';
-import { refreshClassicReport } from './report.ts';
+import { isHeartbeat3Peer, type NodeState, stageOf } from '../../state.ts';
+import { refreshHeartbeat3Report } from './report.ts';
 
 /** Heartbeat asks again after a second as well. */
 const askAgainUs = usPerSecond;
 /** How long a member leaves a peer alone that has not said what it holds. Its scripts may take their time. */
 const doubtUs = 5 * usPerSecond;
 /** Unanswered for as long as this, a node that we hear is taken to be deaf to us. */
-const deafAfterUs = 5 * usPerSecond;
+const oneWayAfterUs = 5 * usPerSecond;
 
 /** Called in every round of the rules: asks what must be asked, and derives what the peer says. */
-export function settleClassicPeer(state: NodeState): void {
-  if (!isClassic(state)) return;
+export function settleHeartbeat3Peer(state: NodeState): void {
+  if (!isHeartbeat3Peer(state)) return;
   if (state.peer.presence === 'up') {
     askForNodes(state);
     introduce(state);
     waitForDeclaration(state);
   }
-  refreshClassicReport(state);
+  refreshHeartbeat3Report(state);
 }
 
 function askForNodes(state: NodeState): void {
-  const { classic } = state.peer;
-  if (classic.knowsUsSince !== undefined || stageOf(state) === 'paused') return;
-  if (classic.nodesAskedUs !== undefined && state.nowUs - classic.nodesAskedUs < askAgainUs) return;
-  classic.firstAskedUs ??= state.nowUs;
-  classic.nodesAskedUs = state.nowUs;
+  const { heartbeat3 } = state.peer;
+  if (heartbeat3.knowsUsSince !== undefined || stageOf(state) === 'paused') return;
+  if (heartbeat3.nodesAskedUs !== undefined && state.nowUs - heartbeat3.nodesAskedUs < askAgainUs) return;
+  heartbeat3.firstAskedUs ??= state.nowUs;
+  heartbeat3.nodesAskedUs = state.nowUs;
   state.effects.push({ type: 'send', message: messageOf('reqnodes', {}), dest: state.options.peer });
   arm(state.timers, 'classic nodes', state.nowUs + askAgainUs);
-  if (state.nowUs - classic.firstAskedUs < deafAfterUs || hasAlarm(state, 'peer-does-not-hear-us')) return;
+  if (state.nowUs - heartbeat3.firstAskedUs < oneWayAfterUs || hasAlarm(state, 'peer-does-not-hear-us')) return;
   const problem = { code: 'peer-does-not-hear-us', fields: { node: state.options.peer } };
   raiseAlarm(state, problem);
   state.effects.push({ type: 'log', level: 'error', message: problem });
@@ -51,24 +51,24 @@ function askForNodes(state: NodeState): void {
  * the last that it said was that something is on its way, and that was long ago.
  */
 function introduce(state: NodeState): void {
-  const { classic } = state.peer;
-  if (classic.knowsUsSince === undefined) classic.doubtSinceUs = undefined;
-  if (state.options.legacyFailback === true || !state.hostReady || classic.knowsUsSince === undefined) return;
+  const { heartbeat3 } = state.peer;
+  if (heartbeat3.knowsUsSince === undefined) heartbeat3.doubtSinceUs = undefined;
+  if (state.options.legacyFailback === true || !state.hostReady || heartbeat3.knowsUsSince === undefined) return;
   const isJoining = stageOf(state) === 'joining';
   if (!isJoining && (stageOf(state) !== 'member' || isHandingOver(state))) return;
-  const isKnown = classic.claimSequence > classic.knowsUsSince && (isJoining || classic.stable);
-  if (isKnown || classic.leaving) return;
+  const isKnown = heartbeat3.claimSequence > heartbeat3.knowsUsSince && (isJoining || heartbeat3.stable);
+  if (isKnown || heartbeat3.leaving) return;
   const pauseUs = isJoining ? askAgainUs : doubtUs;
-  classic.doubtSinceUs ??= state.nowUs;
-  const saidUs = classic.startingSaidUs ?? Number.NEGATIVE_INFINITY;
+  heartbeat3.doubtSinceUs ??= state.nowUs;
+  const sentUs = heartbeat3.startingSaidUs ?? Number.NEGATIVE_INFINITY;
   // Said at once after a split, it would make a Heartbeat that is about to restart wait for a failback first.
-  const dueUs = (isJoining ? saidUs : Math.max(saidUs, classic.doubtSinceUs)) + pauseUs;
+  const dueUs = (isJoining ? sentUs : Math.max(sentUs, heartbeat3.doubtSinceUs)) + pauseUs;
   if (state.nowUs < dueUs) {
     arm(state.timers, 'classic starting', dueUs);
     return;
   }
-  classic.startingSaidUs = state.nowUs;
-  classic.introduced = true;
+  heartbeat3.startingSaidUs = state.nowUs;
+  heartbeat3.introduced = true;
   // It takes us for unstable until it has heard what we hold.
   if (!isJoining) state.published.heldClasses = '';
   state.effects.push({ type: 'send', message: messageOf('starting', {}) });

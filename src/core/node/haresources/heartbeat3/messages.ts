@@ -15,7 +15,7 @@ import { noteTakeover } from './takeover-under-way.ts';
 type MessageEvent = Extract<NodeEvent, { type: 'message' }>;
 
 /** Called for every message of the peer, before anything else looks at it. */
-export function readClassicMessage(state: NodeState, event: MessageEvent): void {
+export function readHeartbeat3Message(state: NodeState, event: MessageEvent): void {
   switch (textOf(event.message, 't')) {
     case 'reqnodes':
       return answerNodes(state);
@@ -37,16 +37,16 @@ export function readClassicMessage(state: NodeState, event: MessageEvent): void 
 
 /** The peer's `done` at the end of giving: what it stopped for us is ours to start. */
 export function noteGiven(state: NodeState, classes: ClassFlags, event: MessageEvent): void {
-  const { classic } = state.peer;
-  classic.offered = eitherOf(classic.offered, classes);
-  classic.held = without(classic.held, classes);
-  classic.lettingGo = without(classic.lettingGo, classes);
-  classic.claimSequence = Math.max(classic.claimSequence, sequenceOf(event));
+  const { heartbeat3 } = state.peer;
+  heartbeat3.offered = eitherOf(heartbeat3.offered, classes);
+  heartbeat3.held = without(heartbeat3.held, classes);
+  heartbeat3.lettingGo = without(heartbeat3.lettingGo, classes);
+  heartbeat3.claimSequence = Math.max(heartbeat3.claimSequence, sequenceOf(event));
 }
 
 /** The peer's `done` at the end of taking. Its claim has a higher number, and may have come before. */
 export function noteTaken(state: NodeState, event: MessageEvent): void {
-  state.peer.classic.takenSequence = sequenceOf(event);
+  state.peer.heartbeat3.takenSequence = sequenceOf(event);
   settleHanded(state);
 }
 
@@ -64,16 +64,16 @@ function answerNodes(state: NodeState): void {
 }
 
 function nodesAnswered(state: NodeState, event: MessageEvent): void {
-  const { classic } = state.peer;
-  if (classic.nodesAskedUs === undefined || classic.knowsUsSince !== undefined) return;
-  classic.knowsUsSince = sequenceOf(event);
+  const { heartbeat3 } = state.peer;
+  if (heartbeat3.nodesAskedUs === undefined || heartbeat3.knowsUsSince !== undefined) return;
+  heartbeat3.knowsUsSince = sequenceOf(event);
   endAlarm(state, 'peer-does-not-hear-us');
 }
 
 /** It wants to hear what we hold. */
 function peerStarts(state: NodeState, event: MessageEvent): void {
-  state.peer.classic.introduced = true;
-  state.peer.classic.startedSequence = sequenceOf(event);
+  state.peer.heartbeat3.introduced = true;
+  state.peer.heartbeat3.startedSequence = sequenceOf(event);
   state.published.heldClasses = '';
 }
 
@@ -82,24 +82,24 @@ function peerStarts(state: NodeState, event: MessageEvent): void {
  * class that is no longer claimed while the peer is not stable is still being stopped there, unless it never was held.
  */
 function readClaim(state: NodeState, event: MessageEvent): void {
-  const { classic } = state.peer;
+  const { heartbeat3 } = state.peer;
   const { message } = event;
   const sequence = sequenceOf(event);
-  if (sequence <= classic.claimSequence) return;
+  if (sequence <= heartbeat3.claimSequence) return;
   const claimed = classesOf(textOf(message, 'rsc_hold'));
   if (claimed === undefined) return;
   noteTakeover(state, textOf(message, 'info'), claimed.ours);
-  classic.claimSequence = sequence;
-  classic.introduced = true;
-  classic.doubtSinceUs = undefined;
+  heartbeat3.claimSequence = sequence;
+  heartbeat3.introduced = true;
+  heartbeat3.doubtSinceUs = undefined;
   const isFull = textOf(message, 'rtype') === 'full';
-  const held = isFull || claimed === noClass ? claimed : eitherOf(classic.held, claimed);
+  const held = isFull || claimed === noClass ? claimed : eitherOf(heartbeat3.held, claimed);
   const stability = textOf(message, 'isstable');
-  if (stability !== undefined) classic.stable = stability === '1';
-  classic.leaving = textOf(message, 'info') === 'shutdown';
-  const gone = without(eitherOf(classic.held, classic.lettingGo), held);
-  classic.lettingGo = classic.stable ? noClass : gone;
-  classic.held = held;
+  if (stability !== undefined) heartbeat3.stable = stability === '1';
+  heartbeat3.leaving = textOf(message, 'info') === 'shutdown';
+  const gone = without(eitherOf(heartbeat3.held, heartbeat3.lettingGo), held);
+  heartbeat3.lettingGo = heartbeat3.stable ? noClass : gone;
+  heartbeat3.held = held;
   settleHanded(state);
 }
 
@@ -113,12 +113,12 @@ function classesOf(hold: string | undefined): ClassFlags | undefined {
 
 /** What we handed over is the peer's until it has said that it is done and what it holds. */
 function settleHanded(state: NodeState): void {
-  const { classic } = state.peer;
-  const { handed, takenSequence, claimSequence, stable } = classic;
+  const { heartbeat3 } = state.peer;
+  const { handed, takenSequence, claimSequence, stable } = heartbeat3;
   if ((!handed.ours && !handed.theirs) || takenSequence === undefined) return;
   if (!stable || claimSequence <= takenSequence) return;
-  classic.handed = noClass;
-  classic.takenSequence = undefined;
+  heartbeat3.handed = noClass;
+  heartbeat3.takenSequence = undefined;
 }
 
 /** Told to the cluster whenever a node is declared dead, with or without a device. */
@@ -126,7 +126,7 @@ function readStonith(state: NodeState, event: MessageEvent): void {
   const { peer, options, nowUs } = state;
   if (textOf(event.message, 'node')?.toLowerCase() !== options.self) return;
   // One from before our present incarnation says nothing about it.
-  const { knowsUsSince } = peer.classic;
+  const { knowsUsSince } = peer.heartbeat3;
   const aboutUs = peer.returnedUs !== undefined || (knowsUsSince !== undefined && sequenceOf(event) > knowsUsSince);
-  if (aboutUs) peer.classic.declaredUsDeadUs = nowUs;
+  if (aboutUs) peer.heartbeat3.declaredUsDeadUs = nowUs;
 }

@@ -9,28 +9,28 @@ import { usPerSecond } from '../../../base/types.ts';
 import { messageOf } from '../../../transport/codec/message.ts';
 import type { GroupState } from '../../groups/group-state.ts';
 import { isHandingOver } from '../../groups/handover-phase.ts';
-import { isClassic, type NodeState, stageOf } from '../../state.ts';
+import { isHeartbeat3Peer, type NodeState, stageOf } from '../../state.ts';
 import { classOf } from './peer.ts';
 
 /** Longer than the moment between two statements in which a class seems to belong to nobody. */
-const patienceUs = 15 * usPerSecond;
+const orphanDelayUs = 15 * usPerSecond;
 
 /** Called after every event. */
 export function settleOrphanedClass(state: NodeState): void {
-  if (!isClassic(state)) return;
-  const { classic } = state.peer;
+  if (!isHeartbeat3Peer(state)) return;
+  const { heartbeat3 } = state.peer;
   if (!isOrphaned(state)) {
-    classic.orphanedSinceUs = undefined;
+    heartbeat3.orphanedSinceUs = undefined;
     return;
   }
-  classic.orphanedSinceUs ??= state.nowUs;
-  const dueUs = classic.orphanedSinceUs + patienceUs;
+  heartbeat3.orphanedSinceUs ??= state.nowUs;
+  const dueUs = heartbeat3.orphanedSinceUs + orphanDelayUs;
   if (state.nowUs < dueUs) {
     arm(state.timers, 'classic orphan', dueUs);
     return;
   }
-  classic.orphanedSinceUs = state.nowUs;
-  arm(state.timers, 'classic orphan', state.nowUs + patienceUs);
+  heartbeat3.orphanedSinceUs = state.nowUs;
+  arm(state.timers, 'classic orphan', state.nowUs + orphanDelayUs);
   const message = { code: 'class-orphaned', fields: { peer: state.options.peer } };
   state.effects.push({ type: 'log', level: 'warning', message });
   state.effects.push({ type: 'send', message: messageOf('hb_takeover', { rsc_hold: 'foreign' }) });
@@ -40,7 +40,8 @@ function isOrphaned(state: NodeState): boolean {
   const { peer } = state;
   if (peer.presence !== 'up' || !peer.fresh || peer.report?.stage !== 'member') return false;
   if (stageOf(state) !== 'member' || !state.hostReady || isHandingOver(state)) return false;
-  if (state.options.legacyFailback === true || peer.classic.held.theirs || peer.classic.handed.theirs) return false;
+  if (state.options.legacyFailback === true || peer.heartbeat3.held.theirs || peer.heartbeat3.handed.theirs)
+    return false;
   const theirs = state.groups.filter((group) => classOf(state, group) === 'theirs');
   const idle = (group: GroupState): boolean => group.ownership === 'stopped';
   return theirs.length > 0 && theirs.every(idle);

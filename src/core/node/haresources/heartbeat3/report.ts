@@ -12,9 +12,9 @@ import type { NodeState } from '../../state.ts';
 import { classOf } from './peer.ts';
 
 /** Derives what the peer says from all that it has said; called whenever that may have changed. */
-export function refreshClassicReport(state: NodeState): void {
+export function refreshHeartbeat3Report(state: NodeState): void {
   const { peer } = state;
-  const { claimSequence } = peer.classic;
+  const { claimSequence } = peer.heartbeat3;
   const legacy = state.options.legacyFailback === true;
   peer.fresh = isFresh(state);
   if (claimSequence === 0 && !legacy) {
@@ -40,7 +40,7 @@ export function refreshClassicReport(state: NodeState): void {
  * that answer. A statement from before a silence that only we noticed still holds: without us it cannot have taken more.
  */
 function isFresh({ peer, nowUs, options }: NodeState): boolean {
-  const { knowsUsSince, claimSequence, declaredUsDeadUs } = peer.classic;
+  const { knowsUsSince, claimSequence, declaredUsDeadUs } = peer.heartbeat3;
   if (peer.presence !== 'up' || knowsUsSince === undefined) return false;
   if (options.legacyFailback === true) return true;
   if (claimSequence > knowsUsSince) return true;
@@ -49,13 +49,13 @@ function isFresh({ peer, nowUs, options }: NodeState): boolean {
 }
 
 function stageOfPeer({ peer, options }: NodeState): ReportStage {
-  if (peer.classic.leaving) return 'leaving';
+  if (peer.heartbeat3.leaving) return 'leaving';
   if (options.legacyFailback === true) return peer.status === 'active' ? 'member' : 'joining';
-  return peer.classic.stable ? 'member' : 'joining';
+  return peer.heartbeat3.stable ? 'member' : 'joining';
 }
 
 function classicOwnership(state: NodeState, group: GroupState): OwnershipState {
-  const { held, handed, offered, lettingGo, stable } = state.peer.classic;
+  const { held, handed, offered, lettingGo, stable } = state.peer.heartbeat3;
   const own = classOf(state, group);
   if (handed[own]) return 'starting';
   if (offered[own]) return 'offered';
@@ -76,7 +76,7 @@ function isHeldHere(state: NodeState): boolean {
  * one that said `starting` after it had answered us is sure to wait for what we say before it takes even its own.
  */
 function startsKnowingUs({ peer }: NodeState): boolean {
-  const { startedSequence, knowsUsSince, declaredUsDeadUs } = peer.classic;
+  const { startedSequence, knowsUsSince, declaredUsDeadUs } = peer.heartbeat3;
   return knowsUsSince !== undefined && startedSequence > knowsUsSince && declaredUsDeadUs === undefined;
 }
 
@@ -85,8 +85,8 @@ function startsKnowingUs({ peer }: NodeState): boolean {
  * the peer's own groups count as running there, and ours too until it has said that it does not run them.
  */
 function legacyOwnership(state: NodeState, group: GroupState): OwnershipState {
-  const { classic, returnedUs } = state.peer;
-  if (classic.released.has(group.configuration.key)) return 'stopped';
+  const { heartbeat3, returnedUs } = state.peer;
+  if (heartbeat3.released.has(group.configuration.key)) return 'stopped';
   // What we took while only we could not hear it has never stopped there.
   return returnedUs !== undefined && group.takenUnfenced ? 'running' : 'unknown';
 }

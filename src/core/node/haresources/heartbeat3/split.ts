@@ -12,16 +12,16 @@ import { arm } from '../../../base/timers.ts';
 import { usPerMs } from '../../../base/types.ts';
 import { declarationGraceMs } from '../../heartbeat3-state.ts';
 import { declaredDead } from '../../host-events.ts';
-import { isClassic, type NodeState, stageOf } from '../../state.ts';
+import { isHeartbeat3Peer, type NodeState, stageOf } from '../../state.ts';
 
 /** It restarts two seconds after it has heard us again; the rest is for a slow machine and lost packets. */
 const restartBeginsMs = 4000;
 
 /** The part that concerns this node as a whole. True: nothing is left to be settled group by group. */
-export function settleClassicSplit(state: NodeState): boolean {
-  if (!isClassic(state)) return false;
+export function settleHeartbeat3Split(state: NodeState): boolean {
+  if (!isHeartbeat3Peer(state)) return false;
   const { peer, nowUs } = state;
-  const { declaredUsDeadUs, leaving } = peer.classic;
+  const { declaredUsDeadUs, leaving } = peer.heartbeat3;
   if (peer.presence !== 'up' || declaredUsDeadUs === undefined || leaving) return false;
   if (!['member', 'joining'].includes(stageOf(state))) return false;
   if (peer.returnedUs !== undefined && declaredUsDeadUs - peer.returnedUs <= declarationGraceMs * usPerMs) {
@@ -31,7 +31,7 @@ export function settleClassicSplit(state: NodeState): boolean {
       return true;
     }
   }
-  peer.classic.declaredUsDeadUs = undefined;
+  peer.heartbeat3.declaredUsDeadUs = undefined;
   declaredDead(state);
   return true;
 }

@@ -9,7 +9,7 @@ import { arm } from '../../../base/timers.ts';
 import { usPerMs, usPerSecond } from '../../../base/types.ts';
 import { isHandingOver } from '../../groups/handover-phase.ts';
 import type { NodeState } from '../../state.ts';
-import { isClassic } from '../../state.ts';
+import { isHeartbeat3Peer } from '../../state.ts';
 import { classOf } from './peer.ts';
 
 /** Scripts that take longer than this after our return are said to be done in any case: that is heard. */
@@ -19,10 +19,11 @@ const unstableForUs = usPerSecond;
 
 /** Groups of ours that it holds may still be starting there. */
 export function isTakingOver(state: NodeState): boolean {
-  const { classic } = state.peer;
-  if (!isClassic(state) || !classic.held.ours || classic.takenOver || classic.metUs === undefined) return false;
+  const { heartbeat3 } = state.peer;
+  if (!isHeartbeat3Peer(state) || !heartbeat3.held.ours || heartbeat3.takenOver || heartbeat3.metUs === undefined)
+    return false;
   if (!state.groups.some((group) => classOf(state, group) === 'ours')) return false;
-  const untilUs = classic.metUs + unheardUs;
+  const untilUs = heartbeat3.metUs + unheardUs;
   if (state.nowUs >= untilUs) return false;
   arm(state.timers, 'classic takeover', untilUs);
   return true;
@@ -33,11 +34,11 @@ export function isTakingOver(state: NodeState): boolean {
  * still be starting its own groups. So this node becomes stable again a few times, for as long as its groups are over there.
  */
 export function isBecomingStable(state: NodeState): boolean {
-  const { classic } = state.peer;
-  if (!isClassic(state) || !state.options.autoFailback || classic.takenOverUs === undefined) return false;
-  if (!classic.held.ours || isHandingOver(state)) return false;
+  const { heartbeat3 } = state.peer;
+  if (!isHeartbeat3Peer(state) || !state.options.autoFailback || heartbeat3.takenOverUs === undefined) return false;
+  if (!heartbeat3.held.ours || isHandingOver(state)) return false;
   for (const afterUs of remindersUs) {
-    const fromUs = classic.takenOverUs + afterUs;
+    const fromUs = heartbeat3.takenOverUs + afterUs;
     const isNow = state.nowUs >= fromUs && state.nowUs < fromUs + unstableForUs;
     if (isNow || state.nowUs < fromUs) arm(state.timers, 'classic home', isNow ? fromUs + unstableForUs : fromUs);
     if (isNow || state.nowUs < fromUs) return isNow;
@@ -47,16 +48,16 @@ export function isBecomingStable(state: NodeState): boolean {
 
 /** Called with its claims, before they are taken in. */
 export function noteTakeover(state: NodeState, info: string | undefined, holdsOurs: boolean): void {
-  const { classic } = state.peer;
+  const { heartbeat3 } = state.peer;
   if (info === 'mach_down') {
-    classic.takenOver = true;
-    classic.takenOverUs ??= state.nowUs;
+    heartbeat3.takenOver = true;
+    heartbeat3.takenOverUs ??= state.nowUs;
   }
-  if (!holdsOurs || classic.metUs !== undefined) return;
-  classic.metUs = state.nowUs;
+  if (!holdsOurs || heartbeat3.metUs !== undefined) return;
+  heartbeat3.metUs = state.nowUs;
   // What it takes from us while we hear each other it takes after our `done`, and says when it has it.
-  if (classic.claimSequence > 0) classic.takenOver = true;
-  if (classic.takenOver) return;
+  if (heartbeat3.claimSequence > 0) heartbeat3.takenOver = true;
+  if (heartbeat3.takenOver) return;
   const fields = { peer: state.options.peer, waitMs: unheardUs / usPerMs };
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'takeover-awaited', fields } });
 }

@@ -7,33 +7,33 @@
 
 import { messageOf } from '../../../transport/codec/message.ts';
 import type { ResourceClass } from '../../heartbeat3-state.ts';
-import { isClassic, type NodeState, stageOf } from '../../state.ts';
+import { isHeartbeat3Peer, type NodeState, stageOf } from '../../state.ts';
 import { noteHanded } from './handover.ts';
 import { classOf } from './peer.ts';
 
 /** A handover to it has ended here after it had agreed, and before everything was stopped. */
 export function noteUnfinished({ peer }: NodeState): void {
-  peer.classic.waitsForDone = true;
+  peer.heartbeat3.waitsForDone = true;
 }
 
 /** Called after every event while no handover is under way. */
 export function settleUnfinished(state: NodeState): void {
-  if (state.peer.classic.waitsForDone && isClassic(state)) sayDoneForNothing(state);
+  if (state.peer.heartbeat3.waitsForDone && isHeartbeat3Peer(state)) sendUnblockingDone(state);
 }
 
 /** Also for a peer that ignores us, whatever it may be waiting for: an earlier life of ours may have left it waiting. */
-export function sayDoneForNothing(state: NodeState): void {
+export function sendUnblockingDone(state: NodeState): void {
   const { peer } = state;
   if (peer.presence !== 'up' || !peer.fresh || stageOf(state) !== 'member' || !state.hostReady) return;
-  const { classic } = peer;
+  const { heartbeat3 } = peer;
   const free = (['theirs', 'ours'] as const).find(
-    (one) => isFree(state, one) && (classic.waitsForDone || classic.held[one]),
+    (resourceClass) => isFree(state, resourceClass) && (heartbeat3.waitsForDone || heartbeat3.held[resourceClass]),
   );
   if (free === undefined) return;
   const scope = free === 'theirs' ? 'foreign' : 'local';
   // What it has claimed already is no news to it; the rest only it may start from now on.
-  if (!classic.held[free]) noteHanded(state, scope);
-  classic.waitsForDone = false;
+  if (!heartbeat3.held[free]) noteHanded(state, scope);
+  heartbeat3.waitsForDone = false;
   state.effects.push({ type: 'send', message: messageOf('ask_resources', { rsc_hold: scope, info: 'done' }) });
 }
 

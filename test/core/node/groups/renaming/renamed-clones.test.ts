@@ -1,6 +1,6 @@
 /** A clone that is renamed goes on; its agents are called by the former name, and understand each other, until all of it has stopped. */
 import { describe, expect, it } from 'vitest';
-import { wantAttribute } from '../../../../../src/core/node/attributes.ts';
+import { setDampenedAttribute } from '../../../../../src/core/node/attributes/attributes.ts';
 import { cibOf, dummy } from '../../../../planner/cluster.ts';
 import { type Name, other, Pair } from '../../crm/pair.ts';
 import { inventoryOf, LoneNode } from '../../lone-node.ts';
@@ -63,7 +63,7 @@ const promotable = { promotable: 'true', notify: 'true' };
 
 function promoted(home: Name): { readonly pair: Pair } {
   const pair = new Pair(clone('former', promotable));
-  wantAttribute(pair.nodes[home].state, 'master-former', '10', 0);
+  setDampenedAttribute(pair.nodes[home].state, 'master-former', '10', 0);
   pair.nodes[home].heard();
   pair.rounds(20);
   expect(pair.held[home]).toEqual(['former', 'former#promoted']);
@@ -76,7 +76,7 @@ function rename(pair: Pair, first: Name): void {
 }
 
 function set(pair: Pair, at: Name, name: string, value: string): void {
-  wantAttribute(pair.nodes[at].state, name, value, 0);
+  setDampenedAttribute(pair.nodes[at].state, name, value, 0);
   pair.nodes[at].heard();
 }
 

@@ -1,5 +1,5 @@
 /**
- * One Pairbeat engine and one Heartbeat twin (heartbeat-twin.ts) in a virtual world: packets with delay and loss, links
+ * One Pairbeat engine and one Heartbeat twin (fake-heartbeat.ts) in a virtual world: packets with delay and loss, links
  * that are cut in one direction or both, crashes, graceful stops, operators on both sides. node1 is Pairbeat; each node
  * owns one group. The twin uses our transport under its packets, which loses everything that says Pairbeat on the way.
  */
@@ -23,7 +23,7 @@ import type { TransportState } from '../../../../../src/core/transport/state.ts'
 import { linkA, optionsFor } from '../../../transport/harness.ts';
 import { hashes, keys } from '../../../transport/support.ts';
 import { emptyHello, ms, nodeOptions } from '../../lone-node.ts';
-import { HeartbeatTwin, type Kind } from './heartbeat-twin.ts';
+import { HeartbeatTwin, type Kind } from './fake-heartbeat.ts';
 
 export type Side = 'pairbeat' | 'heartbeat';
 const timing = { keepaliveMs: 200, deadtimeMs: 1000, warntimeMs: 500, initdeadMs: 3000, deadpingMs: 1000 };
@@ -164,7 +164,7 @@ export class MixedPair {
       running,
       states: this.states,
       stage: node?.membership.value,
-      classic: node?.peer.classic,
+      classic: node?.peer.heartbeat3,
       presence: node?.peer.presence,
       fresh: node?.peer.fresh,
       twin: this.twin,

@@ -1,0 +1,231 @@
+/**
+ * How the peer learns of attributes: in messages of their own, so that their number and length cost no keepalive anything. Changes
+ * are numbered. A message tells how all that has changed since the last confirmed number is now, so it may come late, twice or not at
+ * all; the answer says up to which number the peer has them.
+ */
+
+import { type BackOff, pauseAfter } from '../../base/back-off.ts';
+import { arm, disarm } from '../../base/timers.ts';
+import { type NodeName, usPerSecond } from '../../base/types.ts';
+import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
+import type { NodeEvent } from '../events.ts';
+import { quorumOf } from '../quorum.ts';
+import { isHeartbeat3Peer, type NodeState } from '../state.ts';
+import { applyOwnPending, changeAttribute, isAttributeName } from './attributes.ts';
+import type { AttributeChange, AttributeStore } from './attributes-state.ts';
+
+/** As the peer is to have it. */
+interface AttributeUpdate {
+  readonly name: string;
+  readonly value?: string;
+  /** What waits for its time; null: that it goes. */
+  readonly waits?: string | null;
+  readonly hidden?: true;
+}
+
+const charactersMax = 16_384;
+const resendBackOff: BackOff = { firstUs: usPerSecond, longestUs: 8 * usPerSecond, doublesEvery: 2 };
+/** A release that does not know these messages will never answer. */
+const attemptsMax = 8;
+const timerName = 'tell attributes';
+/** Only for tools (src/commands/quick.sh): a member has it; this node has the other one as long as it has quorum. */
+const memberAttribute = '#member';
+const quorumAttribute = '#quorum';
+
+/** Called after every event. */
+export function publishAttributes(state: NodeState): void {
+  const { peer, timers, attributes } = state;
+  const { outgoing: telling, incoming: heard } = attributes;
+  const isMember = peer.presence === 'up';
+  if (telling.isThere !== isMember)
+    emitAttribute(state, state.options.peer, memberAttribute, isMember ? '1' : undefined);
+  const hasReturned = isMember && !telling.isThere && peer.returnedUs !== undefined;
+  telling.isThere = isMember;
+  const isQuorate = isMember || quorumOf(state).isQuorate;
+  if (telling.isQuorate !== isQuorate)
+    emitAttribute(state, state.options.self, quorumAttribute, isQuorate ? '1' : undefined);
+  telling.isQuorate = isQuorate;
+  const isThere = isMember && !isHeartbeat3Peer(state);
+  if (!isThere || telling.generation !== peer.generation)
+    Object.assign(telling, { generation: peer.generation, confirmed: 0, said: 0, attempts: 0 });
+  if (!isThere || heard.generation !== peer.generation) forgetPeer(state, peer.generation);
+  // This node dropped the peer's attributes during the silence, which the peer may not have noticed.
+  if (isThere && hasReturned) acknowledge(state);
+  if (!isThere || telling.confirmed >= telling.lastChange) return disarm(timers, timerName);
+  const isWaiting = timers.armed.has(timerName) || telling.attempts >= attemptsMax;
+  if (telling.said <= telling.confirmed || !isWaiting) sendUpdates(state);
+}
+
+/** True: the message was one of these. */
+export function attributeMessage(state: NodeState, { message }: Extract<NodeEvent, { type: 'message' }>): boolean {
+  switch (textOf(message, 't')) {
+    case 'pbattrs':
+      receiveUpdates(state, message);
+      return true;
+    case 'pbattrsheard':
+      receiveAcknowledgement(state, numberOf(message, 'upto'));
+      return true;
+    case 'pbattrset':
+      receiveChangeRequest(state, message);
+      return true;
+    default:
+      return false;
+  }
+}
+
+/** Each node writes its own attributes: the peer is asked to. */
+export function askPeerToChange(state: NodeState, change: AttributeChange): void {
+  const message = messageOf('pbattrset', { wish: JSON.stringify(change) });
+  state.effects.push({ type: 'send', message, dest: state.options.peer });
+}
+
+function receiveChangeRequest(state: NodeState, message: Message): void {
+  const change = parsed(textOf(message, 'wish')) as Partial<AttributeChange> | undefined;
+  const { name, value, delayMs, keepsDelay, isHidden } = change ?? {};
+  if (typeof name !== 'string' || !(value === undefined || typeof value === 'string')) return;
+  changeAttribute(state, {
+    name,
+    ...(value === undefined ? {} : { value }),
+    ...(typeof delayMs === 'number' && delayMs >= 0 ? { delayMs } : {}),
+    ...(keepsDelay === true ? { keepsDelay } : {}),
+    ...(isHidden === true ? { isHidden } : {}),
+  });
+}
+
+function sendUpdates(state: NodeState): void {
+  const { attributes, timers, nowUs, options } = state;
+  const { outgoing: telling } = attributes;
+  const updates: AttributeUpdate[] = [];
+  let characters = 0;
+  let upTo = telling.confirmed;
+  const open = [...telling.changes].filter(([, number]) => number > telling.confirmed);
+  for (const [name, number] of open.sort(([, one], [, other]) => one - other)) {
+    const one = updateOf(attributes, name);
+    characters += JSON.stringify(one).length;
+    if (updates.length > 0 && characters > charactersMax) break;
+    updates.push(one);
+    upTo = number;
+  }
+  // Confirmed deletions are no longer listed. If the last change was one, the peer must still confirm its number: otherwise
+  // every acknowledgement would cause another update.
+  if (updates.length === open.length) upTo = telling.lastChange;
+  const numbers = { after: String(telling.confirmed), upto: String(upTo) };
+  const message = messageOf('pbattrs', { ...numbers, told: JSON.stringify(updates) });
+  state.effects.push({ type: 'send', message, dest: options.peer });
+  telling.attempts = telling.said === upTo ? telling.attempts + 1 : 1;
+  telling.said = upTo;
+  arm(timers, timerName, nowUs + pauseAfter(telling.attempts, resendBackOff));
+}
+
+function updateOf({ own, pending, hidden }: AttributeStore, name: string): AttributeUpdate {
+  const secret = hidden.get(name);
+  if (secret !== undefined) return { name, value: secret, hidden: true };
+  const value = own.get(name);
+  const waiting = pending.get(name);
+  return {
+    name,
+    ...(value === undefined ? {} : { value }),
+    ...(waiting === undefined ? {} : { waits: waiting.value ?? null }),
+  };
+}
+
+function receiveAcknowledgement(state: NodeState, upTo: number): void {
+  const { outgoing: telling, own, pending, hidden } = state.attributes;
+  // It has forgotten what it knew: everything from the beginning, when the timer says so.
+  telling.confirmed = upTo === 0 ? 0 : Math.max(telling.confirmed, Math.min(upTo, telling.lastChange));
+  if (telling.said > telling.confirmed) return;
+  telling.attempts = 0;
+  disarm(state.timers, timerName);
+  for (const [name, number] of telling.changes)
+    if (number <= telling.confirmed && !own.has(name) && !pending.has(name) && !hidden.has(name))
+      telling.changes.delete(name);
+}
+
+function receiveUpdates(state: NodeState, message: Message): void {
+  const { attributes, peer } = state;
+  if (attributes.incoming.generation !== peer.generation) forgetPeer(state, peer.generation);
+  const after = numberOf(message, 'after');
+  const upTo = numberOf(message, 'upto');
+  // An earlier release can repeat an empty update in reply to every acknowledgement, without end.
+  if (after === upTo && upTo === attributes.incoming.upTo) return;
+  if (after <= attributes.incoming.upTo && upTo > attributes.incoming.upTo) {
+    const updates = parsed(textOf(message, 'told'));
+    if (Array.isArray(updates)) {
+      // The first that it says replaces what keepalives have said.
+      if (attributes.incoming.upTo === 0) attributes.peer = new Map();
+      applyUpdates(state, updates.filter(isAttributeUpdate));
+      attributes.incoming = { generation: peer.generation, upTo };
+    }
+  }
+  acknowledge(state);
+}
+
+function acknowledge({ attributes, effects, options }: NodeState): void {
+  const message = messageOf('pbattrsheard', { upto: String(attributes.incoming.upTo) });
+  effects.push({ type: 'send', message, dest: options.peer });
+}
+
+function applyUpdates(state: NodeState, updates: readonly AttributeUpdate[]): void {
+  const { attributes, options } = state;
+  const peer = new Map(attributes.peer);
+  const peerPending = new Map(attributes.peerPending);
+  const peerHidden = new Map(attributes.peerHidden);
+  const nowEffective: string[] = [];
+  for (const { name, value, waits, hidden } of updates) {
+    if (hidden !== true && peer.get(name) !== value) nowEffective.push(name);
+    setOrDelete(hidden === true ? peerHidden : peer, name, value);
+    (hidden === true ? peer : peerHidden).delete(name);
+    if (waits === undefined) peerPending.delete(name);
+    else peerPending.set(name, waits ?? undefined);
+    emitAttribute(state, options.peer, name, waits === undefined ? value : (waits ?? undefined), hidden === true);
+  }
+  Object.assign(attributes, { peer, peerPending, peerHidden });
+  for (const name of nowEffective) applyOwnPending(state, name);
+}
+
+/** Another incarnation of it knows nothing of what the last one has said. */
+function forgetPeer(state: NodeState, generation: number): void {
+  const { attributes, options } = state;
+  if (attributes.incoming.upTo > 0) {
+    for (const known of [attributes.peer, attributes.peerPending, attributes.peerHidden])
+      for (const name of known.keys()) emitAttribute(state, options.peer, name, undefined);
+    Object.assign(attributes, { peer: new Map(), peerPending: new Map(), peerHidden: new Map() });
+  }
+  if (attributes.incoming.upTo > 0 || attributes.incoming.generation !== generation)
+    attributes.incoming = { generation, upTo: 0 };
+}
+
+function emitAttribute(
+  state: NodeState,
+  node: NodeName,
+  name: string,
+  value: string | undefined,
+  isHidden = false,
+): void {
+  const more = { ...(value === undefined ? {} : { value }), ...(isHidden ? { isHidden } : {}) };
+  state.effects.push({ type: 'attribute', node, name, ...more });
+}
+
+function setOrDelete(values: Map<string, string>, name: string, value: string | undefined): void {
+  if (value === undefined) values.delete(name);
+  else values.set(name, value);
+}
+
+function isAttributeUpdate(one: unknown): one is AttributeUpdate {
+  const { name, value, waits } = (one ?? {}) as Partial<Record<keyof AttributeUpdate, unknown>>;
+  const isText = (text: unknown): boolean => text === undefined || typeof text === 'string';
+  return typeof name === 'string' && isAttributeName(name) && isText(value) && (waits === null || isText(waits));
+}
+
+function numberOf(message: Message, name: string): number {
+  const number = Number(textOf(message, name));
+  return Number.isSafeInteger(number) && number >= 0 ? number : 0;
+}
+
+function parsed(text: string | undefined): unknown {
+  try {
+    return JSON.parse(text ?? '');
+  } catch {
+    return undefined;
+  }
+}

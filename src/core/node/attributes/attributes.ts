@@ -1,0 +1,201 @@
+/**
+ * Node attributes: names with values that each node keeps about itself and tells the other (attribute-exchange.ts). A change may
+ * be dampened: it counts only when it has lasted, and a value that comes back meanwhile was never gone. As soon as a change counts
+ * on one node, what waits under the same name on the other one counts too: both have lost the same router, one a moment later, and
+ * nothing is to move to and fro for that.
+ */
+
+import { applyIncrement } from '../../base/increment.ts';
+import { failure, type Problem, type Result, success } from '../../base/result.ts';
+import { arm, disarm } from '../../base/timers.ts';
+import { compareText, type Microseconds, usPerMs } from '../../base/types.ts';
+import type { Field, Message } from '../../transport/codec/message.ts';
+import { textOf } from '../../transport/codec/message.ts';
+import type { NodeState } from '../state.ts';
+import type { AttributeChange } from './attributes-state.ts';
+
+/** Bounds of what one node keeps about itself. */
+export const attributeLimits = { count: 4096, name: 128, value: 8192, total: 1 << 20 } as const;
+
+/** `false`: no such name or value can be kept, or there is no room. */
+export function setDampenedAttribute(state: NodeState, name: string, value: string, dampenUs: Microseconds): boolean {
+  return changeAttribute(state, { name, value, delayMs: dampenUs / usPerMs }).ok;
+}
+
+/** Problem codes `attribute-unusable` and `attributes-full`. */
+export function changeAttribute(state: NodeState, change: AttributeChange): Result<void> {
+  const { own, pending, hidden, delaysUs } = state.attributes;
+  const { name } = change;
+  const known = latestOwn(state, name);
+  const value = change.value === undefined ? undefined : applyIncrement(name, change.value, known);
+  const problem = checkAttribute(state, name, value);
+  if (problem !== undefined) return { ok: false, problem };
+  const givenUs = change.delayMs === undefined ? undefined : change.delayMs * usPerMs;
+  if (change.keepsDelay === true) delaysUs.set(name, givenUs ?? 0);
+  const dampenUs = givenUs ?? delaysUs.get(name) ?? 0;
+  if (hidden.has(name) || (change.isHidden === true && !own.has(name))) applyHidden(state, name, value);
+  else if (own.get(name) === value) cancelPending(state, name);
+  else if (dampenUs === 0) applyValue(state, name, value);
+  else {
+    const waiting = pending.get(name);
+    if (waiting === undefined) {
+      const dueUs = state.nowUs + dampenUs;
+      pending.set(name, { value, dueUs });
+      arm(state.timers, timerOf(name), dueUs);
+    } else if (waiting.value === value) return success(undefined);
+    else waiting.value = value;
+    noteChange(state, name);
+  }
+  return success(undefined);
+}
+
+/** An earlier daemon of this boot has died or was replaced, and what it knew of itself still holds: what runs here goes on running. */
+export function adoptAttributes(state: NodeState, left: readonly AttributeChange[]): void {
+  for (const change of left) changeAttribute(state, change);
+}
+
+/** What was last said of an own attribute, whether it counts already or not. */
+export function latestOwn({ attributes: { own, pending, hidden } }: NodeState, name: string): string | undefined {
+  const waiting = pending.get(name);
+  return waiting === undefined ? (own.get(name) ?? hidden.get(name)) : waiting.value;
+}
+
+/** Called after every event: what has waited for long enough becomes known. */
+export function settleAttributes(state: NodeState): void {
+  for (const [name, { value, dueUs }] of state.attributes.pending)
+    if (dueUs <= state.nowUs) applyValue(state, name, value);
+}
+
+/** It counts on the other node: here too, without waiting any longer. */
+export function applyOwnPending(state: NodeState, name: string): void {
+  const waiting = state.attributes.pending.get(name);
+  if (waiting !== undefined) applyValue(state, name, waiting.value);
+}
+
+/** Releases before this one know attributes from keepalives only: for them, as many as they take. */
+const keepaliveNames = /^[A-Za-z0-9_.-]{1,64}$/;
+const keepaliveMax = 64;
+const keepaliveValueMax = 256;
+
+/** For the keepalive; nothing while there are none, or once the peer has confirmed changes. */
+export function attributeFields({ attributes: { own, outgoing: telling } }: NodeState): Field[] {
+  if (own.size === 0 || telling.confirmed > 0) return [];
+  const entries = [...own]
+    .filter(([name, value]) => keepaliveNames.test(name) && /^[ -~]*$/.test(value) && value.length <= keepaliveValueMax)
+    .sort(([left], [right]) => compareText(left, right))
+    .slice(0, keepaliveMax);
+  if (entries.length === 0) return [];
+  return [{ name: 'pbattr', value: entries.map(([name, value]) => `${name}=${escaped(value)}`).join(' ') }];
+}
+
+export function attributeText(state: NodeState): string {
+  return attributeFields(state)
+    .map((field) => field.value)
+    .join('');
+}
+
+/** The peer has not been told yet. */
+export function attributesChanged(state: NodeState): boolean {
+  if (state.attributes.own.size === 0) return state.published.attributes !== '';
+  return attributeText(state) !== state.published.attributes;
+}
+
+/** A keepalive of the peer. One without attributes has none, unless it tells them in messages of their own. */
+export function readAttributes({ attributes }: NodeState, message: Message): void {
+  if (attributes.incoming.upTo > 0) return;
+  const text = textOf(message, 'pbattr') ?? '';
+  const read = new Map<string, string>();
+  for (const entry of text.split(' ').slice(0, keepaliveMax)) {
+    const at = entry.indexOf('=');
+    const name = entry.slice(0, at);
+    if (at > 0 && keepaliveNames.test(name)) read.set(name, unescaped(entry.slice(at + 1)).slice(0, keepaliveValueMax));
+  }
+  attributes.peer = read;
+}
+
+function applyValue(state: NodeState, name: string, value: string | undefined): void {
+  const { own, peerPending } = state.attributes;
+  const former = own.get(name);
+  cancelPending(state, name);
+  if (value === former) return;
+  if (value === undefined) own.delete(name);
+  else own.set(name, value);
+  noteChange(state, name);
+  const fields = { name, value: value ?? '', former: former ?? '' };
+  state.effects.push({ type: 'log', level: 'notice', message: { code: 'attribute-changed', fields } });
+  if (peerPending.has(name)) applyPeerPending(state, name);
+}
+
+/** The peer will do the same when it hears of our change; until then its word is read as if it had. */
+function applyPeerPending({ attributes }: NodeState, name: string): void {
+  const peer = new Map(attributes.peer);
+  const peerPending = new Map(attributes.peerPending);
+  const value = peerPending.get(name);
+  if (value === undefined) peer.delete(name);
+  else peer.set(name, value);
+  peerPending.delete(name);
+  attributes.peer = peer;
+  attributes.peerPending = peerPending;
+}
+
+function applyHidden(state: NodeState, name: string, value: string | undefined): void {
+  const { hidden } = state.attributes;
+  if (hidden.get(name) === value) return;
+  if (value === undefined) hidden.delete(name);
+  else hidden.set(name, value);
+  noteChange(state, name);
+}
+
+function cancelPending(state: NodeState, name: string): void {
+  if (!state.attributes.pending.delete(name)) return;
+  disarm(state.timers, timerOf(name));
+  noteChange(state, name);
+}
+
+function noteChange(state: NodeState, name: string): void {
+  const { outgoing: telling } = state.attributes;
+  telling.lastChange += 1;
+  telling.changes.set(name, telling.lastChange);
+  const value = latestOwn(state, name);
+  const node = state.options.self;
+  const isHidden = state.attributes.hidden.has(name);
+  state.effects.push({
+    type: 'attribute',
+    node,
+    name,
+    ...(value === undefined ? {} : { value }),
+    ...(isHidden ? { isHidden } : {}),
+  });
+}
+
+function checkAttribute({ attributes }: NodeState, name: string, value: string | undefined): Problem | undefined {
+  const unusable = (reason: string): Problem => failure('attribute-unusable', { name, reason }).problem;
+  if (!isAttributeName(name)) return unusable('name');
+  if (value === undefined) return undefined;
+  if (value.length > attributeLimits.value || value.includes('\0')) return unusable('value');
+  const { own, pending, hidden } = attributes;
+  const isKnown = own.has(name) || pending.has(name) || hidden.has(name);
+  if (!isKnown && own.size + pending.size + hidden.size >= attributeLimits.count)
+    return { code: 'attributes-full', fields: { name } };
+  // Small ones cannot add up to too much: only a large one is worth the count.
+  if (value.length <= attributeLimits.total / attributeLimits.count) return undefined;
+  let total = value.length;
+  for (const values of [own, hidden]) for (const [other, { length }] of values) if (other !== name) total += length;
+  return total > attributeLimits.total ? { code: 'attributes-full', fields: { name } } : undefined;
+}
+
+/** Printable, without blanks, quotes and what separates a name from its value. */
+export function isAttributeName(name: string): boolean {
+  return name.length <= attributeLimits.name && /^[!#-&(-;>-~]+$/.test(name);
+}
+
+const timerOf = (name: string): string => `attribute ${name}`;
+
+/** Blanks separate attributes on the wire. */
+function escaped(value: string): string {
+  return value.replace(/[% ]/g, (character) => (character === ' ' ? '%20' : '%25'));
+}
+
+function unescaped(value: string): string {
+  return value.replace(/%(20|25)/g, (_, code: string) => (code === '20' ? ' ' : '%'));
+}

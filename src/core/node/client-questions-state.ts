@@ -1,8 +1,0 @@
-/** Questions for helpers of the other node, as plain data (client-questions.ts). */
-export interface ClientQuestions {
-  nextId: number;
-  /** The number in the message to the request that waits for the answer. */
-  readonly waiting: Map<string, { readonly requestId: number; readonly askedUs: number }>;
-}
-
-export const createClientQuestions = (): ClientQuestions => ({ nextId: 1, waiting: new Map() });

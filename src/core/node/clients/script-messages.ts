@@ -1,0 +1,125 @@
+/**
+ * Messages that an administrator's script puts into the FIFO. Some mean a command and become one; some belong to the
+ * protocol between the nodes, and whoever could say them could forge what this node holds or is: those are refused. All
+ * others are sent to the cluster as they are, for the hooks on both nodes, and nothing here depends on them.
+ */
+
+import { failure, type Problem, type Result, success } from '../../base/result.ts';
+import { type Message, textOf } from '../../transport/codec/message.ts';
+import { isAttributeName } from '../attributes/attributes.ts';
+import type { AttributeChange } from '../attributes/attributes-state.ts';
+import type { NodeCommand } from '../events.ts';
+import type { StandbyScope } from '../groups/command-types.ts';
+import { askedGroups } from '../haresources/handover-scope.ts';
+
+export type ScriptRequest =
+  | { readonly kind: 'command'; readonly command: NodeCommand }
+  | { readonly kind: 'nodes'; readonly verb: 'addNode' | 'deleteNode'; readonly nodes: readonly string[] }
+  | { readonly kind: 'node'; readonly node: string; readonly weight?: string; readonly site?: string }
+  | { readonly kind: 'permanent'; readonly wish: PermanentChange };
+
+/** A value that lasts: an attribute of a node, or without one an option of the cluster. */
+export interface PermanentChange {
+  readonly node?: string;
+  /** The set in the configuration that it belongs to, where that matters. */
+  readonly set?: string;
+  readonly name: string;
+  readonly value: string;
+}
+
+/** What a script has to say fits easily; one message of the cluster is one datagram. */
+const fieldsMax = 32;
+const bytesMax = 8192;
+
+export function readScriptMessage(message: Message): Result<ScriptRequest> {
+  const type = textOf(message, 't') ?? '';
+  switch (type) {
+    case 'ask_resources':
+      // The other phases of the handshake are said by the node itself.
+      return textOf(message, 'info') === 'me' ? handover(message, 'standby') : refused(type, 'protocol');
+    case 'hb_takeover':
+      return handover(message, 'takeover');
+    case 'pbattribute':
+      return success({ kind: 'command', command: { verb: 'attribute', ...attributeIn(message) } });
+    case 'pbpermanent': {
+      const wish = permanentIn(message);
+      return wish === undefined ? refused(type, 'attribute') : success({ kind: 'permanent', wish });
+    }
+    case 'addnode':
+    case 'delnode':
+      return success({ kind: 'nodes', verb: type === 'addnode' ? 'addNode' : 'deleteNode', nodes: nodesIn(message) });
+    case 'setweight':
+    case 'setsite': {
+      const value = textOf(message, type === 'setweight' ? 'weight' : 'site') ?? '';
+      const named = { kind: 'node', node: textOf(message, 'node') ?? '' } as const;
+      return success(type === 'setweight' ? { ...named, weight: value } : { ...named, site: value });
+    }
+    default: {
+      const problem = checkScriptMessage(message);
+      return problem === undefined
+        ? success({ kind: 'command', command: { verb: 'say', message } })
+        : { ok: false, problem };
+    }
+  }
+}
+
+/** Why no script may have this said to the cluster; `undefined` when it may. */
+export function checkScriptMessage(message: Message): Problem | undefined {
+  const type = textOf(message, 't') ?? '';
+  if (!/^[A-Za-z][A-Za-z0-9_-]{0,63}$/.test(type)) return refused(type, 'type').problem;
+  if (reservedTypes.has(type) || reservedPrefixes.some((prefix) => type.startsWith(prefix)))
+    return refused(type, 'protocol').problem;
+  // A report in a message of any type is read as one.
+  const forged = message.fields.find(({ name }) => name.startsWith('pb'));
+  if (forged !== undefined) return refused(type, 'field').problem;
+  if (message.fields.some(({ value, opaqueType }) => typeof value !== 'string' || opaqueType !== undefined))
+    return refused(type, 'binary').problem;
+  const bytes = message.fields.reduce((sum, { name, value }) => sum + name.length + value.length, 0);
+  return message.fields.length > fieldsMax || bytes > bytesMax ? refused(type, 'size').problem : undefined;
+}
+
+/** Said by daemons and by Heartbeat's own clients. */
+const reservedTypes: ReadonlySet<string> = new Set(
+  `status starting resource shutdone ask_resources hb_takeover ip-request ip-request-resp reqnodes repnodes addnode
+   delnode stonith ifstat query-cstatus respond-cstatus num_ping_nodes abort_giveup you_are_dead start_outdate
+   outdate_rc crmd attrd cib stonithd stonith-ng lrmd pengine te quorum`.split(/\s+/),
+);
+const reservedPrefixes = ['NS_', 'hbapi-', 'pb', 'ccm', 'CCM'] as const;
+
+const scopes: Readonly<Record<string, StandbyScope>> = { all: 'all', local: 'local', foreign: 'foreign' };
+
+function handover(message: Message, verb: 'standby' | 'takeover'): Result<ScriptRequest> {
+  const scope = scopes[textOf(message, 'rsc_hold') ?? ''];
+  if (scope === undefined) return refused(textOf(message, 't') ?? '', 'scope');
+  const groups = askedGroups(message);
+  return success({ kind: 'command', command: { verb, scope, ...(groups === undefined ? {} : { groups }) } });
+}
+
+/** From attrd_updater and crm_attribute as agents call them. */
+function attributeIn(message: Message): AttributeChange & { readonly node?: string } {
+  const node = textOf(message, 'node');
+  const value = textOf(message, 'value');
+  const delayMs = Number(textOf(message, 'delay') ?? Number.NaN);
+  return {
+    ...(node === undefined ? {} : { node }),
+    name: textOf(message, 'name') ?? '',
+    ...(value === undefined ? {} : { value }),
+    ...(Number.isSafeInteger(delayMs) && delayMs >= 0 ? { delayMs } : {}),
+    ...(textOf(message, 'keep') === undefined ? {} : { keepsDelay: true }),
+    ...(textOf(message, 'hidden') === undefined ? {} : { isHidden: true }),
+  };
+}
+
+function permanentIn(message: Message): PermanentChange | undefined {
+  const [name, value, node, set] = ['name', 'value', 'node', 'set'].map((field) => textOf(message, field));
+  if (name === undefined || value === undefined || !isAttributeName(name) || value.includes('\n')) return undefined;
+  return { name, value, ...(node === undefined ? {} : { node }), ...(set === undefined ? {} : { set }) };
+}
+
+function nodesIn(message: Message): readonly string[] {
+  return (textOf(message, 'nodelist') ?? '').split(' ').filter((name) => name !== '');
+}
+
+function refused(messageType: string, reason: string): { readonly ok: false; readonly problem: Problem } {
+  return failure('script-message-refused', { messageType, reason });
+}

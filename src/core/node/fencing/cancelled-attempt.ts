@@ -1,0 +1,37 @@
+/** Cancels a fence attempt whose target is heard again, and warns that the device may still carry it out. */
+
+import { arm } from '../../base/timers.ts';
+import { usPerSecond } from '../../base/types.ts';
+import { endAlarm, raiseAlarm } from '../alarms.ts';
+import type { NodeState } from '../state.ts';
+
+/** How long a device may still carry out an attempt that was cancelled. */
+const lateEffectUs = 30 * usPerSecond;
+
+/** S6: the target is heard again. The device may have accepted the request already, and may carry it out late. */
+export function cancelAttempt(state: NodeState): void {
+  const { attempt } = state.fencing;
+  if (attempt === undefined) return;
+  state.effects.push({ type: 'endFence', attempt: attempt.id });
+  const untilUs = state.nowUs + lateEffectUs;
+  state.fencing.cancelled = { device: attempt.device, untilUs, isReported: false };
+}
+
+export function settleCancelledAttempt(state: NodeState): void {
+  const { cancelled: calledBack } = state.fencing;
+  if (calledBack === undefined) return;
+  const fields = { peer: state.options.peer, device: calledBack.device };
+  const isHeard = state.peer.presence === 'up';
+  if (isHeard && !calledBack.isReported) {
+    const problem = { code: 'fencing-called-back', fields };
+    raiseAlarm(state, problem);
+    state.effects.push({ type: 'log', level: 'warning', message: problem });
+    arm(state.timers, 'fencing called back', calledBack.untilUs);
+    state.fencing.cancelled = { ...calledBack, isReported: true };
+  }
+  if (isHeard && state.nowUs < calledBack.untilUs) return;
+  state.fencing.cancelled = undefined;
+  endAlarm(state, 'fencing-called-back');
+  if (state.peer.presence !== 'silent' || !calledBack.isReported) return;
+  state.effects.push({ type: 'log', level: 'warning', message: { code: 'fencing-struck-late', fields } });
+}

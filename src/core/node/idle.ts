@@ -1,0 +1,125 @@
+/**
+ * An idle pair hears the same again and again, ten or a hundred times a second. When the last step drew all consequences
+ * and there were none, an event that changes nothing but a time has none either; then only that time is noted. Such
+ * events are the keepalive that says what the last one said, the answer of a ping node that answered before, that of a
+ * resource that ran before, and the moment to ask one of them again.
+ *
+ * It rests on one rule for everybody who writes rules: what a rule does because of the time alone, a timer wakes it for.
+ * `test/sim/at-rest.test.ts` takes every such step of simulated runs in full as well, and both must agree.
+ */
+
+import type { Field, Message } from '../transport/codec/message.ts';
+import { textOf } from '../transport/codec/message.ts';
+import type { NodeEvent } from './events.ts';
+import { handleCheckResult } from './groups/monitor.ts';
+import { isRepeatedSuccess, monitorTimer, runDueChecks } from './groups/monitor-schedule.ts';
+import { managerOf } from './managers.ts';
+import { askPingNodes } from './ping/reach.ts';
+import type { IdleKeepalive } from './state.ts';
+import { type NodeState, stageOf } from './state.ts';
+
+type MessageEvent = Extract<NodeEvent, { type: 'message' }>;
+
+/** Different in every message, and read by nobody who hears a Pairbeat peer. */
+const stampedNames: ReadonlySet<string> = new Set(['seq', 'ts', 'ld', 'auth']);
+
+/** True: the event is dealt with, and nothing follows from it. */
+export function handleWhileIdle(state: NodeState, event: NodeEvent): boolean {
+  const { idle: rest } = state;
+  if (rest === undefined || rest.options !== state.options) return false;
+  let isMonitorDue = false;
+  for (const [name, atUs] of state.timers.armed) {
+    if (atUs > state.nowUs) continue;
+    if (name !== monitorTimer) return false;
+    isMonitorDue = true;
+  }
+  if (isPingNodeSilent(state)) return false;
+  switch (event.type) {
+    case 'message':
+      if (!isRepeatedKeepalive(rest, event)) return false;
+      state.peer.lastHeardUs = state.nowUs;
+      state.peer.reportUs = state.nowUs;
+      break;
+    case 'pingAnswer':
+      if (!refreshLivePingNodes(state, event.address)) return false;
+      break;
+    case 'operationResult':
+      if (!isRepeatedSuccess(state, event.result)) return false;
+      handleCheckResult(state, event.result, managerOf(state));
+      isMonitorDue = true;
+      break;
+    case 'timer':
+      break;
+    default:
+      return false;
+  }
+  askPingNodes(state);
+  if (isMonitorDue) runDueChecks(state);
+  return true;
+}
+
+/** After a step in full: is this a state in which the same keepalive once more would change nothing? */
+export function updateIdleState(state: NodeState, event: NodeEvent): void {
+  const { peer, exchange } = state;
+  const isQuiet =
+    event.type === 'message' &&
+    state.effects.length === 0 &&
+    stageOf(state) === 'member' &&
+    peer.presence === 'up' &&
+    peer.product === 'pairbeat' &&
+    peer.fresh &&
+    peer.notReceivingSinceUs === undefined &&
+    exchange.digest === '' &&
+    textOf(event.message, 't') === 'status';
+  state.idle = isQuiet ? idleKeepaliveOf(state, event) : undefined;
+}
+
+function idleKeepaliveOf(
+  { options }: NodeState,
+  { message, generation, linkViewVersion }: MessageEvent,
+): IdleKeepalive {
+  return { options, fields: message.fields, generation, linkViewVersion };
+}
+
+function isRepeatedKeepalive(rest: IdleKeepalive, { message, generation, linkViewVersion }: MessageEvent): boolean {
+  return (
+    generation === rest.generation && linkViewVersion === rest.linkViewVersion && hasSameFields(message, rest.fields)
+  );
+}
+
+function hasSameFields({ fields }: Message, before: readonly Field[]): boolean {
+  if (fields.length !== before.length) return false;
+  for (let at = 0; at < fields.length; at++) {
+    const left = fields[at]!;
+    const right = before[at]!;
+    if (left !== right && !isSameField(left, right)) return false;
+  }
+  return true;
+}
+
+function isSameField(left: Field, right: Field): boolean {
+  if (left.name !== right.name) return false;
+  if (stampedNames.has(left.name) || left.value === right.value) return true;
+  return typeof left.value !== 'string' && typeof right.value !== 'string' && sameBytes(left.value, right.value);
+}
+
+function sameBytes(left: Uint8Array, right: Uint8Array): boolean {
+  return left.length === right.length && left.every((byte, at) => byte === right[at]);
+}
+
+/** Each ping node of that address counts as alive already. */
+function refreshLivePingNodes({ reach, nowUs }: NodeState, address: string): boolean {
+  for (const node of reach.nodes) {
+    if (!node.options.targets.some((target) => target.address === address)) continue;
+    if (node.status !== 'ping') return false;
+    node.heardUs = nowUs;
+  }
+  return true;
+}
+
+/** About to be counted as dead. */
+function isPingNodeSilent({ reach, nowUs }: NodeState): boolean {
+  for (const { status, heardUs, options, nextAskUs } of reach.nodes)
+    if (nextAskUs !== undefined && status !== 'dead' && nowUs - heardUs >= options.deadUs) return true;
+  return false;
+}

@@ -1,0 +1,41 @@
+/**
+ * Tells a one-way link from a link that has just healed. In both cases the peer reports that it does not hear this node.
+ *
+ * Only time in which both daemons ran is evidence of a one-way link. A daemon that resumes after a stall sends a keepalive before it
+ * reads its sockets, and a peer cannot hear this node while this node stalls. Both cases show here as a gap between two keepalives.
+ */
+
+import { type Microseconds, usPerMs } from '../../base/types.ts';
+import type { NodeState } from '../state.ts';
+
+/** Called with the `pbsees` field of every status of the peer. */
+export function readPeerVisibility(state: NodeState, sees: string | undefined): void {
+  const { peer, nowUs } = state;
+  if (sees !== 'dead' && sees !== 'init') {
+    peer.notReceivingSinceUs = undefined;
+    return;
+  }
+  const isFirst = peer.notReceivingSinceUs === undefined;
+  const gapUs = nowUs - peer.notReceivingReportedUs;
+  if (isFirst) peer.notReceivingForUs = 0;
+  else if (gapUs <= graceUs(state) / 2) peer.notReceivingForUs += gapUs;
+  peer.notReceivingSinceUs ??= nowUs;
+  peer.notReceivingReportedUs = nowUs;
+}
+
+/**
+ * Whether the link works in one direction only. A peer whose keepalives all come with gaps (heavy loss, a longer keepalive
+ * interval) is accepted once it has received nothing for longer than a stall can last.
+ */
+export function isLinkOneWay(state: NodeState): boolean {
+  const {
+    notReceivingSinceUs: deafSinceUs,
+    notReceivingReportedUs: deafReportedUs,
+    notReceivingForUs: deafSteadilyUs,
+  } = state.peer;
+  if (deafSinceUs === undefined) return false;
+  const longestStallUs = state.options.deadtimeMs * usPerMs;
+  return deafSteadilyUs >= graceUs(state) || deafReportedUs - deafSinceUs >= longestStallUs + graceUs(state);
+}
+
+const graceUs = ({ options }: NodeState): Microseconds => Math.max(3 * options.keepaliveMs, 300) * usPerMs;

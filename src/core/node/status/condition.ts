@@ -1,0 +1,139 @@
+/**
+ * How the pair is, in one word and with what is wrong: for the first line of `status`, its exit code, and whoever watches.
+ * Derived for this moment from what runs where; nothing is remembered. Whether a failure would be survived is another
+ * question (protection.ts): this one is whether there has been one.
+ */
+
+import type { Problem } from '../../base/result.ts';
+import { crmResource, instanceOf } from '../../config/crm-configuration.ts';
+import type { GroupState } from '../groups/group-state.ts';
+import { runsUnconfirmed } from '../groups/maintenance.ts';
+import { runningUnderName } from '../groups/renaming/identity.ts';
+import { peerStatementOf } from '../ownership/facts.ts';
+import { isHeld } from '../ownership/ownership-state.ts';
+import { mayRunUnmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
+import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
+import { traitsOf } from '../traits.ts';
+
+/** `down`: at least one group serves nobody, as far as this node knows. `degraded`: everything serves, and something is wrong. */
+export type ConditionState = 'healthy' | 'degraded' | 'down';
+
+export interface ConditionProblem {
+  readonly state: Exclude<ConditionState, 'healthy'>;
+  readonly problem: Problem;
+}
+
+/** Worst first; the alarms of the daemon itself are not known here. */
+export function conditionProblems(state: NodeState): ConditionProblem[] {
+  // crm mode: haresources is not what runs.
+  if (state.options.awaitsCib === true) return [];
+  const wanted = state.groups.filter((group) => group.wanted !== undefined);
+  const found = new Map<string, ConditionProblem | undefined>(
+    wanted.map((group) => [group.key, groupProblem(state, group)]),
+  );
+  // Without its instance nothing can have a role: that is one trouble.
+  const groups = wanted
+    .filter(({ configuration: { roleOf = '' } }) => found.get(roleOf)?.state !== 'down')
+    .map(({ key }) => found.get(key));
+  const problems = [...groups, peerProblem(state)].filter((problem) => problem !== undefined);
+  return problems.sort((left, right) => Number(right.state === 'down') - Number(left.state === 'down'));
+}
+
+function groupProblem(state: NodeState, group: GroupState): ConditionProblem | undefined {
+  const { self, peer } = state.options;
+  const key = group.configuration.key;
+  const problemOf = (
+    severity: ConditionProblem['state'],
+    code: string,
+    fields: Problem['fields'] = {},
+  ): ConditionProblem => ({
+    state: severity,
+    problem: { code, fields: { group: key, ...fields } },
+  });
+  const ownership = group.ownership;
+  const statement = state.peer.presence === 'up' && state.peer.fresh ? peerStatementOf(state, group) : undefined;
+  if (ownership === 'running' || runsUnconfirmed(state, group)) return localGroupProblem(state, group, problemOf);
+  // A real Heartbeat says what it holds by class, and nothing of a start or a stop.
+  if (statement?.ownership === 'running')
+    return statement.served === false ? problemOf('down', 'condition-unreachable', { node: peer }) : undefined;
+  const reason = group.lastFailure ?? '';
+  if (ownership === 'stopFailed') return problemOf('down', 'condition-stop-failed', { node: self, reason });
+  if (statement?.ownership === 'stopFailed')
+    return problemOf('down', 'condition-stop-failed', { node: peer, reason: '' });
+  if (ownership === 'starting' && group.snapshot.value !== 'starting')
+    return problemOf('degraded', 'condition-changing', { node: self });
+  if (ownership === 'stopping' && group.snapshot.context.attempts > 0)
+    return problemOf('down', 'condition-stop-fails', {
+      node: self,
+      reason,
+      attempts: group.snapshot.context.attempts,
+      attemptsMax: group.snapshot.context.stopRetryMax,
+    });
+  if (group.probe?.wasUnmanaged === true && group.probe.running.length > 0 && state.peer.presence !== 'up')
+    return problemOf('degraded', 'condition-found-waiting', { node: self, peer });
+  if (isHeld(ownership))
+    return problemOf('down', `condition-${ownership === 'starting' ? 'starting' : 'stopping'}`, { node: self });
+  if (statement !== undefined && isHeld(statement.ownership))
+    return problemOf('down', `condition-${statement.ownership === 'starting' ? 'starting' : 'stopping'}`, {
+      node: peer,
+    });
+  if (mayRunUnmanagedAtPeer(state, group)) return problemOf('degraded', 'condition-left-running', { peer });
+  if (crmResource(state.options.crm, key)?.isSwitchedOff === true) return undefined;
+  const former = runningUnderName(state, group);
+  if (former !== undefined) return problemOf('degraded', 'condition-other-name', { former });
+  const why =
+    whyIdle(state, key) ?? (ownership === 'startFailed' || traitsOf(state).explainsIdleResources ? reason : '');
+  const nextStep = why === '' ? { node: self, other: peer } : { toCleanUp: key };
+  const next = traitsOf(state).explainsIdleResources ? { toExplain: instanceOf(key) } : nextStep;
+  return problemOf('down', 'condition-nowhere', { reason: why.replace(/\.$/, ''), ...next });
+}
+
+/** In the words of the planner, which only the coordinator has heard. Of a clone it names the instances. */
+export function whyIdle(state: NodeState, key: string): string | undefined {
+  return traitsOf(state).idleReason(state, key);
+}
+
+type ProblemFactory = (
+  severity: ConditionProblem['state'],
+  code: string,
+  fields?: Problem['fields'],
+) => ConditionProblem;
+
+/** It counts as running here: whether all of it does, and whether anybody can reach it. */
+function localGroupProblem(
+  state: NodeState,
+  group: GroupState,
+  problemOf: ProblemFactory,
+): ConditionProblem | undefined {
+  const node = state.options.self;
+  if (state.alarms.has(`address-unreachable ${group.configuration.key}`))
+    return problemOf('down', 'condition-unreachable', { node });
+  const dead = group.monitor.watches.find(
+    ({ lastResult: said, proven, unreliable }) => proven && !unreliable && (said === 'stopped' || said === 'failed'),
+  );
+  if (dead !== undefined && group.unmanaged === undefined)
+    return problemOf('down', 'condition-resource-dead', { node, resource: dead.written });
+  if (group.leftOut.length > 0)
+    return problemOf('degraded', 'condition-incomplete', { node, missing: group.leftOut.join(' ') });
+  const degradedResource = group.monitor.watches.find(({ degraded }) => degraded !== undefined);
+  if (degradedResource?.degraded !== undefined)
+    return problemOf('degraded', 'condition-resource-degraded', {
+      node,
+      resource: degradedResource.written,
+      reason: degradedResource.degraded.reason,
+    });
+  return undefined;
+}
+
+function peerProblem(state: NodeState): ConditionProblem | undefined {
+  const { peer, options } = state;
+  const fields = { node: options.self, peer: options.peer };
+  const because = (code: string): ConditionProblem => ({ state: 'degraded', problem: { code, fields } });
+  if (peer.presence === 'left') return because('condition-peer-left');
+  if (peer.presence === 'never')
+    return because(state.fencing.inherited === undefined ? 'condition-peer-never' : 'condition-peer-lost');
+  if (peer.presence === 'silent') return because('condition-peer-dead');
+  if (peer.notReceivingSinceUs !== undefined) return because('condition-peer-deaf');
+  const joined = stageOf(state) === 'member' && (isHeartbeat3Peer(state) || peer.report?.stage === 'member');
+  return joined ? undefined : because('condition-joining');
+}

@@ -1,0 +1,178 @@
+/** F18: what an operator says of the other node is held against what the fence device says. */
+import { describe, expect, it } from 'vitest';
+import { protectionOf } from '../../../../src/core/node/status/protection.ts';
+import { evidenceOf, hasLogged, lastProof, type Pair, pairWith } from './fenced-pair.ts';
+
+const starts = (pair: Pair): string[] => pair.deeds.filter((deed) => deed.includes(' start '));
+const says = (pair: Pair, force?: string): Pair =>
+  pair.command('node2', { verb: 'confirmOff', node: 'node1', ...(force === undefined ? {} : { force }) }).run(300);
+const lastReply = (pair: Pair): string | undefined => pair.members.node2.replies.at(-1);
+
+/** node2 has booted beside a cut; node1 runs everything. */
+function besideACut(): Pair {
+  const pair = pairWith();
+  pair.crash('node2').run(1000);
+  pair.network = () => false;
+  pair.restartDaemon('node2').run(3000);
+  pair.story.length = 0;
+  return pair;
+}
+
+describe('an operator who says that a node is off', () => {
+  it('is refused while the device says that it is ON', () => {
+    const pair = says(besideACut());
+    expect(lastReply(pair)).toBe('1 confirm-off-device-says-on final');
+    pair.run(5000);
+    expect(pair.deeds).toEqual([]);
+  });
+
+  it('and says it again has it switched off first: nothing runs twice, whoever was right', () => {
+    const pair = says(says(besideACut()));
+    expect(lastReply(pair)).toBe('1 ok final');
+    pair.run(1000);
+    expect(pair.deeds[0]).toBe('node2 fence node1 with ipmi');
+    expect(starts(pair)).toContain('node2 start vip#0');
+    expect([...pair.ranTwice]).toEqual([]);
+  });
+
+  it('is told when that fails, and it is not tried behind his back afterwards (S7)', () => {
+    const pair = besideACut();
+    pair.device = () => ({ kills: false, says: 'failed', afterMs: 5 });
+    says(says(pair));
+    expect(lastReply(pair)).toBe('1 confirm-off-not-switched-off final');
+    pair.run(60_000);
+    expect(pair.deeds).toEqual(['node2 fence node1 with ipmi']);
+  });
+
+  it('has to say it only once where a long time has passed since he was refused', () => {
+    const pair = says(besideACut()).run(301_000);
+    expect(lastReply(says(pair))).toBe('1 confirm-off-device-says-on final');
+  });
+
+  it('is believed against the device with a reason, which is logged', () => {
+    const pair = says(besideACut(), 'the outlets are swapped');
+    expect(lastReply(pair)).toBe('1 ok final');
+    expect(evidenceOf(pair, 'node2', 'vip')).toEqual({ kind: 'operator', who: 'root' });
+  });
+
+  it('is believed where the device cannot tell: it may have lost its power with the machine', () => {
+    const pair = besideACut();
+    pair.answers = () => false;
+    expect(lastReply(says(pair))).toBe('1 ok final');
+    expect(starts(pair)).toContain('node2 start vip#0');
+  });
+
+  it('speaks while an attempt is under way: its end is waited for', () => {
+    const pair = pairWith();
+    pair.device = () => ({ kills: false, says: 'failed', afterMs: 500 });
+    pair.network = () => false;
+    pair.run(400);
+    pair.command('node1', { verb: 'confirmOff', node: 'node2' }).run(50);
+    expect(pair.members.node1.replies).toEqual([]);
+    pair.run(1000);
+    expect(pair.members.node1.replies).toEqual(['1 confirm-off-device-says-on final']);
+  });
+
+  it('is told that the other one is there when it is heard meanwhile', () => {
+    const pair = besideACut();
+    pair.answers = () => true;
+    pair.command('node2', { verb: 'confirmOff', node: 'node1' });
+    pair.network = () => true;
+    pair.run(500);
+    expect(starts(pair).filter((deed) => deed.includes('vip'))).toEqual([]);
+  });
+});
+
+describe('a node that has started and hears nobody', () => {
+  it('serves when the device says that the other one is OFF: both were switched off', () => {
+    const pair = pairWith();
+    pair.network = () => false;
+    pair.run(2000);
+    expect([pair.members.node1.alive, pair.members.node2.alive]).toEqual([false, false]);
+    pair.story.length = 0;
+    pair.restartDaemon('node2').run(2000);
+    expect(starts(pair)).toContain('node2 start vip#0');
+    expect(evidenceOf(pair, 'node2', 'vip')).toMatchObject({ kind: 'peerFenced', device: 'ipmi', verified: true });
+  });
+
+  it('looks again until it is so, and fences nobody', () => {
+    const pair = besideACut().run(60_000);
+    expect(pair.deeds).toEqual([]);
+    pair.crash('node1').run(31_000);
+    expect(pair.deeds[0]).toMatch(/^node2 start/);
+  });
+
+  it('waits whatever a daemon before it had proven, if that was longer ago than its deadtime', () => {
+    const pair = besideACut();
+    const proof = lastProof(pair, 'node1');
+    expect(proof).toBeDefined();
+    pair.members.node1.running.clear();
+    pair.restartDaemon('node1', { adopted: false, inventory: [], lastBeatUs: 0 }, proof).run(20_000);
+    expect(pair.deeds).toEqual([]);
+  });
+});
+
+describe('a node that was off and has power again', () => {
+  const word = (pair: Pair): string => protectionOf(pair.members.node1.engine.node).code;
+
+  it('is not called "known to be off" any more, although it is not heard', () => {
+    const pair = pairWith({ action: 'off' });
+    pair.crash('node2').run(2000);
+    expect(word(pair)).toBe('protection-peer-fenced');
+    pair.power = () => 'on';
+    pair.run(60_000);
+    expect(word(pair)).toBe('protection-peer-has-power');
+    expect(pair.deeds.filter((deed) => deed.includes('fence'))).toHaveLength(1);
+  });
+});
+
+describe('an attempt whose target is heard again', () => {
+  it('is called back, and nobody is switched off', () => {
+    const pair = pairWith({ delayMs: 5000 });
+    pair.device = () => ({ kills: true, says: 'confirmed', afterMs: 1000 });
+    pair.network = () => false;
+    pair.run(600);
+    pair.network = () => true;
+    pair.run(5000);
+    expect([pair.members.node1.alive, pair.members.node2.alive]).toEqual([true, true]);
+    expect(hasLogged(pair, 'node1', 'fencing-called-back')).toBe(true);
+    expect(pair.members.node1.engine.node.alarms.has('fencing-called-back')).toBe(true);
+    pair.run(30_000);
+    expect(pair.members.node1.engine.node.alarms.size).toBe(0);
+  });
+
+  it('may strike late: that is told, and what ran there is taken over with a proof', () => {
+    const pair = pairWith({ delayMs: 5000 });
+    pair.device = () => ({ kills: false, says: 'confirmed', afterMs: 1000 });
+    pair.network = () => false;
+    pair.run(600);
+    pair.network = () => true;
+    pair.run(1000);
+    pair.crash('node2').run(3000);
+    expect(hasLogged(pair, 'node1', 'fencing-struck-late')).toBe(true);
+    expect(evidenceOf(pair, 'node1', 'web')).toMatchObject({ kind: 'peerFenced' });
+  });
+});
+
+describe('a device that was proven to lie', () => {
+  const lied = (): Pair => {
+    const pair = pairWith({ delayMs: 5000 });
+    pair.device = () => ({ kills: false, says: 'confirmed', afterMs: 20 });
+    pair.network = () => false;
+    pair.run(1500);
+    pair.network = () => true;
+    return pair.run(3000);
+  };
+
+  it('is not used again, also after a restart, before an operator has cleaned up', () => {
+    const pair = lied();
+    expect(hasLogged(pair, 'node1', 'fence-device-lied')).toBe(true);
+    pair.restartDaemon('node1').run(3000);
+    pair.story.length = 0;
+    pair.crash('node2').run(5000);
+    expect(pair.deeds).toEqual([]);
+    pair.device = () => ({ kills: true, says: 'confirmed', afterMs: 20 });
+    pair.command('node1', { verb: 'cleanup' }).run(1000);
+    expect(pair.deeds).toContain('node1 fence node2 with ipmi');
+  });
+});
