@@ -1,9 +1,14 @@
-/** A configuration as a tree that a command changes in place, and how it goes back to where it came from. */
-
-import type { Terminal } from '../cli/common/terminal.ts';
-import type { CibCommitted, CibSource } from '../client/cib-source.ts';
+/**
+ * Reads a CIB and commits changes to it. `crm`, the Pacemaker-compatible commands and `pairbeat` all commit through this
+ * file. A commit sends the whole document together with the version that it was based on, and fails if that version is no
+ * longer current.
+ *
+ * Most operations edit the typed model (`commitCib`). Commands that address XML elements, such as `cibadmin`, edit a
+ * mutable tree instead (`commitTree`).
+ */
+import type { CibCommitted, CibReading, CibSource, CommitRequestOptions } from '../client/cib-source.ts';
 import { type Result, success } from '../core/base/result.ts';
-import type { Cib } from '../core/cib/model.ts';
+import type { Cib, RawElement } from '../core/cib/model.ts';
 import {
   ensureChild,
   ensureSection,
@@ -13,10 +18,19 @@ import {
   walk,
 } from '../core/cib/mutable-tree.ts';
 import { writeXml } from '../core/cib/xml/write.ts';
-import { parseCib } from '../core/cib/xml.ts';
+import { cibToTree, parseCib } from '../core/cib/xml.ts';
+import { withAttributeOrderOf } from './attribute-order.ts';
 
 export { ensureChild, ensureSection, findId, type MutableElement, toMutableTree, walk };
 
+/** A CIB as it was read at one moment. */
+export interface CibSnapshot extends CibReading {
+  readonly cib: Cib;
+  /** The XML tree, with the attributes in the order in which they were written. */
+  readonly root: RawElement;
+}
+
+/** A CIB whose XML tree the caller may change in place before it calls `commitTree`. */
 export interface OpenTree {
   readonly cib: Cib;
   readonly root: MutableElement;
@@ -24,33 +38,82 @@ export interface OpenTree {
   readonly source: CibSource;
 }
 
-export async function readTree(source: CibSource): Promise<Result<OpenTree>> {
-  const reading = await source.read();
-  if (!reading.ok) return reading;
-  const parsed = parseCib(reading.value.text);
-  if (!parsed.ok) return parsed;
-  const { cib, positions } = parsed.value;
-  // As it was written, down to the order of attributes.
-  return success({ cib, root: toMutableTree(positions.root), base: reading.value.base, source });
+/** A change of the status section alone raises `num_updates`. Any other change raises `epoch`. */
+export type ChangeKind = 'configuration' | 'status';
+
+export interface CommitRequest extends CommitRequestOptions {
+  /** The command that commits, for the history of versions. */
+  readonly tool: string;
+  readonly kind?: ChangeKind;
 }
 
-/**
- * Commits, and prints the warning if the change is stored on one node only. A change of the status alone counts as an update, any other
- * one as a new epoch; a running cluster numbers by itself.
- */
+/** The result of a commit, with the document that was sent. */
+export interface CommittedDocument extends CibCommitted {
+  readonly text: string;
+}
+
+export function parseSnapshot(reading: CibReading): Result<CibSnapshot> {
+  const parsed = parseCib(reading.text);
+  return parsed.ok ? success({ ...reading, cib: parsed.value.cib, root: parsed.value.positions.root }) : parsed;
+}
+
+export async function readSnapshot(source: CibSource): Promise<Result<CibSnapshot>> {
+  const reading = await source.read();
+  return reading.ok ? parseSnapshot(reading.value) : reading;
+}
+
+export async function readTree(source: CibSource): Promise<Result<OpenTree>> {
+  const snapshot = await readSnapshot(source);
+  if (!snapshot.ok) return snapshot;
+  const { cib, root, base } = snapshot.value;
+  return success({ cib, root: toMutableTree(root), base, source });
+}
+
+/** Commits an XML tree under the next version number. A running cluster replaces that number with its own. */
 export async function commitTree(
-  { root, base, source }: OpenTree,
-  { name, terminal }: { readonly name: string; readonly terminal: Pick<Terminal, 'error'> },
-  kind: 'configuration' | 'status' = 'configuration',
-): Promise<Result<CibCommitted>> {
-  const { attributes } = root;
-  const next = (name: string): string => String((Number.parseInt(attributes[name] ?? '0', 10) || 0) + 1);
-  if (kind === 'status') attributes['num_updates'] = next('num_updates');
-  else {
-    attributes['epoch'] = next('epoch');
-    attributes['num_updates'] = '0';
+  { root, base, source }: { readonly root: RawElement; readonly base: string; readonly source: CibSource },
+  { tool, kind = 'configuration', confirmWithinMs }: CommitRequest,
+): Promise<Result<CommittedDocument>> {
+  const next = (counter: string): string => String((Number.parseInt(root.attributes[counter] ?? '0', 10) || 0) + 1);
+  const version = kind === 'status' ? { num_updates: next('num_updates') } : { epoch: next('epoch'), num_updates: '0' };
+  const text = writeXml({ ...root, attributes: { ...root.attributes, ...version } });
+  const options = confirmWithinMs === undefined ? undefined : { confirmWithinMs };
+  const committed = await source.commit(text, base, tool, options);
+  return committed.ok ? success({ ...committed.value, text }) : committed;
+}
+
+/** Commits `after` in place of `before`. Elements that both contain keep the order of their attributes. */
+export function commitCib(
+  source: CibSource,
+  before: Pick<CibSnapshot, 'root' | 'base'>,
+  after: Cib,
+  request: CommitRequest,
+): Promise<Result<CommittedDocument>> {
+  return commitTree({ source, base: before.base, root: withAttributeOrderOf(before.root, cibToTree(after)) }, request);
+}
+
+/** Operations return the same objects for the sections that they do not change, so comparing references is enough. */
+export const isUnchanged = (before: Cib, after: Cib): boolean =>
+  before.configuration === after.configuration && before.status === after.status;
+
+const maxAttempts = 5;
+
+/**
+ * Reads, edits and commits the CIB. If another client commits in between, `edit` is applied again to the newer version.
+ * The result is `undefined` if `edit` changed nothing.
+ */
+export async function changeCib(
+  source: CibSource,
+  tool: string,
+  edit: (cib: Cib) => Result<Cib>,
+): Promise<Result<CibCommitted | undefined>> {
+  for (let attempt = 1; ; attempt += 1) {
+    const snapshot = await readSnapshot(source);
+    if (!snapshot.ok) return snapshot;
+    const changed = edit(snapshot.value.cib);
+    if (!changed.ok) return changed;
+    if (isUnchanged(snapshot.value.cib, changed.value)) return success(undefined);
+    const committed = await commitCib(source, snapshot.value, changed.value, { tool });
+    if (committed.ok || committed.problem.code !== 'configuration-stale' || attempt === maxAttempts) return committed;
   }
-  const committed = await source.commit(writeXml(root), base, name);
-  if (committed.ok && committed.value.notice !== undefined) terminal.error(`${name}: ${committed.value.notice}\n`);
-  return committed;
 }

@@ -1,4 +1,7 @@
-/** Nodes that the CIB still has and ha.cf no longer names, and their removal by `crm node delete`, `crm cluster remove` and `crm_node -R`. */
+/**
+ * Finds nodes by name, and removes former nodes for `crm node delete`, `crm cluster remove` and `crm_node -R`. A former node
+ * is one that the CIB still contains but that ha.cf no longer names. Node names are host names, so case does not matter.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ask } from '../client/connection.ts';
@@ -7,30 +10,57 @@ import type { Cib } from '../core/cib/model.ts';
 import { readText } from '../core/config/syntax/decode-text.ts';
 import { formerNodeAttribute } from '../core/scheduler/cluster-state/nodes.ts';
 import type { Directories } from '../protocol/directories.ts';
+import { noSuchObject } from './resources.ts';
 
-export interface NodeRemoved {
-  readonly cib: Cib;
-  readonly node: string;
-  /** IDs of location constraints that name the node. They are kept, because the administrator may want them for its successor. */
-  readonly constraints: readonly string[];
+/** A node's ID and name, spelled as in the CIB. */
+export interface CibNode {
+  readonly id: string;
+  readonly uname: string;
 }
 
-/** The nodes that ha.cf names, and those of the running daemon, which may have read an earlier ha.cf. */
-export async function namedNodes({ haDir, runDir }: Pick<Directories, 'haDir' | 'runDir'>): Promise<readonly string[]> {
+export const isSameNodeName = (left: string, right: string): boolean => left.toLowerCase() === right.toLowerCase();
+
+/** Finds a node by its name, in the configuration or else in the status section. An exact match is preferred. */
+export function findNode({ configuration, status }: Cib, name: string): CibNode | undefined {
+  const inStatus = status.nodes.flatMap(({ id, uname }) => (uname === undefined ? [] : [{ id, uname }]));
+  const nodes: readonly CibNode[] = [...configuration.nodes, ...inStatus];
+  return nodes.find(({ uname }) => uname === name) ?? nodes.find(({ uname }) => isSameNodeName(uname, name));
+}
+
+/** Finds a node by its name or, as crmsh also allows, by its ID. */
+export function requireNode(cib: Cib, nameOrId: string): Result<CibNode> {
+  const node = findNode(cib, nameOrId) ?? cib.configuration.nodes.find(({ id }) => id === nameOrId);
+  return node === undefined ? noSuchObject(nameOrId, 'node') : success(node);
+}
+
+/** The names of the cluster's members, in lower case. The two lists differ if ha.cf was edited after the daemon started. */
+export interface MemberNames {
+  /** Empty if the daemon is not running. */
+  readonly running: readonly string[];
+  /** Empty if ha.cf cannot be read. */
+  readonly configured: readonly string[];
+}
+
+export async function readMemberNames({ haDir, runDir }: Pick<Directories, 'haDir' | 'runDir'>): Promise<MemberNames> {
   const status = await ask(runDir, 'status', {});
-  return [...(status.ok ? status.value.nodes.map(({ name }) => name) : []), ...nodesOfHaCf(haDir)];
-}
-
-export function nodesOfHaCf(haDir: string): readonly string[] {
+  const running = status.ok ? status.value.nodes.map(({ name }) => name) : [];
   try {
-    const lines = readText(readFileSync(join(haDir, 'ha.cf'))).matchAll(/^\s*node\s+([^#\r\n]+)/gm);
-    return [...lines].flatMap(([, names = '']) => names.trim().toLowerCase().split(/\s+/));
+    return { running, configured: nodesInHaCf(readText(readFileSync(join(haDir, 'ha.cf')))) };
   } catch {
-    return [];
+    return { running, configured: [] };
   }
 }
 
-/** The nodes of the CIB that a running cluster has marked as not named by ha.cf. Without a status section there are none. */
+/** Returns the names in the `node` lines of an ha.cf, in lower case. */
+export function nodesInHaCf(text: string): readonly string[] {
+  const lines = text.matchAll(/^\s*node\s+([^#\r\n]+)/gim);
+  return [...lines].flatMap(([, names = '']) => names.trim().toLowerCase().split(/\s+/));
+}
+
+export const isNamedMember = ({ running, configured }: MemberNames, name: string): boolean =>
+  [...running, ...configured].includes(name.toLowerCase());
+
+/** Returns the nodes that a running cluster has flagged as former nodes. A CIB without a status section has none. */
 export function formerNodesOf({ status }: Cib): readonly string[] {
   return status.nodes
     .filter(({ transientAttributes }) =>
@@ -39,24 +69,35 @@ export function formerNodesOf({ status }: Cib): readonly string[] {
     .map(({ id, uname }) => uname ?? id);
 }
 
-/** The names of the nodes of the CIB that can run resources. */
+/** Returns the names of the nodes in the CIB that can run resources. */
 export function pairNodesOf(cib: Cib): readonly string[] {
   const former = formerNodesOf(cib);
   return cib.configuration.nodes.map(({ uname }) => uname).filter((name) => !former.includes(name));
 }
 
-/** @param wanted - a name or an ID. @param named - the nodes that must stay. */
-export function removeFormerNode(cib: Cib, wanted: string, named: readonly string[]): Result<NodeRemoved> {
-  const { nodes, constraints } = cib.configuration;
-  const found = nodes.find(({ uname }) => uname === wanted) ?? nodes.find(({ id }) => id === wanted);
-  const node = found?.uname ?? wanted;
-  if (named.includes(node)) return failure('crm-pair-has-two', { node });
-  if (found === undefined) return failure('crm-no-such-object', { id: wanted, kind: 'node' });
-  const configuration = { ...cib.configuration, nodes: nodes.filter((each) => each !== found) };
-  const status = {
-    ...cib.status,
-    nodes: cib.status.nodes.filter(({ id, uname }) => id !== found.id && uname !== node),
-  };
-  const naming = constraints.filter((each) => each.kind === 'location' && each.node === node).map(({ id }) => id);
-  return success({ cib: { ...cib, configuration, status }, node, constraints: naming });
+export interface NodeRemoved {
+  readonly cib: Cib;
+  readonly node: string;
+  /** The IDs of location constraints that name the node. They are kept, because they may be wanted for its successor. */
+  readonly constraints: readonly string[];
+}
+
+/**
+ * Removes a node from the configuration and the status section.
+ *
+ * @param members - must not be removed. It is `undefined` for a CIB in a file, to which this machine's ha.cf does not apply.
+ */
+export function removeFormerNode(cib: Cib, nameOrId: string, members: MemberNames | undefined): Result<NodeRemoved> {
+  const found = requireNode(cib, nameOrId);
+  const node = found.ok ? found.value.uname : nameOrId;
+  if (members !== undefined && isNamedMember(members, node)) return failure('crm-pair-has-two', { node });
+  if (!found.ok) return found;
+  const isOtherNode = ({ id, uname }: { readonly id: string; readonly uname?: string }): boolean =>
+    id !== found.value.id && uname !== node;
+  const configuration = { ...cib.configuration, nodes: cib.configuration.nodes.filter(isOtherNode) };
+  const status = { ...cib.status, nodes: cib.status.nodes.filter(isOtherNode) };
+  const constraints = configuration.constraints
+    .filter((constraint) => constraint.kind === 'location' && isSameNodeName(constraint.node ?? '', node))
+    .map(({ id }) => id);
+  return success({ cib: { ...cib, configuration, status }, node, constraints });
 }

@@ -1,44 +1,72 @@
-/** Where things are, as the status of a configuration says it. */
+/**
+ * Reports where a resource is active and which options apply to it, as the scheduler reads them from a CIB. Commands use
+ * this to find the node to move a resource away from, and to check that a change has had its effect.
+ */
 import type { Cib } from '../core/cib/model.ts';
-import { type ClusterState, promoted } from '../core/scheduler/model.ts';
+import { type ClusterState, promoted, type Resource } from '../core/scheduler/model.ts';
 import { primitivesOf } from '../core/scheduler/resource-queries.ts';
 import { previewCluster } from './preview/preview.ts';
+import { outermostParentOf, withoutInstanceNumber } from './resources.ts';
 
 export interface ResourceLocation {
   readonly node: string;
   readonly isPromoted: boolean;
 }
 
-/** Of a group or clone: where its members are. Empty for what runs nowhere or is not there. */
-export function locationsOf({ resourceById, primitives }: ClusterState, id: string): readonly ResourceLocation[] {
-  const whole = resourceById.get(id);
-  const leaves = whole === undefined ? primitives.filter(({ name }) => name === id) : primitivesOf(whole);
+/** Returns the scheduler's resource with this ID or, for a resource inside a clone, all of its instances. */
+export function instancesOf({ resourceById }: ClusterState, id: string): readonly Resource[] {
+  const resource = resourceById.get(id);
+  if (resource !== undefined) return [resource];
+  return [...resourceById.values()].filter((instance) => withoutInstanceNumber(instance.id) === id);
+}
+
+/** Returns the nodes on which a resource, or any member of it, is active. An unknown resource has none. */
+export function locationsOf(cluster: ClusterState, id: string): readonly ResourceLocation[] {
   const locations = new Map<string, ResourceLocation>();
-  for (const { active } of leaves)
-    for (const { node, role: rung } of active) {
-      const isPromoted = rung === promoted || locations.get(node.name)?.isPromoted === true;
+  for (const { active } of instancesOf(cluster, id).flatMap((resource) => primitivesOf(resource)))
+    for (const { node, role } of active) {
+      const isPromoted = role === promoted || locations.get(node.name)?.isPromoted === true;
       locations.set(node.name, { node: node.name, isPromoted });
     }
   return [...locations.values()];
 }
 
-export function activeNodesOf(cib: Cib, id: string): readonly string[] {
+function clusterStateOf(cib: Cib): ClusterState | undefined {
   const preview = previewCluster(cib);
-  return preview.ok ? locationsOf(preview.value.simulation.decision.cluster, id).map(({ node }) => node) : [];
+  return preview.ok ? preview.value.simulation.decision.cluster : undefined;
 }
 
-/** What a move is about: of a promotable clone the promoted role, as the others run on both nodes anyway. */
+export function locationsIn(cib: Cib, id: string): readonly ResourceLocation[] {
+  const cluster = clusterStateOf(cib);
+  return cluster === undefined ? [] : locationsOf(cluster, id);
+}
+
+export const activeNodesOf = (cib: Cib, id: string): readonly string[] => locationsIn(cib, id).map(({ node }) => node);
+
+/** Returns the options of a resource, including those that it inherits from its parents and the resource defaults. */
+export function scheduledOptionsOf(cib: Cib, id: string): Resource['options'] | undefined {
+  const cluster = clusterStateOf(cib);
+  return cluster === undefined ? undefined : instancesOf(cluster, id)[0]?.options;
+}
+
+/** Returns whether the resource is a promotable clone, or part of one. */
+export function isPromotable(cib: Cib, id: string): boolean {
+  const outermost = clusterStateOf(cib)?.resourceById.get(outermostParentOf(cib, id)?.id ?? id);
+  return outermost?.kind === 'clone' && outermost.promotable;
+}
+
+/** The role that `crm resource move` moves, and the nodes that have it now. */
 export interface MovableRole {
   readonly role: 'Started' | 'Promoted';
   readonly nodes: readonly string[];
 }
 
+/** A promotable clone is moved by its promoted role, because its instances usually run on both nodes. */
 export function movableRoleOf(cib: Cib, id: string): MovableRole {
-  const preview = previewCluster(cib);
-  if (!preview.ok) return { role: 'Started', nodes: [] };
-  const { cluster } = preview.value.simulation.decision;
+  const cluster = clusterStateOf(cib);
+  if (cluster === undefined) return { role: 'Started', nodes: [] };
   const resource = cluster.resourceById.get(id);
-  const isPromotable = resource?.kind === 'clone' && resource.promotable;
-  const locations = locationsOf(cluster, id).filter((location) => !isPromotable || location.isPromoted);
-  return { role: isPromotable ? 'Promoted' : 'Started', nodes: locations.map(({ node }) => node) };
+  const movesPromotedRole = resource?.kind === 'clone' && resource.promotable;
+  const locations = locationsOf(cluster, id).filter((location) => !movesPromotedRole || location.isPromoted);
+  return { role: movesPromotedRole ? 'Promoted' : 'Started', nodes: locations.map(({ node }) => node) };
 }

@@ -42,6 +42,46 @@ export const shellMessages: MessageTable = {
     what: '{resource} has no operation {operation} in the configuration.',
     advice: 'Add one: "crm configure monitor {resource} 10s:30s".',
   },
+  'crm-lifetime-invalid': {
+    what: '"{lifetime}" is not a valid lifetime.',
+    meaning: 'Nothing was changed.',
+    advice: 'Give an ISO 8601 duration such as PT1H or P2D, or a time such as 90min. It must be at least one second.',
+  },
+  'crm-value-invalid': {
+    what: '"{value}" is not a valid value for {name}, which must be {expected}.',
+    meaning: 'Nothing was changed.',
+  },
+  'crm-parameter-unknown': {
+    what: 'The agent of {resource} has no parameter "{name}"[; did you mean "{nearest}"?].',
+    meaning: 'Nothing was changed.',
+    advice: '"crm ra info {agent}" lists its parameters. "crm -F" stores the parameter anyway.',
+  },
+  'crm-parameter-required': {
+    what: 'The agent of {resource} requires the parameter "{name}".',
+    meaning: 'Nothing was changed, because the resource could not start without it.',
+    advice: '"crm -F" deletes the parameter anyway.',
+  },
+  'crm-not-promotable': {
+    what: '{resource} is not a promotable clone, so it has no promoted role.',
+    meaning: 'Nothing was changed.',
+  },
+  'crm-still-unmanaged': {
+    what: 'The cluster still does not manage {resources}, because of a setting on its parent, its node or the cluster.',
+    advice: '"crm explain" names that setting.',
+  },
+  'crm-restart-not-stopped': {
+    what: '{resource} was not restarted, because the cluster did not stop it.',
+    meaning: 'It may be unmanaged, in maintenance or blocked. Its configuration is as it was.',
+    advice: '"crm explain {resource}" shows the reason.',
+  },
+  'crm-restart-not-started': {
+    what: '{resource} was stopped, but has not started again.',
+    advice: '"crm explain {resource}" shows the reason.',
+  },
+  'crm-peer-not-started': {
+    what: 'The cluster service was started on {node}, but its daemon does not answer.',
+    advice: 'Check the log on {node}, or run "pairbeat check" there.',
+  },
   'crm-runs-nowhere': {
     what: '{resource} is not running on any node.',
     advice: '"crm explain {resource}" shows the reason.',

@@ -2,6 +2,7 @@
  * What `pairbeat simulate` and `crm_simulate` have in common: reading a CIB, the time that counts as now, the changes to
  * begin with, and the simulation itself.
  */
+
 import type { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -14,6 +15,7 @@ import type { Environment } from '../../core/scheduler/model.ts';
 import { type Simulation, simulate } from '../../core/scheduler/simulate.ts';
 import { type Injection, inject } from '../../core/scheduler/simulation/inject.ts';
 import { type OperationSpec, parseOperationSpec } from '../../core/scheduler/simulation/operation-spec.ts';
+import { findNode } from '../nodes.ts';
 import { openCib } from '../open-cib.ts';
 
 export interface SimulationRequest {
@@ -64,7 +66,11 @@ export async function prepareSimulation(request: SimulationRequest): Promise<Res
   const failures = parseAll(request.failures, parseOperationSpec);
   if (!failures.ok) return failures;
   const original = parsed.value.cib;
-  const changed = inject(request.change?.(original) ?? original, injections.value, nowS.value);
+  const changed = inject(
+    request.change?.(original) ?? original,
+    withCibNodeNames(original, injections.value),
+    nowS.value,
+  );
   if (!changed.ok) return changed;
   const simulation = simulateWithinStack(changed.value, environment, failures.value);
   if (!simulation.ok) return simulation;
@@ -146,6 +152,16 @@ function timeOf(text: string | undefined, cib: Cib): Result<number> {
   }
   const recorded = Number(cib.attributes['execution-date'] ?? '');
   return success(recorded > 0 ? recorded : Math.floor(Date.now() / 1000));
+}
+
+/** Spells the node names in injected events as the CIB does, so that their case does not matter. */
+export function withCibNodeNames(cib: Cib, injections: readonly Injection[]): readonly Injection[] {
+  const spelled = (name: string): string => findNode(cib, name)?.uname ?? name;
+  return injections.map((injection) => {
+    if (injection.kind === 'node') return { ...injection, node: spelled(injection.node) };
+    if (injection.kind !== 'operation') return injection;
+    return { ...injection, operation: { ...injection.operation, node: spelled(injection.operation.node) } };
+  });
 }
 
 function injectionsOf(request: SimulationRequest): Result<Injection[]> {

@@ -6,7 +6,7 @@ import type { ActionEntry } from '../../core/scheduler/report/report.ts';
 import { type Simulation, simulate } from '../../core/scheduler/simulate.ts';
 import { type Injection, inject } from '../../core/scheduler/simulation/inject.ts';
 import type { OperationSpec } from '../../core/scheduler/simulation/operation-spec.ts';
-import { md5 } from './prepare-simulation.ts';
+import { md5, withCibNodeNames } from './prepare-simulation.ts';
 
 export interface Preview {
   readonly simulation: Simulation;
@@ -30,7 +30,7 @@ export function previewCluster(cib: Cib, { injections = [], failures = [] }: Pre
   const quorum = assumesNodesUp ? [{ kind: 'quorum', have: true } as const] : [];
   const recordedS = Number(cib.attributes['execution-date'] ?? '');
   const atS = recordedS > 0 ? recordedS : nowS();
-  const happened = inject(cib, [...ups, ...quorum, ...injections], atS);
+  const happened = inject(cib, [...ups, ...quorum, ...withCibNodeNames(cib, injections)], atS);
   if (!happened.ok) return happened;
   try {
     return success({
@@ -41,6 +41,23 @@ export function previewCluster(cib: Cib, { injections = [], failures = [] }: Pre
     if (error instanceof RangeError) return failure('simulate-too-entangled', {});
     throw error;
   }
+}
+
+/** The work that is left before a cluster has settled. */
+export interface PendingWork {
+  /** The operations that agents are running now. */
+  readonly inProgress: readonly { readonly resource: string; readonly operation: string }[];
+  /** The actions that the scheduler plans. Blocked actions are left out, because waiting would not help them. */
+  readonly planned: readonly ActionEntry[];
+}
+
+export function pendingWorkOf({ simulation: { decision, report } }: Preview): PendingWork {
+  return {
+    inProgress: decision.cluster.primitives.flatMap(({ name, pending }) =>
+      pending === undefined ? [] : [{ resource: name, operation: pending }],
+    ),
+    planned: report.actions.filter(({ blocked }) => blocked !== true),
+  };
 }
 
 const nameOf = ({ instance, resource, node }: ActionEntry): string => instance ?? resource ?? node ?? '';

@@ -3,13 +3,11 @@
  * commit here, so that each change is shown before, can be tried without effect, and can be undone.
  */
 
-import { withAttributeOrderOf } from '../../../admin/attribute-order.ts';
+import { type CibSnapshot, commitCib, commitTree, parseSnapshot } from '../../../admin/cib-session.ts';
 import type { CibReading, CibSource } from '../../../client/cib-source.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
-import { writeXml } from '../../../core/cib/xml/write.ts';
-import { cibToTree, parseCib } from '../../../core/cib/xml.ts';
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
 import { pause } from '../../common/pause.ts';
 import type { Remark } from '../configure/cursor.ts';
@@ -19,15 +17,7 @@ import type { Preferences } from './preferences.ts';
 import type { SystemAccess } from './system-access.ts';
 import { UndoStack } from './undo-stack.ts';
 
-export interface CibSnapshot {
-  readonly cib: Cib;
-  /** The same as it was written: attributes in their order. */
-  readonly root: RawElement;
-  readonly text: string;
-  readonly base: string;
-  /** It is there for now, and goes again unless somebody confirms it. */
-  readonly pending?: CibReading['pending'];
-}
+export type { CibSnapshot };
 
 export interface CommitOutcome {
   readonly version: string;
@@ -113,13 +103,12 @@ export class ShellContext {
   }
 
   async read(): Promise<Result<CibSnapshot>> {
-    const snapshot = await this.#readText();
-    const read = snapshot.ok ? this.parse(snapshot.value.text, snapshot.value.base) : snapshot;
-    if (!snapshot.ok || !read.ok) return read;
-    writeCompletionNames(this.system, read.value.cib);
-    this.#lastRead = read.value.cib;
-    const { pending } = snapshot.value;
-    return pending === undefined ? read : success({ ...read.value, pending });
+    const reading = await this.#readText();
+    const snapshot = reading.ok ? parseSnapshot(reading.value) : reading;
+    if (!snapshot.ok) return snapshot;
+    writeCompletionNames(this.system, snapshot.value.cib);
+    this.#lastRead = snapshot.value.cib;
+    return snapshot;
   }
 
   /** A cluster that is just starting has its configuration already, and tells nobody of it yet. */
@@ -137,8 +126,7 @@ export class ShellContext {
   }
 
   parse(text: string, base = ''): Result<CibSnapshot> {
-    const parsed = parseCib(text);
-    return parsed.ok ? success({ cib: parsed.value.cib, root: parsed.value.positions.root, text, base }) : parsed;
+    return parseSnapshot({ text, base });
   }
 
   async workbench(): Promise<Result<WorkingCopy>> {
@@ -156,26 +144,22 @@ export class ShellContext {
     before: CibSnapshot,
     after: Cib,
     tool: string,
-    { token, root, skipUndo: isPassing = false, confirmWithinMs }: CommitOptions = {},
+    { token, root, skipUndo = false, confirmWithinMs }: CommitOptions = {},
   ): Promise<Result<CommitOutcome>> {
     const source = await this.source();
     if (!source.ok) return source;
     const difference = differenceLines(configurationDifferences(before.cib, after), 40);
     const { epoch = '0' } = before.cib.attributes;
     if (this.options.dryRun) return success({ version: `${epoch} (nothing committed)`, difference });
-    const tree = root ?? withAttributeOrderOf(before.root, cibToTree(after));
-    const text = writeXml({ ...tree, attributes: { ...tree.attributes, epoch: String(Number(epoch) + 1) } });
-    const wish = confirmWithinMs === undefined ? undefined : { confirmWithinMs };
-    const done = await source.value.commit(text, before.base, tool, wish);
+    const request = { tool, ...(confirmWithinMs === undefined ? {} : { confirmWithinMs }) };
+    const done = await (root === undefined
+      ? commitCib(source.value, before, after, request)
+      : commitTree({ source: source.value, base: before.base, root }, request));
     if (!done.ok) return done;
-    if (!isPassing)
-      this.#undo.push(source.value.name, {
-        before: before.text,
-        after: text,
-        tool,
-        ...(token === undefined ? {} : { token }),
-      });
-    return success({ ...done.value, difference });
+    const { text, ...committed } = done.value;
+    const undoEntry = { before: before.text, after: text, tool, ...(token === undefined ? {} : { token }) };
+    if (!skipUndo) this.#undo.push(source.value.name, undoEntry);
+    return success({ ...committed, difference });
   }
 }
 

@@ -1,6 +1,6 @@
 /** `node delete` and `cluster remove`. */
 
-import { namedNodes, removeFormerNode } from '../../../admin/nodes.ts';
+import { readMemberNames, removeFormerNode } from '../../../admin/nodes.ts';
 import { success } from '../../../core/base/result.ts';
 import type { Call } from '../context/command.ts';
 import { commitChange } from './commit-change.ts';
@@ -16,7 +16,8 @@ export async function deleteNode(call: Call): Promise<number> {
   const source = await context.source();
   if (!source.ok) return call.refuse(source.problem);
   // The ha.cf of this machine says nothing about a CIB in a file.
-  const named = source.value.isLive || source.value.isStored ? await namedNodes(context.system.directories) : [];
+  const named =
+    source.value.isLive || source.value.isStored ? await readMemberNames(context.system.directories) : undefined;
   return commitChange(call, (before) => {
     const removed = removeFormerNode(before, name, named);
     if (!removed.ok) return removed;

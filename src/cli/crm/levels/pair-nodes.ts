@@ -1,7 +1,6 @@
 /** Finds the names of the two nodes, and runs a command on the peer over the user's ssh. */
 
-import { nodesOfHaCf } from '../../../admin/nodes.ts';
-import { ask } from '../../../client/connection.ts';
+import { readMemberNames } from '../../../admin/nodes.ts';
 import type { Call } from '../context/command.ts';
 
 interface CommandResult {
@@ -27,9 +26,7 @@ export const localNodeOf = ({ context }: Call): string => context.system.localNo
 
 /** Asks the daemon for the node names, or reads them from ha.cf when the daemon is not running. */
 export async function nodesOfPair(call: Call): Promise<readonly string[]> {
-  const { runDir, haDir } = call.context.system.directories;
-  const status = await ask(runDir, 'status', {});
-  if (status.ok) return status.value.nodes.map(({ name }) => name);
-  const named = nodesOfHaCf(haDir);
-  return named.length === 0 ? [localNodeOf(call)] : named;
+  const { running, configured } = await readMemberNames(call.context.system.directories);
+  if (running.length > 0) return running;
+  return configured.length > 0 ? configured : [localNodeOf(call)];
 }

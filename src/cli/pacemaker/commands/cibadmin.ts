@@ -2,7 +2,6 @@
 
 import { readFileSync } from 'node:fs';
 import {
-  commitTree,
   ensureSection,
   type MutableElement,
   type OpenTree,
@@ -19,6 +18,7 @@ import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { OptionTable, ParsedOptions } from '../../common/options.ts';
 import { type Call, type CrmCommand, featureSet, withoutEffect } from '../../common/pacemaker/command.ts';
+import { commitEditedTree } from '../../common/pacemaker/commit.ts';
 import { exitCodeText } from '../../common/pacemaker/exit-code-texts.ts';
 import { create, merge, modify, type Refusal, remove, replace } from './cib-changes.ts';
 import { applyPatch, diskDigest, wireDigest } from './cib-patch.ts';
@@ -253,8 +253,7 @@ const notValid = 'Update does not conform to the configured schema';
 async function commit(call: Call, tree: OpenTree): Promise<number> {
   const parsed = parseCib(writeXml(tree.root));
   if (!parsed.ok || isRefused(parsed.value)) return failed(call, exitCodes.configuration, notValid);
-  const committed = await commitTree(tree, call);
-  return committed.ok ? exitCodes.ok : call.failWithProblem(committed.problem);
+  return commitEditedTree(call, tree);
 }
 
 /** The exit code where it ends; undefined: to be committed. */

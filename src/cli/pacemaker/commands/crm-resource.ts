@@ -1,249 +1,284 @@
-/** `crm_resource`: what resources there are, where they run, and what an administrator or an agent wants of them. */
-import { setTimeout as pause } from 'node:timers/promises';
-import { commitTree, ensureSection, walk } from '../../../admin/cib-session.ts';
+/**
+ * `crm_resource`, Pacemaker's command for querying and changing resources. One option selects the task, such as `--move`, and
+ * the others modify it, such as `--node`. This file declares both kinds, checks that they fit together, and calls the task.
+ * Most tasks are in the `resource-*.ts` files of this folder.
+ */
+import { ensureSection, walk } from '../../../admin/cib-session.ts';
 import { type ClusterView, findResource, readCluster } from '../../../admin/cluster-view.ts';
-import type { Result } from '../../../core/base/result.ts';
+import { findNode } from '../../../admin/nodes.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
-import { simulate } from '../../../core/scheduler/simulate.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { OptionTable } from '../../common/options.ts';
-import { type Call, type CrmCommand, parseMilliseconds } from '../../common/pacemaker/command.ts';
+import { type Call, type CrmCommand, parseMilliseconds, withoutEffect } from '../../common/pacemaker/command.ts';
+import { commitEditedTree } from '../../common/pacemaker/commit.ts';
+import { exclusiveOptions, repeatedOption, usageError } from './argument-checks.ts';
 import { isRefused } from './cibadmin.ts';
+import { cleanUpFailures } from './crm-failcount.ts';
 import { callAgent, forceOnThisNode, printAgentInformation } from './resource-agents.ts';
 import { printConstraints } from './resource-constraints.ts';
 import { printDigests } from './resource-digests.ts';
 import { listIds, listOperations, listResources, locate, printConfiguration, printWhy } from './resource-listing.ts';
-import { deleteOption, printOption, resourceElement, setOption } from './resource-options.ts';
-import { banResource, clearResource, moveResource } from './resource-placement.ts';
-import { forgetFailures } from './shortcuts.ts';
+import { resourceElement, runDeleteParameter, runGetParameter, runSetParameter } from './resource-options.ts';
+import { requestedNode, runBan, runClear, runMove } from './resource-placement.ts';
+import { runRestart, runWait } from './resource-restart.ts';
 
 const optionTable: OptionTable = [
-  { long: 'list', short: 'L', help: 'all resources and their state (unless told otherwise)' },
-  { long: 'list-raw', short: 'l', help: 'ids alone, instances with their numbers' },
-  { long: 'list-operations', short: 'O', help: 'what was done with resources, on all nodes or on -N NODE' },
-  { long: 'list-all-operations', short: 'o', help: 'the same' },
-  { long: 'query-xml', short: 'q', help: 'the configuration of a resource' },
-  { long: 'query-xml-raw', short: 'w', help: 'the same' },
-  { long: 'locate', short: 'W', help: 'where it runs' },
-  { long: 'constraints', short: 'a', help: 'what places it' },
-  { long: 'stack', short: 'A', help: 'the same' },
-  { long: 'why', short: 'Y', help: 'why resources run or do not' },
-  { long: 'get-parameter', short: 'g', value: 'NAME', help: 'print a parameter (see -m, -z)' },
-  { long: 'set-parameter', short: 'p', value: 'NAME', help: 'set it to -v VALUE' },
-  { long: 'delete-parameter', short: 'd', value: 'NAME', help: 'take it away' },
-  { long: 'get-property', short: 'G', value: 'NAME', help: 'print class, type or another attribute of the element' },
-  { long: 'set-property', short: 'S', value: 'NAME', help: 'set it to -v VALUE' },
-  { long: 'move', short: 'M', help: 'to -N NODE, or away from where it is' },
-  { long: 'ban', short: 'B', help: 'never on -N NODE, or where it is now' },
-  { long: 'clear', short: 'U', help: 'forget what -M and -B have said' },
-  { long: 'cleanup', short: 'C', help: 'forget failures' },
-  { long: 'refresh', short: 'R', help: 'the same, and ask its agents anew whether it runs' },
-  { long: 'delete', short: 'D', help: 'take it out of the configuration' },
-  { long: 'force-check', value: 'LEVEL', valueIsOptional: true, help: 'call its agent here: does it run?' },
-  { long: 'force-start', help: 'call its agent here, past the cluster; refused where another node has it' },
-  { long: 'force-stop', help: 'the same, to stop it' },
-  { long: 'force-promote', help: 'the same, to promote it' },
-  { long: 'force-demote', help: 'the same, to demote it' },
-  { long: 'digests', help: 'hashes of its parameters on -N NODE; NAME=VALUE behind it: as they would be' },
-  { long: 'validate', help: 'call its agent here: are the parameters right?' },
-  { long: 'restart', help: 'stop it, and start it again' },
-  { long: 'wait', help: 'until nothing is left to be done' },
-  { long: 'list-agents', value: 'SPEC', help: 'agents of ocf, ocf:PROVIDER, lsb, service or stonith' },
-  { long: 'list-standards', help: 'the classes of agents' },
-  { long: 'list-ocf-providers', value: 'AGENT', valueIsOptional: true, help: 'who makes OCF agents' },
-  { long: 'list-ocf-alternatives', value: 'AGENT', help: 'who has an agent of that name' },
-  { long: 'show-metadata', value: 'AGENT', help: 'what an agent says of itself' },
-  { long: 'resource', short: 'r', value: 'RESOURCE', help: 'the resource that is meant' },
-  { long: 'node', short: 'NH', aliases: ['host-uname'], value: 'NODE', help: 'the node that is meant' },
-  { long: 'parameter-value', short: 'v', value: 'VALUE', help: 'for -p and -S' },
-  { long: 'meta', short: 'm', help: 'with -g, -p, -d: meta attributes' },
-  { long: 'utilization', short: 'z', help: 'with -g, -p, -d: what it needs of a node' },
-  { long: 'promoted', aliases: ['master'], help: 'with -M, -B, -U: only the promoted role' },
-  { long: 'lifetime', short: 'u', value: 'DURATION', help: 'with -M, -B: for so long, such as PT1H' },
-  { long: 'timeout', short: 'T', value: 'TIME', help: 'with --wait, --restart: at most so long' },
-  { long: 'force', short: 'f', help: 'with -M: also away from where it is' },
-  { long: 'quiet', short: 'Q', help: 'say less' },
-  { long: 'resource-type', short: 't', value: 'KIND', help: 'accepted' },
-  { long: 'recursive', help: 'accepted' },
-  { long: 'operation', short: 'n', value: 'OPERATION', help: 'accepted' },
-  { long: 'interval', short: 'I', value: 'TIME', help: 'accepted' },
+  { long: 'list', short: 'L', help: 'list all resources and their state (the default)' },
+  { long: 'list-raw', short: 'l', help: 'list only the IDs; clone instances have their numbers' },
+  { long: 'list-operations', short: 'O', help: 'list the operation history, on all nodes or on -N NODE' },
+  { long: 'list-all-operations', short: 'o', help: 'same as --list-operations' },
+  { long: 'query-xml', short: 'q', help: 'print the configuration of a resource' },
+  { long: 'query-xml-raw', short: 'w', help: 'same as --query-xml' },
+  { long: 'locate', short: 'W', help: 'print where a resource runs' },
+  { long: 'constraints', short: 'a', help: 'print the constraints that place a resource' },
+  { long: 'stack', short: 'A', help: 'same as --constraints' },
+  { long: 'why', short: 'Y', help: 'explain why resources are running or stopped' },
+  { long: 'get-parameter', short: 'g', value: 'NAME', help: 'print a parameter (see -m and -z)' },
+  { long: 'set-parameter', short: 'p', value: 'NAME', help: 'set a parameter to -v VALUE' },
+  { long: 'delete-parameter', short: 'd', value: 'NAME', help: 'delete a parameter' },
+  {
+    long: 'get-property',
+    short: 'G',
+    value: 'NAME',
+    help: 'print an XML attribute of the resource, such as class or type',
+  },
+  { long: 'set-property', short: 'S', value: 'NAME', help: 'set an XML attribute of the resource to -v VALUE' },
+  { long: 'move', short: 'M', help: 'move a resource to -N NODE, or away from its current node' },
+  { long: 'ban', short: 'B', help: 'keep a resource off -N NODE, or off its current node' },
+  { long: 'clear', short: 'U', help: 'remove the constraints that -M and -B have added' },
+  { long: 'cleanup', short: 'C', help: 'clear failures' },
+  { long: 'refresh', short: 'R', help: 'clear failures, and probe the resources again' },
+  { long: 'delete', short: 'D', help: 'delete a resource from the configuration' },
+  { long: 'force-check', value: 'LEVEL', valueIsOptional: true, help: "run the agent's monitor action on this node" },
+  { long: 'force-start', help: 'start a resource on this node, bypassing the cluster; refused if the peer may run it' },
+  { long: 'force-stop', help: 'stop a resource on this node, bypassing the cluster' },
+  { long: 'force-promote', help: 'promote a resource on this node, bypassing the cluster' },
+  { long: 'force-demote', help: 'demote a resource on this node, bypassing the cluster' },
+  { long: 'digests', help: 'print the parameter digests on -N NODE; NAME=VALUE arguments override parameters' },
+  { long: 'validate', help: "run the agent's validate-all action on this node" },
+  { long: 'restart', help: 'stop a resource and start it again' },
+  { long: 'wait', help: 'wait until the cluster has settled' },
+  { long: 'list-agents', value: 'SPEC', help: 'list the agents of ocf, ocf:PROVIDER, lsb, service or stonith' },
+  { long: 'list-standards', help: 'list the agent classes' },
+  { long: 'list-ocf-providers', value: 'AGENT', valueIsOptional: true, help: 'list the OCF providers' },
+  { long: 'list-ocf-alternatives', value: 'AGENT', help: 'list the providers of an agent' },
+  { long: 'show-metadata', value: 'AGENT', help: 'print the metadata of an agent' },
+  { long: 'resource', short: 'r', value: 'RESOURCE', help: 'the resource to act on' },
+  { long: 'node', short: 'NH', aliases: ['host-uname'], value: 'NODE', help: 'the node to act on' },
+  { long: 'parameter-value', short: 'v', value: 'VALUE', help: 'with -p, -S: the new value' },
+  { long: 'meta', short: 'm', help: 'with -g, -p, -d: use meta attributes' },
+  { long: 'utilization', short: 'z', help: 'with -g, -p, -d: use utilization attributes' },
+  { long: 'promoted', aliases: ['master'], help: 'with -M, -B, -U: apply only to the promoted role' },
+  {
+    long: 'lifetime',
+    short: 'u',
+    value: 'DURATION',
+    help: 'with -M, -B: let the constraint expire after this time, such as PT1H',
+  },
+  { long: 'timeout', short: 'T', value: 'TIME', help: 'with --wait, --restart, --force-*: give up after this time' },
+  { long: 'force', short: 'f', help: 'with -M: also ban the current node; with -p: store an invalid value' },
+  { long: 'quiet', short: 'Q', help: 'print less' },
+  {
+    long: 'resource-type',
+    short: 't',
+    value: 'KIND',
+    help: 'with -D, -S: refuse unless the resource is a primitive, group or clone as given',
+  },
+  { long: 'recursive', ...withoutEffect },
+  { long: 'operation', short: 'n', value: 'OPERATION', ...withoutEffect },
+  { long: 'interval', short: 'I', value: 'TIME', ...withoutEffect },
 ];
 
-type Answer = number | Promise<number>;
+type ExitCode = number | Promise<number>;
 
 interface Task {
-  readonly all?: (call: Call, cluster: ClusterView) => Answer;
-  readonly one?: (call: Call, cluster: ClusterView, id: string, value: string) => Answer;
+  /** Runs the task when no resource is named. A task without this function requires `--resource`. */
+  readonly forAll?: (call: Call, cluster: ClusterView) => ExitCode;
+  /** `value` is the value of the option that selected the task. */
+  readonly forResource?: (call: Call, cluster: ClusterView, id: string, value: string) => ExitCode;
+  /** The modifiers that the task reads. */
+  readonly modifiers?: readonly string[];
+  /** The task changes the cluster, so a modifier that it would ignore is an error instead of a warning. */
+  readonly changesCluster?: true;
+  /** The task accepts `NAME=VALUE` arguments that override the resource's parameters. */
+  readonly takesOverrides?: true;
 }
 
-const operations: Task = {
-  all: (call, cluster) => listOperations(call, cluster, undefined),
-  one: (call, cluster, id) => listOperations(call, cluster, id),
-};
-const cleaning: Task = { all: (call, cluster) => cleanUp(call, cluster, undefined), one: cleanUp };
+/** The options that apply to some tasks only. */
+const modifiers = ['node', 'parameter-value', 'meta', 'utilization', 'promoted', 'lifetime', 'timeout'];
+/** Tasks that need no CIB. `printAgentInformation` runs them. */
+const agentQueries = ['list-agents', 'list-standards', 'list-ocf-providers', 'list-ocf-alternatives', 'show-metadata'];
 
-/** Of several the last one counts. What has nothing for `all` needs a resource. */
+const operationHistory: Task = {
+  forAll: (call, cluster) => listOperations(call, cluster, undefined),
+  forResource: listOperations,
+  modifiers: ['node'],
+};
+
+const cleanupTask = (reprobe: boolean): Task => ({
+  forAll: (call, cluster) => runCleanup(call, cluster, undefined, reprobe),
+  forResource: (call, cluster, id) => runCleanup(call, cluster, id, reprobe),
+  modifiers: ['node'],
+  changesCluster: true,
+});
+
+const agentTask = (forResource: NonNullable<Task['forResource']>): Task => ({
+  forResource,
+  modifiers: ['timeout'],
+  changesCluster: true,
+  takesOverrides: true,
+});
+
 const tasks: Readonly<Record<string, Task>> = {
-  list: { all: listResources },
-  'list-raw': { all: listIds },
-  'list-operations': operations,
-  'list-all-operations': operations,
-  why: {
-    all: (call, cluster) => printWhy(call, cluster, undefined),
-    one: (call, cluster, id) => printWhy(call, cluster, id),
+  list: { forAll: listResources },
+  'list-raw': { forAll: listIds },
+  'list-operations': operationHistory,
+  'list-all-operations': operationHistory,
+  why: { forAll: (call, cluster) => printWhy(call, cluster, undefined), forResource: printWhy, modifiers: ['node'] },
+  cleanup: cleanupTask(false),
+  refresh: cleanupTask(true),
+  wait: { forAll: runWait, modifiers: ['timeout'] },
+  'get-parameter': { forResource: runGetParameter, modifiers: ['meta', 'utilization'] },
+  'set-parameter': {
+    forResource: runSetParameter,
+    modifiers: ['meta', 'utilization', 'parameter-value'],
+    changesCluster: true,
   },
-  cleanup: cleaning,
-  refresh: cleaning,
-  wait: { all: (call) => waitUntilDone(call) },
-  'get-parameter': { one: printOption },
-  'set-parameter': { one: setOption },
-  'delete-parameter': { one: deleteOption },
-  'get-property': { one: tellProperty },
-  'set-property': { one: setProperty },
-  locate: { one: locate },
-  'query-xml': { one: printConfiguration },
-  'query-xml-raw': { one: printConfiguration },
-  constraints: { one: printConstraints },
-  stack: { one: printConstraints },
-  move: { one: moveResource },
-  ban: { one: banResource },
-  clear: { one: clearResource },
-  delete: { one: deleteResource },
-  restart: { one: restart },
-  'force-check': { one: (call, cluster, id) => callAgent(call, cluster, id, 'monitor', 'force-check') },
-  'force-start': { one: (call, cluster, id) => forceOnThisNode(call, cluster, id, 'start') },
-  'force-promote': { one: (call, cluster, id) => forceOnThisNode(call, cluster, id, 'promote') },
-  'force-stop': { one: (call, cluster, id) => callAgent(call, cluster, id, 'stop', 'force-stop') },
-  'force-demote': { one: (call, cluster, id) => callAgent(call, cluster, id, 'demote', 'force-demote') },
-  digests: { one: printDigests },
-  validate: { one: (call, cluster, id) => callAgent(call, cluster, id, 'validate-all', 'validate') },
+  'delete-parameter': { forResource: runDeleteParameter, modifiers: ['meta', 'utilization'], changesCluster: true },
+  'get-property': { forResource: printProperty },
+  'set-property': { forResource: setProperty, modifiers: ['parameter-value'], changesCluster: true },
+  locate: { forResource: locate },
+  'query-xml': { forResource: printConfiguration },
+  'query-xml-raw': { forResource: printConfiguration },
+  constraints: { forResource: printConstraints },
+  stack: { forResource: printConstraints },
+  move: { forResource: runMove, modifiers: ['node', 'promoted', 'lifetime'], changesCluster: true },
+  ban: { forResource: runBan, modifiers: ['node', 'promoted', 'lifetime'], changesCluster: true },
+  clear: { forResource: runClear, modifiers: ['node', 'promoted'], changesCluster: true },
+  delete: { forResource: deleteResource, changesCluster: true },
+  restart: { forResource: runRestart, modifiers: ['node', 'timeout'], changesCluster: true },
+  'force-check': agentTask((call, cluster, id) => callAgent(call, cluster, id, 'monitor', 'force-check')),
+  'force-start': agentTask((call, cluster, id) => forceOnThisNode(call, cluster, id, 'start')),
+  'force-promote': agentTask((call, cluster, id) => forceOnThisNode(call, cluster, id, 'promote')),
+  'force-stop': agentTask((call, cluster, id) => callAgent(call, cluster, id, 'stop', 'force-stop')),
+  'force-demote': agentTask((call, cluster, id) => callAgent(call, cluster, id, 'demote', 'force-demote')),
+  validate: agentTask((call, cluster, id) => callAgent(call, cluster, id, 'validate-all', 'validate')),
+  digests: { forResource: printDigests, modifiers: ['node', 'timeout'], takesOverrides: true },
 };
 
 export const crmResource: CrmCommand = {
-  summary: 'Tells of resources, moves them, and changes what is wanted of them.',
+  summary: 'Query, move and change resources.',
   synopsis: '[COMMAND] [-r RESOURCE] [-N NODE]',
   examples: [
-    ['Where does it run?', 'crm_resource -W -r web'],
-    ['Away from here, for an hour:', 'crm_resource -M -r web -u PT1H'],
+    ['Find out where a resource runs:', 'crm_resource -W -r web'],
+    ['Move it away from its node for an hour:', 'crm_resource -M -r web -u PT1H'],
   ],
   optionTable,
-  takesWords: (options) => options.has('digests'),
+  // `mistakeIn` decides for each task whether it takes arguments.
+  takesWords: () => true,
   async run(call) {
-    const agents = await printAgentInformation(call);
-    if (agents !== undefined) return agents;
-    const id = call.options.get('resource');
-    const asked = call.options.order.findLast(({ long }) => tasks[long] !== undefined);
-    const task = tasks[asked?.long ?? 'list']!;
-    if (id === undefined && task.all === undefined) {
-      call.printError(`${call.name}: Must supply a resource id with -r`);
-      return exitCodes.usage;
-    }
-    const cluster = await clusterNow(call);
-    if (!cluster.ok) return call.failWithProblem(cluster.problem);
-    if (id !== undefined && findResource(cluster.value.view.resources, id) === undefined) {
-      call.printError(`${call.name}: Resource '${id}' not found`);
-      call.printError('Error performing operation: No such object');
-      return exitCodes['no-such-object'];
-    }
-    if (id === undefined || task.one === undefined) return task.all!(call, cluster.value);
-    return task.one(call, cluster.value, id, asked?.value ?? '');
+    // Of several queries the last one counts, as in Pacemaker.
+    const selected = call.options.order.findLast(({ long }) => Object.hasOwn(tasks, long)) ?? {
+      long: 'list',
+      value: '',
+    };
+    const task = tasks[selected.long]!;
+    const mistake = mistakeIn(call, selected.long, task);
+    if (mistake !== undefined) return usageError(call, mistake);
+    for (const option of unusedModifiers(call, task)) call.warn(`--${option} has no effect with --${selected.long}`);
+    return (await printAgentInformation(call)) ?? runTask(call, task, selected.value);
   },
 };
 
-async function clusterNow(call: Call): Promise<Result<ClusterView>> {
-  const source = await call.openRunning();
-  return source.ok ? readCluster(source.value) : source;
+const unusedModifiers = ({ options }: Call, task: Task): readonly string[] =>
+  modifiers.filter((option) => options.has(option) && !task.modifiers?.includes(option));
+
+/** Returns why the command line must be refused, if it must. */
+function mistakeIn(call: Call, taskName: string, task: Task): string | undefined {
+  const { options } = call;
+  const surplus = options.words.find((word) => !task.takesOverrides || !/^[^=]+=/.test(word));
+  if (surplus !== undefined) return `Unexpected argument "${surplus}"`;
+  const timeout = options.get('timeout');
+  if (timeout !== undefined && parseMilliseconds(timeout) === undefined)
+    return `"${timeout}" is not a timeout. Give a number of seconds, or a time such as 2min`;
+  const [unused] = unusedModifiers(call, task);
+  if (task.changesCluster && unused !== undefined) return `--${unused} cannot be used with --${taskName}`;
+  const taskNames = Object.keys(tasks);
+  const requestsChange = taskNames.some((name) => options.has(name) && tasks[name]?.changesCluster);
+  return (
+    repeatedOption(call, ['resource', ...modifiers, ...taskNames]) ??
+    exclusiveOptions(call, ['meta', 'utilization']) ??
+    (requestsChange ? exclusiveOptions(call, [...taskNames, ...agentQueries]) : undefined)
+  );
 }
 
-function tellProperty(call: Call, cluster: ClusterView, id: string, name: string): number {
+async function runTask(call: Call, task: Task, value: string): Promise<number> {
+  const id = call.options.get('resource');
+  if (id === undefined && task.forAll === undefined) return usageError(call, 'Must supply a resource id with -r');
+  const source = await call.openRunning();
+  const cluster = source.ok ? await readCluster(source.value) : source;
+  if (!cluster.ok) return call.failWithProblem(cluster.problem);
+  if (id !== undefined && findResource(cluster.value.view.resources, id) === undefined)
+    return reportNotFound(call, 'Resource', id);
+  const node = call.options.get('node');
+  if (node !== undefined && findNode(cluster.value.tree.cib, node) === undefined)
+    return reportNotFound(call, 'Node', node);
+  if (id === undefined || task.forResource === undefined) return task.forAll!(call, cluster.value);
+  const mismatch = typeMismatch(call, cluster.value, id);
+  return mismatch === undefined ? task.forResource(call, cluster.value, id, value) : usageError(call, mismatch);
+}
+
+function reportNotFound(call: Call, kind: 'Resource' | 'Node', name: string): number {
+  call.printError(`${call.name}: ${kind} '${name}' not found`);
+  call.printError('Error performing operation: No such object');
+  return exitCodes['no-such-object'];
+}
+
+/** `master` is the old element name for a promotable clone, so either name matches either element. */
+function typeMismatch({ options }: Call, cluster: ClusterView, id: string): string | undefined {
+  const [expected, actual] = [options.get('resource-type'), resourceElement(cluster, id)?.name].map((kind) =>
+    kind?.toLowerCase().replace(/^master$/, 'clone'),
+  );
+  return expected === undefined || expected === actual ? undefined : `${id} is a ${actual}, not a ${expected}`;
+}
+
+function printProperty(call: Call, cluster: ClusterView, id: string, name: string): number {
   const value = resourceElement(cluster, id)?.attributes[name];
   if (value === undefined) return call.fail(exitCodes['no-such-object']);
   call.print(value);
   return exitCodes.ok;
 }
 
-async function setProperty(call: Call, cluster: ClusterView, id: string, name: string): Promise<number> {
+function setProperty(call: Call, cluster: ClusterView, id: string, name: string): ExitCode {
   const value = call.options.get('parameter-value');
   if (value === undefined) return call.fail(exitCodes.usage);
   resourceElement(cluster, id)!.attributes[name] = value;
-  const committed = await commitTree(cluster.tree, call);
-  return committed.ok ? exitCodes.ok : call.failWithProblem(committed.problem);
+  return commitIfValid(call, cluster);
 }
 
-async function deleteResource(call: Call, { tree }: ClusterView, id: string): Promise<number> {
-  for (const { at, parent } of walk(ensureSection(tree.root, 'resources')))
-    if (at.attributes['id'] === id) parent?.children.splice(parent.children.indexOf(at), 1);
-  // Whatever still names it would make the configuration invalid.
+function deleteResource(call: Call, cluster: ClusterView, id: string): ExitCode {
+  const resources = [...walk(ensureSection(cluster.tree.root, 'resources'))];
+  const found = resources.find(({ at: element }) => element.attributes['id'] === id);
+  // A clone instance such as `db:0` has no element of its own.
+  if (found?.parent === undefined) return reportNotFound(call, 'Resource', id);
+  found.parent.children.splice(found.parent.children.indexOf(found.at), 1);
+  return commitIfValid(call, cluster);
+}
+
+/** Refuses an edit that breaks the configuration, such as the deletion of a resource that a constraint still names. */
+function commitIfValid(call: Call, { tree }: ClusterView): ExitCode {
   const parsed = parseCib(writeXml(tree.root));
-  if (!parsed.ok || isRefused(parsed.value)) return call.fail(exitCodes.configuration);
-  const committed = await commitTree(tree, call);
-  return committed.ok ? exitCodes.ok : call.failWithProblem(committed.problem);
+  return !parsed.ok || isRefused(parsed.value) ? call.fail(exitCodes.configuration) : commitEditedTree(call, tree);
 }
 
-async function cleanUp(call: Call, { view }: ClusterView, id: string | undefined): Promise<number> {
-  const isAsked = call.options.order.findLast(({ long }) => tasks[long] !== undefined)?.long === 'refresh';
-  const code = await forgetFailures(call, id, isAsked);
+async function runCleanup(call: Call, cluster: ClusterView, id: string | undefined, reprobe: boolean): Promise<number> {
+  const node = requestedNode(call, cluster);
+  const selection = { resource: id, node: node === undefined ? undefined : findNode(cluster.tree.cib, node) };
+  const code = await cleanUpFailures(call, cluster.tree, selection, { reprobe });
   if (code !== exitCodes.ok) return code;
-  const node = call.options.get('node');
+  const nodeNames = node === undefined ? cluster.view.nodes.map(({ name }) => name) : [node];
   if (id === undefined) call.print(`Cleaned up all resources on ${node ?? 'all nodes'}`);
-  else
-    for (const name of node === undefined ? view.nodes.map((each) => each.name) : [node])
-      call.print(`Cleaned up ${id} on ${name}`);
+  else for (const name of nodeNames) call.print(`Cleaned up ${id} on ${name}`);
   return code;
-}
-
-const askAgainMs = 250;
-const usualTimeoutMs = 3_600_000;
-
-/** Until the policy would leave everything as it is. A file does not change by itself. */
-async function waitUntilDone(call: Call, isDone = isSettled): Promise<number> {
-  const untilMs = Date.now() + (parseMilliseconds(call.options.get('timeout') ?? '') ?? usualTimeoutMs);
-  for (;;) {
-    const cluster = await clusterNow(call);
-    if (!cluster.ok) return call.failWithProblem(cluster.problem);
-    if (isDone(cluster.value) || !cluster.value.tree.source.isLive) return exitCodes.ok;
-    if (Date.now() >= untilMs) return call.fail(exitCodes.timeout);
-    await pause(askAgainMs);
-  }
-}
-
-function isSettled({ tree, facts }: ClusterView): boolean {
-  const { report: answer } = simulate(tree.cib, facts.environment);
-  return (
-    answer.actions.every(({ blocked }) => blocked) && facts.primitives.every(({ pending }) => pending === undefined)
-  );
-}
-
-async function restart(call: Call, _cluster: ClusterView, id: string): Promise<number> {
-  const wanted = async (value: string | undefined): Promise<number> => {
-    const cluster = await clusterNow(call);
-    if (!cluster.ok) return call.failWithProblem(cluster.problem);
-    const resource = resourceElement(cluster.value, id)!;
-    const setId = `${id}-meta_attributes`;
-    const sets = resource.children.filter(({ name }) => name === 'meta_attributes');
-    for (const set of sets)
-      set.children = set.children.filter(({ attributes }) => attributes['name'] !== 'target-role');
-    if (value !== undefined) {
-      const set = sets[0] ?? { name: 'meta_attributes', attributes: { id: setId }, children: [] };
-      if (sets.length === 0) resource.children.push(set);
-      const attributes = { id: `${set.attributes['id']}-target-role`, name: 'target-role', value };
-      set.children.push({ name: 'nvpair', attributes, children: [] });
-    }
-    const committed = await commitTree(cluster.value.tree, call);
-    return committed.ok ? exitCodes.ok : call.failWithProblem(committed.problem);
-  };
-  const before = await clusterNow(call);
-  if (!before.ok) return call.failWithProblem(before.problem);
-  const former = before.value.facts.resourceById.get(id)?.options.meta.get('target-role');
-  if (findResource(before.value.view.resources, id)?.found.disabled) {
-    call.printError(`${call.name}: ${id} is not running and so cannot be restarted`);
-    return exitCodes.error;
-  }
-  const steps = [() => wanted('Stopped'), () => waitUntilDone(call), () => wanted(former), () => waitUntilDone(call)];
-  for (const step of steps) {
-    const code = await step();
-    if (code !== exitCodes.ok) return code;
-  }
-  return exitCodes.ok;
 }

@@ -133,6 +133,8 @@ export async function callAgent(
     ...(level === undefined ? {} : { OCF_CHECK_LEVEL: level }),
     OCF_RESKEY_CRM_meta_timeout: String(timeoutMs),
     ...Object.fromEntries(parameters),
+    // `NAME=VALUE` arguments override the configured parameters.
+    ...Object.fromEntries(call.options.words.map((word) => `OCF_RESKEY_${word}`.split(/=(.*)/s, 2))),
   };
   const [program, ...words] = command;
   const done = spawnSync(program, [...words, action], { env, encoding: 'utf8', timeout: timeoutMs });

@@ -6,9 +6,10 @@ import type { Call } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import { diskDigest } from './cib-patch.ts';
 import { resourceElement } from './resource-options.ts';
+import { requestedNode } from './resource-placement.ts';
 
 export function printDigests(call: Call, cluster: ClusterView, id: string): number {
-  const node = call.options.get('node');
+  const node = requestedNode(call, cluster);
   if (node === undefined) {
     call.printError(`${call.name}: Must supply a node name with -N`);
     return exitCodes.usage;

@@ -12,6 +12,7 @@ import { Outline } from '../../common/pacemaker/outline.ts';
 import { primitiveText, writeResource } from '../../common/pacemaker/status-text.ts';
 import { resourceElement as resourceXml } from '../../common/pacemaker/status-xml.ts';
 import { resourceElement } from './resource-options.ts';
+import { requestedNode } from './resource-placement.ts';
 
 export function listResources(call: Call, { view }: ClusterView): number {
   const outline = new Outline();
@@ -68,7 +69,7 @@ export function printConfiguration(call: Call, cluster: ClusterView, id: string)
 }
 
 export function listOperations(call: Call, { tree, view }: ClusterView, id: string | undefined): number {
-  const node = call.options.get('node');
+  const node = requestedNode(call, { tree });
   const primitives = view.resources.flatMap((resource) => [...primitivesIn(resource)]);
   const lines: string[] = [];
   const elements = tree.cib.status.nodes.flatMap((state) =>
@@ -125,7 +126,7 @@ function operationText(fields: ReturnType<typeof operationOf>, primitive: Primit
 
 export function printWhy(call: Call, cluster: ClusterView, id: string | undefined): number {
   const { view } = cluster;
-  const node = call.options.get('node');
+  const node = requestedNode(call, cluster);
   if (id === undefined && node !== undefined) {
     for (const { id: each, nodes } of view.resources.flatMap((resource) => [...primitivesIn(resource)]))
       if (nodes.some(({ name }) => name === node)) call.print(`Resource ${each} is running on host ${node}`);

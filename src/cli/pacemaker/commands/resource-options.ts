@@ -1,28 +1,43 @@
-/** `crm_resource -g -p -d`: parameters, meta attributes and utilization of a resource. */
-
-import { commitTree, findId, type MutableElement, walk } from '../../../admin/cib-session.ts';
+/**
+ * `crm_resource --get-parameter`, `--set-parameter` and `--delete-parameter`. They work on the parameters of a resource, on
+ * its meta attributes with `--meta`, or on its utilization with `--utilization`. `src/admin/resource-options.ts` makes the
+ * change, and this file prints Pacemaker's messages.
+ */
+import { findId, type MutableElement } from '../../../admin/cib-session.ts';
 import type { ClusterView } from '../../../admin/cluster-view.ts';
+import { instancesOf } from '../../../admin/resource-locations.ts';
+import {
+  checkOptionValue,
+  deleteOption,
+  findOption,
+  type OptionAddress,
+  type OptionKind,
+  pacemakerConventions,
+  readOption,
+  setOption,
+} from '../../../admin/resource-options.ts';
+import { outermostParentOf, withoutInstanceNumber } from '../../../admin/resources.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
+import { commitEditedCib } from '../../common/pacemaker/commit.ts';
 import { element } from '../../common/pacemaker/element.ts';
+import { usageError } from './argument-checks.ts';
 
-const resourceNames = ['primitive', 'group', 'clone', 'master', 'bundle', 'template'];
+const resourceElementNames = ['primitive', 'group', 'clone', 'master', 'bundle', 'template'];
 
+/** Returns the XML element that defines a resource or a clone instance. */
 export function resourceElement({ tree }: ClusterView, id: string): MutableElement | undefined {
-  return findId(tree.root, id.replace(/:\d+$/, ''), resourceNames);
+  return findId(tree.root, withoutInstanceNumber(id), resourceElementNames);
 }
 
-const setNameOf = ({ options }: Call): string =>
-  options.has('meta') ? 'meta_attributes' : options.has('utilization') ? 'utilization' : 'instance_attributes';
+function optionKindOf({ options }: Call): OptionKind {
+  if (options.has('meta')) return 'meta';
+  return options.has('utilization') ? 'utilization' : 'params';
+}
 
-export function printOption(call: Call, cluster: ClusterView, id: string, name: string): number {
-  const value = call.options.has('meta')
-    ? cluster.facts.resourceById.get(id)?.options.meta.get(name)
-    : (
-        pairOf(resourceElement(cluster, id), setNameOf(call), name)?.pair ??
-        pairOf(templateOf(cluster, id), setNameOf(call), name)?.pair
-      )?.attributes['value'];
-  // Scripts rely on it: that there is none is no failure.
+export function runGetParameter(call: Call, cluster: ClusterView, id: string, name: string): number {
+  const value = effectiveValue(cluster, id, optionKindOf(call), name);
+  // Pacemaker exits with 0 for an option that is not set, and scripts rely on that.
   if (value === undefined) call.terminal.error(`Attribute '${name}' not found for '${id}'\n`);
   else {
     const item = { name: 'item', attributes: { name }, children: [], text: value };
@@ -31,71 +46,59 @@ export function printOption(call: Call, cluster: ClusterView, id: string, name: 
   return exitCodes.ok;
 }
 
-function templateOf(cluster: ClusterView, id: string): MutableElement | undefined {
+/** A meta attribute may be inherited from a parent or the defaults. A parameter or utilization may come from a template. */
+function effectiveValue(cluster: ClusterView, id: string, kind: OptionKind, name: string): string | undefined {
+  if (kind === 'meta') return instancesOf(cluster.facts, id)[0]?.options.meta.get(name);
+  const { cib } = cluster.tree;
+  const ownValue = readOption(cib, { owner: withoutInstanceNumber(id), kind, name });
   const template = resourceElement(cluster, id)?.attributes['template'];
-  return template === undefined ? undefined : resourceElement(cluster, template);
+  return ownValue ?? (template === undefined ? undefined : readOption(cib, { owner: template, kind, name }));
 }
 
-function pairOf(resource: MutableElement | undefined, setName: string, name: string) {
-  for (const set of resource?.children ?? []) {
-    if (set.name !== setName) continue;
-    const pair = set.children.find((each) => each.name === 'nvpair' && each.attributes['name'] === name);
-    if (pair !== undefined) return { set, pair };
-  }
-  return undefined;
-}
-
-export async function setOption(call: Call, cluster: ClusterView, id: string, name: string): Promise<number> {
+export async function runSetParameter(call: Call, cluster: ClusterView, id: string, name: string): Promise<number> {
   const value = call.options.get('parameter-value');
-  if (value === undefined) {
-    call.printError(`${call.name}: You need to supply a value with the -v option`);
-    return exitCodes.usage;
-  }
-  const holder = holderOf(call, cluster, id);
-  const setName = setNameOf(call);
-  const known = pairOf(holder, setName, name);
-  const setId = `${holder.attributes['id']}-${setName}`;
-  if (known === undefined) {
-    const set =
-      holder.children.find((each) => each.name === setName && each.attributes['id'] === setId) ??
-      addTo(holder, { name: setName, attributes: { id: setId }, children: [] });
-    addTo(set, { name: 'nvpair', attributes: { id: `${setId}-${name}`, name, value }, children: [] });
-  } else known.pair.attributes['value'] = value;
-  const committed = await commitTree(cluster.tree, call);
-  if (!committed.ok) return call.failWithProblem(committed.problem);
-  const where = known === undefined ? `id=${setId}-${name} set=${setId}` : `id=${known.pair.attributes['id']}`;
-  if (!call.options.has('quiet'))
-    call.print(`Set '${holder.attributes['id']}' option: ${where} name=${name} value=${value}`);
-  return exitCodes.ok;
+  if (value === undefined) return usageError(call, 'You need to supply a value with the -v option');
+  if (name === '') return usageError(call, 'The name of the parameter is empty');
+  const address = addressOf(call, cluster, id, name);
+  const checked = checkOptionValue(address, value);
+  if (!checked.ok && !call.options.has('force')) return call.failWithProblem(checked.problem);
+  if (address.kind === 'params') await warnOfUnknownParameter(call, cluster, address);
+  const { cib } = cluster.tree;
+  const changed = setOption(cib, address, value, pacemakerConventions);
+  const code = await commitEditedCib(call, cluster.tree, changed);
+  if (code !== exitCodes.ok || call.options.has('quiet')) return code;
+  const [stored] = findOption(changed, address);
+  const newSet = findOption(cib, address).length === 0 ? ` set=${stored?.set.id}` : '';
+  call.print(`Set '${address.owner}' option: id=${stored?.pair.id}${newSet} name=${name} value=${value}`);
+  return code;
 }
 
-export async function deleteOption(call: Call, cluster: ClusterView, id: string, name: string): Promise<number> {
-  const holder = holderOf(call, cluster, id);
-  const known = pairOf(holder, setNameOf(call), name);
-  if (known === undefined) return exitCodes.ok;
-  known.set.children.splice(known.set.children.indexOf(known.pair), 1);
-  const committed = await commitTree(cluster.tree, call);
-  if (!committed.ok) return call.failWithProblem(committed.problem);
-  if (!call.options.has('quiet'))
-    call.print(`Deleted '${holder.attributes['id']}' option: id=${known.pair.attributes['id']} name=${name}`);
-  return exitCodes.ok;
+/** Pacemaker stores any parameter, and agents store undeclared ones for themselves, so a likely typo only gets a warning. */
+async function warnOfUnknownParameter(call: Call, cluster: ClusterView, { owner, name }: OptionAddress): Promise<void> {
+  const { class: agentClass, provider = '', type = '' } = resourceElement(cluster, owner)?.attributes ?? {};
+  if (agentClass !== 'ocf' || name === 'trace_ra') return;
+  const metadata = (await call.terminal.agents?.())?.metadata(agentClass, provider, type) ?? '';
+  const declared = [...metadata.matchAll(/<parameter\s[^>]*?\bname=["']([^"']+)/g)].map(([, parameter]) => parameter);
+  if (declared.length > 0 && !declared.includes(name))
+    call.warn(`the agent ${type} of ${owner} has no parameter "${name}"`);
 }
 
-/** What is wanted of an instance is wanted of its clone, unless the resource itself says something. */
-function holderOf(call: Call, cluster: ClusterView, id: string): MutableElement {
-  const resource = resourceElement(cluster, id)!;
-  const name = call.options.get('set-parameter') ?? call.options.get('delete-parameter') ?? '';
-  if (!call.options.has('meta') || pairOf(resource, 'meta_attributes', name) !== undefined) return resource;
-  for (const { at, parent } of walk(cluster.tree.root)) {
-    if (at !== resource || (parent?.name !== 'clone' && parent?.name !== 'master')) continue;
-    const [child, clone] = [resource.attributes['id'], parent.attributes['id']];
-    call.print(`Performing update of '${name}' on '${clone}', the parent of '${child}'`);
-    return parent;
-  }
-  return resource;
+export async function runDeleteParameter(call: Call, cluster: ClusterView, id: string, name: string): Promise<number> {
+  const address = addressOf(call, cluster, id, name);
+  const { cib } = cluster.tree;
+  const code = await commitEditedCib(call, cluster.tree, deleteOption(cib, address, pacemakerConventions));
+  if (code === exitCodes.ok && !call.options.has('quiet'))
+    for (const { pair } of findOption(cib, address))
+      call.print(`Deleted '${address.owner}' option: id=${pair.id} name=${name}`);
+  return code;
 }
 
-function addTo(parent: MutableElement, child: MutableElement): MutableElement {
-  parent.children.push(child);
-  return child;
+/** As in Pacemaker, a meta attribute for the child of a clone goes to the clone, unless the child already has its own. */
+function addressOf(call: Call, { tree }: ClusterView, id: string, name: string): OptionAddress {
+  const address = { owner: withoutInstanceNumber(id), kind: optionKindOf(call), name };
+  if (address.kind !== 'meta' || findOption(tree.cib, address).length > 0) return address;
+  const parent = outermostParentOf(tree.cib, address.owner);
+  if (parent?.kind !== 'clone' || parent.child.id !== address.owner) return address;
+  call.print(`Performing update of '${name}' on '${parent.id}', the parent of '${address.owner}'`);
+  return { ...address, owner: parent.id };
 }

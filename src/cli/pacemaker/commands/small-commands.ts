@@ -1,12 +1,12 @@
 /** The shorter commands: crm_error, crm_node, crmadmin, crm_verify, stonith_admin, pacemakerd. */
 
-import { commitTree, readTree, toMutableTree } from '../../../admin/cib-session.ts';
-import { namedNodes, removeFormerNode } from '../../../admin/nodes.ts';
+import { readTree } from '../../../admin/cib-session.ts';
+import { isNamedMember, readMemberNames, removeFormerNode } from '../../../admin/nodes.ts';
 import { ask } from '../../../client/connection.ts';
-import { cibToTree } from '../../../core/cib/xml.ts';
 import { directoriesFrom } from '../../../protocol/directories.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call, CrmCommand } from '../../common/pacemaker/command.ts';
+import { commitEditedCib } from '../../common/pacemaker/commit.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import { isMember, statusOf } from './membership.ts';
 
@@ -104,16 +104,15 @@ async function removeNode(call: Call): Promise<number> {
   const name = call.options.get('remove') ?? '';
   const source = await call.openRunning();
   const isFile = Boolean(call.terminal.environment['CIB_file']);
-  const named = isFile ? [] : await namedNodes(directoriesFrom({}, call.terminal.environment));
+  const members = isFile ? undefined : await readMemberNames(directoriesFrom({}, call.terminal.environment));
   // For a node that ha.cf names, and in haresources mode, which has no CIB, the command does what hb_delnode does.
-  if (named.includes(name) || (!source.ok && !isFile)) {
-    const forgotten = await ask(call.runDir, 'deleteNode', { nodes: [name] });
+  if (members !== undefined && (isNamedMember(members, name) || !source.ok)) {
+    const forgotten = await ask(call.runDir, 'deleteNode', { nodes: [name.toLowerCase()] });
     return forgotten.ok ? exitCodes.ok : call.failWithProblem(forgotten.problem);
   }
   const tree = source.ok ? await readTree(source.value) : source;
   if (!tree.ok) return call.failWithProblem(tree.problem);
-  const removed = removeFormerNode(tree.value.cib, name, named);
+  const removed = removeFormerNode(tree.value.cib, name, members);
   if (!removed.ok) return call.failWithProblem(removed.problem);
-  const committed = await commitTree({ ...tree.value, root: toMutableTree(cibToTree(removed.value.cib)) }, call);
-  return committed.ok ? exitCodes.ok : call.failWithProblem(committed.problem);
+  return commitEditedCib(call, tree.value, removed.value.cib);
 }

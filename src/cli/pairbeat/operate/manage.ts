@@ -1,63 +1,75 @@
-/** `pairbeat unmanage` and `pairbeat manage`: hands off a group while somebody works on its services, and back again. */
+/**
+ * `pairbeat unmanage` and `pairbeat manage`, which let an administrator work on a service without the cluster interfering.
+ * In haresources mode the local daemon keeps the flag for a group. In crm mode the commands set the meta attribute
+ * `is-managed`, exactly as `crm resource unmanage` and `crm resource manage` do.
+ */
 import type { Command } from 'commander';
+import { changeCib } from '../../../admin/cib-session.ts';
 import { openCib } from '../../../admin/open-cib.ts';
-import { changeCib } from '../../../client/change-cib.ts';
+import { setManaged, stillUnmanaged } from '../../../admin/resource-options.ts';
 import type { CibSource } from '../../../client/cib-source.ts';
 import { ask } from '../../../client/connection.ts';
-import { failure, type Result, success } from '../../../core/base/result.ts';
-import { findById, setAttribute } from '../../../core/cib/edit.ts';
-import { fail, succeed } from '../../common/report.ts';
+import { fail, type Invocation, printProblem, succeed } from '../../common/report.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
+type Verb = 'unmanage' | 'manage';
+
 export function addManage(program: Command, session: Session): void {
-  add(program, session, 'unmanage', 'keep hands off a group that runs here, while you work on its services');
-  add(program, session, 'manage', 'the work is done: watch the group again, and start what has stopped');
+  addCommand(program, session, 'unmanage', 'stop managing a group or resource, so that you can work on it');
+  addCommand(program, session, 'manage', 'manage a group or resource again, and start whatever has stopped');
 }
 
-function add(program: Command, session: Session, verb: 'unmanage' | 'manage', description: string): void {
+function addCommand(program: Command, session: Session, verb: Verb, description: string): void {
   const command = program
     .command(verb)
-    .argument('<group>', 'group key as "pairbeat status" shows it')
+    .argument('<group>', 'the group as "pairbeat status" shows it; in crm mode a resource or tag')
     .description(description);
   withCommonOptions(command).action(async (group: string, options: CommonOptions) => {
     const invocation = invocationOf(session, verb, options);
     const directories = directoriesOf(session, options);
     const cib = await openCib({ environment: {}, directories });
-    // Only crm mode has a configuration that lives.
-    const isCrm = cib.ok && cib.value.isLive;
-    const answer = isCrm ? await commit(cib.value, verb, group) : await ask(directories.runDir, verb, { group });
+    // Only crm mode has a live CIB.
+    if (cib.ok && cib.value.isLive) return session.finish(await runInCrmMode(invocation, cib.value, verb, group));
+    const answer = await ask(directories.runDir, verb, { group });
     if (!answer.ok) return session.finish(fail(invocation, answer.problem));
-    session.finish(succeed(invocation, { group }, () => (isCrm ? crmAnswers : answers)[verb](group)));
+    session.finish(succeed(invocation, { group }, () => haresourcesMessages[verb](group)));
   });
 }
 
-/** In crm mode the policy has to know of it, on both nodes: it stands in the configuration until it is taken back. */
-function commit(source: CibSource, verb: string, id: string): Promise<Result<unknown>> {
-  return changeCib(source, `pairbeat ${verb}`, (cib) => {
-    if (findById(cib, id) === undefined) return failure('crm-no-such-object', { id, kind: 'resource' });
-    return success(setAttribute(cib, id, 'meta', 'is-managed', String(verb === 'manage')));
+async function runInCrmMode(invocation: Invocation, source: CibSource, verb: Verb, id: string): Promise<number> {
+  let unmanaged: readonly string[] = [];
+  const committed = await changeCib(source, `pairbeat ${verb}`, (cib) => {
+    const changed = setManaged(cib, [id], verb === 'manage');
+    if (changed.ok && verb === 'manage') unmanaged = stillUnmanaged(changed.value, [id]);
+    return changed;
   });
+  if (!committed.ok) return fail(invocation, committed.problem);
+  const { terminal, request, json } = invocation;
+  const notice = committed.value?.notice;
+  if (notice !== undefined && !json) terminal.error(`${request}: ${notice}\n`);
+  if (unmanaged.length === 0) return succeed(invocation, { group: id }, () => crmMessages[verb](id));
+  printProblem(terminal, request, { code: 'crm-still-unmanaged', fields: { resources: unmanaged.join(', ') } });
+  return succeed(invocation, { group: id }, () => '');
 }
 
-const crmAnswers = {
-  unmanage: (id: string): string => `${id} is unmanaged: the cluster neither stops nor starts nor moves it.
+const crmMessages = {
+  unmanage: (id: string): string => `${id} is unmanaged: the cluster does not start, stop or move it.
 When done:
   pairbeat manage ${id}
 `,
   manage: (id: string): string => `${id} is managed again.\n`,
 } as const;
 
-/** What it means, and what it does not: the one chance to say so before somebody relies on it. */
-const answers = {
+/** The message for `unmanage` lists its limits, because this is the last moment before the administrator relies on it. */
+const haresourcesMessages = {
   unmanage: (group: string): string => `${group} is unmanaged: not monitored, not restarted, not handed over.
-Its services may be stopped and started by hand now. When done:
+You may now stop and start its services manually. When done:
   pairbeat manage ${group}
-It still moves if this node dies, is stopped ("heartbeat -k", shutdown) or has to
-yield after a split: then it is stopped here and started on the other node.
-Unlike maintenance in crm mode, it does not survive "systemctl stop heartbeat",
-"systemctl restart heartbeat" or a stalled daemon. "heartbeat -R" keeps it running.
+It still moves if this node dies, is stopped ("heartbeat -k", shutdown) or loses
+a split brain. It is then stopped here and started on the peer.
+Unlike maintenance in crm mode, it does not survive "systemctl stop heartbeat", "systemctl restart heartbeat" or a stalled daemon. "heartbeat -R" keeps it running.
 `,
   manage: (group: string): string => `${group} is managed again.
-Its real state is being asked: what has stopped is started.
+Its resources are being probed, and those that have stopped will be started.
 `,
 } as const;

@@ -95,10 +95,10 @@ function checkNodes(root: RawElement, findings: Findings): void {
     ({ attributes }) => attributes['uname'] ?? '',
   );
   if (names.length === 0) return;
-  const known = new Set(names);
+  const known = new Set(names.map((name) => name.toLowerCase()));
   const report = (element: RawElement, attribute: string) => {
     const name = element.attributes[attribute];
-    if (name === undefined || known.has(name)) return;
+    if (name === undefined || known.has(name.toLowerCase())) return;
     const nearest = nearestWord(name, names);
     findings.warning(
       'cib-node-unknown',

@@ -1,0 +1,57 @@
+/**
+ * Restarts resources, for `crm resource restart` and `crm_resource --restart`. It sets `target-role=Stopped`, waits for the
+ * cluster, restores the former target roles, and waits again. The roles are restored even if the first wait fails or is
+ * interrupted, so that a failed restart does not leave a resource disabled.
+ */
+import type { CibCommitted } from '../client/cib-source.ts';
+import { failure, type Result, success } from '../core/base/result.ts';
+import type { Cib } from '../core/cib/model.ts';
+import type { CibSnapshot } from './cib-session.ts';
+import { activeNodesOf } from './resource-locations.ts';
+import { restoreMeta, setMetaOnResources } from './resource-options.ts';
+import { expandTags } from './resources.ts';
+
+/** How a front end reads, commits and waits. */
+export interface RestartSteps {
+  read(): Promise<Result<CibSnapshot>>;
+  commit(before: CibSnapshot, after: Cib): Promise<Result<CibCommitted>>;
+  /** Waits until the cluster has acted on the commit. Returns 0, or an exit code after it has reported a failure. */
+  wait(committed: CibCommitted): Promise<number>;
+}
+
+/** Returns the IDs with tags expanded. Fails if a resource is unknown or not running. */
+export function restartableResources(cib: Cib, ids: readonly string[]): Result<readonly string[]> {
+  const expanded = expandTags(cib, ids);
+  if (!expanded.ok) return expanded;
+  const resource = expanded.value.find((id) => activeNodesOf(cib, id).length === 0);
+  return resource === undefined ? expanded : failure('crm-runs-nowhere', { resource });
+}
+
+/** Returns 0 after a restart, or the exit code of the wait that failed. */
+export async function restartResources(
+  steps: RestartSteps,
+  before: CibSnapshot,
+  ids: readonly string[],
+): Promise<Result<number>> {
+  const disabled = setMetaOnResources(before.cib, ids, 'target-role', 'Stopped');
+  if (!disabled.ok) return disabled;
+  const stopping = await steps.commit(before, disabled.value);
+  if (!stopping.ok) return stopping;
+  const stopCode = await steps.wait(stopping.value);
+
+  const stopped = await steps.read();
+  if (!stopped.ok) return stopped;
+  const starting = await steps.commit(stopped.value, restoreMeta(stopped.value.cib, before.cib, ids, 'target-role'));
+  if (!starting.ok) return starting;
+  if (stopCode !== 0) return success(stopCode);
+  // The cluster also settles without a stop if the resource is unmanaged or blocked.
+  const notStopped = ids.find((id) => activeNodesOf(stopped.value.cib, id).length > 0);
+  if (notStopped !== undefined) return failure('crm-restart-not-stopped', { resource: notStopped });
+  const startCode = await steps.wait(starting.value);
+  if (startCode !== 0) return success(startCode);
+
+  const started = await steps.read();
+  if (!started.ok) return started;
+  const notStarted = ids.find((id) => activeNodesOf(started.value.cib, id).length === 0);
+  return notStarted === undefined ? success(0) : failure('crm-restart-not-started', { resource: notStarted });
+}

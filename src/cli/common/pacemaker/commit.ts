@@ -1,0 +1,36 @@
+/**
+ * Commits on behalf of a Pacemaker-compatible command, and prints the outcome: an error, or a warning if the change is
+ * stored on this node only. The commit itself is made by `src/admin/cib-session.ts`.
+ */
+import { type ChangeKind, commitCib, commitTree, isUnchanged, type OpenTree } from '../../../admin/cib-session.ts';
+import type { CibCommitted } from '../../../client/cib-source.ts';
+import type { Result } from '../../../core/base/result.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import type { Call } from './command.ts';
+
+/** Commits a tree that the command has changed in place, and returns the exit code. */
+export async function commitEditedTree(
+  call: Call,
+  tree: OpenTree,
+  kind: ChangeKind = 'configuration',
+): Promise<number> {
+  return reportCommit(call, await commitTree(tree, { tool: call.name, kind }));
+}
+
+/** Commits the result of an operation on `tree.cib`, unless nothing has changed, and returns the exit code. */
+export async function commitEditedCib(
+  call: Call,
+  tree: OpenTree,
+  after: Cib,
+  kind: ChangeKind = 'configuration',
+): Promise<number> {
+  if (isUnchanged(tree.cib, after)) return exitCodes.ok;
+  return reportCommit(call, await commitCib(tree.source, tree, after, { tool: call.name, kind }));
+}
+
+function reportCommit(call: Call, committed: Result<CibCommitted>): number {
+  if (!committed.ok) return call.failWithProblem(committed.problem);
+  if (committed.value.notice !== undefined) call.terminal.error(`${call.name}: ${committed.value.notice}\n`);
+  return exitCodes.ok;
+}

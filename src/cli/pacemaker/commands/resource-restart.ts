@@ -1,0 +1,61 @@
+/**
+ * `crm_resource --wait` and `--restart`. Both poll the CIB until the scheduler has nothing left to do, or until `--timeout`
+ * has passed. The steps of a restart are in `src/admin/restart.ts`.
+ */
+import { commitCib, readSnapshot } from '../../../admin/cib-session.ts';
+import type { ClusterView } from '../../../admin/cluster-view.ts';
+import { pendingWorkOf, previewCluster } from '../../../admin/preview/preview.ts';
+import { locationsOf } from '../../../admin/resource-locations.ts';
+import { withoutInstanceNumber } from '../../../admin/resources.ts';
+import { type RestartSteps, restartResources } from '../../../admin/restart.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { type Call, parseMilliseconds } from '../../common/pacemaker/command.ts';
+import { pause } from '../../common/pause.ts';
+import { usageError } from './argument-checks.ts';
+import { requestedNode } from './resource-placement.ts';
+
+const pollMs = 250;
+const defaultTimeoutMs = 3_600_000;
+
+/** Returns at once for a CIB in a file, which does not change by itself. */
+export async function runWait(call: Call, { tree: { source } }: ClusterView): Promise<number> {
+  if (!source.isLive) return exitCodes.ok;
+  const { interrupted } = call.terminal;
+  const deadlineMs = Date.now() + (parseMilliseconds(call.options.get('timeout') ?? '') ?? defaultTimeoutMs);
+  for (;;) {
+    const snapshot = await readSnapshot(source);
+    const preview = snapshot.ok ? previewCluster(snapshot.value.cib) : snapshot;
+    if (!preview.ok) return call.failWithProblem(preview.problem);
+    const { inProgress, planned } = pendingWorkOf(preview.value);
+    if (inProgress.length === 0 && planned.length === 0) return exitCodes.ok;
+    if (interrupted.aborted) return exitCodes.error;
+    if (Date.now() >= deadlineMs) return call.fail(exitCodes.timeout);
+    await pause(pollMs, interrupted);
+  }
+}
+
+export async function runRestart(call: Call, cluster: ClusterView, id: string): Promise<number> {
+  const { source } = cluster.tree;
+  if (!source.isLive) return call.failWithProblem({ code: 'crm-nothing-runs-here', fields: { source: source.name } });
+  const resource = withoutInstanceNumber(id);
+  const node = requestedNode(call, cluster);
+  const activeNodes = locationsOf(cluster.facts, resource).map((location) => location.node);
+  if (activeNodes.length === 0 || (node !== undefined && !activeNodes.includes(node))) {
+    const where = node === undefined ? '' : ` on ${node}`;
+    call.printError(`${call.name}: ${id} is not running${where} and so cannot be restarted`);
+    return exitCodes.error;
+  }
+  if (activeNodes.length > 1 && (node !== undefined || resource !== id))
+    return usageError(call, `${resource} can only be restarted on all nodes. For one node, use --ban and then --clear`);
+  const steps: RestartSteps = {
+    read: () => readSnapshot(source),
+    commit: (before, after) => commitCib(source, before, after, { tool: call.name }),
+    async wait({ notice, isHeldUp }) {
+      if (notice !== undefined) call.terminal.error(`${call.name}: ${notice}\n`);
+      return isHeldUp ? exitCodes.error : runWait(call, cluster);
+    },
+  };
+  const before = await steps.read();
+  const restarted = before.ok ? await restartResources(steps, before.value, [resource]) : before;
+  return restarted.ok ? restarted.value : call.failWithProblem(restarted.problem);
+}
