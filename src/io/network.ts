@@ -1,4 +1,8 @@
-/** The network port over everything that ha.cf can name: UDP links and serial lines behind one face. */
+/**
+ * Creates the daemon's `Network` port for all links of ha.cf, the paths over which keepalives reach the peer. UDP links
+ * and serial lines have separate adapters. If both kinds are needed, they are combined into one port that routes each
+ * call to the right adapter.
+ */
 
 import { failure, success } from '../core/base/result.ts';
 import type { LinkId } from '../core/base/types.ts';
@@ -23,7 +27,7 @@ function combineNetworks(sockets: Network, lines: Network, serial: readonly Seri
     lines.close();
   };
   return {
-    /** Opens if either does; the other goes on trying. */
+    /** Succeeds if either adapter opens. The other one keeps retrying. */
     async open(handlers) {
       const [first, second] = [await sockets.open(handlers), await lines.open(handlers)];
       if (first.ok || second.ok) return success([...(first.ok ? first.value : []), ...(second.ok ? second.value : [])]);

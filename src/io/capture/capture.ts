@@ -1,7 +1,7 @@
 /**
- * Watches UDP datagrams pass on a device without taking part (packet(7)): a second UDP socket on a ucast port would
- * steal the daemon's packets, a packet socket only sees copies. What leaves this machine is seen as well as what
- * arrives. Times come from the kernel, so the reader may be as late as it likes.
+ * Captures the cluster's UDP datagrams on one device, incoming and outgoing, for commands that observe a running
+ * cluster. It uses a packet socket (packet(7)), which sees only copies; a second UDP socket on the port would take
+ * packets away from the daemon. Timestamps come from the kernel, so they do not depend on when the packets are read.
  */
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { intBytes, type Libc, libc, linux, littleEndian } from '../system/libc.ts';
@@ -14,7 +14,7 @@ import { udpFilter } from './udp-filter.ts';
 export type { CapturedDatagram } from './datagram.ts';
 
 export interface Capture {
-  /** How many packets the kernel dropped because nobody read them in time (PACKET_STATISTICS). */
+  /** Returns how many packets the kernel dropped because they were not read in time (PACKET_STATISTICS). */
   dropped(): number;
   close(): void;
 }
@@ -24,12 +24,12 @@ const SOL_PACKET = 263;
 const PACKET_STATISTICS = 6;
 const ETH_P_ALL = 0x0003;
 const SIOCGSTAMPNS = 0x8907;
-/** Arrivals are read in batches: their times do not depend on when that happens. */
+/** Packets are read in batches at this interval. */
 const readIntervalMs = 20;
 const receiveBufferBytes = 4 * 1024 * 1024;
 const largestDatagram = 65_536;
 
-/** Problem codes: capture-unavailable, device-missing. */
+/** Fails with the problem code `capture-unavailable` or `device-missing`. */
 export function openCapture(
   device: string,
   port: number,
@@ -39,7 +39,7 @@ export function openCapture(
   if (native === undefined) return failure('capture-unavailable', { reason: 'the C library cannot be called (koffi)' });
   const found = lookUpDevice(native, device);
   if (!found.ok) return found;
-  // SOCK_DGRAM: the kernel takes the link-layer header off, so every kind of device looks the same.
+  // With SOCK_DGRAM the kernel removes the link-layer header, so all kinds of device look the same.
   const type = linux.SOCK_DGRAM | linux.SOCK_NONBLOCK | linux.SOCK_CLOEXEC;
   const fd = native.socket(AF_PACKET, type, 0);
   if (fd < 0) return failure('capture-unavailable', { reason: native.lastError() });
@@ -54,7 +54,7 @@ export function openCapture(
   if (native.bind(fd, address, address.length) !== 0) return refuse();
 
   const stamp = new Uint8Array(2 * native.longBytes);
-  // The first question switches time stamps on; it has no answer yet.
+  // The first SIOCGSTAMPNS call turns timestamps on, and has no result yet.
   native.ioctl(fd, SIOCGSTAMPNS, stamp);
   const timer = setInterval(() => readAll(native, fd, stamp, device, onDatagram), readIntervalMs);
   return success({
@@ -89,7 +89,7 @@ function readAll(
   }
 }
 
-/** `struct timespec` of two longs: wall-clock time of arrival, as close to the wire as the kernel gets. */
+/** Converts a `struct timespec` of two longs, the wall-clock time of arrival, to microseconds. */
 function microseconds(native: Libc, stamp: Uint8Array): number {
   const view = new DataView(stamp.buffer);
   const long = (offset: number) =>
@@ -97,14 +97,17 @@ function microseconds(native: Libc, stamp: Uint8Array): number {
   return long(0) * 1_000_000 + Math.floor(long(native.longBytes) / 1000);
 }
 
-/** Reading resets the kernel's count, so it is asked once, at the end. */
+/** Reading resets the kernel's counter, so callers read it once, at the end. */
 function droppedPackets(native: Libc, fd: number): number {
   const statistics = new Uint8Array(8);
   if (native.getsockopt(fd, SOL_PACKET, PACKET_STATISTICS, statistics, intBytes(8)) !== 0) return 0;
   return new DataView(statistics.buffer).getUint32(4, littleEndian);
 }
 
-/** `struct sockaddr_ll`: every protocol on this device. Protocol in network order, the rest in the machine's. */
+/**
+ * Encodes the `struct sockaddr_ll` for all protocols on the device. The protocol is in network byte order, and the rest
+ * in host byte order.
+ */
 function linkLayerAddress(deviceIndex: number): Uint8Array {
   const bytes = new Uint8Array(20);
   const view = new DataView(bytes.buffer);

@@ -1,6 +1,9 @@
-/** From an IPv4 packet to the UDP datagram in it. Lengths are checked before anything is read. */
+/**
+ * Extracts the UDP datagram from a captured IPv4 packet, for `capture.ts`. A packet that is shorter than its headers
+ * claim is ignored.
+ */
 export interface CapturedDatagram {
-  /** Wall clock, microseconds, by the kernel. */
+  /** The kernel's wall-clock timestamp, in microseconds. */
   readonly atUs: number;
   readonly device: string;
   readonly source: string;

@@ -1,4 +1,8 @@
-/** The filter of the capture: IPv4, UDP, this destination port, no later fragment. */
+/**
+ * The BPF program for the packet capture (`capture.ts`). It accepts IPv4 UDP packets to one destination port, except
+ * later fragments, which have no UDP header. A jump gives the number of instructions to skip, and every failed test
+ * jumps to the last instruction, which drops the packet.
+ */
 import type { Instruction } from '../udp/bpf.ts';
 
 const loadWord = 0x20;
@@ -10,7 +14,7 @@ const jumpIfEqual = 0x15;
 const jumpIfAnyBit = 0x45;
 const returnValue = 0x06;
 
-/** linux/filter.h: SKF_AD_OFF + SKF_AD_PROTOCOL reads the Ethernet protocol, which SOCK_DGRAM has taken off. */
+/** SKF_AD_OFF + SKF_AD_PROTOCOL (linux/filter.h) loads the Ethernet protocol, whose header SOCK_DGRAM has removed. */
 const protocolOfFrame = -0x1000;
 const ipv4 = 0x0800;
 const udp = 17;

@@ -1,7 +1,8 @@
 /**
- * What is known of the nodes, as small files in the run directory: scripts that agents call in their monitors read one with a built-in
- * of the shell, where a program that asks the daemon would take a tenth of a second (shell/attributes.sh). They live as long as the
- * daemon does; who reads them looks whether it is there.
+ * Publishes the transient node attributes as small files in the run directory, one per attribute: `reboot/NODE/NAME`.
+ * Resource agents call `crm_attribute` and similar commands in their monitors. The shell script behind those
+ * (`src/commands/quick.sh`) reads these files, which avoids starting Node.js for a tenth of a second. The files are
+ * valid only while the daemon runs, and readers check that.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,26 +14,35 @@ export interface InheritedAttribute {
 }
 
 export interface AttributeFiles {
-  /** What an earlier daemon of this boot kept of this node. */
+  /** This node's attributes, as an earlier daemon of this boot left them. */
   readonly inherited: readonly InheritedAttribute[];
-  /** An attribute as it was last said; without a value it is gone. */
+  /** Writes an attribute's file, or removes it if there is no value. */
   write(attribute: {
     readonly node: string;
     readonly name: string;
     readonly value?: string;
     readonly isHidden?: boolean;
   }): void;
-  /** A script's change is in force, or was: somebody else may have changed it again by the time that it looks. */
+  /**
+   * Confirms to a script that its change has been applied. The script cannot rely on the value, which may already have
+   * changed again.
+   */
   writeReceipt(receipt: string): void;
 }
 
-/** What the planner of an earlier daemon has written: before the next one begins. */
+/**
+ * Removes the files for permanent attributes that the previous daemon's planner wrote. It is called before the new
+ * planner starts.
+ */
 export function forgetPermanentFiles(directory: string): void {
   for (const folder of ['forever', 'crm_config', 'ids'])
     rmSync(join(directory, folder), { recursive: true, force: true });
 }
 
-/** What an earlier daemon knew of the nodes may be wrong by now. The planner may have written its part already. */
+/**
+ * Clears the previous daemon's transient attributes, which may be out of date. The planner's files are not touched,
+ * because it may have written them already.
+ */
 export function createAttributeFiles(
   directory: string,
   { self, peer }: { readonly self: string; readonly peer: string },
@@ -75,9 +85,9 @@ export function createAttributeFiles(
   };
 }
 
-/** Far more than scripts run at a time. */
+/** The number of receipts that are kept, far more than scripts run at one time. */
 const receiptsMax = 64;
-/** By this a hidden one is known again. */
+/** The file mode by which a hidden attribute is recognized after a restart. */
 const hiddenMode = 0o600;
 
 function attributesIn(folder: string): InheritedAttribute[] {
@@ -91,7 +101,7 @@ function attributesIn(folder: string): InheritedAttribute[] {
   });
 }
 
-/** Names have more characters than a file name may have. */
+/** Escapes the characters of an attribute name that cannot appear in a file name. */
 export function fileNameOf(name: string): string {
   return name.replace(/[%/]/g, encodeURIComponent).replace(/^\./, '%2E');
 }

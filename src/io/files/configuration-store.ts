@@ -1,6 +1,7 @@
 /**
- * The configuration store on a real disk: reads what is there, then runs the pure store (src/core/cib/store/) event by event and
- * carries out its effects in their order. Whoever owns it brings the peer's messages, membership and the time.
+ * Runs the configuration store, which keeps the versions of the CIB in step on both nodes, on a real disk. The planner
+ * uses it. This file loads the stored versions, feeds events to the pure state machine in `src/core/cib/store`, and
+ * performs its effects in order. The caller supplies the peer's messages, membership changes and the time.
  */
 import { createHash } from 'node:crypto';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
@@ -30,24 +31,24 @@ import type { PlainFiles } from '../../ports/plain-files.ts';
 export const nodeSha256: Sha256 = (bytes) => createHash('sha256').update(bytes).digest('hex');
 
 export interface StoreHooks {
-  /** Microseconds of the clock that `dueUs` speaks of. */
+  /** Returns the time in microseconds, on the clock that `dueUs` refers to. */
   readonly nowUs: () => number;
   readonly send: (message: StoreMessage) => void;
   readonly onChanged: (effect: StoreEffect & { readonly type: 'changed' | 'unwritten' }) => void;
   readonly onProblem: (problem: Problem) => void;
-  /** After each event: when the next `tick` is due, or infinity. */
+  /** Called after each event with the time at which the next `tick` is due, or infinity. */
   readonly wakeUpAt?: (dueUs: number) => void;
 }
 
 export interface ConfigurationStore {
   readonly state: StoreState;
-  /** Resolves when it is committed, or will not be. */
+  /** Resolves when the candidate has been committed or finally refused. */
   commit(candidate: Candidate): Promise<Result<Committed>>;
-  /** The content of an earlier or lost version as a new commit. */
+  /** Commits the content of an earlier or lost version as a new version. */
   commitAgain(digest: Digest, author: Pick<Candidate, 'who' | 'when' | 'tool'>): Promise<Result<Committed>>;
   versions(): readonly KnownVersion[];
   read(digest: Digest): Promise<Result<VersionFile>>;
-  /** Anything but a commit: messages, membership, standing, time. */
+  /** Handles any event other than a commit, such as a message of the peer, a membership change or a tick. */
   handle(event: StoreEvent): void;
   dueUs(): number;
 }
@@ -61,7 +62,10 @@ export async function openConfigurationStore(
   return loaded.ok ? success(runStore(files, { ...options, sha256: nodeSha256 }, loaded.value, hooks)) : loaded;
 }
 
-/** A failing disk is a damaged file; what cannot even be opened (a wrong owner, say) is no start. */
+/**
+ * Reads all version files. An I/O error makes a file count as damaged. Any other error, such as a wrong owner, fails
+ * the whole load.
+ */
 export async function loadVersions(files: PlainFiles): Promise<Result<Loaded>> {
   const loader = createLoader(nodeSha256);
   for (const name of allFiles) {

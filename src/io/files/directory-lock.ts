@@ -1,9 +1,12 @@
-/** One process at a time writes into a directory. The lock ends with whoever holds it, however that ends. */
+/**
+ * Locks a directory with flock(2), so that only one process at a time writes the configuration store in it. The kernel
+ * releases the lock when its holder ends, even by a crash.
+ */
 import { closeSync, constants, openSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { libc } from '../system/libc.ts';
 
-/** flock(2) */
+/** Operations of flock(2). */
 const LOCK_EX = 2;
 const LOCK_NB = 4;
 const pollMs = 20;
@@ -12,7 +15,7 @@ export interface DirectoryLock {
   release(): void;
 }
 
-/** `undefined`: somebody else has it, and kept it for as long as this may wait. */
+/** Resolves to undefined if another process holds the lock for longer than the timeout. */
 export async function lockDirectory(directory: string, timeoutMs: number): Promise<DirectoryLock | undefined> {
   for (let waitedMs = 0; ; waitedMs += pollMs) {
     const lock = tryLock(directory);
@@ -24,7 +27,7 @@ export async function lockDirectory(directory: string, timeoutMs: number): Promi
 function tryLock(directory: string): DirectoryLock | undefined {
   const descriptor = openSync(directory, constants.O_RDONLY | constants.O_DIRECTORY);
   const system = libc();
-  // Where there are no native calls, care is all there is.
+  // Without native calls there is no flock, and the directory stays unprotected.
   if (system === undefined || system.flock(descriptor, LOCK_EX | LOCK_NB) === 0)
     return { release: () => closeSync(descriptor) };
   closeSync(descriptor);

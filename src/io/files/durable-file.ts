@@ -1,11 +1,12 @@
 /**
- * The disk port: small files that are old or new after any crash, never mixed (S14). A file NAME begins with a line
- * that holds the checksum of the rest; the copy before it is kept as NAME.previous.
+ * Implements the `Disk` port for the daemon's small state files. After a crash a file has its old or its new content,
+ * never a mixture: S14 (atomic files). A file NAME begins with a line that holds the checksum of the rest, and its
+ * previous version is kept as NAME.previous.
  *
- *   write   NAME.new written and synced, NAME renamed to NAME.previous, NAME.new renamed to NAME, directory synced
- *   read    NAME if it verifies, else NAME.previous if that verifies, else a problem: never an empty answer
+ *    write   write and sync NAME.new, rename NAME to NAME.previous and NAME.new to NAME, sync the directory
+ *    read    NAME if it verifies, else NAME.previous if that verifies; a damaged file is never read as missing
  *
- * Every order in which a crash can lose these steps leaves the old or the new content readable.
+ * The steps are generators (`file-procedure.ts`), so that the simulator can crash between any two of them.
  */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
@@ -17,13 +18,13 @@ import { type FileProcedure, perform } from './file-procedure.ts';
 
 export interface DurableFileOptions {
   readonly files?: FileOperations;
-  /** The previous copy had to be used: worth an alarm, the disk may be dying. */
+  /** Called when the previous copy had to be used. The disk may be failing. */
   readonly onDamage?: (problem: Problem) => void;
 }
 
 const contentLimitBytes = 1024 * 1024;
 const headerLimitBytes = 200;
-/** A hung disk must not collect writes without end. */
+/** The limit on queued operations, so that they do not pile up while the disk hangs. */
 const pendingLimit = 100;
 const namePattern = /^[A-Za-z0-9_][A-Za-z0-9._-]{0,99}$/;
 
@@ -33,7 +34,10 @@ export function createDurableFiles(directory: string, options: DurableFileOption
   let last: Promise<unknown> = Promise.resolve();
   let pending = 0;
 
-  /** One at a time: two writes of one name never meet, and a hung disk holds one thread of Node's pool, not all. */
+  /**
+   * Runs operations one at a time. Two writes to one file never overlap, and a hung disk blocks only one thread of
+   * Node's pool.
+   */
   function enqueue<Value>(name: string, procedure: () => FileProcedure<Result<Value>>): Promise<Result<Value>> {
     checkName(name);
     if (pending >= pendingLimit) return Promise.resolve(failure('disk-busy', { file: name, pending }));
@@ -52,7 +56,7 @@ export function createDurableFiles(directory: string, options: DurableFileOption
   };
 }
 
-/** `undefined`: no such file. */
+/** The value is undefined if there is no such file. */
 export function readDurableFile(
   directory: string,
   name: string,
@@ -70,10 +74,10 @@ export function removeDurableFile(directory: string, name: string): FileProcedur
 }
 
 function checkName(name: string): void {
-  assert(namePattern.test(name) && !/\.(new|previous)$/.test(name), `name of a durable file: ${name}`);
+  assert(namePattern.test(name) && !/\.(new|previous)$/.test(name), `invalid name for a durable file: ${name}`);
 }
 
-/** Errors of the file operations become problems. */
+/** Runs the procedure on the file's path, and turns errors of the file operations into problems. */
 function* withProblems<Value>(
   directory: string,
   name: string,
@@ -96,7 +100,7 @@ function* readVerified(
   if (current.state === 'good') return success(current.content);
   const previous = yield* readCopy(previousOf(path));
   if (previous.state === 'good') {
-    // Without a damaged file there was merely a crash between the two renames: nothing to worry about.
+    // If the current file is merely missing, there was a crash between the two renames, which is harmless.
     if (current.state === 'damaged') onDamage({ code: 'file-damaged-previous-used', fields: { file: path } });
     return success(previous.content);
   }
@@ -114,7 +118,7 @@ function* writeDurably(directory: string, path: string, bytes: Uint8Array): File
     yield* removeIfPossible(`${path}.new`);
     throw error;
   }
-  // A damaged file must not push out the last good copy.
+  // A damaged file must not replace the last good copy.
   const current = yield* readCopy(path);
   if (current.state === 'good') yield { do: 'rename', from: path, to: previousOf(path) };
   yield { do: 'rename', from: `${path}.new`, to: path };
@@ -122,16 +126,16 @@ function* writeDurably(directory: string, path: string, bytes: Uint8Array): File
   return success(undefined);
 }
 
-/** A full disk needs the space; the error that matters is the one before. */
+/** Frees the space, in case the disk is full. An error here is ignored, because the earlier one matters. */
 function* removeIfPossible(path: string): FileProcedure<void> {
   try {
     yield { do: 'remove', path };
   } catch {
-    // It stays, and is overwritten by the next write.
+    // The file stays, and the next write overwrites it.
   }
 }
 
-/** The previous copy goes first, durably: otherwise a crash could bring back content older than the last. */
+/** The previous copy is removed first, and durably. Otherwise a crash could bring back older content. */
 function* removeDurably(directory: string, path: string): FileProcedure<Result<void>> {
   const copies = [yield* readCopy(path), yield* readCopy(previousOf(path))];
   if (copies.every(({ state }) => state === 'missing')) return success(undefined);

@@ -1,7 +1,7 @@
 /**
- * The FIFO that scripts write to. Opened for reading and writing, so that it never ends when a writer goes away; read
- * without blocking; and read no faster than scripts have any reason to write, so that a process that pours into it
- * waits in its own write(2) and takes nothing from the daemon.
+ * Opens and reads a FIFO through which scripts send messages to the daemon. The FIFO is opened for reading and writing,
+ * so that it does not reach end-of-file when a writer exits. Reading is non-blocking and rate-limited: a process that
+ * floods the FIFO blocks in its own write(2) and does not load the daemon.
  */
 import { chmodSync, closeSync, constants, fstatSync, lstatSync, openSync } from 'node:fs';
 import { Socket } from 'node:net';
@@ -14,15 +14,15 @@ export interface Fifo {
 
 export interface FifoHandlers {
   data(bytes: Uint8Array): void;
-  /** Reading ended; the FIFO is closed. */
+  /** Called when reading has failed. The FIFO is already closed. */
   failed(problem: Problem): void;
 }
 
-/** What is read in a second; a message has some hundred bytes. */
+/** The read limit. A message has a few hundred bytes. */
 const bytesPerSecond = 256 * 1024;
 const pauseMs = 1000;
 
-/** Problem code `fifo-unusable`. */
+/** Creates the FIFO if it is missing. Fails with the problem code `fifo-unusable`. */
 export function openFifo(path: string, handlers: FifoHandlers): Result<Fifo> {
   const descriptor = openDescriptor(path);
   if (!descriptor.ok) return descriptor;
@@ -55,7 +55,7 @@ export function openFifo(path: string, handlers: FifoHandlers): Result<Fifo> {
     close();
     handlers.failed(failure('fifo-unusable', { file: path, error: error.code ?? error.message }).problem);
   });
-  // It must not keep a process that has ended everything else.
+  // The FIFO must not keep the process alive.
   socket.unref();
   return success({ close });
 }
@@ -65,14 +65,14 @@ function openDescriptor(path: string): Result<number> {
   try {
     if (lstatSync(path, { throwIfNoEntry: false }) === undefined) {
       const made = libc()?.mkfifo(path, 0o600);
-      if (made === undefined) return unusable('no C library to make it with');
+      if (made === undefined) return unusable('it cannot be created without native calls');
       if (made < 0) return unusable(libc()?.lastError() ?? '');
     }
     const { O_RDWR, O_NONBLOCK, O_NOFOLLOW } = constants;
     const descriptor = openSync(path, O_RDWR | O_NONBLOCK | O_NOFOLLOW);
     const status = fstatSync(descriptor);
     const fault = !status.isFIFO()
-      ? 'it is no FIFO'
+      ? 'it is not a FIFO'
       : status.uid !== 0 && status.uid !== process.geteuid?.()
         ? `it belongs to uid ${status.uid}`
         : undefined;
@@ -80,7 +80,7 @@ function openDescriptor(path: string): Result<number> {
       closeSync(descriptor);
       return unusable(fault);
     }
-    // What others could write is what they could have the cluster do.
+    // Anyone who can write to the FIFO can control the cluster, so only its owner may.
     if ((status.mode & 0o077) !== 0) chmodSync(path, 0o600);
     return success(descriptor);
   } catch (error) {

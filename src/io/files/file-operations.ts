@@ -1,6 +1,7 @@
 /**
- * The handful of file operations that durability is built from. Small, so that the disk twin of the tests can model
- * exactly these: what is not synced may be lost, and so may a rename until its directory is synced.
+ * The five file operations from which all durable writes are built, and their real implementation. The set is small so
+ * that the fake disk of the tests and the simulator can model it exactly: content that is not synced may be lost in a
+ * crash, and so may a rename until its directory is synced.
  */
 import { constants } from 'node:fs';
 import { mkdir, open, rename, unlink } from 'node:fs/promises';
@@ -8,16 +9,22 @@ import { dirname } from 'node:path';
 import type { Problem } from '../../core/base/result.ts';
 import { readingFlags, requireRegularFile } from './plain-file.ts';
 
-/** Every operation rejects with an error that has a `code` (`ENOSPC`), as Node's do. */
+/** A failed operation rejects with an error that has a `code` such as `ENOSPC`, as Node's do. */
 export interface FileOperations {
-  /** `undefined` when there is no such file; at most `limitBytes + 1` bytes, so that the caller notices a larger one. */
+  /**
+   * Resolves to undefined if there is no such file. It reads at most `limitBytes + 1` bytes, so that the caller can
+   * detect a larger file.
+   */
   read(path: string, limitBytes: number): Promise<Uint8Array | undefined>;
-  /** Creates or replaces; the content (not yet the name) is durable when it resolves. Makes the directory if needed. */
+  /**
+   * Creates or replaces the file, and its directory if needed. When it resolves, the content is durable, but the name
+   * is not yet.
+   */
   writeSynced(path: string, bytes: Uint8Array): Promise<void>;
   rename(from: string, to: string): Promise<void>;
-  /** A file that is not there is fine. */
+  /** A missing file is not an error. */
   remove(path: string): Promise<void>;
-  /** Makes names durable: what was created, renamed or removed in the directory. */
+  /** Makes the creations, renames and removals in the directory durable. */
   syncDirectory(path: string): Promise<void>;
 }
 
@@ -60,7 +67,9 @@ export const realFileOperations: FileOperations = {
   syncDirectory,
 };
 
-/** What an administrator can do differs between these; the catalogue has the words. */
+/**
+ * Maps a file error to a problem code. The codes separate the cases that need different action from the administrator.
+ */
 export function fileProblem(error: unknown, file: string): Problem {
   const { code = 'unknown', message = String(error) } = error as NodeJS.ErrnoException;
   const codes: Record<string, string> = {

@@ -1,7 +1,7 @@
 /**
- * What happens to files, written down as a procedure that asks for one step after the other and does none itself. The
- * daemon takes the steps with the real file operations; the simulator takes them in its own time, one by one, and pulls
- * the plug between any two. So both run the same order of writing, renaming and syncing.
+ * A file procedure is a generator that yields file operations one by one, and performs none itself. The daemon runs it
+ * with the real file operations (`perform`). The simulator runs it in virtual time, and can cut the power between any
+ * two steps. So both execute the same order of writes, renames and syncs.
  */
 import type { FileOperations } from './file-operations.ts';
 
@@ -12,12 +12,12 @@ export type FileStep =
   | { readonly do: 'remove'; readonly path: string }
   | { readonly do: 'syncDirectory'; readonly path: string };
 
-/** Bytes only from `read`, and only where there is such a file. */
+/** The result of a step: the bytes for a `read` of an existing file, and otherwise undefined. */
 export type FileAnswer = Uint8Array | undefined;
 
 export type FileProcedure<Value> = Generator<FileStep, Value, FileAnswer>;
 
-/** Takes the steps; one that fails is thrown into the procedure, where it was asked for. */
+/** Runs a procedure to its end. The error of a failed step is thrown into the procedure at its `yield`. */
 export async function perform<Value>(files: FileOperations, procedure: FileProcedure<Value>): Promise<Value> {
   let next = procedure.next();
   while (next.done !== true) {

@@ -1,7 +1,10 @@
-/** The first bytes of a file, whatever is in it: to look for words, not to read it. */
+/**
+ * Reads the first bytes of a file of any kind as Latin-1 text. The configuration check and the agent host use it to
+ * inspect a script, for example its `#!` line, without reading or decoding all of it.
+ */
 import { closeSync, openSync, readSync } from 'node:fs';
 
-/** Nothing of one that cannot be read. */
+/** Returns an empty string if the file cannot be read. */
 export function readStart(path: string, bytes: number): string {
   try {
     const file = openSync(path, 'r');

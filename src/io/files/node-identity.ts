@@ -1,13 +1,14 @@
 /**
- * Who this node is: its uuid, and its generation, which must grow with every start, because a peer drops everything
- * from a generation lower than it has seen (S16). The two files are Heartbeat's own, so that moving between the two
- * products in either direction keeps the identity:
+ * Reads and advances the node's identity in the state directory: its UUID and its generation. The generation must grow
+ * with every start of the daemon, because the peer drops packets of a lower generation than it has seen. The two files
+ * are the same as Heartbeat's, so a migration in either direction keeps the identity:
  *
- *   hb_generation   15 digits, right-aligned, and a newline (16 bytes)
- *   hb_uuid         16 raw bytes
+ *    hb_generation   15 digits, right-aligned, and a newline (16 bytes)
+ *    hb_uuid         16 raw bytes
  *
- * Neither has a checksum, so a checksummed side copy is kept and written first. The higher generation counts, and the uuid
- * of the copy that verifies; where a uuid was and none can be read, none is made up.
+ * Neither has a checksum, so a checksummed side copy (`pairbeat-identity`) is written first. The higher of the two
+ * generations counts, and the side copy's UUID is preferred. If a UUID existed but cannot be read, no new one is
+ * generated.
  */
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
@@ -17,19 +18,22 @@ import { type FileOperations, fileProblem, realFileOperations } from './file-ope
 import { type FileProcedure, perform } from './file-procedure.ts';
 
 export interface NodeIdentity {
-  /** 32 hexadecimal digits. */
+  /** The UUID as 32 hexadecimal digits. */
   readonly uuid: string;
   readonly generation: number;
 }
 
 export interface IdentityOptions {
-  /** Only for the very first generation of a node: wall clock plus one, as Heartbeat does. */
+  /** A node's very first generation is the wall clock in seconds plus one, as in Heartbeat. */
   readonly wallSeconds: () => number;
-  /** `hbgenmethod time`: the clock's seconds, unless the file says more. A clock that was set back locks nobody out. */
+  /**
+   * `hbgenmethod time`: use the wall clock if it is higher than the stored generation, so that a clock that was set
+   * back does no harm.
+   */
   readonly fromClock?: boolean;
-  /** Not below this: the peer knows of lives of this node that its own files have forgotten. */
+  /** The minimum generation, for when the peer has seen a higher one than this node's files hold. */
   readonly atLeast?: number;
-  /** A file was damaged and has been restored from the other copy. */
+  /** Called when a file was damaged and is restored from the other copy. */
   readonly onDamage?: (problem: Problem) => void;
   readonly files?: FileOperations;
   readonly makeUuid?: () => string;
@@ -40,7 +44,7 @@ const generationDigits = 15;
 const generationMaximum = 10 ** generationDigits - 1;
 const uuidBytes = 16;
 
-/** As it is on disk; changes nothing. For tools. */
+/** Reads the identity without changing it, for commands. */
 export async function readIdentity(
   stateDir: string,
   files: FileOperations = realFileOperations,
@@ -60,8 +64,8 @@ export function nextGeneration(stateDir: string, options: IdentityOptions): Prom
 }
 
 /**
- * Begins a new incarnation: durable before it is returned, so before the first packet leaves. A node without identity
- * gets one.
+ * Advances the generation for a new run of the daemon, and creates the identity if there is none. The result is durable
+ * before it is returned, and so before the first packet is sent.
  */
 export function* beginGeneration(
   stateDir: string,
@@ -70,10 +74,10 @@ export function* beginGeneration(
   const damage: Problem[] = [];
   const known = yield* readAll(stateDir, (problem) => damage.push(problem));
   if (!known.ok) return known;
-  // A file that does not verify is not one that never was: the clock may say less than it did (S14, S16).
+  // A damaged generation must not be replaced by the wall clock, which may be lower than it was.
   if (known.value.generation === undefined && damage.length > 0)
     return failure('identity-damaged', { directory: stateDir });
-  // With a new one the peer would take this node for another machine.
+  // With a new UUID, the peer would take this node for another machine.
   if (known.value.uuid === undefined && damage.length > 0)
     return failure('identity-uuid-damaged', { directory: stateDir });
   for (const problem of damage) options.onDamage?.(problem);
@@ -105,7 +109,7 @@ function* readAll(stateDir: string, onDamage: (problem: Problem) => void): FileP
   });
 }
 
-/** A damaged raw file reads as absent: the side copy has the same content, or a newer one. */
+/** A damaged file is reported and treated as missing. The side copy has the same or newer content. */
 function* readRaw<Value>(
   stateDir: string,
   name: string,
@@ -124,7 +128,10 @@ function* readRaw<Value>(
   }
 }
 
-/** A side copy that verifies in no copy must not keep the node from starting while Heartbeat's own files are good. */
+/**
+ * A damaged side copy is reported and treated as missing, so that the node can still start from the two Heartbeat
+ * files.
+ */
 function* readSideCopy(stateDir: string, onDamage: (problem: Problem) => void): FileProcedure<Result<KnownIdentity>> {
   const read = yield* readDurableFile(stateDir, sideCopyName, onDamage);
   const nothing: KnownIdentity = { uuid: undefined, generation: undefined };
@@ -167,7 +174,7 @@ function* replace(stateDir: string, name: string, bytes: Uint8Array): FileProced
   yield { do: 'rename', from: `${path}.new`, to: path };
 }
 
-/** Without its newline the file has been cut off, and the number with it. */
+/** A file without its newline has been truncated, and its number cannot be trusted. */
 function parseGeneration(bytes: Uint8Array): number | undefined {
   const text = Buffer.from(bytes).toString('latin1');
   const generation = /^ *\d{1,15}\n$/.test(text) ? Number(text) : 0;
@@ -184,7 +191,7 @@ function higher(left: number | undefined, right: number | undefined): number | u
   return Math.max(left, right);
 }
 
-/** Version 4 (RFC 9562): random, with the version and variant bits set, as libuuid makes them for Heartbeat. */
+/** Returns a random version 4 UUID (RFC 9562), as libuuid creates them for Heartbeat. */
 function randomUuid(): string {
   const bytes = randomBytes(uuidBytes);
   bytes[6] = (bytes[6]! & 0x0f) | 0x40;

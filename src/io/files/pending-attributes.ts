@@ -1,6 +1,8 @@
 /**
- * Permanent attributes that scripts have handed over and that are not committed yet. Each is a small file, which is the answer to the
- * script (src/commands/quick.sh): from then on it is read there, and a daemon that ends before the commit leaves it to the next one.
+ * Holds the changes of permanent attributes that agents have requested and that the planner has not committed to the
+ * CIB yet. Each change is a small file in the run directory. Its appearance tells the agent's `crm_attribute` script
+ * (`src/commands/quick.sh`) that the change was accepted, and later queries read the value from it. If the daemon ends
+ * before the commit, the next daemon picks the files up.
  */
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -8,13 +10,13 @@ import type { PermanentChange } from '../../core/node/clients/script-messages.ts
 import type { PendingAttribute } from '../../ports/planner.ts';
 import { fileNameOf, nameOfFile } from './attribute-files.ts';
 
-/** More are not taken: who asked commits for himself then. */
+/** The limit on pending changes. Beyond it, the script commits its change itself. */
 const pendingMax = 1000;
 
 export class PendingAttributes {
   readonly #directory: string;
   readonly #failed: (error: NodeJS.ErrnoException) => void;
-  /** By what they change: a later wish takes the place of an earlier one. */
+  /** The changes by node, set and name. A later change replaces an earlier one of the same attribute. */
   readonly #pending = new Map<string, PendingAttribute>();
   #lastId = 0;
 
@@ -31,7 +33,7 @@ export class PendingAttributes {
     return [...this.#pending.values()];
   }
 
-  /** False: it was not taken, and whoever waits for its file will see none. */
+  /** Returns false if the change was not accepted. No file is written then. */
   add(change: PermanentChange): boolean {
     if (!this.#pending.has(keyOf(change)) && this.#pending.size >= pendingMax) return false;
     return this.#attempt(() => {
@@ -44,7 +46,10 @@ export class PendingAttributes {
     });
   }
 
-  /** They are in force, or never will be. What has been asked for since is still owed. */
+  /**
+   * Removes the changes that have been committed or finally rejected. A newer change of the same attribute stays
+   * pending.
+   */
   settle(ids: readonly number[]): void {
     for (const [key, pending] of this.#pending) {
       if (!ids.includes(pending.id)) continue;
@@ -56,7 +61,7 @@ export class PendingAttributes {
 
   #remember(change: PermanentChange): void {
     this.#lastId += 1;
-    // Behind all others: later ones win.
+    // The change moves to the end of the list, because later changes win.
     this.#pending.delete(keyOf(change));
     this.#pending.set(keyOf(change), { ...change, id: this.#lastId });
   }

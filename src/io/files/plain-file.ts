@@ -1,7 +1,7 @@
 /**
- * Small files read and replaced synchronously, whatever lies at their path. A FIFO there would make a plain open wait
- * for ever, a device or a huge file would fill the memory, a symbolic link would lead elsewhere: none of them is opened
- * as the file that it is not.
+ * Reads and replaces small files synchronously, and safely whatever is at their path. A FIFO would block a normal open
+ * forever, a device or a huge file would fill the memory, and a symbolic link would redirect the access. The daemon and
+ * the agent host use these functions for their files in the run directory.
  */
 import {
   closeSync,
@@ -15,17 +15,17 @@ import {
   writeFileSync,
 } from 'node:fs';
 
-/** Of an error for something that is there and is no plain file. */
+/** The error code for a path that exists but is not a regular file. */
 export const wrongTypeCode = 'EFTYPE';
 
-/** `undefined`: there is none. At most `limitBytes`, the rest is not read. Throws what `open` throws, or `EFTYPE`. */
+/** Reads at most `limitBytes`. Returns undefined if there is no such file. Throws the errors of `open`, or `EFTYPE`. */
 export function readPlainFile(path: string, limitBytes: number): Buffer | undefined {
   const file = openUnlessMissing(path);
   if (file === undefined) return undefined;
   try {
     const status = fstatSync(file);
     requireRegularFile(status);
-    // Files below /proc have content and no size.
+    // Files in /proc have content but report a size of zero.
     const buffer = Buffer.alloc(Math.min(limitBytes, Math.max(status.size, 4096)));
     let length = 0;
     while (length < buffer.length) {
@@ -39,7 +39,7 @@ export function readPlainFile(path: string, limitBytes: number): Buffer | undefi
   }
 }
 
-/** Under its name from the first byte to the last, or not at all; what was there is gone, a directory stays and throws. */
+/** Replaces the file atomically by a rename, without syncing. Throws if a directory is at the path. */
 export function replacePlainFile(path: string, text: string, mode: number): void {
   const temporary = `${path}.new`;
   rmSync(temporary, { force: true });
@@ -47,7 +47,7 @@ export function replacePlainFile(path: string, text: string, mode: number): void
   renameSync(temporary, path);
 }
 
-/** For open(2): neither a FIFO nor a link at the path is a reason to wait or to go elsewhere. */
+/** Flags for open(2) with which a FIFO at the path does not block and a symbolic link is not followed. */
 export const readingFlags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
 export const appendingFlags =
   constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | constants.O_NOFOLLOW | constants.O_NONBLOCK;

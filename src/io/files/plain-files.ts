@@ -1,9 +1,11 @@
 /**
- * The port for files that other programs read too, as procedures over the file operations:
+ * Implements the `PlainFiles` port, which holds the files of the configuration store. Other programs read them too, so
+ * they have no checksum header. Each operation is a generator (`file-procedure.ts`), so that the simulator can crash
+ * between any two steps:
  *
- *   replace    NAME.new written and synced, renamed to NAME, directory synced
- *   remove     NAME removed, directory synced
- *   make sure  directory synced: of what a reader sees, the content was synced before it got its name
+ *    replace   write and sync NAME.new, rename it to NAME, sync the directory
+ *    remove    remove NAME, sync the directory
+ *    sync      sync the directory; a file's content was already synced before it got its name
  */
 import { join } from 'node:path';
 import { assert } from '../../core/base/assert.ts';
@@ -58,7 +60,7 @@ export function removePlain(directory: string, name: string): FileProcedure<Resu
   });
 }
 
-/** A directory that is not there yet holds nothing to lose. */
+/** Syncs the directory. A missing directory has nothing to lose, and is not an error. */
 export function* syncPlain(directory: string): FileProcedure<Result<void>> {
   try {
     yield { do: 'syncDirectory', path: directory };
@@ -70,21 +72,21 @@ export function* syncPlain(directory: string): FileProcedure<Result<void>> {
 }
 
 function pathOf(directory: string, name: string): string {
-  assert(namePattern.test(name) && !name.endsWith('.new'), `name of a plain file: ${name}`);
+  assert(namePattern.test(name) && !name.endsWith('.new'), `invalid name for a plain file: ${name}`);
   return join(directory, name);
 }
 
-/** Failed before anything happened to the file itself. */
+/** Wraps an error that occurred before the file itself was touched. */
 class Unchanged extends Error {
   readonly error: unknown;
 
   constructor(error: unknown) {
-    super('the file is as it was');
+    super('the file is unchanged');
     this.error = error;
   }
 }
 
-/** Errors of the file operations become problems. */
+/** Runs the procedure, and turns errors of the file operations into problems. */
 function* withProblems<Value>(
   path: string,
   procedure: (path: string) => FileProcedure<Value>,
@@ -98,11 +100,11 @@ function* withProblems<Value>(
   }
 }
 
-/** A full disk needs the space; the error that matters is the one before. */
+/** Frees the space, in case the disk is full. An error here is ignored, because the earlier one matters. */
 function* removeIfPossible(path: string): FileProcedure<void> {
   try {
     yield { do: 'remove', path };
   } catch {
-    // It stays, and is overwritten by the next write.
+    // The file stays, and the next write overwrites it.
   }
 }

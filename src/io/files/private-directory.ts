@@ -1,24 +1,25 @@
 /**
- * The directory of the configuration. Whoever can write there has root on both nodes, and a checksum in a file is no signature: so it
- * belongs to whoever runs the cluster, nobody else gets in, and what others had left there before is put aside.
+ * Secures the directory of the cluster configuration (CIB) before it is used. Anyone who can write there can run
+ * programs as root on both nodes, and the checksums in the files are no protection against that. So the directory gets
+ * the cluster's user as its owner and mode 0700, and files of other users are renamed to `NAME.foreign-UID`.
  */
 import { chmodSync, chownSync, lchownSync, lstatSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
 import { findUserId, findUserName } from '../system/users.ts';
 
-/** Heartbeat 2 and Pacemaker write their configuration as this user: an old cluster's is taken over. */
+/** Heartbeat 2 and Pacemaker write their configuration as this user. Its files are adopted. */
 const formerOwner = 'hacluster';
 
-/** @returns what was put aside, for the log. */
+/** Returns one problem for each renamed file, for the log. */
 export function preparePrivateDirectory(directory: string): Result<readonly Problem[]> {
   const self = process.geteuid?.() ?? 0;
   try {
     mkdirSync(directory, { recursive: true, mode: 0o700 });
     const found = lstatSync(directory);
-    if (!found.isDirectory()) return failure('cib-directory-unusable', { directory, error: 'it is no directory' });
+    if (!found.isDirectory()) return failure('cib-directory-unusable', { directory, error: 'it is not a directory' });
     if (found.uid !== self) chownSync(directory, self, process.getegid?.() ?? 0);
-    // On a read-only file system even a chmod that changes nothing fails.
+    // On a read-only file system even a chmod that changes nothing fails, so the mode is checked first.
     if ((found.mode & 0o7777) !== 0o700) chmodSync(directory, 0o700);
     return success(renameForeignFiles(directory, self));
   } catch (error) {

@@ -1,6 +1,7 @@
 /**
- * What a journal says since some time, in one file that can be carried to the other node: records as they are, each
- * segment with its head, so that `timeline --peer` reads it like a journal.
+ * Exports the recent part of a journal (the daemon's record of its events and decisions) into one file that can be
+ * copied to the peer. Records are copied unchanged, together with the header and checkpoint of their segment, so that
+ * `pairbeat timeline --peer` can read the file like a journal.
  */
 import { open } from 'node:fs/promises';
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -8,7 +9,10 @@ import { type JournalRecord, type SegmentRecord, wallSecondsOf } from '../../cor
 import { encodeLine } from './line.ts';
 import { openJournal } from './read.ts';
 
-/** Never over an existing file. Answers how many records were written. */
+/**
+ * Exports the records from `sinceSeconds` (wall clock) on, and returns their number. It never overwrites an existing
+ * file.
+ */
 export async function exportJournal(path: string, file: string, sinceSeconds: number): Promise<Result<number>> {
   const opened = await openJournal(path);
   if (!opened.ok) return opened;

@@ -1,9 +1,10 @@
 /**
- * The writer of the journal: one per machine and running daemon. `append` only fills a bounded buffer in memory, so
- * nothing on the takeover path ever waits for a disk; the buffer goes to disk a few times a second, and synchronously
- * at the end of the process. A disk that is full or hangs costs records, which are counted, never time.
+ * Writes the journal, the daemon's record of its events and decisions from which a run can be replayed. `append` only
+ * adds to a bounded buffer, so a takeover never waits for the disk. The buffer is written a few times per second, and
+ * synchronously at exit. If the disk is full or hangs, records are dropped and counted.
  *
- * A segment begins with a checkpoint, between two steps of the core: whoever writes the steps asks whether one is due.
+ * The journal is a series of segment files. Each begins with a checkpoint of the core's state, which is valid only
+ * between two steps of the core. So the caller asks `isSegmentDue` between steps, and then calls `beginSegment`.
  */
 
 import { mkdirSync } from 'node:fs';
@@ -18,32 +19,35 @@ import { listSegmentsSync, pruneSegments, segmentPath } from './segments.ts';
 
 export interface JournalOptions {
   readonly directory: string;
-  /** A segment this long is to be followed by another one; at twice the length it is, if without a checkpoint. */
+  /** A new segment is due at this size. At twice this size one is begun regardless, without a checkpoint. */
   readonly maxBytes: number;
-  /** The journal keeps about this many full segments; the oldest are removed. */
+  /** About this many full segments are kept. The oldest are removed. */
   readonly segments: number;
   readonly nowUs: () => Microseconds;
   readonly wallSeconds: () => number;
-  /** Of Pairbeat. */
+  /** The version of Pairbeat, for the segment header. */
   readonly version?: string;
-  /** The disk does not take the journal (said once, until it does again). */
+  /** Called when the journal cannot be written, once until writing succeeds again. */
   readonly onProblem?: (problem: Problem) => void;
   readonly flushIntervalMs?: number;
 }
 
 export interface Journal {
   append(record: JournalRecord): void;
-  /** From now on segments begin with this. It is called while a segment begins, so it must be quick and must not append. */
+  /** Sets the source of checkpoints. It is called while a segment begins, so it must be quick and must not append. */
   checkpoint(provider: () => CheckpointContent): void;
-  /** The present segment is full, or records were lost so that a replay needs a new beginning. */
+  /** Returns true if the segment is full, or if records were lost so that a replay needs a new checkpoint. */
   isSegmentDue(): boolean;
-  /** Between two steps of the core, after everything that was held back has been appended. */
+  /** Must be called between two steps of the core, after the caller has appended all records that it was deferring. */
   beginSegment(): void;
-  /** Called before everything buffered goes to disk for the last time: to append what is held back. */
+  /** Sets a callback that runs before the final flush, so that the caller can append deferred records. */
   beforeFlush(callback: () => void): void;
-  /** Everything buffered reaches the kernel before this returns. For the end of the process, also a violent one. */
+  /**
+   * Hands all buffered records to the kernel before it returns. It is meant for the exit of the process, including a
+   * crash.
+   */
   flushSync(): void;
-  /** What keeps it from the disk, as long as it does: `disk-full`, `disk-read-only`, `disk-failed`. */
+  /** Returns the problem that currently prevents writing: `disk-full`, `disk-read-only` or `disk-failed`. */
   trouble(): Problem | undefined;
   close(): void;
 }
@@ -52,12 +56,17 @@ export type CheckpointContent = Omit<CheckpointRecord, 'kind' | 'us'>;
 
 export const defaultFlushIntervalMs = 200;
 
-/** Each takes up to a few tenths of a millisecond. */
+/** The number of records encoded per iteration of the event loop. Each takes up to a few tenths of a millisecond. */
 const recordsPerIteration = 4;
-/** More than a move of some groups brings; a small segment is not outgrown by them. */
+/**
+ * The limit on records that wait to be encoded. It covers a move of several groups, and is lower for small segments so
+ * that they do not overflow.
+ */
 const unwrittenMaxOf = (maxBytes: number): number => Math.min(64, Math.ceil(maxBytes / 4096));
 
-/** A disk that takes some records and gives up others must not fill the journal with checkpoints. */
+/**
+ * The minimum time between checkpoints after lost records, so that a failing disk does not fill the journal with them.
+ */
 const gapPauseUs = 5_000_000;
 
 export function createJournal(options: JournalOptions): Journal {
@@ -66,17 +75,20 @@ export function createJournal(options: JournalOptions): Journal {
   const writer = createSegmentWriter(options.onProblem ?? (() => {}));
   let checkpoint: (() => CheckpointContent) | undefined;
   let flushing = (): void => {};
-  /** A replay cannot go on from here: records are missing, or this segment has no checkpoint. */
+  /** A replay cannot continue from here, because records are missing or this segment has no checkpoint. */
   let needsCheckpoint = false;
   let begunUs: Microseconds = 0;
   let number = firstFreeNumber(options);
-  /** 0: the segment has not been begun. */
+  /** Zero until the segment has been begun. */
   let segmentBytes = 0;
   let lost = 0;
   let timer: NodeJS.Timeout | undefined;
   let closed = false;
 
-  /** Taken, and not yet put into words: that takes longer than a step of the core, which may be bringing up an address. */
+  /**
+   * Records that are not encoded yet. Encoding is deferred because it takes longer than a step of the core, which may
+   * be starting an address.
+   */
   const unwritten: JournalRecord[] = [];
   const encodePending = (count: number): void => {
     for (const record of unwritten.splice(0, Math.max(0, count))) write(record);
@@ -110,7 +122,10 @@ export function createJournal(options: JournalOptions): Journal {
     lost = 0;
     bufferRecord({ kind: 'lost', us, records });
   };
-  /** `left`: records that have waited; whatever comes meanwhile must not put the disk off for ever. */
+  /**
+   * `left` counts only the records that were waiting when the flush began, so that new ones cannot postpone the write
+   * forever.
+   */
   const flush = (left = unwritten.length): void => {
     if (closed) return;
     encodePending(recordsPerIteration);
@@ -118,7 +133,7 @@ export function createJournal(options: JournalOptions): Journal {
     timer = undefined;
     if (unwritten.length > 0) flushLater();
     writer.flush(() => {
-      // What could not be written waits for the next try; an idle journal has no timer.
+      // Lines that could not be written are retried later. An idle journal has no timer.
       if (writer.waiting && !closed) flushLater();
       else prune();
     });
@@ -130,7 +145,7 @@ export function createJournal(options: JournalOptions): Journal {
   const prune = (): void => {
     if (pruned === number) return;
     pruned = number;
-    // A directory that cannot be read cannot be written either, and that is reported.
+    // A directory that cannot be read cannot be written either, and the write error is reported.
     pruneSegments(directory, options.maxBytes * options.segments).catch(() => {});
   };
 
@@ -145,7 +160,7 @@ export function createJournal(options: JournalOptions): Journal {
     trouble: () => writer.trouble,
     append(record) {
       if (closed) return;
-      // With the state as it is before what this record tells of.
+      // The first checkpoint holds the state from before this record.
       if (segmentBytes === 0 && !writer.full) begin(true);
       unwritten.push(record);
       flushLater();

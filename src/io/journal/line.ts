@@ -1,17 +1,21 @@
-/** One record of the journal as one line with its own checksum; `readJournal` stops believing a segment where one fails. */
+/**
+ * Encodes and decodes one record of the daemon's journal as a JSON line with a checksum. Byte arrays, maps and sets are
+ * stored as `{"$bytes": ...}`, `{"$map": ...}` and `{"$set": ...}`. The reader (`read.ts`) stops reading a segment at
+ * the first line that fails to decode.
+ */
 import type { JournalRecord } from '../../core/journal/records.ts';
 import { verifiedJson, withChecksum } from '../files/checked-line.ts';
 
-/** A checkpoint of a large configuration fits; anything longer is given up and said to be. */
+/** The checkpoint of a large configuration fits. A longer record is dropped and counted as lost. */
 export const lineLimitBytes = 4 * 1024 * 1024;
 
-/** `undefined` when the record is too long. */
+/** Returns undefined if the record is too long. */
 export function encodeLine(record: JournalRecord): Buffer | undefined {
   const line = Buffer.from(`${withChecksum(JSON.stringify(record, replaceForJson))}\n`);
   return line.length > lineLimitBytes ? undefined : line;
 }
 
-/** `line` without its newline; `undefined` when it does not verify. */
+/** Decodes a line without its newline. Returns undefined if it is damaged. */
 export function decodeLine(line: string): JournalRecord | undefined {
   const json = verifiedJson(line);
   if (json === undefined) return undefined;
@@ -24,12 +28,13 @@ export function decodeLine(line: string): JournalRecord | undefined {
 }
 
 /**
- * Bytes and maps, which JSON does not know. Secrets never belong into a record; a field of that name is dropped in case
- * somebody journals a whole configuration one day.
+ * The `JSON.stringify` replacer for byte arrays, maps and sets. It also drops any property named `secret`, as a
+ * precaution against journaling a key.
  */
 function replaceForJson(this: unknown, name: string, json: unknown): unknown {
   if (name === 'secret') return undefined;
-  // `json` is what its own toJSON has made of it: of a Buffer no bytes any more.
+  // `json` is the result of the value's `toJSON`, which no longer shows that a Buffer is a byte array. So the original
+  // value is used.
   const value = (this as Record<string, unknown>)[name];
   if (value instanceof Uint8Array) return { $bytes: Buffer.from(value).toString('base64') };
   if (value instanceof Map) return { $map: [...value] };

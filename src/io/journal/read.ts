@@ -1,7 +1,8 @@
 /**
- * Reads a journal back, also one that is being written and one that a power loss tore. Every segment yields its valid
- * prefix; where something is missing or does not verify, a `damage` entry says so and reading goes on with the next
- * segment, which begins with a checkpoint.
+ * Reads the daemon's journal, for commands such as `pairbeat timeline` and `pairbeat replay`. The journal may still be
+ * in use, or may have been cut off by a power loss. Each segment yields its records up to the first bad line. A
+ * `damage` entry marks a bad line or a missing segment, and reading continues with the next segment, which begins with
+ * a checkpoint.
  */
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -12,7 +13,7 @@ import { listSegments } from './segments.ts';
 
 const newline = 0x0a;
 
-/** Oldest first. An empty or absent directory is an empty journal. */
+/** Yields the entries, oldest first. An empty or missing directory is an empty journal. */
 export async function* readJournal(directory: string): AsyncGenerator<JournalEntry> {
   const segments = await listSegments(directory).catch(absentIsEmpty);
   let expected: number | undefined;
@@ -31,7 +32,7 @@ export async function* readJournal(directory: string): AsyncGenerator<JournalEnt
   }
 }
 
-/** `path`: one segment, the directory of a journal, or a state directory with one in it. */
+/** `path` may be one segment, a journal directory, or a state directory that contains `journal`. */
 export async function openJournal(path: string): Promise<Result<AsyncIterable<JournalEntry>>> {
   try {
     const found = await stat(path);
@@ -57,7 +58,7 @@ async function* readOneSegment(path: string): AsyncGenerator<JournalEntry> {
   if (damage !== undefined) yield { type: 'damage', segment: 0, ...damage };
 }
 
-/** Everything that verifies, in one array: for tools that look at all of it anyway. */
+/** Returns all valid records in one array, and ignores damage. */
 export async function readRecords(directory: string): Promise<JournalRecord[]> {
   const records: JournalRecord[] = [];
   for await (const entry of readJournal(directory)) if (entry.type === 'record') records.push(entry.record);
@@ -69,12 +70,12 @@ export interface SegmentContent {
   readonly damage?: { readonly line: number; readonly what: Extract<JournalDamage, 'torn' | 'changed'> };
 }
 
-/** Never throws, whatever the bytes are. */
+/** Decodes one segment. It never throws, whatever the bytes are. */
 export function readSegment(bytes: Uint8Array): SegmentContent {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   const records: JournalRecord[] = [];
   let start = 0;
-  // Line by line: a whole segment may be longer than the longest string of V8.
+  // Lines are decoded one by one, because a whole segment may exceed V8's maximum string length.
   for (let end = buffer.indexOf(newline); end >= 0; end = buffer.indexOf(newline, start)) {
     const line = { number: records.length + 1, length: end - start };
     const record = line.length > lineLimitBytes ? undefined : decodeLine(buffer.toString('utf8', start, end));

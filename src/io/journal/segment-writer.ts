@@ -1,6 +1,6 @@
 /**
- * Carries buffered lines to their files. Every line knows its file and its place in it, so a line may be written twice
- * (by the asynchronous write under way and by `flushSync`) and the file is the same.
+ * Buffers encoded journal lines and writes them to their segment files, for `journal.ts`. Each line is written at a
+ * fixed offset. So it does no harm if a line is written twice, by an asynchronous write in progress and by `flushSync`.
  */
 import { close, closeSync, constants, fdatasync, open, openSync, write, writeSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
@@ -10,15 +10,18 @@ import type { Problem } from '../../core/base/result.ts';
 import { fileProblem } from '../files/file-operations.ts';
 
 export interface SegmentWriter {
-  /** `false` when the buffer is full: the line is not taken. */
+  /** Returns false if the buffer is full. The line is then dropped. */
   add(path: string, offset: number, line: Buffer): boolean;
-  /** Starts writing if nothing is under way; calls back when it ends, well or not. */
+  /**
+   * Starts writing, and calls `done` when that has succeeded or failed. If a write is already in progress, it calls
+   * `done` at once.
+   */
   flush(done: () => void): void;
   flushSync(): void;
   close(): void;
   readonly waiting: boolean;
   readonly full: boolean;
-  /** What keeps it from writing, as long as it does. */
+  /** The problem that currently prevents writing. */
   readonly trouble: Problem | undefined;
 }
 
@@ -29,7 +32,7 @@ interface Chunk {
 }
 
 const bufferLimitBytes = 8 * 1024 * 1024;
-/** How often the disk itself is made to take what the kernel holds: a power loss costs this much of the journal. */
+/** The interval between syncs. A power loss can lose this much of the journal. */
 const syncIntervalMs = 5000;
 const openFlags = constants.O_WRONLY | constants.O_CREAT | constants.O_NOFOLLOW;
 const openMode = 0o640;
@@ -47,7 +50,7 @@ export function createSegmentWriter(onProblem: (problem: Problem) => void): Segm
   let syncedMs = 0;
   let trouble: Problem | undefined;
 
-  /** `flushSync` may have written and dropped the same chunks while an asynchronous write was under way. */
+  /** Removes a written batch from the buffer. `flushSync` may have removed it already during an asynchronous write. */
   const written = (batch: Batch): void => {
     const count = chunks.indexOf(batch.last) + 1;
     for (const { line } of chunks.slice(0, count)) bufferedBytes -= line.length;
@@ -106,7 +109,7 @@ export function createSegmentWriter(onProblem: (problem: Problem) => void): Segm
           const batch = firstBatch(chunks);
           const fd = openSync(batch.path, openFlags, openMode);
           try {
-            // write(2) may take less than it was given: what is left shows the error, if there is one.
+            // write(2) may be partial. Writing the rest then reveals the error, if there is one.
             for (let done = 0; done < batch.bytes.length; )
               done += writeSync(fd, batch.bytes, done, batch.bytes.length - done, batch.offset + done);
           } finally {
@@ -141,7 +144,7 @@ interface Batch {
   readonly last: Chunk;
 }
 
-/** The chunks at the front that go to one file, as one piece. They lie behind one another: lines are only appended. */
+/** Joins the leading chunks that belong to one file. They are contiguous, because lines are only appended. */
 function firstBatch(chunks: readonly Chunk[]): Batch {
   const { path, offset } = chunks[0]!;
   const different = chunks.findIndex((chunk) => chunk.path !== path);

@@ -1,4 +1,7 @@
-/** The files of a journal: `journal-0000000017.ndjson`, numbered upwards for ever. */
+/**
+ * Names, lists and prunes the segment files of the daemon's journal. They are called `journal-0000000017.ndjson` and so
+ * on, and the number only ever increases.
+ */
 import { readdirSync } from 'node:fs';
 import { readdir, stat, unlink } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -8,7 +11,7 @@ export interface SegmentFile {
   readonly path: string;
 }
 
-/** More files than this are never kept, however small: a daemon that restarts in a loop must not fill a directory. */
+/** The limit on files, however small they are, so that a daemon in a restart loop cannot fill the directory. */
 const filesMax = 1000;
 
 export function segmentPath(directory: string, number: number): string {
@@ -23,7 +26,7 @@ export async function listSegments(directory: string): Promise<SegmentFile[]> {
   return sorted(directory, await readdir(directory));
 }
 
-/** Removes the oldest until those kept have at most `keepBytes` together. Best effort: a file may vanish meanwhile. */
+/** Removes the oldest segments until the rest total at most `keepBytes`. The newest is always kept. */
 export async function pruneSegments(directory: string, keepBytes: number): Promise<void> {
   const newestFirst = (await listSegments(directory)).reverse();
   let total = 0;
@@ -32,7 +35,7 @@ export async function pruneSegments(directory: string, keepBytes: number): Promi
       ({ size }) => size,
       () => 0,
     );
-    // Not ours to remove, or already gone: the next rotation tries again.
+    // If the file cannot be removed, the next rotation tries again.
     if (position >= filesMax || (position > 0 && total > keepBytes)) await unlink(path).catch(() => {});
   }
 }

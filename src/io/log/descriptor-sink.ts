@@ -1,31 +1,35 @@
 /**
- * Writes lines to a file or to stderr without ever blocking: lines wait in a bounded queue, one asynchronous write is
- * under way at a time, and what does not fit is counted and told later.
+ * Writes log lines to a file or to standard error without blocking the event loop, so that a slow disk cannot delay a
+ * keepalive. Lines wait in a bounded queue, and one asynchronous write is in progress at a time. Lines that do not fit
+ * are counted, and the count is logged later.
  */
 import { fdatasync, fstatSync, openSync, write, writeSync } from 'node:fs';
 import { createLogFile, openFlags, openMode } from './log-file.ts';
 
 export interface Sink {
   write(line: string): void;
-  /** Opens the file anew before the next line. */
+  /** Checks before the next write whether the file has been replaced, and reopens it if so. */
   reopen(): void;
-  /** For the last moments of the process: everything that waits, synchronously. */
+  /** Writes all queued lines synchronously. It is meant for the exit of the process. */
   flushSync(): void;
-  /** Resolves when the lines so far are on the disk, or lost; never, while the disk hangs. */
+  /** Resolves when the lines so far are on disk or have been lost. It does not resolve while the disk hangs. */
   save(): Promise<void>;
 }
 
 const queueLimitLines = 2000;
 const retryDelayMs = 20;
 
-/** `target`: a path, or a descriptor that stays open (2 for stderr). `nowMs` only paces the looks at the path. */
+/**
+ * `target` is a path, or a descriptor that stays open (2 for standard error). `nowMs` only paces the checks for a
+ * rotated file.
+ */
 export function createDescriptorSink(target: string | number, nowMs: () => number = () => performance.now()): Sink {
   const file = typeof target === 'string' ? createLogFile(target, nowMs) : undefined;
   let queue: string[] = [];
-  /** Handed to the kernel, answer awaited. */
+  /** The text of the write that is in progress. */
   let inFlight = '';
   let dropped = 0;
-  /** A write is scheduled or under way. Lines of one turn of the event loop go out together. */
+  /** A write is scheduled or in progress. The lines of one iteration of the event loop are written together. */
   let busy = false;
   let written = Promise.resolve();
 
@@ -39,7 +43,7 @@ export function createDescriptorSink(target: string | number, nowMs: () => numbe
   const writeQueue = async (): Promise<void> => {
     while (queue.length > 0) {
       const fd = typeof target === 'number' ? target : await file!.descriptor();
-      // No directory or no disk: the lines go on waiting, and the next line tries again.
+      // The file cannot be opened. The lines stay queued, and the next line triggers another attempt.
       if (fd === undefined) break;
       inFlight = takeQueued();
       await writeAll(fd, Buffer.from(inFlight));
@@ -63,7 +67,7 @@ export function createDescriptorSink(target: string | number, nowMs: () => numbe
     },
     reopen: () => file?.recheckPath(),
     flushSync() {
-      // What the kernel had not answered for may be written twice: at the end of the process better than not at all.
+      // The write in progress is repeated. At exit, a duplicate line is better than a lost one.
       const bytes = Buffer.from(inFlight + takeQueued());
       inFlight = '';
       try {
@@ -71,13 +75,16 @@ export function createDescriptorSink(target: string | number, nowMs: () => numbe
         const fd = typeof target === 'number' ? target : openSync(target, openFlags, openMode);
         for (let done = 0; done < bytes.length; ) done += writeSync(fd, bytes, done);
       } catch {
-        // Nothing is left that could be told, and nobody to tell it to.
+        // There is nowhere left to report this error.
       }
     },
   };
 }
 
-/** Whether the descriptor is the stream that systemd named in JOURNAL_STREAM (`device:inode`, systemd.exec(5)). */
+/**
+ * Returns whether the descriptor is the stream that systemd names in JOURNAL_STREAM (`device:inode`, see
+ * systemd.exec(5)).
+ */
 export function isJournalStream(fd: number, journalStream: string | undefined): boolean {
   if (journalStream === undefined) return false;
   try {
@@ -88,7 +95,7 @@ export function isJournalStream(fd: number, journalStream: string | undefined): 
   }
 }
 
-/** Resolves also when the lines are lost: a log that fails must not stop its writer. */
+/** Also resolves if the write fails, because a broken log must not stop the program. */
 function writeAll(fd: number, bytes: Buffer): Promise<void> {
   return new Promise((resolve) => {
     const writeFrom = (offset: number): void => {

@@ -1,4 +1,8 @@
-/** How a line of the log looks in each place it may go to. */
+/**
+ * The text formats of a log line: Heartbeat's two log file formats, the format for journald, and the syslog datagram.
+ * `logger.ts` picks one for each destination. Scripts and administrators grep for these formats, so they must stay as
+ * they are.
+ */
 import type { Problem } from '../../core/base/result.ts';
 import type { LogLevel } from '../../ports/log.ts';
 
@@ -15,7 +19,7 @@ export interface LineOrigin {
   readonly pid: number;
 }
 
-/** syslog(3). */
+/** The severities of syslog(3). */
 export const severities: Readonly<Record<LogLevel, number>> = {
   critical: 2,
   error: 3,
@@ -25,7 +29,7 @@ export const severities: Readonly<Record<LogLevel, number>> = {
   debug: 7,
 };
 
-/** The words that people grep for in Heartbeat's ha-log. */
+/** The level labels of Heartbeat's ha-log. */
 const levelLabels: Readonly<Record<LogLevel, string>> = {
   critical: 'CRIT',
   error: 'ERROR',
@@ -38,34 +42,34 @@ const levelLabels: Readonly<Record<LogLevel, string>> = {
 const textLimit = 2000;
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'] as const;
 
-/** `Nov 20 18:06:01 node1 heartbeat: [4711]: WARN: text`, as Heartbeat writes with `syslogmsgfmt`. */
+/** Formats `Nov 20 18:06:01 node1 heartbeat: [4711]: WARN: text`, as Heartbeat does with `syslogmsgfmt`. */
 export function fileLine(line: LogLine, { host, identifier, pid }: LineOrigin): string {
   return `${timestamp(line.at)} ${host} ${identifier}: [${pid}]: ${levelLabels[line.level]}: ${line.text}\n`;
 }
 
-/** `heartbeat[4711]: 2026/11/20_18:06:01 WARN: text`, as Heartbeat writes without `syslogmsgfmt`. */
+/** Formats `heartbeat[4711]: 2026/11/20_18:06:01 WARN: text`, as Heartbeat does without `syslogmsgfmt`. */
 export function oldFileLine(line: LogLine, { identifier, pid }: LineOrigin): string {
   return `${identifier}[${pid}]: ${oldTimestamp(line.at)} ${levelLabels[line.level]}: ${line.text}\n`;
 }
 
-/** What journald reads from stderr (sd-daemon(3)): it adds time, host and identity itself. */
+/** Formats a line for journald on standard error (sd-daemon(3)). journald adds the time, host and program itself. */
 export function journalLine(line: LogLine): string {
   return `<${severities[line.level]}>${levelLabels[line.level]}: ${line.text}\n`;
 }
 
-/** RFC 3164, as syslog(3) writes it to /dev/log. */
+/** Formats an RFC 3164 datagram, as syslog(3) sends it to /dev/log. */
 export function syslogDatagram(line: LogLine, { identifier, pid }: LineOrigin, facility: number): string {
   const priority = facility * 8 + severities[line.level];
   return `<${priority}>${timestamp(line.at)} ${identifier}[${pid}]: ${levelLabels[line.level]}: ${line.text}`;
 }
 
-/** One line whatever it came from: a packet or an agent must not be able to forge a line of its own. */
+/** Reduces a text to one printable line of limited length, so that a packet or an agent cannot forge a log line. */
 export function singleLine(text: string): string {
   const printable = text.replace(/\s*\n\s*/g, ' | ').replace(/\p{Cc}/gu, '?');
   return printable.length > textLimit ? `${printable.slice(0, textLimit)} ...` : printable;
 }
 
-/** In the local time zone, like everything else in /var/log. */
+/** Uses the local time zone, like the other logs in /var/log. */
 function timestamp(at: Date): string {
   const day = String(at.getDate()).padStart(2, ' ');
   return `${months[at.getMonth()]} ${day} ${timeOfDay(at)}`;

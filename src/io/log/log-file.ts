@@ -1,11 +1,14 @@
-/** A log file that follows its name: one that was moved away (logrotate) is opened anew within a second. */
+/**
+ * Keeps a log file open for `descriptor-sink.ts`, and follows its path. If logrotate moves the file away, a new one is
+ * opened within a second. All file operations are asynchronous.
+ */
 import { close, constants, fstat, open, stat } from 'node:fs';
 import { promisify } from 'node:util';
 
 export interface LogFile {
-  /** Of the file that has the name now; `undefined` when it cannot be opened. */
+  /** Resolves to a descriptor of the file that is at the path now, or to undefined if it cannot be opened. */
   descriptor(): Promise<number | undefined>;
-  /** The next `descriptor` looks at the name, however recently it did. */
+  /** Makes the next `descriptor` call check the path, however recent the last check was. */
   recheckPath(): void;
 }
 

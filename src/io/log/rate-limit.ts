@@ -1,16 +1,20 @@
 /**
- * Keeps a flood out of the log: each problem code may fill a burst and then gets one line a second. What was held back
- * is counted and told with the next line of that code.
+ * Limits the rate of log lines with one token bucket per problem code, so that a flood cannot fill the log. Each code
+ * may write a burst, and then one line per second. The number of suppressed lines is appended to the next line of that
+ * code.
  */
 export interface RateLimit {
-  /** `undefined`: hold this line back; else how many were held back since the last one that was let through. */
+  /**
+   * Returns undefined if the line must be suppressed. Otherwise returns how many were suppressed since the last
+   * admitted line.
+   */
   admit(code: string, nowMs: number): { readonly heldBack: number } | undefined;
 }
 
-/** A failover of a hundred groups writes a hundred lines of one code, and every one matters. */
+/** A failover of a hundred groups writes a hundred lines with one code, and all of them matter. */
 const burst = 100;
 const refillPerMs = 1 / 1000;
-/** Codes come from the source, not from the network; the bound is for the case that this ever changes. */
+/** Codes come from the source and not from the network, so this limit is only a precaution. */
 const codesMax = 500;
 
 interface Bucket {

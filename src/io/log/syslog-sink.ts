@@ -1,8 +1,11 @@
-/** Lines to /dev/log under the facility of `logfacility`. A syslog daemon that is away or too slow costs lines, not time. */
+/**
+ * Sends log lines to /dev/log with the facility that `logfacility` in ha.cf names. Sending never blocks. If the syslog
+ * daemon is absent or too slow, lines are dropped, and the next line that gets through reports how many.
+ */
 import { openUnixDatagram } from '../system/unix-datagram.ts';
 import { type LineOrigin, type LogLine, syslogDatagram } from './line.ts';
 
-/** syslog(3); the names that Heartbeat accepts. */
+/** The facility names that Heartbeat accepts, with their numbers from syslog(3). */
 const facilities: Readonly<Record<string, number>> = {
   kern: 0,
   user: 1,
@@ -26,7 +29,7 @@ const facilities: Readonly<Record<string, number>> = {
   local7: 23,
 };
 
-/** `undefined` for `none`, an unknown facility (the configuration has been checked), or without native calls. */
+/** Returns undefined for the facility `none`, for an unknown facility, or if native calls are unavailable. */
 export function createSyslogSink(
   facility: string,
   origin: LineOrigin,

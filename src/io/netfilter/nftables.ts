@@ -1,11 +1,12 @@
 /**
- * The library behind the command `nft`, called in this process: a transaction takes less than a millisecond, a command some
- * tens, and on a busy machine as long as it takes to be given a processor. Undefined where the library or koffi is missing.
+ * Calls libnftables, the library behind the `nft` command, inside this process (for `packet-filter.ts`). A transaction
+ * takes less than a millisecond this way. Running the command takes tens of milliseconds, and longer on a busy machine.
+ * `nftables()` returns undefined if the library or koffi is missing.
  */
 import { loadKoffi } from '../system/koffi.ts';
 
 export interface Nftables {
-  /** What it prints, or what it complains of. */
+  /** Runs nft commands. `text` is their output, or the error message if they failed. */
   run(commands: string): { readonly ok: boolean; readonly text: string };
 }
 

@@ -1,6 +1,8 @@
 /**
- * The packet filter through its library, or the command `nft` where that is missing; the rest through `ip` and `bridge`. Rules are text,
- * never an argument, and there is no shell.
+ * Implements `PacketFilter` for the built-in agents that need firewall rules, such as a cluster address that both nodes
+ * share. Rules are loaded through libnftables, or through the `nft` command if the library is missing. They are passed
+ * as input and never as arguments, and no shell is involved. Additional hardware addresses are set with `ip` and
+ * `bridge`.
  */
 import { readFileSync } from 'node:fs';
 import type { PacketFilter } from '../../../resource-agents/context.ts';
@@ -42,7 +44,8 @@ export function createPacketFilter(
             'self',
             'permanent',
           ]);
-      // Told twice, or a device that hears everything anyway and keeps no list.
+      // These errors are harmless: the change was made before, or the device receives all frames anyway and keeps no
+      // list.
       if (answer.ok || /File exists|No such file|Cannot assign|not supported/.test(reasonOf(answer)))
         return success(undefined);
       return refused(answer);
@@ -51,7 +54,7 @@ export function createPacketFilter(
   };
 }
 
-/** The sockets of /proc/net/tcp and tcp6 that are neither listening nor over. */
+/** Counts the open TCP connections with this local address, from /proc/net/tcp and tcp6. */
 function countConnections(address: Uint8Array): number {
   const wanted = kernelText(address);
   const mapped = address.length === 4 ? `0000000000000000FFFF0000${wanted}` : undefined;
@@ -66,10 +69,10 @@ function countConnections(address: Uint8Array): number {
   return count;
 }
 
-/** TIME_WAIT, CLOSE, LISTEN (include/net/tcp_states.h). */
+/** The TCP states TIME_WAIT, CLOSE and LISTEN (include/net/tcp_states.h). */
 const inactiveStates: ReadonlySet<string> = new Set(['06', '07', '0A']);
 
-/** Words of four bytes in the machine's order, as the kernel prints them. */
+/** Formats an address as /proc/net/tcp does: 32-bit hexadecimal numbers in host byte order. */
 function kernelText(address: Uint8Array): string {
   const words = new Uint32Array(address.slice().buffer);
   return Array.from(words, (word) => word.toString(16).padStart(8, '0').toUpperCase()).join('');
@@ -85,7 +88,7 @@ function readLines(file: string): string[] {
 
 const reasonOf = (answer: Result<string>): string => (answer.ok ? '' : String(answer.problem.fields['reason'] ?? ''));
 
-/** `nft` says the cause in its first line, then shows the text. */
+/** Uses the first line of the error, in which `nft` names the cause. The other lines quote the input. */
 function refused(answer: Result<string>): Result<never> {
   const reason = reasonOf(answer).split('\n')[0] ?? '';
   return failure('packet-filter-refused', { reason: /ENOENT/.test(reason) ? 'the command is not installed' : reason });

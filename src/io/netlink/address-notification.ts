@@ -1,11 +1,15 @@
 /**
- * A list of addresses after the kernel has announced one more, or one less. Reading all of them again for each would make a takeover
- * of many addresses take longer than their number explains.
+ * Updates a cached list of addresses from a netlink notification that one address was added or removed (for
+ * `cached-tables.ts`). Reading the whole list again after each change would make a takeover of many addresses take
+ * quadratic time.
  */
 import type { NetworkAddress } from '../../../resource-agents/context.ts';
 import { decodeAddress, messageType } from './messages.ts';
 
-/** In the kernel's order. `undefined`: the notice may have changed more than it tells, and the list is to be read again. */
+/**
+ * Returns the updated list, in the kernel's order. Returns undefined if the change may have had side effects, so that
+ * the list must be read again.
+ */
 export function applyAddressNotification(
   addresses: readonly NetworkAddress[],
   type: number,
@@ -13,18 +17,19 @@ export function applyAddressNotification(
 ): readonly NetworkAddress[] | undefined {
   if (type !== messageType.newAddress && type !== messageType.deleteAddress) return undefined;
   const announced = decodeAddress(body);
-  // IPv6 addresses are sorted by what they are good for, and those of IPv4 by their scope: here only the widest, 0, is known.
+  // The kernel sorts IPv6 addresses by their use and IPv4 addresses by their scope. Only IPv4 with the global scope 0
+  // is handled here.
   if (announced?.family !== 'ipv4' || body[3] !== 0) return undefined;
   const position = addresses.findIndex((address) => isSame(address, announced));
   if (type === messageType.newAddress) return position < 0 ? inserted(addresses, announced) : undefined;
   if (position < 0) return undefined;
-  // With a primary address its secondary ones go, or one of them takes its place.
+  // Removing a primary address also removes its secondary addresses, or promotes one of them.
   const affectsNoOther =
     announced.secondary || !addresses.some((other) => other.secondary && other.index === announced.index);
   return affectsNoOther ? addresses.toSpliced(position, 1) : undefined;
 }
 
-/** Behind the others of its device: a primary address in front of the secondary ones. */
+/** Inserts the address after the others of its device, but a primary address before the secondary ones. */
 function inserted(addresses: readonly NetworkAddress[], added: NetworkAddress): readonly NetworkAddress[] | undefined {
   const isBefore = ({ index, family, secondary }: NetworkAddress): boolean =>
     index === added.index && family === 'ipv4' && (added.secondary || !secondary);

@@ -1,7 +1,10 @@
 /**
- * Devices, addresses and routes as they were last read, as long as the kernel has announced no change. It does so before
- * the call that made the change returns; one look at the socket of such notices takes a microsecond, a list up to a hundred,
- * and reading it as much again: time that a client is without its address.
+ * Caches the kernel's lists of devices, addresses and routes for the agent host, to shorten an address takeover.
+ * Checking the socket for change notifications takes about a microsecond, while fetching and decoding a list takes up
+ * to a few hundred.
+ *
+ * The cache is never stale: the kernel queues its notification before the call that made the change returns, and every
+ * lookup reads the pending notifications first.
  */
 import type { NetworkAddress } from '../../../resource-agents/context.ts';
 import { type Result, success } from '../../core/base/result.ts';
@@ -13,7 +16,10 @@ import type { RouteSocket } from './route-socket.ts';
 
 export type Tables = Pick<RouteSocket, 'links' | 'addresses' | 'routes'>;
 
-/** Which lists a notice outdates, by its type; any other: all. Routes that go with an address are not always announced. */
+/**
+ * The lists that each type of notification invalidates. Any other type invalidates all. An address change includes the
+ * routes, because the routes that go with an address are not always announced.
+ */
 const invalidatedBy: ReadonlyMap<number, readonly string[]> = new Map([
   [messageType.newAddress, ['addresses', 'routes']],
   [messageType.deleteAddress, ['addresses', 'routes']],
@@ -22,14 +28,14 @@ const invalidatedBy: ReadonlyMap<number, readonly string[]> = new Map([
 ]);
 const everything = [''];
 const receiveSize = 65_536;
-/** After a change, while nobody waits. */
+/** The delay after a change before the lists are refilled in the background. */
 const refreshMs = 200;
-/** A router's table takes long to read, and is not read for nothing. */
+/** A longer list, such as a router's table, is not refilled in the background. */
 const refreshedItemsMax = 1000;
-/** A machine on which so much happens at once is read anew. */
+/** If more notifications than this are pending, the whole cache is cleared. */
 const datagramsMax = 64;
 
-/** The tables themselves where there are no notices. */
+/** Returns `tables` itself, without a cache, if notifications are unavailable. */
 export function cacheTables(
   system: Libc,
   tables: Tables,
@@ -43,7 +49,7 @@ export function cacheTables(
   const fromSize = new Uint8Array(4);
   const fullSize = intBytes(from.length);
   const cache = new Map<string, Result<readonly unknown[]>>();
-  /** The lists that were asked for: they are read again while nobody waits for them. */
+  /** For each list that has been requested, the function that refills it in the background. */
   const refreshers = new Map<string, () => unknown>();
   let refreshing = false;
 
@@ -56,7 +62,7 @@ export function cacheTables(
       fromSize.set(fullSize);
       const length = system.recvfrom(notificationSocket, buffer, buffer.length, linux.MSG_DONTWAIT, from, fromSize);
       if (length < 0) {
-        // ENOBUFS: there were more than the socket holds.
+        // ENOBUFS means that notifications were lost.
         if (system.lastError() !== 'EAGAIN') cache.clear();
         return;
       }
@@ -91,7 +97,7 @@ export function cacheTables(
     return listed;
   }
 
-  // Without them each list is read anew when it is asked for after a change.
+  // If this subscription fails, a list is simply read on its next use after a change.
   listen(system, true, refreshLater);
   return {
     links: () => cached('links', tables.links),

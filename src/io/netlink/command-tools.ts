@@ -1,7 +1,8 @@
 /**
- * The same network tools through the commands `ip` and `arping`, for machines where netlink or raw sockets cannot be
- * used from this process. Milliseconds instead of microseconds, and conflicts are not looked for.
- * Commands get argument arrays and a clean environment; execa is loaded only when the fallback is really used.
+ * Implements `NetworkTools` for the built-in agents with the commands `ip` and `arping`. It is the fallback for
+ * machines on which this process cannot use netlink or raw sockets. A call takes milliseconds instead of microseconds,
+ * and address conflicts are not detected. Commands get an argument array and a fixed environment, and execa is loaded
+ * only when the first one runs.
  */
 import type {
   AddressFamily,
@@ -18,7 +19,9 @@ import { isSourceRoute, isSpared, markedRoute, sourceRouteMark } from './message
 const environment = { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LANG: 'C' };
 const timeoutMs = 10_000;
 
-/** Runs a command, `input` on its standard input; its standard output, or the reason why it failed. */
+/**
+ * Runs a command with `input` on its standard input. Resolves to its standard output, or to the reason why it failed.
+ */
 export type RunCommand = (command: string, args: readonly string[], input?: string) => Promise<Result<string>>;
 
 export function createCommandTools(run: RunCommand = runCommand): NetworkTools {
@@ -80,7 +83,7 @@ export function createCommandTools(run: RunCommand = runCommand): NetworkTools {
     },
     announce(link, family, address) {
       if ((!link.ethernet && link.infiniband !== true) || family !== 'ipv4') return success(undefined);
-      // arping ends a second after the frame has left: nobody waits for it.
+      // arping exits only a second after it has sent the frame, so it is not awaited.
       void run('arping', ['-U', '-c', '1', '-I', link.name, textOfAddress(address)]);
       return success(undefined);
     },
@@ -102,7 +105,7 @@ export function createCommandTools(run: RunCommand = runCommand): NetworkTools {
       action,
       `${textOfAddress(route.destination)}/${route.prefixLength}`,
       ...(gateway === undefined ? [] : ['via', textOfAddress(gateway)]),
-      // Two bytes of family before the address.
+      // `via` begins with two bytes for the address family.
       ...(via === undefined ? [] : ['via', 'inet6', textOfAddress(via.subarray(2))]),
       ...(route.index === 0 ? [] : ['dev', device]),
       ...(route.viaGateway || route.family === 'ipv6' ? [] : ['scope', 'link']),
@@ -219,10 +222,10 @@ function routeOf(item: Json, family: AddressFamily, indexes: ReadonlyMap<string,
   ];
 }
 
-/** As iproute2 prints those that matter here; the others as numbers. */
+/** The numbers of the routing protocols that iproute2 prints by name and that matter here. */
 const protocols: Readonly<Record<string, number>> = { redirect: 1, kernel: 2, boot: 3, static: 4, ra: 9, dhcp: 16 };
 
-/** `struct rtvia`: the family in the machine's byte order, and the address. */
+/** Encodes `struct rtvia`: the family in host byte order, followed by the address. */
 const viaBytes = (host: string): Uint8Array =>
   Uint8Array.from([
     ...intBytes(linux.AF_INET6).subarray(littleEndian ? 0 : 2, littleEndian ? 2 : 4),

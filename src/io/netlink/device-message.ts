@@ -1,10 +1,14 @@
-/** RTM_NEWLINK read for what carries a device: carrier, kind, and the devices above and below it (rtnetlink(7)). */
+/**
+ * Decodes a netlink RTM_NEWLINK message (rtnetlink(7)) into a `NetworkDevice`: its carrier, its kind, and the devices
+ * above and below it, such as a bond or the parent of a VLAN. The daemon's network watch uses this to tell whether a
+ * device is connected.
+ */
 import type { NetworkDevice } from '../../core/network/view.ts';
 import { littleEndian } from '../system/libc.ts';
 import { decodeAttributes, number, text, viewOf } from './messages.ts';
 
 const IFF_LOOPBACK = 8;
-/** Switched on and with a carrier. */
+/** The device is up and has a carrier. */
 const IFF_LOWER_UP = 0x10000;
 const linkAttribute = { name: 3, link: 5, master: 10, information: 18, linkNetworkNamespace: 37 } as const;
 const informationKind = 1;

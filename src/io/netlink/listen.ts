@@ -1,6 +1,7 @@
 /**
- * Word of every change of the machine's network and of its packet filter: from the kernel, and every few seconds where it cannot be
- * asked for it.
+ * Calls a function whenever the machine's devices, addresses, routes or packet filter rules change. The agent host uses
+ * it to refresh resources that depend on them. If the kernel's netlink notifications are unavailable, it calls the
+ * function every five seconds instead.
  */
 import { libc } from '../system/libc.ts';
 import { subscribeToNetwork, subscribeToPacketFilter } from './notifications.ts';

@@ -1,9 +1,12 @@
-/** Which addresses belong to the machine itself, whatever the cluster has added to its devices. */
+/**
+ * Determines which IP addresses belong to the machine itself, as opposed to service addresses that the cluster has
+ * added. The configuration check uses this to warn about a resource that would take such an address away.
+ */
 import type { NetworkView } from '../../core/network/view.ts';
 import { libc } from '../system/libc.ts';
 import { readNetwork } from './network-watch.ts';
 
-/** Address to device. Empty where the kernel cannot be asked. */
+/** Returns a map from address to device name. It is empty if the kernel cannot be queried. */
 export function machineAddresses(): ReadonlyMap<string, string> {
   const system = libc();
   const view = system === undefined ? undefined : readNetwork(system);
@@ -11,8 +14,8 @@ export function machineAddresses(): ReadonlyMap<string, string> {
 }
 
 /**
- * The cluster adds its addresses to a device that works: what came first on one with a gateway was there before. A device
- * that has nothing but service addresses has no gateway.
+ * Takes the first IPv4 and IPv6 address of each device that has a gateway. The cluster adds its addresses to a device
+ * that already works, so the first ones were there before. A device with only service addresses has no gateway.
  */
 export function permanentAddresses({ devices, addresses, routes }: NetworkView): ReadonlyMap<string, string> {
   const found = new Map<string, string>();

@@ -1,6 +1,7 @@
 /**
- * Netlink route messages (rtnetlink(7), netlink(7)) as bytes: a header, a fixed body per kind, attributes aligned to
- * four bytes. Integers are in host byte order, addresses in network order. Pure, so that every byte is tested.
+ * Encodes and decodes the netlink messages for devices, addresses and routes (rtnetlink(7), netlink(7)), which
+ * `route-socket.ts` exchanges with the kernel. A message has a header, a fixed body for its type, and attributes
+ * aligned to four bytes. Integers are in host byte order and addresses in network byte order. The functions are pure.
  */
 import { getSystemErrorName } from 'node:util';
 import type { AddressFamily, NetworkAddress, NetworkLink, NetworkRoute } from '../../../resource-agents/context.ts';
@@ -37,12 +38,12 @@ const IFF_LOOPBACK = 8;
 const IFF_NOARP = 0x80;
 const IFA_F_SECONDARY = 1;
 const IFA_F_NODAD = 2;
-/** Only in the attribute: the fixed part has eight bits. */
+/** This flag fits only into the IFA_FLAGS attribute, because the flags in the fixed body have eight bits. */
 const IFA_F_NOPREFIXROUTE = 0x200;
 const forever = 0xffff_ffff;
 const RT_TABLE_MAIN = 254;
 const RTN_UNICAST = 1;
-/** What `ip route add` calls its own. */
+/** The routing protocol that `ip route add` uses by default. */
 const RTPROT_BOOT = 3;
 
 const addressAttribute = { address: 1, local: 2, label: 3, broadcast: 4, lifetime: 6, flags: 8 } as const;
@@ -61,8 +62,9 @@ const RT_SCOPE_LINK = 253;
 const RTNH_F_ONLINK = 4;
 
 /**
- * The mark of a source route: a number that no routing daemon claims (rt_protos), and a metric behind those that people and
- * programs choose, so that a route of theirs to the same destination goes first.
+ * Identifies a source route: a route that Pairbeat adds to set the preferred source address. No routing daemon uses
+ * this protocol number (rt_protos). The metrics are higher than usual ones, so that an administrator's route to the
+ * same destination takes precedence.
  */
 export const sourceRouteMark = { protocol: 77, metric: 4077, sparedMetric: 4076 } as const;
 
@@ -81,7 +83,7 @@ export const isSpared = (protocol: number, metric: number): boolean =>
 
 export interface NetlinkMessage {
   readonly type: number;
-  /** NLM_F_* */
+  /** The NLM_F_* flags. */
   readonly flags: number;
   readonly sequence: number;
   readonly body: Uint8Array;
@@ -99,7 +101,7 @@ export function encodeRequest(type: number, flags: number, sequence: number, bod
   return bytes;
 }
 
-/** Cuts one datagram into messages; a length that does not fit ends the walk. */
+/** Splits one datagram into messages. It stops at a message whose length is invalid. */
 export function decodeMessages(bytes: Uint8Array): NetlinkMessage[] {
   const messages: NetlinkMessage[] = [];
   const view = viewOf(bytes);
@@ -118,7 +120,7 @@ export function decodeMessages(bytes: Uint8Array): NetlinkMessage[] {
   return messages;
 }
 
-/** `struct nlmsgerr`: the name of the error (`EEXIST`), undefined for an acknowledgement. */
+/** Decodes `struct nlmsgerr`. Returns the name of the error, such as `EEXIST`, or undefined for an acknowledgement. */
 export function errorName(body: Uint8Array): string | undefined {
   const error = body.length < 4 ? 0 : viewOf(body).getInt32(0, littleEndian);
   if (error === 0) return undefined;
@@ -139,7 +141,7 @@ export function encodeAddress(address: NetworkAddress): Uint8Array {
   const fixed = new Uint8Array(8);
   fixed[0] = familyNumber(address.family);
   fixed[1] = address.prefixLength;
-  // Duplicate address detection would hold an IPv6 address back for a second; conflicts are looked for by the agent.
+  // Duplicate address detection would delay an IPv6 address by a second. The agent checks for conflicts itself.
   const flags = address.family === 'ipv6' ? IFA_F_NODAD : 0;
   fixed[2] = flags;
   if (address.noPrefixRoute === true)
@@ -154,7 +156,7 @@ export function decodeAddress(body: Uint8Array): NetworkAddress | undefined {
   const family = familyName(body[0]);
   if (body.length < 8 || family === undefined) return undefined;
   const attributes = decodeAttributes(body.subarray(8));
-  // On point-to-point links `address` is the other end and `local` is ours (rtnetlink(7)).
+  // On a point-to-point link, `address` is the remote end and `local` is this machine's address (rtnetlink(7)).
   const address = attributes.get(addressAttribute.local) ?? attributes.get(addressAttribute.address);
   if (address === undefined) return undefined;
   const label = attributes.get(addressAttribute.label);
@@ -173,7 +175,10 @@ export function decodeAddress(body: Uint8Array): NetworkAddress | undefined {
   };
 }
 
-/** `struct ifa_cacheinfo`: preferred and valid for so many seconds, and two times that the kernel sets. */
+/**
+ * Encodes `struct ifa_cacheinfo`: the preferred and valid lifetimes in seconds, and two timestamps that the kernel
+ * sets.
+ */
 function encodeLifetime(preferredSeconds: number): Uint8Array {
   return concatenate([encodeNumber(preferredSeconds), encodeNumber(forever), new Uint8Array(8)]);
 }
@@ -200,7 +205,7 @@ export function decodeLink(body: Uint8Array): NetworkLink | undefined {
   };
 }
 
-/** Unicast routes that leave through one device; anything else answers undefined. */
+/** Decodes a unicast route that leaves through one device. Returns undefined for any other route. */
 export function decodeRoute(body: Uint8Array): NetworkRoute | undefined {
   const family = familyName(body[0]);
   if (body.length < 12 || family === undefined || body[7] !== RTN_UNICAST) return undefined;
@@ -238,7 +243,7 @@ export function encodeRoute(route: NetworkRoute): Uint8Array {
   const tableNumber = route.table ?? RT_TABLE_MAIN;
   fixed[0] = familyNumber(route.family);
   fixed[1] = route.prefixLength;
-  // A table beyond 255 is named by its attribute alone.
+  // A table number above 255 is given only in its attribute.
   fixed[4] = tableNumber < 256 ? tableNumber : 0;
   fixed[5] = route.protocol ?? RTPROT_BOOT;
   fixed[6] = route.family === 'ipv4' && !route.viaGateway ? RT_SCOPE_LINK : RT_SCOPE_UNIVERSE;
@@ -287,7 +292,7 @@ export function decodeAttributes(bytes: Uint8Array): Map<number, Uint8Array> {
   while (offset + 4 <= bytes.length) {
     const length = view.getUint16(offset, littleEndian);
     if (length < 4 || offset + length > bytes.length) break;
-    // The two top bits mark nesting and byte order (netlink(7)).
+    // The two top bits of the type are flags for nesting and byte order (netlink(7)).
     attributes.set(view.getUint16(offset + 2, littleEndian) & 0x3fff, bytes.subarray(offset + 4, offset + length));
     offset += aligned(length);
   }

@@ -1,5 +1,7 @@
 /**
- * The network as agents see it: netlink and raw sockets where the platform allows, else the commands `ip` and `arping`.
+ * Creates the `NetworkTools` with which the built-in agents read and change addresses and routes, and announce
+ * addresses. It uses netlink and raw sockets where the platform allows, and otherwise the commands `ip` and `arping`
+ * (`command-tools.ts`).
  */
 import type { NetworkTools } from '../../../resource-agents/context.ts';
 import { openPacketSockets, type PacketSockets } from '../raw-socket/packet-socket.ts';
@@ -8,12 +10,15 @@ import { cacheTables, type Tables } from './cached-tables.ts';
 import { createCommandTools } from './command-tools.ts';
 import { openRouteSocket, type RouteSocket } from './route-socket.ts';
 
-/** False: every call is a command and a fork, so nothing is worth rehearsing. */
+/** Returns false if every call runs a command. A warm-up is pointless then. */
 export function nativeNetwork(): boolean {
   return libc() !== undefined;
 }
 
-/** `remembering`: for a process that makes many such calls while somebody waits. */
+/**
+ * `remembering` caches the kernel's lists of devices, addresses and routes. It suits a process that makes many
+ * time-critical calls.
+ */
 export function createNetworkTools({ remembering = false } = {}): NetworkTools {
   const system = libc();
   if (system === undefined) return createCommandTools();
@@ -46,7 +51,7 @@ function nativeTools(
     deleteAddress: (address) => routes.deleteAddress(address),
     setLinkUp: (link) => routes.setLinkUp(link.index),
     announce(link, family, address) {
-      // Its frames have another form, which arping knows.
+      // InfiniBand has another frame format, which arping supports.
       if (link.infiniband === true) return commands.announce(link, family, address);
       return packets?.announce(link, family, address) ?? { ok: true, value: undefined };
     },

@@ -1,7 +1,8 @@
 /**
- * The port of network events. A notice of the kernel makes this look at everything again: a moment later, since the
- * change may be an address that is being moved, and no more often than the looking costs little. A host whose containers come
- * and go by the second is no reason to be busy. Without notices it looks every second.
+ * Implements the `NetworkWatch` port, through which the daemon learns about changes of devices, addresses and routes.
+ * After a netlink notification it reads the complete state again. That happens after a short delay, because the change
+ * may be part of an address move, and at a limited rate, because containers can cause changes constantly. If no
+ * notifications arrive, it polls every second.
  */
 import { textOfAddress } from '../../../resource-agents/ipaddr/address-text.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -13,14 +14,16 @@ import { openRouteSocket, type RouteSocket } from './route-socket.ts';
 
 export interface NetworkWatchOptions {
   readonly native?: Libc | undefined;
-  /** How to look where there is no netlink. */
+  /** Reads the state on a machine without netlink. */
   readonly readWithoutNetlink?: () => NetworkView;
   readonly intervalMs?: number;
 }
 
-/** A router's table is of no use here, and costs too much to read again and again. */
+/**
+ * A machine with more routes counts as a router. Its table is not useful here, and too expensive to read repeatedly.
+ */
 const routesMax = 1000;
-/** Of the time at most this part is spent on looking. */
+/** At most this share of the time is spent on reading. */
 const shareOfTime = 1 / 20;
 const minimumPauseMs = 10;
 
@@ -41,7 +44,7 @@ export function createNetworkWatch(options: NetworkWatchOptions = {}): NetworkWa
     return view;
   }
 
-  /** A router's routes change all day: it is not told of them. */
+  /** Subscribes to notifications. On a router, route changes are left out, because they never stop. */
   function listen(): void {
     if (native === undefined || reader === undefined) return;
     subscription?.close();
@@ -62,7 +65,7 @@ export function createNetworkWatch(options: NetworkWatchOptions = {}): NetworkWa
   }
 
   function scheduleRead(): void {
-    // The kernel's notices come through: there is no need to look without one.
+    // Notifications work, so polling is not needed.
     clearInterval(interval);
     if (pending !== undefined || onChanged === undefined) return;
     const pauseMs = Math.max(minimumPauseMs, lastRead.tookMs / shareOfTime);
@@ -97,10 +100,12 @@ export function createNetworkWatch(options: NetworkWatchOptions = {}): NetworkWa
 }
 
 function readFallback({ readWithoutNetlink: otherwise }: NetworkWatchOptions): Result<NetworkView> {
-  return otherwise === undefined ? failure('netlink-unavailable', { reason: 'no other way' }) : success(otherwise());
+  return otherwise === undefined
+    ? failure('netlink-unavailable', { reason: 'no fallback is available' })
+    : success(otherwise());
 }
 
-/** Once. */
+/** Reads the current devices, addresses and routes once. */
 export function readNetwork(native: Libc): Result<NetworkView> {
   const opened = openRouteSocket(native);
   if (!opened.ok) return opened;
@@ -140,7 +145,10 @@ class NetworkReader {
     this.#socket.close();
   }
 
-  /** Through a socket of their own: one that was left in the middle of a long answer cannot be asked again. */
+  /**
+   * Reads the routes through a temporary socket, because a socket that is abandoned in the middle of a long answer is
+   * unusable.
+   */
   #routes(): readonly DeviceRoute[] {
     if (this.isRouter) return [];
     const socket = openRouteSocket(this.#native);

@@ -1,6 +1,7 @@
 /**
- * Word from the kernel that devices, addresses or routes have changed, through the event loop.
- * What the messages say is not read: whoever is told looks for himself, and so a message that was lost loses nothing.
+ * Subscribes to the kernel's netlink notifications about devices, addresses, routes and packet filter rules, through
+ * the event loop. The content of a notification is ignored. The subscriber reads the current state itself, so a lost
+ * notification does no harm.
  */
 
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -12,15 +13,15 @@ export interface Subscription {
   close(): void;
 }
 
-/** RTMGRP_* of rtnetlink(7). */
+/** The RTMGRP_* multicast groups of rtnetlink(7). */
 const groups = { link: 1, address4: 0x10, route4: 0x40, address6: 0x100, route6: 0x400 } as const;
 const socketFlags = linux.SOCK_NONBLOCK | linux.SOCK_CLOEXEC;
 const NETLINK_ROUTE = 0;
 const NETLINK_NETFILTER = 12;
-/** NFNLGRP_NFTABLES, the seventh group, as a bit. */
+/** The bit of NFNLGRP_NFTABLES, which is group 7. */
 const packetFilterGroup = 1 << 6;
 
-/** `notice` is called soon after the opening in any case: that proves that the way through the event loop works. */
+/** `onChange` is always called once soon after subscribing, which shows the caller that notifications work. */
 export function subscribeToNetwork(system: Libc, withRoutes: boolean, onChange: () => void): Result<Subscription> {
   const opened = openGroups(system, NETLINK_ROUTE, wantedGroups(withRoutes), onChange);
   if (!opened.ok) return opened;
@@ -34,7 +35,7 @@ export function subscribeToNetwork(system: Libc, withRoutes: boolean, onChange: 
   return opened;
 }
 
-/** A socket with the same notices, for who reads them himself. */
+/** Opens a socket with the same notifications, for a caller that reads them itself. */
 export const openNotificationSocket = (system: Libc, withRoutes: boolean): Result<number> =>
   openSocket(system, NETLINK_ROUTE, wantedGroups(withRoutes));
 
@@ -51,7 +52,7 @@ function openSocket(system: Libc, protocol: number, wanted: number): Result<numb
   return failure('netlink-unavailable', { reason });
 }
 
-/** Of changes of the packet filter (nftables). */
+/** Subscribes to changes of the nftables rules. */
 export const subscribeToPacketFilter = (system: Libc, onChange: () => void): Result<Subscription> =>
   openGroups(system, NETLINK_NETFILTER, packetFilterGroup, onChange);
 
@@ -68,12 +69,12 @@ function openGroups(
   if (!watched.ok) return failure('netlink-unavailable', { reason: String(watched.problem.fields['error']) });
   const { watcher, watchedFd: place } = watched.value;
   watcher.on('message', onChange);
-  // ENOBUFS: there was more than the socket holds. Every other error is a reason to look as well.
+  // ENOBUFS means that notifications were lost. Any other error is also a reason to read the state again.
   watcher.on('error', onChange);
   return success({ fd: place, close: () => void watcher.close() });
 }
 
-/** `struct sockaddr_nl`: port 0 is the kernel as a destination, and any as one's own. */
+/** Encodes `struct sockaddr_nl` with port 0, which means the kernel as a destination and any free port in `bind`. */
 function sockaddr(multicast: number): Uint8Array {
   const bytes = new Uint8Array(12);
   const view = new DataView(bytes.buffer);

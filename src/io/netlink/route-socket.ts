@@ -1,6 +1,7 @@
 /**
- * One AF_NETLINK route socket, kept open, used synchronously: the kernel handles a request inside send(), so the
- * answer is already there when recv() asks. An address costs tens of microseconds this way; `ip` costs 2 ms and a fork.
+ * Lists and changes devices, addresses and routes over one netlink route socket that stays open. The calls are
+ * synchronous: the kernel handles a request inside send(), so the answer is ready when recv() is called. Adding an
+ * address takes tens of microseconds this way, against about 2 ms with the `ip` command.
  */
 import type { AddressFamily, NetworkAddress, NetworkLink, NetworkRoute } from '../../../resource-agents/context.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -13,24 +14,27 @@ const { messageType, requestFlag } = messages;
 const NETLINK_ROUTE = 0;
 const SOL_SOCKET = 1;
 const SO_RCVTIMEO = 20;
-/** `struct sockaddr_nl` of the kernel: family, and zeros. */
+/** The kernel's `struct sockaddr_nl`: the family, followed by zeros. */
 const kernel = new Uint8Array(12);
 kernel.set(new Uint8Array(new Uint16Array([linux.AF_NETLINK]).buffer));
-/** Larger than the kernel's own dump buffer (32 KiB since Linux 4.14), so that no message is cut. */
+/** The buffer is larger than the kernel's dump buffer (32 KiB since Linux 4.14), so that no message is truncated. */
 const receiveSize = 65_536;
-/** The kernel answers inside send(); this only keeps a broken kernel from hanging the host. */
+/** The kernel answers inside send(). This timeout only keeps a kernel fault from hanging the process. */
 const answerLimitSeconds = 1n;
-/** Bounds one dump: more datagrams than any node with a sane number of addresses needs. */
+/** The limit on datagrams per answer, far above what a real node needs. */
 const maximumDatagrams = 4096;
 
 export interface RouteSocket {
   links(): Result<readonly NetworkLink[]>;
-  /** The same devices with what is known of their cables. */
+  /** Lists the same devices as `links`, with their carrier and stacking. */
   devices(): Result<readonly NetworkDevice[]>;
   addresses(): Result<readonly NetworkAddress[]>;
-  /** Problem `netlink-refused` with reason `EFBIG`: there are more than `limit`. The socket is of no use after that. */
+  /**
+   * Fails with `netlink-refused` and the reason `EFBIG` if there are more than `limit` routes. The socket is unusable
+   * afterwards.
+   */
   routes(family: AddressFamily, limit?: number, table?: number): Result<readonly NetworkRoute[]>;
-  /** As `NetworkTools` has them. */
+  /** This and the following methods behave as those of `NetworkTools`. */
   sourceRoutes(family: AddressFamily): Result<readonly NetworkRoute[]>;
   setSourceRoute(route: NetworkRoute): Result<void>;
   deleteSourceRoute(route: NetworkRoute): Result<'deleted' | 'absent'>;
@@ -121,7 +125,7 @@ interface SocketState {
   sequence: number;
 }
 
-/** Undefined, or the name of the error. */
+/** Sends a request and waits for its acknowledgement. Returns the name of the error, or undefined on success. */
 function requestWithAck(socket: SocketState, type: number, flags: number, body: Uint8Array): string | undefined {
   const unsent = request(socket, type, requestFlag.request | requestFlag.acknowledge | flags, body);
   if (unsent !== undefined) return unsent;
@@ -134,7 +138,10 @@ function requestWithAck(socket: SocketState, type: number, flags: number, body: 
   return 'EAGAIN';
 }
 
-/** NLM_F_DUMP_INTR: something changed while the kernel was counting, and what was there all the time may be missing. */
+/**
+ * NLM_F_DUMP_INTR: the table changed during the dump, so even unchanged entries may be missing. The dump is then
+ * repeated.
+ */
 const dumpInterrupted = 0x10;
 const dumpAttempts = 5;
 
@@ -175,7 +182,7 @@ function dumpOnce<Item>(
   return refused('list', 'EAGAIN');
 }
 
-/** An answer to an earlier request that was given up must not be taken for this one's. */
+/** Tells the answer to the current request from a late answer to an abandoned one. */
 function isAnswer(socket: SocketState, message: messages.NetlinkMessage): boolean {
   return message.sequence === socket.sequence;
 }

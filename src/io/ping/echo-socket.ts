@@ -1,7 +1,8 @@
 /**
- * One socket a family for all echoes. Where net.ipv4.ping_group_range allows it, a ping socket of the kernel (it needs no
- * privilege and shows us nothing but our own answers); else a raw one, with a filter so that the kernel drops everything
- * but echo replies that carry our identifier.
+ * Opens the socket over which `ping.ts` sends all echo requests of one address family and receives the replies. If
+ * net.ipv4.ping_group_range allows it, this is a kernel ping socket, which needs no privilege and delivers only its own
+ * replies. Otherwise it is a raw socket with a BPF filter, so that the kernel drops everything except echo replies with
+ * this process's identifier.
  */
 
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -13,14 +14,14 @@ import { decodeReply, type Echo, encodeRequest, type Family, replyType } from '.
 import { decodeSource, encodeTarget, type TargetAddress, targetAddress } from './target-address.ts';
 
 export interface EchoSocket {
-  /** False: the kernel would not send it (no route, no address on the device). */
+  /** Returns false if the kernel refused to send, for example without a route. */
   send(address: TargetAddress, sequence: number, payload: Uint8Array): boolean;
-  /** Tells at once of what has arrived and the event loop has not come to yet, at most of `limit`. */
+  /** Reads up to `limit` waiting replies now, without waiting for the event loop. */
   read(limit: number): void;
   close(): void;
 }
 
-/** `source`: address bytes. */
+/** `source` holds the bytes of the sender's address. */
 export type ReplyHandler = (source: Uint8Array, echo: Echo) => void;
 
 const IPPROTO_ICMP = 1;
@@ -62,15 +63,15 @@ function echoSocket(
   const from = new Uint8Array(28);
   const handlePacket = (bytes: Uint8Array, source: Uint8Array | undefined): void => {
     const echo = decodeReply(family, bytes, kind === 'raw' && family === 4);
-    // A ping socket has an identifier that the kernel chose, and sees no other.
+    // A ping socket's identifier is chosen and checked by the kernel.
     if (echo === undefined || source === undefined || (kind === 'raw' && echo.identifier !== identifier)) return;
     onReply(source, echo);
   };
-  // Where it cannot be watched, answers are read with the next question.
+  // If the event loop cannot watch the socket, replies are read when the next request is sent.
   const watched = watchSocket(native, fd);
   const watcher = watched.ok ? watched.value.watcher : undefined;
   watcher?.on('message', (bytes, { address }) => handlePacket(bytes, targetAddress(address.replace(/%.*/, ''))?.bytes));
-  // An error is no answer.
+  // A socket error simply means that there is no reply.
   watcher?.on('error', () => undefined);
   return {
     send(address, sequence, payload) {
@@ -96,12 +97,15 @@ const loadByte = 0x30;
 const loadHalf = 0x28;
 const loadByteAtIndex = 0x50;
 const loadHalfAtIndex = 0x48;
-/** X = four times the low half of the byte: the length of an IPv4 header. */
+/** Sets register X to four times the low nibble of the byte, which is the length of the IPv4 header. */
 const indexFromHeaderLength = 0xb1;
 const jumpIfEqual = 0x15;
 const returnValue = 0x06;
 
-/** Packets of a raw IPv4 socket begin with the IPv4 header, those of a raw ICMPv6 socket with the message itself. */
+/**
+ * Returns the BPF program that accepts only echo replies with `identifier`. A raw IPv4 socket sees the IPv4 header
+ * first; a raw ICMPv6 socket sees only the message.
+ */
 function replyFilter(family: Family, identifier: number): Instruction[] {
   const instruction = (code: number, value: number): Instruction => ({ code, ifTrue: 0, ifFalse: 0, value });
   const [first, byte, half] =

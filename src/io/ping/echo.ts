@@ -1,4 +1,7 @@
-/** ICMP echo (RFC 792) and ICMPv6 echo (RFC 4443 section 4) as bytes. */
+/**
+ * Encodes ICMP echo requests and decodes echo replies, for IPv4 (RFC 792) and IPv6 (RFC 4443 section 4).
+ * `echo-socket.ts` uses it to check whether ping nodes are reachable.
+ */
 import { internetChecksum } from '../raw-socket/frames.ts';
 
 export type Family = 4 | 6;
@@ -13,7 +16,7 @@ const headerBytes = 8;
 const requestType: Readonly<Record<Family, number>> = { 4: 8, 6: 128 };
 export const replyType: Readonly<Record<Family, number>> = { 4: 0, 6: 129 };
 
-/** The kernel fills in the checksum of ICMPv6, which covers addresses that are not known here. */
+/** For ICMPv6 the kernel fills in the checksum, because it covers addresses that are not known here. */
 export function encodeRequest(family: Family, { identifier, sequence, payload }: Echo): Uint8Array {
   const bytes = new Uint8Array(headerBytes + payload.length);
   const view = new DataView(bytes.buffer);
@@ -25,7 +28,10 @@ export function encodeRequest(family: Family, { identifier, sequence, payload }:
   return bytes;
 }
 
-/** `withHeader`: an IPv4 header comes first, as raw sockets deliver it. Undefined: not an echo reply. */
+/**
+ * Returns undefined if the packet is not an echo reply. `withHeader` means that it begins with an IPv4 header, as on a
+ * raw socket.
+ */
 export function decodeReply(family: Family, bytes: Uint8Array, withHeader: boolean): Echo | undefined {
   const start = withHeader ? ((bytes[0] ?? 0) & 15) * 4 : 0;
   if (bytes.length < start + headerBytes || bytes[start] !== replyType[family]) return undefined;

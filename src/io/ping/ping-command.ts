@@ -1,6 +1,9 @@
 /**
- * Where no socket can be had: the `ping` command (`ping6` for IPv6, where there is one), a process for each question. At
- * most one for each address at a time, so that what does not answer costs no more than what does.
+ * The fallback of `ping.ts` for when no ICMP socket can be opened: it runs the `ping` command for each request, and for
+ * IPv6 tries `ping6` first. At most one process runs per address, so an unreachable address does not pile up processes.
+ *
+ * It uses `node:child_process` and not execa, because the real-time daemon starts these processes continually and must
+ * not stall to load a library.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { PingTarget } from '../../core/config/configuration.ts';
@@ -10,7 +13,7 @@ export interface PingCommand {
   close(): void;
 }
 
-/** So long one of them may wait for its answer. Not every ping has an option for that. */
+/** The process is killed after this time, because not every `ping` has a timeout option. */
 const waitMs = 2000;
 
 export function createPingCommand(): PingCommand {

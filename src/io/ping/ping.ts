@@ -1,6 +1,8 @@
 /**
- * The ping port: echo requests without a process for each. Every question carries a random token, and only an answer
- * with that token, from the address that was asked, counts: nobody who does not see the question can answer it.
+ * Implements the `Ping` port, with which the daemon checks that ping nodes such as a router are reachable. It sends
+ * ICMP echo requests over one socket per address family, and falls back to the `ping` command. Each request carries a
+ * random token. Only a reply with that token from the target's address counts, so a reply cannot be forged without
+ * seeing the request.
  */
 import { randomBytes, randomInt } from 'node:crypto';
 import type { Problem } from '../../core/base/result.ts';
@@ -25,16 +27,16 @@ interface EchoRequest {
 }
 
 const tokenBytes = 16;
-/** Beyond that the oldest will not be answered any more. */
+/** The limit on outstanding requests. Beyond it, the oldest is forgotten. */
 const requestsMax = 1024;
-/** More than can be waiting for as many questions. */
+/** The limit on replies read in one go. It exceeds the number of outstanding requests. */
 const readsMax = 2048;
 
 export function createPing(options: PingOptions = {}): Ping {
   const native = 'native' in options ? options.native : libc();
   const command = options.command ?? createPingCommand();
   const identifier = randomInt(0x10000);
-  /** Undefined: none could be had. */
+  /** The socket of each family. The value is undefined if it could not be opened. */
   const sockets = new Map<Family, EchoSocket | undefined>();
   const requests = new Map<number, EchoRequest>();
   let handlers: PingHandlers | undefined;
@@ -43,7 +45,7 @@ export function createPing(options: PingOptions = {}): Ping {
 
   function onReply(source: Uint8Array, echo: Echo): void {
     const request = requests.get(echo.sequence);
-    // Addresses of the two families differ in length.
+    // The comparison also tells the families apart, because their addresses differ in length.
     if (request === undefined || !equalBytes(request.address.bytes, source)) return;
     if (!equalBytes(request.token, echo.payload)) return;
     requests.delete(echo.sequence);
@@ -59,7 +61,7 @@ export function createPing(options: PingOptions = {}): Ping {
     if (!socket.send(address, sequence, token)) requests.delete(sequence);
   }
 
-  /** Once for each family, when the first address of it is known. */
+  /** Opens the family's socket on first use. Returns a problem if the `ping` command must be used instead. */
   function openFor(family: Family): Problem | undefined {
     if (sockets.has(family)) return undefined;
     const opened = native === undefined ? undefined : openEchoSocket(native, family, identifier, onReply);
@@ -80,7 +82,7 @@ export function createPing(options: PingOptions = {}): Ping {
       for (const target of targets) {
         const address = targetAddress(target.address);
         if (address === undefined) continue;
-        // A reload may bring the first address of a family.
+        // A reload may add the first target of a family.
         const problem = openFor(target.family);
         if (problem !== undefined) handlers.problem?.(problem);
         const socket = sockets.get(target.family);

@@ -1,4 +1,7 @@
-/** Addresses of ping nodes as the kernel takes and gives them (`struct sockaddr_in`, `struct sockaddr_in6`). */
+/**
+ * Converts the addresses of ping nodes between text and the socket address structures of the kernel (`struct
+ * sockaddr_in` and `struct sockaddr_in6`), for `echo-socket.ts`.
+ */
 import { readFileSync } from 'node:fs';
 import ipaddr from 'ipaddr.js';
 import { linux, littleEndian } from '../system/libc.ts';
@@ -6,13 +9,13 @@ import type { Family } from './echo.ts';
 
 export interface TargetAddress {
   readonly family: Family;
-  /** Four or sixteen. */
+  /** Four bytes for IPv4, sixteen for IPv6. */
   readonly bytes: Uint8Array;
-  /** Number of the device behind the `%`; an address that exists on every device needs one. */
+  /** The index of the device after the `%`. A link-local IPv6 address needs one. */
   readonly scope?: number;
 }
 
-/** Undefined: no address, a name that nobody has looked up. */
+/** Returns undefined if the text is not an IP address, for example an unresolved host name. */
 export function targetAddress(text: string): TargetAddress | undefined {
   if (!ipaddr.isValid(text)) return undefined;
   const [address = '', device] = text.split('%');
@@ -34,7 +37,10 @@ export function decodeSource(family: Family, address: Uint8Array): Uint8Array {
   return family === 4 ? address.slice(4, 8) : address.slice(8, 24);
 }
 
-/** From the list of this network namespace: address, number in hexadecimal, prefix, scope, flags, name. */
+/**
+ * Looks a device up in /proc/net/if_inet6, whose columns are address, index in hexadecimal, prefix, scope, flags and
+ * name.
+ */
 function deviceIndex(name: string): number | undefined {
   try {
     const lines = readFileSync('/proc/net/if_inet6', 'latin1').split('\n');

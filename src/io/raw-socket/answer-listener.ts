@@ -1,6 +1,7 @@
 /**
- * Hears what the network answers to address probes: ARP frames of every device, or ICMPv6 neighbour advertisements.
- * One socket a family, shared by all probes under way. Between probes the kernel keeps a small buffer and drops the rest.
+ * Receives the answers to address probes, by which the built-in address agents detect that another machine already uses
+ * an address. It reads ARP frames for IPv4 and neighbour advertisements for IPv6. All probes of one family share one
+ * socket. The socket is read only during probes; in between, the kernel fills a small buffer and drops the rest.
  */
 
 import type { AddressFamily, ConflictWatch, NetworkLink } from '../../../resource-agents/context.ts';
@@ -9,7 +10,10 @@ import { intBytes, type Libc, linux, littleEndian } from '../system/libc.ts';
 import { advertiserOf, arpSenderProbing, arpSenderUsing, equalBytes, etherType, hardwareText } from './frames.ts';
 
 export interface AnswerListener {
-  /** Call before the probe is sent. `own`: hardware addresses of this machine, whose answers do not count. */
+  /**
+   * Must be called before the probe is sent. Answers from `localHardware`, this machine's own hardware addresses, are
+   * ignored.
+   */
   watch(link: NetworkLink, address: Uint8Array, localHardware: readonly Uint8Array[]): ConflictWatch;
 }
 
@@ -20,14 +24,14 @@ const ICMPV6_FILTER = 1;
 const NEIGHBOUR_ADVERTISEMENT = 136;
 const receiveBufferSize = 65_536;
 const maximumFrame = 2048;
-/** Bounds one look: more frames than the receive buffer can hold. */
+/** The limit on frames per read, which is more than the receive buffer holds. */
 const maximumFramesPerRead = 1024;
-/** Bounds those whose owner never looked again; the oldest goes. */
+/** The limit on watchers, in case some are never closed. Beyond it, the oldest is dropped. */
 const maximumWatchers = 256;
 
 interface Watcher {
   readonly index: number;
-  /** Of the device on which is asked. */
+  /** The hardware address of the device that sends the probe. */
   readonly hardware: Uint8Array;
   readonly address: Uint8Array;
   readonly localHardware: readonly Uint8Array[];
@@ -42,7 +46,7 @@ export function openListener(system: Libc, family: AddressFamily): AnswerListene
   const from = new Uint8Array(28);
   const fromSize = new Uint8Array(4);
 
-  /** Reads what has arrived, without waiting, and shows each frame to every watcher. */
+  /** Reads the waiting frames without blocking, and checks each against every watcher. */
   const readPending = (): void => {
     for (let count = 0; count < maximumFramesPerRead; count += 1) {
       fromSize.set(intBytes(from.length));
@@ -77,7 +81,8 @@ export function openListener(system: Libc, family: AddressFamily): AnswerListene
 }
 
 function checkFrame(watcher: Watcher, family: AddressFamily, frame: Uint8Array, from: Uint8Array): void {
-  // `struct sockaddr_ll`: device index at 4. An advertisement comes from the address itself, whose scope names no device.
+  // An ARP frame must come from the probed device, whose index is at offset 4 of `struct sockaddr_ll`. The source
+  // address of an IPv6 advertisement does not name a device.
   const sameDevice = family === 'ipv6' || new DataView(from.buffer).getInt32(4, littleEndian) === watcher.index;
   if (!sameDevice) return;
   const sender =
@@ -88,7 +93,10 @@ function checkFrame(watcher: Watcher, family: AddressFamily, frame: Uint8Array, 
   watcher.conflictWith ??= hardwareText(sender);
 }
 
-/** Of two that ask for one address at the same moment the lower hardware address gets it: else neither would. */
+/**
+ * If two machines probe for one address at the same time, the lower hardware address wins. Otherwise both would back
+ * off.
+ */
 function winningProber({ address, hardware }: Watcher, frame: Uint8Array): Uint8Array | undefined {
   const prober = arpSenderProbing(frame, address);
   return prober !== undefined && hardwareText(prober) < hardwareText(hardware) ? prober : undefined;
@@ -126,7 +134,7 @@ function limitBuffer(system: Libc, descriptor: number): void {
 
 function firstOf(watchers: ReadonlySet<Watcher>): Watcher {
   const [first] = watchers;
-  assert(first !== undefined, 'a set over its limit is not empty');
+  assert(first !== undefined, 'a set that exceeds its limit cannot be empty');
   return first;
 }
 

@@ -1,6 +1,7 @@
 /**
- * Ethernet frames by which an address tells the network where it lives, and by which one asks whether it is in use:
- * ARP (RFC 826, RFC 5227) for IPv4, neighbour discovery (RFC 4861, RFC 4862) for IPv6. Pure bytes.
+ * Builds and parses the Ethernet frames that the built-in address agents use. An announcement updates the neighbours'
+ * caches after an address has moved, and a probe asks whether an address is in use. IPv4 uses ARP (RFC 826, RFC 5227),
+ * and IPv6 uses neighbour discovery (RFC 4861, RFC 4862). The functions are pure.
  */
 export const etherType = { arp: 0x0806, ipv6: 0x86dd } as const;
 
@@ -16,8 +17,8 @@ const unspecified = new Uint8Array(16);
 const allNodes = Uint8Array.of(0xff, 0x02, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1);
 
 /**
- * Both forms: some switches and hosts learn only from requests, some only from replies. RFC 5227 section 3 asks for
- * the request form with an empty target hardware address.
+ * Builds a gratuitous ARP frame. Both forms are needed, because some switches and hosts learn only from requests and
+ * others only from replies. RFC 5227 section 3 specifies the request form with an empty target hardware address.
  */
 export function gratuitousArp(form: 'request' | 'reply', hardware: Uint8Array, address: Uint8Array): Uint8Array {
   const operation = form === 'request' ? 1 : 2;
@@ -25,21 +26,24 @@ export function gratuitousArp(form: 'request' | 'reply', hardware: Uint8Array, a
   return arp(operation, hardware, address, target, address);
 }
 
-/** RFC 5227 2.1.1: the sender address is empty, so that nobody's cache changes. */
+/** Builds an ARP probe (RFC 5227 2.1.1). Its sender address is zero, so that no cache is changed. */
 export function arpProbe(hardware: Uint8Array, address: Uint8Array): Uint8Array {
   return arp(1, hardware, new Uint8Array(4), new Uint8Array(6), address);
 }
 
-/** The hardware address in a frame that says that its sender uses, or also wants, `address`; else undefined. */
+/** Returns the sender's hardware address if the frame is an ARP packet whose sender uses `address`. */
 export function arpSenderUsing(frame: Uint8Array, address: Uint8Array): Uint8Array | undefined {
   if (frame.length < ethernetHeader + arpSize || uint16At(frame, 12) !== etherType.arp) return undefined;
   const body = frame.subarray(ethernetHeader);
-  // Ethernet and IPv4, six and four bytes.
+  // The packet must be for Ethernet and IPv4, with addresses of six and four bytes.
   if (uint16At(body, 0) !== 1 || uint16At(body, 2) !== 0x0800 || body[4] !== 6 || body[5] !== 4) return undefined;
   return equalBytes(body.subarray(14, 18), address) ? body.slice(8, 14) : undefined;
 }
 
-/** The hardware address of somebody who asks for `address` because he is about to use it himself (RFC 5227 2.1.1). */
+/**
+ * Returns the sender's hardware address if the frame is an ARP probe for `address`, which the sender is about to use
+ * (RFC 5227 2.1.1).
+ */
 export function arpSenderProbing(frame: Uint8Array, address: Uint8Array): Uint8Array | undefined {
   if (arpSenderUsing(frame, new Uint8Array(4)) === undefined) return undefined;
   const body = frame.subarray(ethernetHeader);
@@ -47,8 +51,9 @@ export function arpSenderProbing(frame: Uint8Array, address: Uint8Array): Uint8A
 }
 
 /**
- * RFC 4861 7.2.6: to all nodes, override set, so that caches that point elsewhere change. `router` must be true on a device
- * that forwards: hosts drop a default router whose advertisement says that it is none (7.2.5).
+ * Builds an advertisement to all nodes with the override flag, which updates existing cache entries (RFC 4861 7.2.6).
+ * `router` must be true on a device that forwards, because hosts drop a default router that advertises itself without
+ * that flag (7.2.5).
  */
 export function unsolicitedAdvertisement(hardware: Uint8Array, address: Uint8Array, router = false): Uint8Array {
   const message = new Uint8Array(32);
@@ -61,7 +66,10 @@ export function unsolicitedAdvertisement(hardware: Uint8Array, address: Uint8Arr
   return icmpv6(hardware, address, allNodes, message);
 }
 
-/** RFC 4862 5.4.2: as in duplicate address detection, from nobody to the address's solicited-node group. */
+/**
+ * Builds a solicitation from the unspecified address to the solicited-node group, as in duplicate address detection
+ * (RFC 4862 5.4.2).
+ */
 export function neighbourProbe(hardware: Uint8Array, address: Uint8Array): Uint8Array {
   const message = new Uint8Array(24);
   message[0] = NEIGHBOUR_SOLICITATION;
@@ -70,7 +78,10 @@ export function neighbourProbe(hardware: Uint8Array, address: Uint8Array): Uint8
   return icmpv6(hardware, unspecified, group, message);
 }
 
-/** An ICMPv6 message (no IPv6 header): the hardware address of the node that advertises `address`, else undefined. */
+/**
+ * Takes an ICMPv6 message without its IPv6 header. If it advertises `address`, returns the advertised hardware address,
+ * or zeros if it has none.
+ */
 export function advertiserOf(message: Uint8Array, address: Uint8Array): Uint8Array | undefined {
   if (message.length < 24 || message[0] !== NEIGHBOUR_ADVERTISEMENT) return undefined;
   if (!equalBytes(message.subarray(8, 24), address)) return undefined;
@@ -83,7 +94,7 @@ export function advertiserOf(message: Uint8Array, address: Uint8Array): Uint8Arr
   return new Uint8Array(6);
 }
 
-/** RFC 1071. */
+/** Computes the Internet checksum of RFC 1071. */
 export function internetChecksum(bytes: Uint8Array): number {
   let sum = 0;
   for (let offset = 0; offset < bytes.length; offset += 2)
@@ -119,9 +130,9 @@ function arp(
 
 function icmpv6(hardware: Uint8Array, source: Uint8Array, destination: Uint8Array, message: Uint8Array): Uint8Array {
   const frame = new Uint8Array(ethernetHeader + ipv6Header + message.length);
-  // RFC 2464 section 7: 33:33 and the last four bytes of the group.
+  // The multicast hardware address is 33:33 followed by the last four bytes of the group (RFC 2464 section 7).
   ethernet(frame, Uint8Array.of(0x33, 0x33, ...destination.subarray(12, 16)), hardware, etherType.ipv6);
-  // Hop limit 255: neighbour discovery is dropped when it may have come through a router.
+  // The hop limit must be 255. Receivers drop neighbour discovery packets that may have passed a router.
   frame.set([0x60, 0, 0, 0, message.length >> 8, message.length & 0xff, ICMPV6, 255], ethernetHeader);
   frame.set(source, ethernetHeader + 8);
   frame.set(destination, ethernetHeader + 24);
@@ -132,7 +143,7 @@ function icmpv6(hardware: Uint8Array, source: Uint8Array, destination: Uint8Arra
   return frame;
 }
 
-/** RFC 8200 section 8.1. */
+/** Prepends the pseudo-header that the checksum covers (RFC 8200 section 8.1). */
 function pseudoHeaderAnd(source: Uint8Array, destination: Uint8Array, message: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(40 + message.length);
   bytes.set(source, 0);

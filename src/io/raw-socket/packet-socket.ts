@@ -1,7 +1,7 @@
 /**
- * Raw sockets that send announcements and probes and hear the answers (packet(7), icmp6 raw sockets of ipv6(7)).
- * All stay open until the process ends: closing a packet socket waits for the kernel's grace period (16 ms measured),
- * which would be paid in the middle of a takeover. Reads never block; whoever waits asks again by timer.
+ * Sends address announcements and conflict probes over raw sockets (packet(7)), for the built-in address agents. The
+ * sockets stay open until the process ends, because closing a packet socket waits for a kernel grace period (16 ms
+ * measured), which would delay a takeover. Reads never block, so the agent polls for answers.
  */
 import { readFileSync } from 'node:fs';
 import type { AddressFamily, ConflictWatch, NetworkLink } from '../../../resource-agents/context.ts';
@@ -12,7 +12,10 @@ import * as frames from './frames.ts';
 
 export interface PacketSockets {
   announce(link: NetworkLink, family: AddressFamily, address: Uint8Array): Result<void>;
-  /** `own`: hardware addresses of this machine, whose answers do not count. */
+  /**
+   * Sends a probe, and returns a watch for answers, or undefined if the device cannot be probed. Answers from
+   * `localHardware` are ignored.
+   */
   probe(
     link: NetworkLink,
     family: AddressFamily,
@@ -22,7 +25,7 @@ export interface PacketSockets {
 }
 
 export function openPacketSockets(system: Libc): Result<PacketSockets> {
-  // Protocol 0: this one only sends.
+  // With protocol 0 the socket receives nothing.
   const type = linux.SOCK_RAW | linux.SOCK_NONBLOCK | linux.SOCK_CLOEXEC;
   const sender = system.socket(linux.AF_PACKET, type, 0);
   if (sender < 0) return failure('raw-socket-unavailable', { reason: system.lastError() });
@@ -59,7 +62,9 @@ export function openPacketSockets(system: Libc): Result<PacketSockets> {
   });
 }
 
-/** Then the neighbours may have this machine as a router, and must go on thinking so. */
+/**
+ * If the device forwards, neighbours may use this machine as a router, and the advertisement must keep the router flag.
+ */
 function forwardsIPv6({ name }: NetworkLink): boolean {
   try {
     return readFileSync(`/proc/sys/net/ipv6/conf/${name}/forwarding`, 'latin1').trim() !== '0';
@@ -68,7 +73,7 @@ function forwardsIPv6({ name }: NetworkLink): boolean {
   }
 }
 
-/** `struct sockaddr_ll` for a complete Ethernet frame. */
+/** Encodes the `struct sockaddr_ll` for sending a complete Ethernet frame. */
 function linkLayerAddress(index: number, frame: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(20);
   const view = new DataView(bytes.buffer);

@@ -1,4 +1,7 @@
-/** The network port over serial lines. One that cannot be opened, or is pulled out, is tried again every second. */
+/**
+ * Implements the daemon's `Network` port for the `serial` links of ha.cf, which carry keepalives over null-modem
+ * cables. A line that cannot be opened or has been unplugged is retried every second.
+ */
 import { assert } from '../../core/base/assert.ts';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
 import type { LinkId } from '../../core/base/types.ts';
@@ -56,7 +59,7 @@ export function createSerialNetwork(links: readonly SerialLink[], options: Netwo
 
   return {
     async open(newHandlers): Promise<Result<readonly LinkWarning[]>> {
-      assert(handlers === undefined, 'a network is opened once');
+      assert(handlers === undefined, 'a network may be opened only once');
       handlers = newHandlers;
       for (const link of links)
         lines.set(link.id, { link, health: createLinkHealth(link.id, options.nowUs, newHandlers), port: undefined });

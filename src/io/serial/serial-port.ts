@@ -1,6 +1,7 @@
 /**
- * One open serial line. What is said must not wait for the line (a keepalive in a long queue says nothing about now),
- * so at most one second's worth of bytes is ever on its way; what comes beyond that is lost, and counted as such.
+ * Sends and receives frames on one open serial line, for the daemon and the guardian. A keepalive that has waited in a
+ * long queue proves nothing about the present. So at most one second's worth of bytes is queued, and further frames are
+ * dropped with an error.
  */
 import { readSync, writeSync } from 'node:fs';
 import { ReadStream } from 'node:tty';
@@ -11,33 +12,33 @@ import type { Libc } from '../system/libc.ts';
 import { lockTty, openTty, unlockTty, waitingOutput } from './tty.ts';
 
 export interface SerialPortHandlers {
-  /** A frame of the line, start to end line. */
+  /** Called with each complete frame, from its start line to its end line. */
   frame(bytes: Uint8Array): void;
-  /** The line is gone (pulled out, hung up); the port is closed already. */
+  /** Called when the line is gone, for example unplugged. The port is already closed. */
   broken(problem: Problem): void;
 }
 
 export interface SerialPort {
-  /** `undefined` when the frame is on its way, else the name of the error; the frame is lost then. */
+  /** Returns undefined if the frame was queued. Otherwise it is lost, and the name of the error is returned. */
   send(frame: Uint8Array): string | undefined;
-  /** Hands over what has arrived. */
+  /** Delivers the frames that have arrived, without waiting for the event loop. */
   drain(): void;
   close(): void;
 }
 
 const bitsPerByte = 10;
-/** One frame goes out on an idle line however slow it is, up to this size. */
+/** On an idle line one frame up to this size is sent, even if that takes longer than a second. */
 const largestFrameBytes = 16_384;
 const readBytes = 4096;
-/** No more can have been waiting: the kernel keeps a page or two for each line. */
+/** The limit on reads per drain. The kernel buffers only a page or two for each line. */
 const maximumReads = 64;
 
-/** Problem codes: serial-open-failed, serial-in-use. */
+/** Fails with the problem code `serial-open-failed` or `serial-in-use`. */
 export function openSerialPort(native: Libc, link: SerialLink, handlers: SerialPortHandlers): Result<SerialPort> {
   const opened = openTty(native, link.device, link.baud);
   if (!opened.ok) return opened;
   const fd = opened.value;
-  // The stream opens the line once more and keeps the number, so the claim comes after it.
+  // The stream reopens the line under the same descriptor number, so the lock is taken afterwards.
   const stream = new ReadStream(fd);
   if (!lockTty(native, fd)) {
     stream.destroy();
@@ -86,7 +87,7 @@ class OpenPort implements SerialPort {
         if (length <= 0) return;
         this.#take(buffer.subarray(0, length));
       } catch {
-        // Empty; a line that is gone is noticed by the stream.
+        // Nothing is waiting. If the line is gone, the stream reports that.
         return;
       }
     }
@@ -107,7 +108,7 @@ class OpenPort implements SerialPort {
     }
   }
 
-  /** What the kernel does not take now is tried again when the line should have made room. */
+  /** Writes as much as the kernel accepts, and retries the rest when the line should have sent that much. */
   #write(): string | undefined {
     try {
       this.#unwritten = this.#unwritten.subarray(writeSync(this.#fd, this.#unwritten));

@@ -1,7 +1,14 @@
-/** A value that doubles with each setback, up to a limit, and starts again after a quiet period. */
+/**
+ * An exponential backoff: a value that doubles with each failure up to a limit, and is reset after a period without
+ * failures. The daemon uses it for the pause before it restarts the agent host or the planner, and to extend their
+ * limits for a hang.
+ */
 export interface Backoff {
   recordFailure(): void;
-  /** `first` after the first setback, and twice as much after each further one. It is `none` without a recent setback. */
+  /**
+   * Returns `first` after the first counted failure, and twice as much after each further one, up to `most`. Without a
+   * recent failure it returns `none`.
+   */
   value(): number;
 }
 
@@ -9,7 +16,7 @@ export interface BackoffOptions {
   readonly none: number;
   readonly first: number;
   readonly most: number;
-  /** So many setbacks in a row are not counted. */
+  /** This many consecutive failures are not counted. */
   readonly free?: number;
   readonly quietMs: number;
 }

@@ -1,7 +1,7 @@
 /**
- * The real clock: CLOCK_BOOTTIME, which runs on while the machine is suspended, so that a node that slept past its
- * deadtime notices the gap in its own sending (docs/internals/architecture.md, "Stalls and crashes"). One reading
- * takes 0.07 microseconds.
+ * Implements the `Clock` port with CLOCK_BOOTTIME. That clock keeps running while the machine is suspended, so a node
+ * that slept past its deadtime notices the gap in its own keepalives (docs/internals/architecture.md, "Stalls and
+ * crashes"). One reading takes 0.07 microseconds.
  */
 
 import { usPerSecond } from '../../core/base/types.ts';
@@ -10,13 +10,13 @@ import { type Libc, libc, linux, littleEndian } from './libc.ts';
 
 export interface SystemClock extends Clock {
   /**
-   * `monotonic` when native calls are missing: time stands still during suspend then, and a node that wakes up does
-   * not notice by this clock that it slept.
+   * `monotonic` if native calls are unavailable. That clock stops during suspend, so it does not reveal that the node
+   * has slept.
    */
   readonly source: 'boottime' | 'monotonic';
 }
 
-/** `native` is only for tests; `null` stands for a platform without native calls. */
+/** Tests pass `null` for `native` to simulate a platform without native calls. */
 export function createClock(native: Libc | null = libc() ?? null): SystemClock {
   const nowUs = (native === null ? undefined : bootTimeReader(native)) ?? monotonicUs;
   return {
@@ -36,7 +36,7 @@ function bootTimeReader(native: Libc): (() => number) | undefined {
   };
 }
 
-/** Reads the low 32 bits of each `long`: an uptime stays below 2^31 seconds, nanoseconds below 10^9. */
+/** Reads only the low 32 bits of each `long`. An uptime stays below 2^31 seconds, and nanoseconds below 10^9. */
 function fieldReader(timespec: Uint8Array, longBytes: number): { seconds(): number; nanoseconds(): number } {
   const words = new Int32Array(timespec.buffer);
   const wordsPerLong = longBytes / 4;

@@ -1,12 +1,12 @@
 /**
- * The end of a process that must end. `process.exit` first runs the exit handlers of every native library, and that of
- * koffi has been seen to wait there for a lock that nobody gives back: a daemon that had handed everything over, and did
- * not end. So the kernel is told directly. Nothing is flushed: the caller has done that.
+ * Ends the process immediately with _exit(2), for the daemon and the agent host. `process.exit` first runs the exit
+ * handlers of native libraries, and koffi's handler has been seen to deadlock there, leaving a daemon that never
+ * exited. Nothing is flushed, so the caller must do that first.
  */
 import { libc } from './libc.ts';
 
 export function endProcess(code: number): never {
   libc()?.exitNow(code);
-  // Without koffi there is no handler of its to wait in.
+  // Without koffi, its exit handler cannot hang.
   process.exit(code);
 }

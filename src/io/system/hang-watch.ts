@@ -1,7 +1,8 @@
 /**
- * Distinguishes a process that hangs from one that is only slow. Elapsed time alone proves nothing on an overloaded machine, and
- * a replacement would be slower still. So a process that owes an answer is given up only for what the kernel shows of it: it
- * stays stopped, it sleeps although it has work, or it uses CPU time without answering. Waiting for a CPU never counts.
+ * Distinguishes a process that hangs from one that is only slow. The daemon uses it to decide when to replace the agent
+ * host or the planner. Elapsed time alone proves nothing on an overloaded machine, where a replacement would be slower
+ * still. So a process whose answer is overdue is given up only for what the kernel shows: it stays stopped, it sleeps
+ * although it has work, or it uses CPU time without answering. Waiting for a CPU never counts.
  */
 import { type Activity, readActivity, readScheduling } from './scheduling.ts';
 
@@ -22,7 +23,7 @@ export interface ProcessSample {
 export interface HangWatchOptions {
   readonly sample: () => ProcessSample;
   readonly limits: HangLimits;
-  /** Called at each check that finds the last question answered, to ask the next one. */
+  /** Sends the next ping. It is called at each check that finds the previous one answered. */
   readonly ask?: () => void;
   /** Called once for each answer that is overdue by the clock while the process does not hang. */
   readonly slow?: () => void;
@@ -48,7 +49,10 @@ const checksPerLimit = 4;
 /** A slow disk is waited for much longer, because a new process would wait for the same disk. */
 const blockedLimitMs = 60_000;
 
-/** The process owes an answer from now on. Time is counted in checks, so a stall of this process is not held against the other. */
+/**
+ * Starts watching a process. Without `ask`, an answer is expected from now on. Time is counted in checks, so a stall of
+ * this process does not count against the watched one.
+ */
 export function watchForHang({ sample, limits, ask, slow, hangs }: HangWatchOptions): HangWatch {
   const intervalMs = limits.stoppedMs / checksPerLimit;
   let overdue: Overdue | undefined;

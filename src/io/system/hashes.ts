@@ -1,4 +1,8 @@
-/** The system's cryptography for the core: HMAC, HKDF, and the two ciphers of sealed packets. */
+/**
+ * Implements the core's `Hashes` interface with `node:crypto`: HMAC for signed packets, HKDF for key derivation, and
+ * the two ciphers for encrypted packets. The pure core cannot import Node's modules, so the daemon and the guardian
+ * pass this object to it.
+ */
 import { createCipheriv, createDecipheriv, createHmac, createSecretKey, type KeyObject } from 'node:crypto';
 import type { EncryptionMethod } from '../../core/config/configuration.ts';
 import type { Hashes } from '../../core/transport/auth/mac.ts';
@@ -9,9 +13,12 @@ const cipherNames: Readonly<Record<EncryptionMethod, 'aes-256-gcm' | 'chacha20-p
 };
 const tagBytes = 16;
 
-/** Bounded memory of functions: as many as two nodes with a full authkeys need. */
+/** The size limit of each cache, enough for two nodes with a full authkeys file. */
 const rememberedMax = 64;
-/** The first half of HKDF, which depends on the secret alone: garbage under invented salts costs only the second. */
+/**
+ * Caches the first half of HKDF, which depends only on the secret. Forged packets with new salts then cost only the
+ * second half.
+ */
 const extracted = new Map<string, Buffer>();
 const derived = new Map<string, Uint8Array>();
 const secrets = new Map<string, KeyObject>();
@@ -44,19 +51,19 @@ export const nodeHashes: Hashes = {
   },
 };
 
-/** Made ready once: a keepalive is signed a hundred times a second. */
+/** Caches the key object, because up to a hundred keepalives are signed per second. */
 function keyFor(secret: string): KeyObject {
   const known = secrets.get(secret);
   return known ?? remember(secrets, secret, createSecretKey(Buffer.from(secret)));
 }
 
-/** RFC 5869, 2.2, without a salt: as many zeros as the hash is long. */
+/** HKDF-Extract (RFC 5869, 2.2) with the default salt, which is as many zero bytes as the hash is long. */
 function extract(secret: string): Buffer {
   const known = extracted.get(secret);
   return known ?? remember(extracted, secret, createHmac('sha256', Buffer.alloc(32)).update(secret).digest());
 }
 
-/** RFC 5869, 2.3. */
+/** HKDF-Expand (RFC 5869, 2.3). */
 function expand(pseudorandomKey: Buffer, info: Uint8Array, bytes: number): Uint8Array {
   const output = new Uint8Array(bytes);
   let block = Buffer.alloc(0);

@@ -1,30 +1,35 @@
-/** Garbage is collected when nobody waits, so that V8 need not when somebody does. Without `--expose-gc` nothing happens. */
+/**
+ * Runs V8's garbage collector at moments when a pause does no harm, so that V8 need not run it during a failover. The
+ * daemon's long-running processes are started with `--expose-gc` for this. Without that flag, these functions have no
+ * effect.
+ */
 
 export interface Heap {
-  /** What it has taken from the machine. */
+  /** Returns the size of the heap, including its unused part. */
   bytes(): number;
   collect(): void;
 }
 
 const idleMs = 1000;
-/** Less is not worth some 20 ms in which nothing is answered. */
+/** Growth below this is not worth a pause of about 20 ms. */
 const grownBytes = 3 << 20;
 
-/** Holds the process up for 10 to 20 ms. */
+/** Blocks the process for 10 to 20 ms. */
 export const collectGarbage = (): void => void globalThis.gc?.();
 
 const ownHeap: Heap = {
   bytes: () => process.memoryUsage().heapTotal,
   collect() {
-    // Pages that the first one has emptied are given back by the second.
+    // The second collection returns the pages that the first has emptied.
     collectGarbage();
     collectGarbage();
   },
 };
 
 /**
- * For a process that works in bursts and then rests for days: V8 would keep what a burst has left, a fifth of such a process,
- * for another 8 to 16 s. Returns what is to be called with every piece of work.
+ * Shrinks the heap one second after a burst of work, for a process that is then idle for days. V8 would keep that
+ * memory, about a fifth of the process, for another 8 to 16 s. Returns a function that must be called for each piece of
+ * work.
  */
 export function shrinkWhenIdle(heap: Heap = ownHeap): () => void {
   let smallestBytes = heap.bytes();

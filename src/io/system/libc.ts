@@ -1,14 +1,17 @@
 /**
- * The few C library calls that Node does not offer, through koffi: sockets bound to a device, AF_UNIX datagrams, the
- * settings of a serial line, and a clock that counts suspend. A call takes 0.1 to 2 microseconds. koffi is loaded on first
- * use; without it (a platform it has no build for) `libc` returns `undefined` and each adapter says what it cannot do.
+ * Declares the C library calls that Node does not offer, through koffi. The adapters need them for sockets bound to a
+ * device, netlink, raw and Unix datagram sockets, serial line settings, locks, scheduling, and a clock that includes
+ * suspend. A call takes 0.1 to 2 microseconds.
+ *
+ * koffi is loaded on first use. If it has no build for this platform, `libc()` returns undefined, and each adapter
+ * falls back or reports what it cannot do.
  */
 import { endianness } from 'node:os';
 import { getSystemErrorName } from 'node:util';
 import { type Koffi, loadKoffi } from './koffi.ts';
 
 export interface Libc {
-  /** CLOCK_* id and a buffer for `struct timespec`. */
+  /** Takes a CLOCK_* ID and a buffer for `struct timespec`. */
   clockGettime(clockId: number, timespec: Uint8Array): number;
   socket(family: number, type: number, protocol: number): number;
   setsockopt(fd: number, level: number, option: number, value: Uint8Array, length: number): number;
@@ -32,35 +35,37 @@ export interface Libc {
   ): number;
   ioctl(fd: number, request: number, argument: Uint8Array): number;
   close(fd: number): number;
-  /** dup3(2): `to` is from now on what `from` is. */
+  /** dup3(2): makes `to` refer to the same file as `from`. */
   dup3(from: number, to: number, flags: number): number;
   mkfifo(path: string, mode: number): number;
-  /** termios(3), on a buffer of at least `termiosBytes`. `speed` as a number of bits a second. */
+  /** The termios(3) functions. The buffer must be large enough for `struct termios`. */
   tcgetattr(fd: number, termios: Uint8Array): number;
   tcsetattr(fd: number, actions: number, termios: Uint8Array): number;
   cfmakeraw(termios: Uint8Array): void;
   cfsetspeed(termios: Uint8Array, speed: number): number;
-  /** syscall(2) with three arguments: for what the C library has no function for, or one that does more. */
+  /** syscall(2) with three arguments, for calls that the C library lacks or wraps with extra behaviour. */
   syscall(number: number, first: bigint, second: bigint, third: bigint): bigint | number;
-  /** reboot(2). */
   reboot(command: number): number;
-  /** _exit(2): ends the process at once, without the exit handlers of any library. */
+  /** _exit(2): ends the process at once, without running any exit handler. */
   exitNow(code: number): void;
-  /** flock(2): for the lock that only the owner's death releases. */
+  /** flock(2): a lock that the kernel releases when its holder ends. */
   flock(fd: number, operation: number): number;
-  /** sched_setscheduler(2) for one thread; pid 0 is the calling one. */
+  /** sched_setscheduler(2) for one thread. The pid 0 means the calling thread. */
   schedSetscheduler(pid: number, policy: number, parameter: Uint8Array): number;
-  /** Name of the error of the last failed call in this thread: `EAGAIN`, or `errno 523` for one without a name. */
+  /** Returns the error of this thread's last failed call, such as `EAGAIN`, or `errno 523` for one without a name. */
   lastError(): string;
-  /** Where the bytes lie in memory, for structures that hold a pointer. Keep a reference to them until the call is over. */
+  /**
+   * Returns the memory address of the bytes, for structures that hold a pointer. The caller must keep a reference to
+   * them until the call has returned.
+   */
   addressOf(bytes: Uint8Array): bigint;
-  /** `sizeof(long)`: the layout of `struct timespec` depends on it. */
+  /** `sizeof(long)`, on which the layout of structures such as `struct timespec` depends. */
   readonly longBytes: number;
 }
 
 export const littleEndian = endianness() === 'LE';
 
-/** Values of Linux that are the same on every architecture Node is built for. */
+/** Linux constants that are the same on every architecture that Node supports. */
 export const linux = {
   AF_UNIX: 1,
   AF_INET: 2,
@@ -87,7 +92,7 @@ export function libc(): Libc | undefined {
   return loaded;
 }
 
-/** An integer socket option in the machine's byte order. */
+/** Encodes a C `int` in host byte order, for example for a socket option. */
 export function intBytes(value: number): Uint8Array {
   const bytes = new Uint8Array(4);
   new DataView(bytes.buffer).setInt32(0, value, littleEndian);

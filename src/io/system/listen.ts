@@ -1,6 +1,7 @@
 /**
- * Puts sockets for tools in place. Nobody may ever find one with wider rights than it is meant to have, not even for
- * an instant (CVE-2022-2735): the umask is set before the bind, the group only ever added after it.
+ * Prepares the run directory and creates the Unix sockets through which commands reach the daemon and the planner. A
+ * socket must never have wider permissions than intended, not even for an instant (CVE-2022-2735). So the umask is set
+ * before the bind, and the group is added only afterwards.
  */
 import { chmodSync, chownSync, lstatSync, mkdirSync, readdirSync, readFileSync, unlinkSync } from 'node:fs';
 import { createConnection, type Server } from 'node:net';
@@ -9,11 +10,14 @@ import { failure, type Result, success } from '../../core/base/result.ts';
 
 export interface SocketRights {
   readonly mode: number;
-  /** Its members may connect as well, where it exists. */
+  /** Members of this group may connect too, if the group exists. */
   readonly group?: string;
 }
 
-/** Root's (or, without root, our own) directory, 0755. A directory left by another owner is taken over, or refused. */
+/**
+ * Ensures that the directory exists, belongs to this user, and has mode 0755. Root takes over another user's directory;
+ * any other user gets an error.
+ */
 export function prepareRunDirectory(runDir: string): Result<void> {
   const self = process.geteuid?.() ?? 0;
   try {
@@ -34,8 +38,8 @@ export function prepareRunDirectory(runDir: string): Result<void> {
 }
 
 /**
- * Whoever had the directory before may have left a socket that looks like an agent host, or a file that names one. Folders
- * stay: a package of Heartbeat has some of its own there.
+ * Removes the files of other users. A previous owner could have left a socket that poses as the agent host, or a file
+ * that names one. Directories stay, because the Heartbeat package has some there.
  */
 function removeForeign(runDir: string, self: number): void {
   for (const entry of readdirSync(runDir, { withFileTypes: true })) {
@@ -44,7 +48,7 @@ function removeForeign(runDir: string, self: number): void {
   }
 }
 
-/** Removes what a dead daemon left. A socket that somebody still answers on belongs to a living one. */
+/** Removes the socket of a dead daemon. Fails with `already-running` if a process still listens on it. */
 export async function clearStaleSocket(path: string): Promise<Result<void>> {
   try {
     if (!lstatSync(path).isSocket()) return failure('socket-path-taken', { path });
@@ -71,7 +75,7 @@ export async function listenAt(
     server.once('error', (error) => resolve(failure('socket-unusable', { path, error: codeOf(error) })));
   });
   const umask = process.umask(~socket.mode & 0o777);
-  // libuv binds inside this call, so the umask covers exactly the creation of the socket.
+  // libuv binds inside this call, so the umask applies to exactly the creation of the socket.
   server.listen({ path, backlog: 64 });
   process.umask(umask);
   const listening = await outcome;
@@ -79,14 +83,14 @@ export async function listenAt(
   try {
     chownSync(path, process.geteuid?.() ?? 0, groupId);
   } catch (error) {
-    // Not root, or a user namespace that does not know the group (EINVAL): the socket stays the owner's alone, which is
-    // less than meant and never more.
+    // This process is not root, or its user namespace does not map the group (EINVAL). The socket then stays accessible
+    // to its owner only, which is safe.
     if (!['EPERM', 'EINVAL'].includes(codeOf(error))) return failure('socket-unusable', { path, error: codeOf(error) });
   }
   return listening;
 }
 
-/** From /etc/group; `undefined` where the group does not exist. */
+/** Looks a group up in /etc/group. Returns undefined if it does not exist. */
 export function groupIdOf(name: string): number | undefined {
   try {
     const line = readFileSync('/etc/group', 'utf8')
@@ -99,7 +103,10 @@ export function groupIdOf(name: string): number | undefined {
   }
 }
 
-/** A stalled daemon still counts as living: the kernel accepts the connection for it (EAGAIN: its queue is full). */
+/**
+ * Returns whether a process listens on the socket. A stalled daemon counts too: the kernel accepts the connection, or
+ * reports EAGAIN if its queue is full.
+ */
 function answers(path: string): Promise<boolean> {
   return new Promise((resolve) => {
     const probe = createConnection({ path });

@@ -1,9 +1,12 @@
-/** The load average for the `ld` field, which Heartbeat nodes put into every message. Informative only. */
+/**
+ * Reads the machine's load average for the `ld` field, which the daemon puts into its packets as Heartbeat does. The
+ * value is informative, and no decision depends on it.
+ */
 import { readFileSync } from 'node:fs';
 
 const unknownLoad = '0.00 0.00 0.00 0/0 0';
 
-/** First line of /proc/loadavg; procfs answers from memory, so a synchronous read does not wait for a disk. */
+/** Returns the first line of /proc/loadavg. The synchronous read is safe, because procfs never waits for a disk. */
 export function readLoadAverage(file = '/proc/loadavg'): string {
   try {
     const line = readFileSync(file, 'latin1').split('\n', 1)[0]!.trim();

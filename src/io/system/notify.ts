@@ -1,6 +1,6 @@
 /**
- * Tells systemd how the daemon is (sd_notify(3)): READY=1, STATUS=, RELOADING=1, STOPPING=1, WATCHDOG=1. Without
- * NOTIFY_SOCKET in the environment nothing is sent. One message takes about 10 microseconds.
+ * Reports the daemon's state to systemd with the sd_notify(3) protocol: READY=1, STATUS=, RELOADING=1, STOPPING=1 and
+ * WATCHDOG=1. Nothing is sent if NOTIFY_SOCKET is not set. A message takes about 10 microseconds.
  */
 import { openUnixDatagram } from './unix-datagram.ts';
 
@@ -15,7 +15,7 @@ const retriesMax = 20;
 const extendEveryMs = 5000;
 const extensionUs = 90_000_000;
 
-/** `state`: `READY=1\nSTATUS=text`. A service manager too busy to take it now is asked again for two seconds. */
+/** Sends `state`, for example `READY=1\nSTATUS=text`. If systemd's socket is full, it retries for two seconds. */
 export function notifyServiceManager(state: string, environment: NotifyEnvironment = process.env): void {
   const { NOTIFY_SOCKET: path } = environment;
   if (path !== undefined && path !== '') send(path, state, retriesMax);
@@ -34,7 +34,10 @@ export async function withoutStartTimeout<Value>(
   }
 }
 
-/** How often WATCHDOG=1 is due: half the limit (sd_watchdog_enabled(3)); `undefined` when nobody watches this process. */
+/**
+ * Returns the interval for WATCHDOG=1, which is half of systemd's limit (sd_watchdog_enabled(3)). Returns undefined if
+ * systemd does not watch this process.
+ */
 export function watchdogIntervalMs(
   environment: NotifyEnvironment = process.env,
   pid = process.pid,

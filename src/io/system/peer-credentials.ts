@@ -1,7 +1,9 @@
 /**
- * Who is at the other end of a unix socket, as the kernel recorded it at connect (SO_PEERCRED, SO_PEERGROUPS; unix(7)).
- * For the audit line and for `apiauth`, which can only take rights away: what a client may do at most comes from the
- * sockets' modes, never from here, and nothing ever from /proc (CVE-2018-16878).
+ * Reads the credentials of the process at the other end of a Unix socket, as the kernel recorded them at connect
+ * (SO_PEERCRED and SO_PEERGROUPS in unix(7)). "Peer" here is that process, not the other node.
+ *
+ * The daemon uses them for the audit log and for `apiauth`, which can only restrict access. The most that a client may
+ * do is set by the sockets' modes. Credentials are never read from /proc (CVE-2018-16878).
  */
 import type { Socket } from 'node:net';
 import { intBytes, libc, littleEndian } from './libc.ts';
@@ -10,25 +12,25 @@ export interface PeerCredentials {
   readonly pid: number;
   readonly uid: number;
   readonly gid: number;
-  /** Primary and supplementary groups; only the primary one where the kernel does not tell (before Linux 4.13). */
+  /** The primary and supplementary groups. Before Linux 4.13, only the primary group. */
   readonly gids: readonly number[];
 }
 
 const solSocket = 1;
 const soPeercred = 17;
 const soPeergroups = 59;
-/** struct ucred: three 32-bit numbers in the machine's own byte order. */
+/** `struct ucred` has three 32-bit numbers in host byte order. */
 const ucredBytes = 12;
-/** NGROUPS_MAX of linux/limits.h is 65536; nobody is in more than some hundred. */
+/** NGROUPS_MAX is 65536, but real users are in at most a few hundred groups. */
 const groupsMax = 4096;
 
-/** The credentials of the process at the other end of a connected socket. */
+/** Returns the credentials of the process at the other end of a connected socket. */
 export function credentialsOf(socket: Socket): PeerCredentials | undefined {
   const { _handle: handle } = socket as unknown as { readonly _handle?: { readonly fd?: number } };
   return peerCredentials(handle?.fd ?? -1);
 }
 
-/** `undefined` when the kernel or the C library does not answer: the audit line then says "unknown". */
+/** Returns undefined if the kernel or the C library does not provide them. */
 export function peerCredentials(descriptor: number): PeerCredentials | undefined {
   const numbers = option(descriptor, soPeercred, ucredBytes);
   const [pid, uid, gid] = numbers ?? [];
@@ -37,7 +39,7 @@ export function peerCredentials(descriptor: number): PeerCredentials | undefined
   return { pid, uid, gid, gids: [...new Set([gid, ...groups])] };
 }
 
-/** What the kernel answers, as 32-bit numbers. */
+/** Reads a socket option as a list of 32-bit numbers. */
 function option(descriptor: number, name: number, capacityBytes: number): number[] | undefined {
   if (descriptor < 0) return undefined;
   const value = new Uint8Array(capacityBytes);

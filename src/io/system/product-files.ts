@@ -1,11 +1,12 @@
 /**
- * Where the files of this installation are. The same module runs from its source (tests), built by itself, and as part
- * of a program in `dist/bin`: each at another depth below the folder with package.json.
+ * Locates files of this Pairbeat installation, such as the agent host's program. This module runs from source in tests,
+ * compiled on its own, and bundled into `dist/bin`, each at a different depth. So it searches upwards for the folder
+ * with package.json.
  */
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-/** @returns the absolute path of what is at `path` below the folder of the package, whether it exists or not. */
+/** Returns the absolute path of `path` within the package, whether or not the file exists. */
 export function productFile(path: string): string {
   return fileURLToPath(new URL(path, packageFolder()));
 }

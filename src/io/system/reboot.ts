@@ -1,28 +1,28 @@
 /**
- * Restarts this machine at once, as `reboot -nf` does: no shut-down, no sync. Only for a failfast program that died:
- * whoever wrote that line wants the machine gone rather than without it.
+ * Reboots the machine at once, like `reboot -nf`: without a shutdown and without syncing. The agent host does this only
+ * when a `failfast` program of ha.cf has died.
  *
- * reboot(2) in a container ends that container. Where it is not permitted, /proc/sysrq-trigger is tried, but never from
- * within a container: that file would restart the machine underneath, with everybody else on it.
+ * In a container, reboot(2) ends only the container. If reboot(2) is not permitted, /proc/sysrq-trigger is tried, but
+ * never from a container, because that would reboot the machine that hosts it.
  */
 import { readlinkSync, writeFileSync } from 'node:fs';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { libc } from './libc.ts';
 
-/** LINUX_REBOOT_CMD_RESTART */
+/** LINUX_REBOOT_CMD_RESTART of reboot(2). */
 const restart = 0x01234567;
-/** The process id namespace of the machine itself (PROC_PID_INIT_INO, the same on every Linux). */
+/** The initial PID namespace (PROC_PID_INIT_INO, the same on every Linux). A container has another one. */
 const machinesNamespace = 'pid:[4026531836]';
 
-/** The ways there are; tests have others. */
+/** The system operations, which tests replace. */
 export interface RebootMethods {
-  /** Undefined when there is no native call; else 0, or an error's name. */
+  /** Calls reboot(2). Returns 0, the name of the error, or undefined without native calls. */
   system(): string | 0 | undefined;
   namespace(): string;
   trigger(): void;
 }
 
-/** Does not return when it works, except in a container, whose end comes a moment later. */
+/** Does not return on success, except in a container, which ends a moment later. */
 export function rebootMachine(methods: RebootMethods = realMethods): Result<void> {
   const refused = methods.system();
   if (refused === 0) return success(undefined);

@@ -1,17 +1,17 @@
 /**
- * Starts Node again in this very process (execve(2)), with flags that cannot be set later: no garbage collector and no
- * compiler on helper threads. The helpers run at normal priority; under load a real-time thread that waits for one of
- * them, or for a lock that it holds, misses its keepalive. And no optimizing compiler at all: on the own thread it works
- * for up to 17 ms at a time, for several functions in one turn (docs/internals/architecture.md). The pid stays, so a service
- * manager notices nothing.
+ * Restarts Node within the daemon's process (execve(2)), with V8 flags that can only be set at start-up. The process ID
+ * stays the same, so systemd does not notice.
+ *
+ * The flags keep the garbage collector and the compiler off helper threads. Those run at normal priority, and under
+ * load a real-time thread that waits for one misses its keepalive. They also turn off the optimizing compiler, which
+ * would block the main thread for up to 17 ms per function (docs/internals/real-time.md).
  */
 import { loadKoffi } from './koffi.ts';
 
 /**
- * V8 flags of every real-time process of ours: everything on the own thread, a small young generation for short pauses, and
- * what was compiled once is kept, however long ago it ran: a takeover comes once a year. Nor does the collector go through all of a
- * resting process again and again to save a few megabytes: that is most of what an idle node would cost. Instead the heap
- * may grow by a quarter between two collections, and not to four times its size.
+ * The daemon's V8 flags. The young generation is small, for short pauses. Bytecode is never flushed, because a takeover
+ * may come only once a year. The memory reducer is off, because its repeated collections would be most of an idle
+ * node's CPU use. Instead the heap may grow by only a quarter between two collections, and not to four times its size.
  */
 export const realtimeNodeFlags: readonly string[] = [
   '--single-threaded',
@@ -29,18 +29,23 @@ const setDescriptorFlags = 2;
 
 const marker = 'PAIRBEAT_REPLACED';
 
-/** Does not return when it works. Without koffi, or the second time, it returns and the process goes on as it is. */
+/**
+ * Re-executes with the flags, and does not return on success. It returns if the flags are already set, if it was tried
+ * before, or if koffi is missing.
+ */
 export function replaceProcess(script: string, args: readonly string[]): void {
   if (process.env[marker] !== undefined || realtimeNodeFlags.every((flag) => process.execArgv.includes(flag))) return;
   execAgain(script, args);
 }
 
-/** The program from its beginning, as it is installed now, in this very process. Does not return when it works. */
+/**
+ * Runs the program again from its beginning, as it is installed now, in this process. It does not return on success.
+ */
 export function execAgain(script: string, args: readonly string[]): void {
   try {
     const koffi = loadKoffi();
     const library = koffi.load(null);
-    // Node closes its own standard streams on exec (it expects only child processes to come of it).
+    // Node sets close-on-exec on its standard streams, so that flag is cleared first.
     const fcntl = library.func('int fcntl(int fd, int command, int argument)');
     for (const descriptor of [0, 1, 2]) fcntl(descriptor, setDescriptorFlags, 0);
     const execve = library.func('int execve(const char *path, const char **argv, const char **envp)');
@@ -49,6 +54,6 @@ export function execAgain(script: string, args: readonly string[]): void {
     );
     execve(process.execPath, [process.execPath, ...realtimeNodeFlags, script, ...args, null], [...environment, null]);
   } catch {
-    // Nothing is lost but some punctuality under load.
+    // The process continues as it is, only with less predictable timing under load.
   }
 }

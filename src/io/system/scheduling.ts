@@ -1,4 +1,8 @@
-/** Reads from proc(5) how the kernel schedules a process: whether it can run, and how much CPU time it has had. */
+/**
+ * Reads from proc(5) how the kernel schedules a process: whether it can run, how much CPU time it has had, and its
+ * real-time priority. `hang-watch.ts` uses this to tell a hung process from a slow one, and `realtime-guard.ts` to find
+ * one that stays busy.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 
 export interface Scheduling {

@@ -1,21 +1,25 @@
 /**
- * Processes of ours start before ordinary programs. Where twenty of those want the processor, a daemon that was killed would come back
- * after a minute, long after the deadtime. Not at real-time priority: two nodes that start on one machine would use it up (docs/internals/architecture.md).
+ * Gives Pairbeat's processes the highest nice priority while they start. With twenty busy programs on the machine, a
+ * daemon that was killed would otherwise need a minute to come back, far beyond the deadtime. Real-time priority is not
+ * used for this, because two nodes that start on one machine would take all of its CPU time.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { constants, getPriority, setPriority } from 'node:os';
 import { setNormalPriority } from './realtime.ts';
 
-/** What the administrator gave this process, over the execve(2) that gives it its flags. */
+/** The environment variable that keeps the original nice value across the daemon's re-exec (`replace-process.ts`). */
 const originalNiceVariable = 'PAIRBEAT_NICE';
 
-/** Until `restoreNice`; helper threads that are created meanwhile stay there. `pid` 0 is this process. */
+/**
+ * Raises the priority until `restoreNice` is called. Helper threads that are created meanwhile keep it. The `pid` 0
+ * means this process.
+ */
 export function raiseStartPriority(pid = 0): void {
   if (pid === 0) process.env[originalNiceVariable] ??= String(getPriority());
   setNice(pid, constants.priority.PRIORITY_HIGHEST);
 }
 
-/** Before the first program that is not ours is started: it gets ordinary priority. */
+/** Ensures that child processes get normal priority. It must be called before the first external program is started. */
 export function resetPriorityOfChildren(): void {
   if (!setNormalPriority('for this process alone').ok) restoreNice();
 }
@@ -28,14 +32,18 @@ function setNice(pid: number, nice: number): void {
   const process = pid === 0 ? 'self' : String(pid);
   try {
     setPriority(pid, nice);
-    // Linux shares the processor among sessions first (sched(7), autogroup): within one nobody goes before those of others.
+    // Linux first shares the CPU between sessions (autogroup in sched(7)), so the nice value of the session must be set
+    // too.
     if (leadsItsSession(process)) writeFileSync(`/proc/${process}/autogroup`, String(nice));
   } catch {
-    // Not allowed here, or this kernel has no such groups: then it starts as others do.
+    // This is not permitted, or the kernel has no autogroups. The process then starts at normal priority.
   }
 }
 
-/** Then nobody else's programs are in it: a service manager and the daemon itself begin one for what they start. */
+/**
+ * A session leader has no unrelated programs in its session, because systemd and the daemon create a new session for
+ * each process that they start.
+ */
 function leadsItsSession(process: string): boolean {
   const stat = readFileSync(`/proc/${process}/stat`, 'latin1');
   return stat.slice(stat.lastIndexOf(')') + 2).split(' ')[3] === stat.slice(0, stat.indexOf(' '));

@@ -1,16 +1,22 @@
-/** Datagrams to a unix socket (unix(7)), which Node cannot send: the service manager and syslog listen on such. */
+/**
+ * Sends datagrams to a Unix socket (unix(7)) through the C library, because Node cannot. Syslog and systemd's
+ * notification socket both listen on such sockets.
+ */
 import { type Libc, libc, linux, littleEndian } from './libc.ts';
 
 export interface UnixDatagramSender {
-  /** Never waits. `undefined` when the datagram was taken, else the name of the error. */
+  /** Never blocks. Returns undefined on success, and otherwise the name of the error. */
   send(text: string): string | undefined;
   close(): void;
 }
 
-/** Of `sun_path`, with the terminating zero. */
+/** The size of `sun_path`, including the terminating zero. */
 const pathLimitBytes = 108;
 
-/** `path` beginning with `@` names an abstract socket. `undefined` when there is no native call or the path is too long. */
+/**
+ * A `path` that begins with `@` names an abstract socket. Returns undefined without native calls, or if the path is too
+ * long.
+ */
 export function openUnixDatagram(path: string, native: Libc | undefined = libc()): UnixDatagramSender | undefined {
   const address = encodeAddress(path);
   if (native === undefined || address === undefined) return undefined;
@@ -29,7 +35,7 @@ export function openUnixDatagram(path: string, native: Libc | undefined = libc()
 
 function encodeAddress(path: string): Uint8Array | undefined {
   const abstract = path.startsWith('@');
-  // An abstract name begins with a zero byte and ends where the address ends; a path ends with a zero byte.
+  // An abstract name begins with a zero byte and has no terminator. A path ends with a zero byte.
   const name = Buffer.from(abstract ? `\0${path.slice(1)}` : `${path}\0`);
   if (path === '' || name.length > pathLimitBytes) return undefined;
   const bytes = new Uint8Array(2 + name.length);

@@ -1,6 +1,7 @@
 /**
- * Who a user name is: /etc/passwd and /etc/group first, then whatever the machine's directory service says, through
- * `id`, which may take its time and is not waited for longer than a bound.
+ * Looks up users and groups, for example to run a respawn program as its configured user. It reads /etc/passwd and
+ * /etc/group first. `findUser` then falls back to the `id` command, which consults a directory service such as LDAP and
+ * is given a timeout.
  */
 import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -9,9 +10,9 @@ export interface User {
   readonly name: string;
   readonly uid: number;
   readonly gid: number;
-  /** All groups, the primary one among them. */
+  /** All groups of the user, including the primary one. */
   readonly groups: readonly number[];
-  /** Undefined when only the directory service knows. */
+  /** Absent for a user who comes from the directory service. */
   readonly home?: string;
 }
 
@@ -21,7 +22,7 @@ export async function findUser(name: string): Promise<User | undefined> {
   return findLocalUser(name) ?? (await findDirectoryUser(name));
 }
 
-/** `files` only for tests. */
+/** Only tests pass `files`. */
 export function findLocalUser(
   name: string,
   files: { readonly passwd: string; readonly group: string } = { passwd: '/etc/passwd', group: '/etc/group' },
@@ -37,19 +38,19 @@ export function findLocalUser(
   return { name, uid, gid, groups: [...new Set([gid, ...groups])], home: fields[5] || '/' };
 }
 
-/** Number of a group by its name or number as text. */
+/** Returns the ID of a local group, given by name or as a number. */
 export function findGroupId(name: string, file = '/etc/group'): number | undefined {
   if (/^\d{1,10}$/.test(name)) return Number(name);
   const gid = Number(linesOf(file).find((entry) => entry[0] === name)?.[2]);
   return isId(gid) ? gid : undefined;
 }
 
-/** Number of a user by name or number as text. */
+/** Returns the ID of a local user, given by name or as a number. */
 export function findUserId(name: string): number | undefined {
   return /^\d{1,10}$/.test(name) ? Number(name) : findLocalUser(name)?.uid;
 }
 
-/** Of a local user. */
+/** Returns the name of a local user. */
 export function findUserName(uid: number, file = '/etc/passwd'): string | undefined {
   return linesOf(file).find((entry) => entry[2] === String(uid))?.[0];
 }
@@ -61,7 +62,7 @@ async function findDirectoryUser(name: string): Promise<User | undefined> {
 }
 
 function id(option: string, name: string): Promise<number[] | undefined> {
-  // A name cannot be taken for an option: "--" ends them.
+  // `--` keeps the name from being read as an option.
   return new Promise((resolve) => {
     execFile('/usr/bin/id', [option, '--', name], { timeout: directoryTimeoutMs, env: {} }, (error, output) => {
       const numbers = output.trim().split(/\s+/).map(Number);

@@ -1,12 +1,13 @@
 /**
- * Any datagram socket in the event loop. Node watches UDP sockets and no others; so a copy of this one takes the place of such
- * a socket before the loop has looked at it, and the loop never knows.
+ * Lets Node's event loop watch a datagram socket of any family, such as netlink or ICMP. Node can watch only UDP
+ * sockets. So this file gives Node a new UDP socket, and replaces its descriptor with a duplicate of the real socket
+ * (dup3) before the loop first polls it.
  */
 import { createSocket, type Socket } from 'node:dgram';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { type Libc, linux } from './libc.ts';
 
-/** `fd` stays its owner's. The watcher does not keep the process alive, and `place` is closed with it. */
+/** The caller still owns `fd`. The watcher does not keep the process alive, and closing it closes `watchedFd`. */
 export function watchSocket(
   system: Libc,
   fd: number,

@@ -1,6 +1,7 @@
 /**
- * A Linux watchdog (Documentation/watchdog/watchdog-api.rst of the kernel): from the moment it is opened the machine is
- * reset unless something is written in time. The letter V just before it is closed takes that back (magic close).
+ * Opens and controls a Linux watchdog device (the kernel's Documentation/watchdog/watchdog-api.rst), for the agent
+ * host. Once the device is open, it resets the machine unless it is written to ("fed") within its timeout. Writing the
+ * letter V just before closing disarms it (the magic close).
  */
 import { closeSync, constants, openSync, readFileSync, writeSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -8,26 +9,28 @@ import { failure, type Result, success } from '../../core/base/result.ts';
 import { intBytes, libc, littleEndian } from './libc.ts';
 
 export interface WatchdogDevice {
-  /** `undefined` when the device has no answer. */
+  /** Returns undefined if the device does not report its timeout. */
   timeoutSeconds(): number | undefined;
-  /** What it waits from now on, which may be another time than was asked for; or the name of the error. */
+  /**
+   * Returns the timeout that the device has actually set, which may differ from the request, or the name of the error.
+   */
   setTimeoutSeconds(seconds: number): Result<number, string>;
   feed(): Result<void>;
-  /** Closes it so that it stops waiting, if it can. */
+  /** Closes the device and disarms it, if its driver allows that. */
   release(): void;
-  /** Once opened it never stops waiting (`nowayout` of its driver): whoever closes it resets the machine. */
+  /** The driver has `nowayout` set. The device cannot be disarmed, so closing it leads to a reset. */
   readonly noWayOut: boolean;
 }
 
-/** _IOWR('W', 6, int) and _IOR('W', 7, int), the same on every architecture that Node is built for. */
+/** _IOWR('W', 6, int) and _IOR('W', 7, int), which are the same on every architecture that Node supports. */
 const WDIOC_SETTIMEOUT = 0xc0045706;
 const WDIOC_GETTIMEOUT = 0x80045707;
 
-/** Any letter but V. */
+/** Any byte except V feeds the device. */
 const feedByte = Buffer.from([0]);
 const magicClose = Buffer.from('V');
 
-/** Never waits: a device that does not take the letter at once is not relied upon. */
+/** Opens the device in non-blocking mode. A write that would block counts as an error. */
 export function openWatchdogDevice(path: string): Result<WatchdogDevice> {
   let descriptor: number;
   try {

@@ -1,4 +1,8 @@
-/** zlib for messages: on the spot, since a message is small and must not wait. */
+/**
+ * Implements the core's `Zlib` interface with `node:zlib`, for compressing messages to the peer. The calls are
+ * synchronous, because a message is small and must not wait for a helper thread. `decompress` returns undefined for
+ * invalid data or for output beyond the limit.
+ */
 import { constants, deflateSync, inflateSync } from 'node:zlib';
 import type { Zlib } from '../../core/transport/codec/compression.ts';
 

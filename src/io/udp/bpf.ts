@@ -1,6 +1,6 @@
 /**
- * Classic BPF programs (socket(7), SO_ATTACH_FILTER; linux/filter.h): the kernel drops what nobody here wants to see
- * before it costs a wake-up.
+ * Attaches a classic BPF program to a socket (SO_ATTACH_FILTER in socket(7), linux/filter.h). The kernel then drops
+ * unwanted packets before they wake the process. The link sockets, the ping socket and the packet capture use it.
  */
 
 import { type Libc, littleEndian } from '../system/libc.ts';
@@ -8,7 +8,7 @@ import { options, setOption } from './socket-options.ts';
 
 export interface Instruction {
   readonly code: number;
-  /** How many instructions to skip. */
+  /** The number of instructions to skip if the condition is true, and if it is false. */
   readonly ifTrue: number;
   readonly ifFalse: number;
   readonly value: number;
@@ -16,13 +16,13 @@ export interface Instruction {
 
 const instructionBytes = 8;
 
-/** `false` when the kernel refuses it; `native.lastError()` says why. */
+/** Returns false if the kernel refuses the program. `native.lastError()` then has the reason. */
 export function attachProgram(native: Libc, fd: number, instructions: readonly Instruction[]): boolean {
   const program = encodeProgram(instructions);
   return setOption(native, fd, options.attachFilter(encodePointerTo(native, program)));
 }
 
-/** `struct sock_fprog`: number of instructions, padding, pointer. */
+/** Encodes `struct sock_fprog`: the number of instructions, padding, and a pointer. */
 function encodePointerTo(native: Libc, program: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(native.longBytes * 2);
   const view = new DataView(bytes.buffer);

@@ -1,21 +1,23 @@
 /**
- * A classic BPF program (socket(7), SO_ATTACH_FILTER) with which the kernel itself throws away what nobody here could
- * ever read: datagrams that do not begin as a packet does, before they cost a wake-up or a place in the receive buffer,
- * where keepalives wait (L5). Where a socket shares its port with one for broadcasts, these too; and what this machine
- * itself has just sent to everybody, which would otherwise wake it with each of its own keepalives.
+ * Builds the BPF filter for the daemon's receiving UDP sockets. The kernel drops datagrams that do not begin like a
+ * cluster packet, so that a flood neither wakes the daemon nor crowds keepalives out of the receive buffer. The filter
+ * can also drop broadcasts that belong to another socket on the same port, and the looped-back copies of this machine's
+ * own keepalives.
  */
 
 import type { Libc } from '../system/libc.ts';
 import { attachProgram, type Instruction } from './bpf.ts';
 import { encodeAddress } from './ipv4.ts';
 
-/** Offsets from here on count from the network header, where the destination address has offset 16 (linux/filter.h). */
+/**
+ * Offsets from this base count from the IP header, in which the destination address is at offset 16 (linux/filter.h).
+ */
 const SKF_NET_OFF = -0x100000;
 const destinationAddressOffset = 16;
-/** A filter of a UDP socket sees the UDP header first. A load beyond the end drops the datagram. */
+/** The filter of a UDP socket sees the UDP header first. A load beyond the end of the datagram drops it. */
 const payloadOffset = 8;
 
-/** What the kernel knows of a packet besides its bytes (linux/filter.h, linux/if_packet.h). */
+/** The pseudo-offset at which the kernel provides the packet type (linux/filter.h, linux/if_packet.h). */
 const packetTypeOffset = -0x1000 + 4;
 const PACKET_HOST = 0;
 const PACKET_LOOPBACK = 5;
@@ -27,15 +29,15 @@ const everything = 0xffffffff;
 const dropDatagram: Instruction = { code: BPF_RET_K, ifTrue: 0, ifFalse: 0, value: 0 };
 
 export interface Unwanted {
-  /** The address of a device, or `all`: only what was sent to this machine alone is let through. */
+  /** The device's broadcast address, or `all` to accept only unicast datagrams for this machine. */
   readonly broadcast?: string | undefined;
-  /** The copy that the kernel hands back to whoever sends to a group or to everybody. */
+  /** Drops the copy that the kernel loops back to the sender of a multicast or broadcast. */
   readonly ownCopies?: boolean;
 }
 
 /**
- * `starts`: four characters each, of which one begins every datagram that is let through; none: all are.
- * `false` when the kernel refuses it; `native.lastError()` says why.
+ * Attaches the filter. `starts` lists the accepted first four characters of a datagram; an empty list accepts any.
+ * Returns false if the kernel refuses, and `native.lastError()` then has the reason.
  */
 export function attachDatagramFilter(
   native: Libc,
@@ -77,7 +79,7 @@ function requirePrefix(prefixes: readonly number[]): Instruction[] {
   ];
 }
 
-/** Datagrams to the device's broadcast address or 255.255.255.255. */
+/** Drops datagrams to the device's broadcast address or to 255.255.255.255. */
 function refuseBroadcasts(broadcast: string): Instruction[] {
   return [
     { code: BPF_LD_W_ABS, ifTrue: 0, ifFalse: 0, value: SKF_NET_OFF + destinationAddressOffset },

@@ -1,9 +1,10 @@
 /**
- * For the time when no heartbeat link carries: one socket for IPv4 and one for IPv6 that belong to no device, so that what the
- * peer sends by unicast is taken in over whatever network it comes, and leaves by the same port over whatever route there
- * is. A firewall that lets an answer through needs no rule of its own for that.
+ * The sockets of the detour, which the nodes use when all configured links are down. They then send keepalives by
+ * unicast over any route that the machines have. There is one socket for IPv4 and one for IPv6, bound to no device.
+ * They send from the port on which they listen, so a stateful firewall needs no extra rule for the replies.
  *
- * The kernel hands a datagram to the socket that fits it best: on the devices of the links that is still theirs.
+ * The kernel delivers a datagram to the most specific socket, so traffic on a link's device still goes to that link's
+ * socket.
  */
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
 import { type Libc, linux } from '../system/libc.ts';
@@ -27,7 +28,7 @@ export interface DetourSockets {
 
 const families = [4, 6] as const;
 
-/** Opens what can be opened; a machine without IPv6 goes without. A problem is that of IPv4. */
+/** Opens the families that are available. It fails only if neither opens, and then reports the IPv4 problem. */
 export function openDetourSockets(
   native: Libc,
   port: number,
@@ -45,7 +46,7 @@ export function openDetourSockets(
     const receiver = createReceiver(native, socket.value, {
       datagram: (bytes, address, from) =>
         handlers.datagram(bytes, family === 4 ? `${address}:${from}` : `[${address}]:${from}`),
-      // The other family, or the next start, has to do.
+      // A broken socket is not reopened until the daemon restarts. The other family may still work.
       broken: () => receivers.delete(family),
     });
     receivers.set(family, receiver);
@@ -54,7 +55,7 @@ export function openDetourSockets(
   const flags = linux.MSG_DONTWAIT | linux.MSG_NOSIGNAL;
   return success({
     fds: [...receivers.values()].map(({ fd }) => fd),
-    /** No answer, no route, a full buffer: the next keepalive tries again, and another address may do. */
+    /** Errors are ignored. The next keepalive tries again, and another address of the peer may work. */
     send(to, bytes) {
       const target = /^\[?([^\]]+)\]?:(\d+)$/.exec(to);
       if (target === null) return;
@@ -88,7 +89,7 @@ function openSocket(native: Libc, family: 4 | 6, port: number, starts: readonly 
   if (fd < 0) return failed('socket');
   const only = family === 4 ? [options.multicastAll(0)] : [options.onlyVersion6(1), options.multicastAll6(0)];
   const warnings = setOptions(native, fd, 'detour', [options.reuseAddress(1), ...only]);
-  // Before the address: nothing that is for somebody else gets in.
+  // The filter is attached before binding, so that no unwanted datagram gets in.
   if (!attachDatagramFilter(native, fd, starts, { broadcast: 'all' })) return failed('SO_ATTACH_FILTER');
   const local = family === 4 ? encodeSockaddr(anyAddress, port) : encodeSockaddr6(anyAddress6, port, 0);
   if (native.bind(fd, local, local.length) !== 0) return failed('bind');

@@ -1,6 +1,7 @@
 /**
- * What the kernel says about a network device (netdevice(7)): its index, which changes when a device of the same name
- * is made anew, and the address that `bcast` sends to.
+ * Looks up a network device by name with the ioctls of netdevice(7), for opening the sockets of a link. The result has
+ * the device's index, which changes if the device is re-created, and the broadcast address that a `bcast` link sends
+ * to.
  */
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { type Libc, linux, littleEndian } from '../system/libc.ts';
@@ -9,7 +10,7 @@ import { anyAddress, decodeAddress } from './ipv4.ts';
 export interface Device {
   readonly name: string;
   readonly index: number;
-  /** Absent on a device without an IPv4 address or without broadcast. */
+  /** Absent if the device has no IPv4 address or no broadcast address. */
   readonly broadcast?: string;
 }
 
@@ -19,7 +20,7 @@ const SIOCGIFNETMASK = 0x891b;
 const SIOCGIFINDEX = 0x8933;
 
 const nameBytes = 16;
-/** `struct ifreq` has 40 bytes where `long` has 8, else 32. */
+/** `struct ifreq` has 40 bytes on 64-bit systems and 32 on others. */
 const ifreqBytes = 40;
 const unionAddress = nameBytes + 4;
 
@@ -48,8 +49,8 @@ function broadcastAddress(query: (request: number) => Uint8Array | undefined): s
   if (address === undefined || netmask === undefined) return undefined;
   const configured = query(SIOCGIFBRDADDR)?.subarray(unionAddress);
   if (configured !== undefined && decodeAddress(configured) !== anyAddress) return decodeAddress(configured);
-  // `ip address add` without `brd` leaves it unset, and the loopback device never has one. The kernel routes the last
-  // address of the subnet as broadcast all the same (fib_add_ifaddr), except for /31 and /32.
+  // `ip address add` without `brd` leaves the broadcast address unset, and the loopback device never has one. The
+  // kernel still treats the last address of the subnet as broadcast (fib_add_ifaddr), except for /31 and /32.
   if (netmask[3]! >= 254) return undefined;
   return decodeAddress(address.subarray(0, 4).map((byte, position) => byte | (~netmask[position]! & 0xff)));
 }

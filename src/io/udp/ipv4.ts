@@ -1,4 +1,7 @@
-/** `struct sockaddr_in` as bytes, and IPv4 addresses in dotted form. See ip(7). */
+/**
+ * Converts IPv4 addresses between dotted text and the bytes of `struct sockaddr_in` (ip(7)). The UDP links need this
+ * because they call the C library's socket functions directly.
+ */
 import { isIPv4 } from 'node:net';
 import { assert } from '../../core/base/assert.ts';
 import { linux, littleEndian } from '../system/libc.ts';
@@ -15,13 +18,12 @@ export function encodeSockaddr(address: string, port: number): Uint8Array {
   return bytes;
 }
 
-/** `192.168.1.8:40123`. */
 export function decodeSockaddr(bytes: Uint8Array): { readonly address: string; readonly port: number } {
   return { address: decodeAddress(bytes.subarray(4, 8)), port: (bytes[2]! << 8) | bytes[3]! };
 }
 
 export function encodeAddress(address: string): Uint8Array {
-  assert(isIPv4(address), `IPv4 address expected: ${address}`);
+  assert(isIPv4(address), `expected an IPv4 address, got ${address}`);
   return Uint8Array.from(address.split('.'), Number);
 }
 

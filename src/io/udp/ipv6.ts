@@ -1,4 +1,7 @@
-/** `struct sockaddr_in6` as bytes. See ipv6(7). */
+/**
+ * Converts IPv6 addresses between text and the bytes of `struct sockaddr_in6` (ipv6(7)). The UDP links need this
+ * because they call the C library's socket functions directly.
+ */
 import { assert } from '../../core/base/assert.ts';
 import { printIPv6, readIPv6 } from '../../core/config/syntax/ipv6.ts';
 import { linux, littleEndian } from '../system/libc.ts';
@@ -6,7 +9,7 @@ import { linux, littleEndian } from '../system/libc.ts';
 export const anyAddress6 = '::';
 export const sockaddr6Bytes = 28;
 
-/** The kernel looks at `scopeId`, the index of a device, for link-local addresses and groups only. */
+/** `scopeId` is a device index. The kernel uses it only for link-local addresses and groups. */
 export function encodeSockaddr6(address: string, port: number, scopeId: number): Uint8Array {
   const bytes = new Uint8Array(sockaddr6Bytes);
   const view = new DataView(bytes.buffer);
@@ -22,7 +25,7 @@ export function decodeSockaddr6(bytes: Uint8Array): { readonly address: string; 
   return { address: printIPv6(groups), port: (bytes[2]! << 8) | bytes[3]! };
 }
 
-/** An address as Node writes it, possibly with `%eth0` behind it, in the one spelling of `printIPv6`. */
+/** Normalizes an address as Node reports it, possibly with a suffix such as `%eth0`, to the spelling of `printIPv6`. */
 export function plainAddress6(text: string): string {
   const groups = readIPv6(text.split('%')[0]!);
   return groups === undefined ? text : printIPv6(groups);
@@ -30,6 +33,6 @@ export function plainAddress6(text: string): string {
 
 export function encodeAddress6(address: string): Uint8Array {
   const groups = readIPv6(address);
-  assert(groups !== undefined, `IPv6 address expected: ${address}`);
+  assert(groups !== undefined, `expected an IPv6 address, got ${address}`);
   return Uint8Array.from(groups.flatMap((group) => [group >> 8, group & 0xff]));
 }

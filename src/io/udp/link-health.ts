@@ -1,12 +1,13 @@
 /**
- * Turns single failures of a link into few statements: one when trouble begins or changes, one a minute while it
- * lasts (with the number of datagrams lost), one when it is over. A link that fails every other time is in trouble.
+ * Condenses the open and send errors of one link (a UDP or serial path to the peer) into a few reports. A problem is
+ * reported when it begins or changes, and once a minute while it lasts, with the number of lost packets. The recovery
+ * is reported only after a second without errors, so a link that fails intermittently stays troubled.
  */
 import type { Problem } from '../../core/base/result.ts';
 import { type LinkId, type Microseconds, usPerSecond } from '../../core/base/types.ts';
 
 export interface LinkHealth {
-  /** Its sockets could not be opened; `undefined`: they are open. */
+  /** Records the result of opening the link: the problem, or undefined on success. */
   opened(problem: Problem | undefined): void;
   sent(error: string | undefined): void;
   readonly troubled: boolean;
@@ -18,7 +19,7 @@ export interface LinkHealthHandlers {
 }
 
 const repeatAfterUs = 60 * usPerSecond;
-/** Sending must have worked for this long before trouble counts as over. */
+/** Sending must work for this long before the link counts as recovered. */
 const recoveryUs = usPerSecond;
 
 export function createLinkHealth(link: LinkId, nowUs: () => Microseconds, handlers: LinkHealthHandlers): LinkHealth {

@@ -1,6 +1,7 @@
 /**
- * The network port over UDP: every configured bcast, mcast and ucast link, and those of IPv6. Sockets that cannot be opened, and
- * links whose device vanished or changed, are looked at again every second until they work.
+ * Implements the daemon's `Network` port for the UDP links of ha.cf: `bcast`, `mcast`, `ucast` and their IPv6 variants.
+ * Each link has a sending socket, while receiving sockets may be shared between links (`plan.ts`). Sockets that cannot
+ * be opened, or whose device has vanished or changed, are retried every second until they work.
  */
 import { assert } from '../../core/base/assert.ts';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
@@ -20,19 +21,19 @@ import { datagramsDropped } from './socket-options.ts';
 
 export interface NetworkOptions {
   readonly nowUs: () => Microseconds;
-  /** Where to listen when that differs from the port sent to: two nodes on the loopback device of one machine. */
+  /** The port to listen on, if it differs from the port sent to. Tests use it for two nodes on one loopback device. */
   readonly listenPort?: number;
   readonly retryIntervalMs?: number;
-  /** Go on trying even if `open` finds that no link works: another medium may carry the keepalives meanwhile. */
+  /** Keep retrying even if no link works at `open`, because another medium may carry the keepalives meanwhile. */
   readonly keepTrying?: boolean;
-  /** With which every datagram begins that is worth a look; four characters each. Absent: all are. */
+  /** The accepted first four characters of a datagram. If absent, all datagrams are accepted. */
   readonly starts?: readonly string[];
-  /** Also hear, and send by, unicast over every network of the machine, on this port. */
+  /** The port of the detour, which sends and receives unicast over any route (`detour-sockets.ts`). */
   readonly detourPort?: number | undefined;
   readonly native?: Libc | undefined;
 }
 
-/** The sockets of one plan or one link, and what they were opened for. */
+/** An open socket, with the state of its device at the time of opening. */
 interface OpenEnd<Opened> {
   readonly opened: Opened;
   readonly device: Device;
@@ -55,7 +56,7 @@ export function createUdpNetwork(links: readonly DatagramLink[], options: Networ
   let udpLinks: UdpLinks | undefined;
   return {
     async open(handlers) {
-      assert(udpLinks === undefined, 'a network is opened once');
+      assert(udpLinks === undefined, 'a network may be opened only once');
       udpLinks = new UdpLinks(native, links, options, handlers);
       return udpLinks.open();
     },
@@ -92,7 +93,10 @@ class UdpLinks {
     return { link, health: createLinkHealth(link.id, this.#options.nowUs, this.#handlers), opening: undefined };
   }
 
-  /** Sockets that serve as well as they are stay open; a socket that is not needed any more is closed before others open. */
+  /**
+   * Applies a new list of links. Sockets that still fit stay open, and obsolete ones are closed before new ones are
+   * opened.
+   */
   change(links: readonly DatagramLink[]): readonly LinkWarning[] {
     const receiving = planReceivers(links).map((plan): ReceivingEnd => {
       const known = this.#receiving.find((end) => sameSocket(end.plan, plan));
@@ -147,7 +151,7 @@ class UdpLinks {
     if (!this.#closed) done();
   }
 
-  /** A socket that is opened anew counts from zero again. */
+  /** The count of a socket starts at zero again when it is reopened. */
   dropped(): number {
     const counts = this.#receiving.map(({ opening }) =>
       opening ? datagramsDropped(this.#native, opening.opened.fd) : 0,
@@ -162,7 +166,7 @@ class UdpLinks {
     this.#detour?.close();
   }
 
-  /** All sockets of this port have to agree to it for the moment in which one more is bound. */
+  /** Opens the detour sockets. The other sockets on the port must allow sharing while these are bound. */
   #openDetour(): void {
     const port = this.#detourPort;
     if (port === undefined || this.#detour !== undefined) return;
@@ -178,13 +182,19 @@ class UdpLinks {
     else this.#warnings.push({ link: detourLink, problem: opened.problem });
   }
 
-  /** Sockets bound to a group or to the broadcast address may be shared: the kernel gives each one a copy. */
+  /**
+   * Reserves the port again. Sockets bound to a group or a broadcast address stay shareable, because each gets its own
+   * copy.
+   */
   #disallowSharing(ends: readonly ReceivingEnd[]): void {
     for (const { plan, opening } of ends)
       if (opening !== undefined && plan.bindTo === 'any') allowSharing(this.#native, opening.opened.fd, false);
   }
 
-  /** Only while there is trouble; a device that vanishes is noticed by the next keepalive that cannot leave. */
+  /**
+   * Schedules a retry. The timer runs only while a link has a problem; a device that vanishes is noticed when the next
+   * keepalive fails.
+   */
   #retryLater(): void {
     if (this.#closed || this.#retryTimer !== undefined) return;
     this.#retryTimer = setTimeout(() => {
@@ -197,7 +207,7 @@ class UdpLinks {
     }, this.#options.retryIntervalMs ?? 1000);
   }
 
-  /** A device of the same name that was made anew, or whose broadcast address changed, needs new sockets. */
+  /** Closes the sockets of a device that has vanished, was re-created, or has another broadcast address. */
   #closeStaleSockets(): void {
     const devices = new Map<string, Result<Device>>();
     for (const end of [...this.#receiving, ...this.#sending.values()]) {
@@ -209,7 +219,7 @@ class UdpLinks {
     }
   }
 
-  /** Returns the links that do not work, with the reason. */
+  /** Opens all sockets that are closed. Returns the problem of each link that still does not work. */
   #openMissingSockets(): Map<LinkId, Problem> {
     const problems = new Map<LinkId, Problem>();
     for (const end of this.#receiving) {
@@ -279,7 +289,10 @@ function closeEnd(end: ReceivingEnd | SendingEnd): void {
   end.opening = undefined;
 }
 
-/** The same socket serves both plans; which link a datagram came in on is looked up for each one. */
+/**
+ * Returns whether one socket can serve both plans. The links are ignored, because the link is determined for each
+ * datagram.
+ */
 function sameSocket(left: ReceiverPlan, right: ReceiverPlan): boolean {
   const socketOf = ({ links: _, ...socket }: ReceiverPlan): string => JSON.stringify(socket);
   return socketOf(left) === socketOf(right);

@@ -1,9 +1,10 @@
 /**
- * Opens the two kinds of socket a link needs: one to receive on the configured port, one to send from a port of its
- * own, both bound to the link's device, so that a packet that came over another network never counts for this link.
+ * Opens the two sockets of a UDP link: one that receives on the configured port, and one that sends from an ephemeral
+ * port. Both are bound to the link's device, so that a packet from another network never counts for this link.
  *
- * No SO_REUSEPORT: with it a second process on the same port (a real heartbeat, a daemon started twice) would silently
- * take a share of the keepalives, and this node would believe its peer dead. A port in use is an error that says so.
+ * SO_REUSEPORT is deliberately not used. With it, a second process on the port, such as Heartbeat or a second daemon,
+ * would silently take some of the keepalives, and this node would declare its peer dead. A port in use is reported as
+ * an error instead.
  */
 
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
@@ -30,7 +31,7 @@ export interface OpenSocket {
 
 export interface ReceiveSocket extends OpenSocket {
   readonly family: 4 | 6;
-  /** No more datagrams than this can be waiting at once. */
+  /** The maximum number of datagrams that can be waiting in the socket. */
   readonly queueLimit: number;
 }
 
@@ -38,11 +39,16 @@ export interface SendSocket extends OpenSocket {
   readonly destination: Uint8Array;
 }
 
-/** A pause of ten seconds at keepalive 10 ms on two sending nodes fits; the kernel may grant less. */
+/**
+ * This holds the keepalives of two nodes during a stall of ten seconds at an interval of 10 ms. The kernel may grant
+ * less.
+ */
 const wantedReceiveBytes = 1024 * 1024;
-/** The least the kernel charges a waiting datagram with: its sk_buff (232 bytes since Linux 4.x) and a data area. */
+/**
+ * The minimum that the kernel charges for a queued datagram: its sk_buff (232 bytes since Linux 4.x) and a data area.
+ */
 const leastBytesPerDatagram = 512;
-/** "Low delay", as Heartbeat marks ucast packets. */
+/** The "low delay" type of service, which Heartbeat also sets on ucast packets. */
 const lowDelay = 0x10;
 
 export function openReceiveSocket(
@@ -57,11 +63,12 @@ export function openReceiveSocket(
   const only = plan.family === 4 ? [options.multicastAll(0)] : [options.onlyVersion6(1), options.multicastAll6(0)];
   return opened(native, device.name, plan.family, (fd) => {
     const warnings = setOptions(native, fd, device.name, [options.reuseAddress(1), ...only]);
-    // Beyond net.core.rmem_max only with CAP_NET_ADMIN: a flood fills what the system grants otherwise in 30 ms.
+    // With CAP_NET_ADMIN the buffer may exceed net.core.rmem_max. A flood fills a buffer of that default size in 30 ms.
     if (!setOption(native, fd, options.receiveBufferForced(wantedReceiveBytes)))
       warnings.push(...setOptions(native, fd, device.name, [options.receiveBuffer(wantedReceiveBytes)]));
     const broadcast = plan.refuseBroadcasts ? device.broadcast : undefined;
-    // Two nodes on one machine send and listen on different ports, and hear each other by such copies alone.
+    // Looped-back copies are dropped, except when two nodes on one machine use different ports. They receive each other
+    // only through such copies.
     const ownCopies = port === plan.port;
     if (!attachDatagramFilter(native, fd, starts, { broadcast, ownCopies })) {
       warnings.push(optionRefused(device.name, 'SO_ATTACH_FILTER', native.lastError()));
@@ -89,14 +96,14 @@ export function openSendSocket(native: Libc, link: DatagramLink, device: Device)
 }
 
 /**
- * While another socket of this process is being bound to the same device and port, those already open must allow it;
- * the rest of the time nobody else may join them there.
+ * Sets SO_REUSEADDR. Open sockets must allow sharing while this process binds another one to the same device and port.
+ * At all other times it is off, so that no other process can bind there.
  */
 export function allowSharing(native: Libc, fd: number, allowed: boolean): void {
   setOption(native, fd, options.reuseAddress(allowed ? 1 : 0));
 }
 
-/** Makes a socket bound to the device; closes it again when `configure` fails. */
+/** Creates a socket bound to the device, and closes it again if `configure` fails. */
 function opened<Socket extends OpenSocket>(
   native: Libc,
   device: string,
@@ -108,7 +115,8 @@ function opened<Socket extends OpenSocket>(
   if (fd < 0) return callFailure(device, 'socket', native.lastError());
   const bound = setOption(native, fd, options.bindToDevice(device));
   const error = bound ? '' : native.lastError();
-  // Without the privilege (kernels before 5.7) the link works, only a packet from another network could count for it.
+  // Kernels before 5.7 need a privilege for this. Without it the link works, but a packet from another network could
+  // count for it.
   const tolerable = error === 'EPERM' || error === 'ENOPROTOOPT';
   const result: Result<Socket> = bound || tolerable ? configure(fd) : callFailure(device, 'SO_BINDTODEVICE', error);
   if (!result.ok) native.close(fd);
@@ -149,7 +157,7 @@ function socketAddress(address: string, port: number, device: Device): Uint8Arra
   return address.includes(':') ? encodeSockaddr6(address, port, device.index) : encodeSockaddr(address, port);
 }
 
-/** No more datagrams than this can wait in the socket at once. */
+/** Returns the maximum number of datagrams that can be waiting in the socket. */
 export function queueLimit(native: Libc, fd: number): number {
   return Math.max(64, Math.ceil(receiveBufferBytes(native, fd) / leastBytesPerDatagram));
 }

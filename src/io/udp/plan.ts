@@ -1,13 +1,14 @@
 /**
- * Which receiving sockets the configured links need. The kernel hands a unicast datagram to exactly one socket and a
- * broadcast or multicast one to every matching socket, so links that share device and port are told apart like this:
+ * Plans the receiving sockets for the configured UDP links, for `network.ts`. The kernel delivers a unicast datagram to
+ * exactly one socket, and a broadcast or multicast datagram to every matching socket. So links that share a device and
+ * a port are told apart like this:
  *
- *   ucast   one socket for all of them, bound to any address; the source address tells the link
- *   bcast   bound to any address; beside a ucast link it is bound to the broadcast address instead, and the ucast
- *           socket filters broadcasts out
- *   mcast   one socket per group, bound to the group
+ *    ucast   one socket for all such links, bound to any address; the source address identifies the link
+ *    bcast   bound to any address; if there is also a ucast link, it is bound to the broadcast address,
+ *            and the ucast socket filters broadcasts out
+ *    mcast   one socket per group, bound to the group
  *
- * ucast6 and mcast6 likewise, on sockets for IPv6 only, which share no datagram with those for IPv4.
+ * ucast6 and mcast6 work the same way, on IPv6-only sockets.
  */
 import type { DatagramLink } from '../../core/config/configuration.ts';
 import { anyAddress } from './ipv4.ts';
@@ -17,11 +18,11 @@ export interface ReceiverPlan {
   readonly family: 4 | 6;
   readonly device: string;
   readonly port: number;
-  /** `broadcast`: that of the device, looked up when the socket is opened. */
+  /** `broadcast` means the device's broadcast address, which is looked up when the socket is opened. */
   readonly bindTo: 'any' | 'broadcast' | { readonly group: string };
-  /** Broadcasts belong to another socket of this device and port. */
+  /** Broadcasts are received by another socket on this device and port. */
   readonly refuseBroadcasts: boolean;
-  /** Never empty. */
+  /** The links that this socket serves. There is at least one. */
   readonly links: readonly DatagramLink[];
 }
 
@@ -38,8 +39,9 @@ export function planReceivers(links: readonly DatagramLink[]): ReceiverPlan[] {
 }
 
 /**
- * The link that a datagram came in on. A ucast datagram from an address that no link names (the peer has several
- * addresses) counts for the first one: it came through this device, and its MAC says who sent it.
+ * Returns the link on which a datagram arrived. The peer may have several addresses, so a unicast datagram from an
+ * address that no link names counts for the first link. It came through the right device, and its signature identifies
+ * the sender.
  */
 export function linkOfDatagram(plan: ReceiverPlan, sourceAddress: string): DatagramLink {
   const bySource = plan.links.find(

@@ -1,7 +1,7 @@
 /**
- * One receiving socket. Node's event loop watches it and delivers datagrams as they come; `drain` reads it directly
- * until the kernel says that it is empty. That matters because Node runs expired timers before it reads sockets: after
- * a pause, the timer that declares silence fires while the keepalive that disproves it waits in the socket.
+ * Receives the datagrams of one UDP socket of the daemon. Normally Node's event loop delivers them. `drain` reads the
+ * socket directly until it is empty, and is used before the peer is declared silent. Node runs expired timers before it
+ * reads sockets, so after a stall the deadtime can expire while the peer's keepalive waits in the socket.
  */
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram';
 import type { Problem } from '../../core/base/result.ts';
@@ -12,20 +12,20 @@ import type { ReceiveSocket } from './open-socket.ts';
 
 export interface ReceiverHandlers {
   datagram(bytes: Uint8Array, sourceAddress: string, sourcePort: number): void;
-  /** The socket is of no use any more. */
+  /** Called when the socket has become unusable. */
   broken(problem: Problem): void;
 }
 
 export interface Receiver {
   readonly fd: number;
-  /** Hands over everything that was waiting when this was called. */
+  /** Delivers every datagram that is waiting now. */
   drain(): void;
   close(): void;
 }
 
-/** Longer than any UDP datagram, so that none is cut. */
+/** The buffer is larger than any UDP datagram, so that none is truncated. */
 const datagramLimitBytes = 65_536;
-/** Shared by all receivers of this thread: a datagram is copied out before the next one is read. */
+/** All receivers share these buffers. A datagram is copied out before the next one is read. */
 const buffer = new Uint8Array(datagramLimitBytes);
 const sourceBuffer = new Uint8Array(sockaddr6Bytes);
 const fullLength = intBytes(sockaddr6Bytes);
@@ -36,7 +36,7 @@ export function createReceiver(native: Libc, socket: ReceiveSocket, handlers: Re
   const decodeSource = socket.family === 4 ? decodeSockaddr : decodeSockaddr6;
   let closed = false;
   const readOne = (): boolean => {
-    // The kernel wrote the length of the last address over it.
+    // The previous call has overwritten this with the length of its source address.
     sourceLength.set(fullLength);
     const length = native.recvfrom(socket.fd, buffer, buffer.length, linux.MSG_DONTWAIT, sourceBuffer, sourceLength);
     if (length < 0) return false;
@@ -47,7 +47,7 @@ export function createReceiver(native: Libc, socket: ReceiveSocket, handlers: Re
   return {
     fd: socket.fd,
     drain() {
-      // The limit keeps a flood from holding the loop: no more can have been waiting than fits into the socket.
+      // The limit keeps a flood from blocking the event loop. No more than this can have been waiting.
       for (let count = 0; count < socket.queueLimit && !closed; count += 1) {
         if (!readOne()) return;
       }
@@ -59,7 +59,7 @@ export function createReceiver(native: Libc, socket: ReceiveSocket, handlers: Re
   };
 }
 
-/** From here on Node owns the file descriptor and closes it. */
+/** Hands the descriptor to Node's event loop, which owns and closes it from then on. */
 function watch({ fd, family }: ReceiveSocket, handlers: ReceiverHandlers): Socket {
   const watcher = createSocket(family === 4 ? 'udp4' : 'udp6');
   const plain = family === 4 ? (address: string) => address : plainAddress6;

@@ -1,13 +1,13 @@
 /**
- * One sending socket. A keepalive must leave at once, so sending is a direct system call on a non-blocking socket
- * (about 5 microseconds) and never waits for the event loop.
+ * Sends datagrams over the socket of one UDP link. A keepalive must leave at once, so sending is a direct system call
+ * on a non-blocking socket (about 5 microseconds), and does not go through the event loop.
  */
 import { type Libc, linux } from '../system/libc.ts';
 import type { SendSocket } from './open-socket.ts';
 
 export interface Sender {
   readonly fd: number;
-  /** `undefined` when the datagram left, else the name of the error; the datagram is lost then. */
+  /** Returns undefined if the datagram was sent. Otherwise it is lost, and the name of the error is returned. */
   send(bytes: Uint8Array): string | undefined;
   close(): void;
 }

@@ -1,6 +1,7 @@
 /**
- * Sending on the configured links without listening on any: for the guardian, which speaks beside a daemon that may only
- * hang and still has the ports. A device that was made anew, or had no address yet, is looked up again by the next datagram.
+ * Sends each datagram over all UDP links, without listening on any. The guardian in the agent host uses it to report to
+ * the peer, while a hung daemon may still occupy the receiving ports. If a link's socket is missing or fails, the
+ * device is looked up again and the socket is reopened.
  */
 import type { DatagramLink } from '../../core/config/configuration.ts';
 import { type Libc, libc, linux } from '../system/libc.ts';
@@ -15,7 +16,7 @@ export interface Senders {
   close(): void;
 }
 
-/** `addresses`: `address:port` of the peer, reached over whatever route there is. */
+/** `addresses` are additional `address:port` destinations of the peer, reached over any available route. */
 export function openSenders(
   links: readonly DatagramLink[],
   addresses: readonly string[] = [],

@@ -1,6 +1,7 @@
 /**
- * Socket options by name. One that the kernel refuses is a warning and the link works without it: Heartbeat gave up a
- * ucast link on kernels without SO_REUSEPORT ("error setting option SO_REUSEPORT"), although it could do without.
+ * The socket options that Pairbeat sets, by name, and the functions that set and read them through the C library. For
+ * most options, a refusal by the kernel is only a warning and the link works without it. Heartbeat, in contrast, gave
+ * up a ucast link on kernels without SO_REUSEPORT.
  */
 import { assert } from '../../core/base/assert.ts';
 import type { Problem } from '../../core/base/result.ts';
@@ -37,7 +38,7 @@ const ipLevel =
   });
 const ip6Level = (name: string, option: number) => ipLevel(name, option, IPPROTO_IPV6);
 
-/** Numbers of asm-generic/socket.h, linux/in.h and linux/in6.h. */
+/** The numbers are from asm-generic/socket.h, linux/in.h and linux/in6.h. */
 export const options = {
   reuseAddress: socketLevel('SO_REUSEADDR', 2),
   dontRoute: socketLevel('SO_DONTROUTE', 5),
@@ -52,7 +53,7 @@ export const options = {
   multicastTimeToLive: ipLevel('IP_MULTICAST_TTL', 33),
   multicastLoop: ipLevel('IP_MULTICAST_LOOP', 34),
   addMembership: (group: string, deviceIndex: number) => ipLevel('IP_ADD_MEMBERSHIP', 35)(ipMreqn(group, deviceIndex)),
-  /** 0: only groups that this very socket joined, not those of every socket on the machine. */
+  /** With 0, the socket receives only the groups that it has joined itself, and not those of other sockets. */
   multicastAll: ipLevel('IP_MULTICAST_ALL', 49),
   trafficClass6: ip6Level('IPV6_TCLASS', 67),
   hops6: ip6Level('IPV6_UNICAST_HOPS', 16),
@@ -60,7 +61,7 @@ export const options = {
   multicastHops6: ip6Level('IPV6_MULTICAST_HOPS', 18),
   multicastLoop6: ip6Level('IPV6_MULTICAST_LOOP', 19),
   joinGroup6: (group: string, deviceIndex: number) => ip6Level('IPV6_JOIN_GROUP', 20)(ipv6Mreq(group, deviceIndex)),
-  /** 1: the socket leaves IPv4 to those of the same port that are opened for it. */
+  /** With 1, the socket leaves IPv4 datagrams to the IPv4 sockets on the same port. */
   onlyVersion6: ip6Level('IPV6_V6ONLY', 26),
   multicastAll6: ip6Level('IPV6_MULTICAST_ALL', 29),
 } as const;
@@ -69,7 +70,7 @@ export function setOption(native: Libc, fd: number, { level, option, value }: So
   return native.setsockopt(fd, level, option, value, value.length) === 0;
 }
 
-/** Sets each; returns a warning for each one that was refused. */
+/** Sets the options, and returns a warning for each that the kernel refused. */
 export function setOptions(native: Libc, fd: number, device: string, wanted: readonly SocketOption[]): Problem[] {
   const refused: Problem[] = [];
   for (const option of wanted) {
@@ -82,7 +83,7 @@ export function optionRefused(device: string, option: string, error: string): Pr
   return { code: 'socket-option-refused', fields: { device, option, error } };
 }
 
-/** What the kernel made of SO_RCVBUF: it doubles the request and limits it to net.core.rmem_max. */
+/** Returns the actual size of the receive buffer. The kernel limits the request to net.core.rmem_max and doubles it. */
 export function receiveBufferBytes(native: Libc, fd: number): number {
   const value = new Uint8Array(4);
   const { level, option } = options.receiveBuffer(0);
@@ -90,7 +91,10 @@ export function receiveBufferBytes(native: Libc, fd: number): number {
   return new DataView(value.buffer).getInt32(0, littleEndian);
 }
 
-/** SO_MEMINFO, linux/sock_diag.h: the last of nine words counts what the socket's filter and its full buffer threw away. */
+/**
+ * SO_MEMINFO (linux/sock_diag.h) returns nine 32-bit values. The last counts the datagrams dropped by the filter or for
+ * a full buffer.
+ */
 const memoryInformation = { option: 55, words: 9, drops: 8 };
 
 export function datagramsDropped(native: Libc, fd: number): number {
@@ -99,7 +103,7 @@ export function datagramsDropped(native: Libc, fd: number): number {
   return new DataView(value.buffer).getUint32(4 * memoryInformation.drops, littleEndian);
 }
 
-/** `struct ip_mreqn`: group, local address (any), device index. */
+/** Encodes `struct ip_mreqn`: the group, the local address (any), and the device index. */
 function ipMreqn(group: string, deviceIndex: number): Uint8Array {
   assert(deviceIndex > 0, 'a multicast socket needs the index of its device');
   const bytes = new Uint8Array(12);
@@ -108,7 +112,7 @@ function ipMreqn(group: string, deviceIndex: number): Uint8Array {
   return bytes;
 }
 
-/** `struct ipv6_mreq`: group, device index. */
+/** Encodes `struct ipv6_mreq`: the group and the device index. */
 function ipv6Mreq(group: string, deviceIndex: number): Uint8Array {
   assert(deviceIndex > 0, 'a multicast socket needs the index of its device');
   const bytes = new Uint8Array(20);
