@@ -1,6 +1,6 @@
 /** A failure that a pair is taken through: some faults of the simulator, and what an administrator would call them. */
 import { type Fault, roundMs } from '../simulator/faults/fault.ts';
-import { pathsOver } from '../simulator/faults/wire.ts';
+import { pathsOver } from '../simulator/faults/network.ts';
 import type { Draw } from '../simulator/world/draw.ts';
 import { nodeNames, type Setup } from '../simulator/world/setup.ts';
 import type { Network, UserPair } from './user-pair.ts';

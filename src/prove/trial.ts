@@ -1,8 +1,8 @@
 /** One life of the user's pair: it comes up, one failure strikes, everything is repaired, and what came of it is told. */
 import type { Problem } from '../core/base/result.ts';
 import { describe } from '../messages/catalogue.ts';
-import { missing } from '../simulator/checkers/l1-recovers.ts';
-import { Faults } from '../simulator/faults/begin.ts';
+import { unmetConditions } from '../simulator/checkers/l1-recovers.ts';
+import { Faults } from '../simulator/faults/injector.ts';
 import { Draw } from '../simulator/world/draw.ts';
 import { nodeNames, type Setup } from '../simulator/world/setup.ts';
 import { World } from '../simulator/world/world.ts';
@@ -80,12 +80,12 @@ function filesOf(own: Partial<Setup>, asItIs: Setup, tried: Setup): Setup {
 function comeUp(world: World, draw: Draw): void {
   const first = draw.pick(world.machines);
   first.powerOn();
-  world.plan(draw.between(0, 5_000_000), () => first.other.powerOn(), 0);
+  world.schedule(draw.between(0, 5_000_000), () => first.other.powerOn(), 0);
   const { initdeadMs, deadtimeMs } = world.setup;
   const untilUs = (initdeadMs + 5 * deadtimeMs + 60_000) * 1000;
   while (world.violation === undefined && world.nowUs < untilUs) {
     world.runUntil(world.nowUs + stepOf(world));
-    if (missing(world, false).length === 0) return;
+    if (unmetConditions(world, false).length === 0) return;
   }
 }
 
@@ -114,7 +114,7 @@ function recover(world: World, measure: Measure): void {
   let sinceUs = world.nowUs;
   while (world.violation === undefined && world.nowUs < untilUs && world.nowUs - sinceUs < steadyUs) {
     pass(world, measure, world.nowUs + stepOf(world));
-    if (missing(world, true).length > 0) sinceUs = world.nowUs;
+    if (unmetConditions(world, true).length > 0) sinceUs = world.nowUs;
   }
 }
 

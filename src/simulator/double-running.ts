@@ -11,7 +11,7 @@ import type { World } from './world/world.ts';
 export interface Overlap {
   readonly us: number;
   /** The part of that time which began after a fence device or an operator falsely confirmed that a node was off. */
-  readonly onFalseWordUs: number;
+  readonly onFalseConfirmationUs: number;
 }
 
 export class DoubleRunning {
@@ -19,7 +19,10 @@ export class DoubleRunning {
     started: (world, node, { written, group }) => {
       if (world.truth.find(1 - node, written) === undefined || isShared(world, group)) return;
       this.#now.add(written);
-      this.#since ??= { us: world.nowUs, onFalseWord: world.machines.some((each) => world.fences.isLiedAbout(each)) };
+      this.#since ??= {
+        us: world.nowUs,
+        onFalseConfirmation: world.machines.some((each) => world.fences.isFalselyConfirmedOff(each)),
+      };
     },
     stopped: (world, _node, { written }) => {
       if (!this.#now.delete(written) || this.#now.size > 0) return;
@@ -28,13 +31,16 @@ export class DoubleRunning {
     },
   };
   readonly #now = new Set<string>();
-  #since: { readonly us: number; readonly onFalseWord: boolean } | undefined;
-  #total: Overlap = { us: 0, onFalseWordUs: 0 };
+  #since: { readonly us: number; readonly onFalseConfirmation: boolean } | undefined;
+  #total: Overlap = { us: 0, onFalseConfirmationUs: 0 };
 
   total({ nowUs }: World): Overlap {
     if (this.#since === undefined) return this.#total;
-    const { us, onFalseWordUs } = this.#total;
+    const { us, onFalseConfirmationUs } = this.#total;
     const lastUs = nowUs - this.#since.us;
-    return { us: us + lastUs, onFalseWordUs: onFalseWordUs + (this.#since.onFalseWord ? lastUs : 0) };
+    return {
+      us: us + lastUs,
+      onFalseConfirmationUs: onFalseConfirmationUs + (this.#since.onFalseConfirmation ? lastUs : 0),
+    };
   }
 }

@@ -5,4 +5,4 @@
 import { reportsFailure } from '../core/node/crm/fence-live-peer.ts';
 import type { NodeState } from '../core/node/state.ts';
 
-export const saysThatStopFailed = ({ peer }: NodeState): boolean => reportsFailure(peer.report);
+export const peerReportsFailure = ({ peer }: NodeState): boolean => reportsFailure(peer.report);

@@ -4,8 +4,8 @@
  * JSON file, edited and run again.
  */
 import { readFileSync } from 'node:fs';
-import { describeFault } from './faults/begin.ts';
 import type { Fault } from './faults/fault.ts';
+import { describeFault } from './faults/injector.ts';
 import { faultNames } from './faults/kinds.ts';
 import { plainSetup, type Setup } from './world/setup.ts';
 

@@ -1,7 +1,7 @@
 /** Single accidents of crm mode in the simulated world, with every checker looking on. */
 import { describe, expect, it } from 'vitest';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
-import { missing } from '../../src/simulator/checkers/l1-recovers.ts';
+import { unmetConditions } from '../../src/simulator/checkers/l1-recovers.ts';
 import { plainSetup, type Setup } from '../../src/simulator/world/setup.ts';
 import { World } from '../../src/simulator/world/world.ts';
 import { type CrmScene, filesOf, movable, replicated, withLoneService } from './crm-configurations.ts';
@@ -27,7 +27,7 @@ function running(scene: CrmScene, more: Partial<Setup> = {}) {
   const world = new World({ seed: 1, setup, checkers: allCheckers(), ordered: true, planner });
   for (const machine of world.machines) machine.powerOn();
   world.runUntil(seconds(5));
-  expect(missing(world, false)).toEqual([]);
+  expect(unmetConditions(world, false)).toEqual([]);
   const calls: string[] = [];
   world.watchEffects((effect) => {
     if (effect.type === 'operation') calls.push(`${effect.operation.action} ${effect.operation.group}`);

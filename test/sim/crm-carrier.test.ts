@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { PlanService } from '../../src/planner/plan-service.ts';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
-import { missing } from '../../src/simulator/checkers/l1-recovers.ts';
+import { unmetConditions } from '../../src/simulator/checkers/l1-recovers.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
 import { plainSetup } from '../../src/simulator/world/setup.ts';
 import { World } from '../../src/simulator/world/world.ts';
@@ -47,7 +47,7 @@ it.each([1, 2, 3, 4, 5, 6])('the address runs where clients reach it, seed %i', 
     pass(15 * secondUs);
     const reachable = world.machines.filter((machine) => world.network.unplugged[machine.index] !== true);
     const isServed = reachable.some((machine) => world.truth.ofGroup(machine.index, address).length > 0);
-    expect([world.violation, missing(world, false)], `turn ${turn}`).toEqual([undefined, []]);
+    expect([world.violation, unmetConditions(world, false)], `turn ${turn}`).toEqual([undefined, []]);
     expect(isServed, `turn ${turn}`).toBe(reachable.length > 0);
     expect(stops - stopsBefore, `turn ${turn}`).toBeLessThanOrEqual(isGlitch || reachable.length === 0 ? 0 : 1);
   }

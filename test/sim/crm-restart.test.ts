@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { PlanService } from '../../src/planner/plan-service.ts';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
-import { missing } from '../../src/simulator/checkers/l1-recovers.ts';
+import { unmetConditions } from '../../src/simulator/checkers/l1-recovers.ts';
 import { plainSetup } from '../../src/simulator/world/setup.ts';
 import { World } from '../../src/simulator/world/world.ts';
 import { chain, cibOf, filesOf, movable, replicated } from './crm-configurations.ts';
@@ -39,7 +39,7 @@ function pairOf(scene: (typeof scenes)[keyof typeof scenes]) {
   });
   for (const machine of world.machines) machine.powerOn();
   world.runUntil(inSeconds(10));
-  expect(missing(world, false)).toEqual([]);
+  expect(unmetConditions(world, false)).toEqual([]);
   stops.length = 0;
   return { world, ways, stops };
 }

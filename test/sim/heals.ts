@@ -2,9 +2,9 @@
  * Splits without fencing that heal while one daemon stalls for a few keepalives. Independent random faults almost never meet in
  * that second, so these plans put them there.
  */
-import { createSplitKeeper } from '../../src/simulator/checkers/split-keeper.ts';
+import { createSplitBrainChecker } from '../../src/simulator/checkers/split-brain.ts';
 import type { Fault } from '../../src/simulator/faults/fault.ts';
-import { pathsOver } from '../../src/simulator/faults/wire.ts';
+import { pathsOver } from '../../src/simulator/faults/network.ts';
 import type { Plan } from '../../src/simulator/plan.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
 import { nodeNames } from '../../src/simulator/world/setup.ts';
@@ -18,7 +18,7 @@ const everyMs = 40_000;
 const splits = 4;
 
 export function runHeals(lives: Lives, seed: number): Outcome {
-  return lives.run(healsPlan(lives.plan(seed)), { moreCheckers: [createSplitKeeper(true)] });
+  return lives.run(healsPlan(lives.plan(seed)), { moreCheckers: [createSplitBrainChecker(true)] });
 }
 
 function healsPlan({ theme: _, ...drawn }: Plan): Plan {

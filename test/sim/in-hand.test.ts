@@ -1,7 +1,7 @@
 /** What S10 and S21 excuse when somebody has taken a resource in hand, and what they do not. */
 import { expect, it } from 'vitest';
-import { createChains } from '../../src/simulator/checkers/s10-chains.ts';
-import { createHandsOff } from '../../src/simulator/checkers/s21-hands-off.ts';
+import { createConstraintOrderChecker } from '../../src/simulator/checkers/s10-constraint-order.ts';
+import { createUnmanagedChecker } from '../../src/simulator/checkers/s21-unmanaged.ts';
 
 const inHand = { who: 'root', at: 'now' };
 const group = (key: string, unmanaged?: object) => ({ key, ownership: 'running', unmanaged, configuration: { key } });
@@ -22,7 +22,7 @@ it.each([
   ['db', 'db#promoted', [yields('db#promoted')], 0],
 ])('S21: with %s in hand a stop of %s, after %j, has %i objections', (held, stopped, before, count) => {
   const { objections, world, daemon } = scene([group(held, inHand), group(stopped)]);
-  const checker = createHandsOff();
+  const checker = createUnmanagedChecker();
   for (const effects of [[], before, [stop(stopped)]]) checker.stepped!(world, daemon, undefined, effects as never);
   expect(objections).toHaveLength(count);
 });
@@ -30,7 +30,7 @@ it.each([
 it('S21: what has given way once is not excused when it is in hand again', () => {
   const db = group('db', inHand);
   const { objections, world, daemon } = scene([db]);
-  const checker = createHandsOff();
+  const checker = createUnmanagedChecker();
   const step = (unmanaged: object | undefined, ...effects: object[]): void => {
     db.unmanaged = unmanaged;
     checker.stepped!(world, daemon, undefined, effects as never);
@@ -53,6 +53,6 @@ it.each([
   ['because it has to give way', { life }, 0],
 ])('S10: a disk that is stopped %s under a database in hand', (_, more, count) => {
   const { objections, world, daemon } = scene([group('disk'), group('db', inHand)], more);
-  createChains().effect!(world, daemon, stop('disk') as never);
+  createConstraintOrderChecker().effect!(world, daemon, stop('disk') as never);
   expect(objections).toHaveLength(count);
 });

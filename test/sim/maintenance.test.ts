@@ -1,7 +1,7 @@
 /** Crm mode: unmanaged resources survive the end of their daemon, and the peer does not start them while they may run. */
 import { describe, expect, it } from 'vitest';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
-import { missing } from '../../src/simulator/checkers/l1-recovers.ts';
+import { unmetConditions } from '../../src/simulator/checkers/l1-recovers.ts';
 import type { FenceSetup } from '../../src/simulator/world/fence-devices.ts';
 import type { Machine } from '../../src/simulator/world/machine.ts';
 import { plainSetup } from '../../src/simulator/world/setup.ts';
@@ -83,7 +83,7 @@ class Pair {
 
   /** Ends maintenance everywhere, and expects a healthy pair. */
   end(): this {
-    expect(missing(this.commit('none').pass(6).world, false)).toEqual([]);
+    expect(unmetConditions(this.commit('none').pass(6).world, false)).toEqual([]);
     return this;
   }
 }

@@ -1,14 +1,14 @@
 import { beforeEach, expect, it } from 'vitest';
-import { OldOrNew } from '../../src/simulator/checkers/s14-old-or-new.ts';
+import { AtomicFileChecker } from '../../src/simulator/checkers/s14-atomic-files.ts';
 import type { Machine } from '../../src/simulator/world/machine.ts';
 
 const bytes = (text: string): Uint8Array => Buffer.from(text);
 let objections: string[];
-let disk: OldOrNew;
+let disk: AtomicFileChecker;
 beforeEach(() => {
   objections = [];
   const world = { violate: (checker: string) => void objections.push(checker), count: () => undefined };
-  disk = new OldOrNew({ name: 'node1', world } as unknown as Machine);
+  disk = new AtomicFileChecker({ name: 'node1', world } as unknown as Machine);
   for (const text of ['one', 'two']) {
     disk.writing('peers.json', bytes(text));
     disk.written('peers.json', bytes(text));
@@ -23,14 +23,14 @@ it('objects to an older content, and to none', () => {
 
 it('lets the older copy stand in for one that was spoilt, also while it was being written', () => {
   disk.writing('peers.json', bytes('three'));
-  disk.spoilt('peers.json');
+  disk.corrupted('peers.json');
   disk.written('peers.json', bytes('three'));
   disk.read('peers.json', bytes('two'));
   expect(objections).toEqual([]);
 });
 
 it('wants the newest again once a spoilt copy was written anew', () => {
-  disk.spoilt('peers.json');
+  disk.corrupted('peers.json');
   disk.writing('peers.json', bytes('three'));
   disk.written('peers.json', bytes('three'));
   disk.read('peers.json', bytes('two'));

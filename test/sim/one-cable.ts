@@ -9,8 +9,8 @@ import { pathToFileURL } from 'node:url';
 import { linkId } from '../../src/core/base/types.ts';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
 import { DoubleRunning } from '../../src/simulator/double-running.ts';
-import { Faults } from '../../src/simulator/faults/begin.ts';
 import { type Fault, roundMs } from '../../src/simulator/faults/fault.ts';
+import { Faults } from '../../src/simulator/faults/injector.ts';
 import { type FaultName, faultKinds } from '../../src/simulator/faults/kinds.ts';
 import type { Plan } from '../../src/simulator/plan.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
@@ -57,11 +57,11 @@ export function runCable({ seed, setup, boot, faultsForMs, ...plan }: Plan): Cab
   world.addChecker(doubleRunning.observer);
   const first = world.machines.find(({ name }) => name === boot.first)!;
   first.powerOn();
-  world.plan(boot.secondMs * 1000, () => first.other.powerOn(), 0);
+  world.schedule(boot.secondMs * 1000, () => first.other.powerOn(), 0);
   faults.begin({ seed, setup, boot, faultsForMs, ...plan });
   world.runUntil(faultsForMs * 1000);
   const { us } = doubleRunning.total(world);
-  const takeovers = world.sometimes.counts.get('start: unprotected, peer seen')!;
+  const takeovers = world.coverage.counts.get('start: unprotected, peer seen')!;
   const problem =
     world.violation !== undefined
       ? `${world.violation.checker}: ${world.violation.text}`

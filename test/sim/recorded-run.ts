@@ -8,7 +8,7 @@ import { createStepWriter, type StepWriter } from '../../src/core/journal/record
 import type { JournalRecord } from '../../src/core/journal/records.ts';
 import type { NodeState } from '../../src/core/node/state.ts';
 import { decodeLine, encodeLine } from '../../src/io/journal/line.ts';
-import { Faults } from '../../src/simulator/faults/begin.ts';
+import { Faults } from '../../src/simulator/faults/injector.ts';
 import type { Daemon } from '../../src/simulator/world/daemon.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
 import { World } from '../../src/simulator/world/world.ts';
@@ -67,7 +67,7 @@ export function recordedRun(seed: number, options: RecordingOptions): RecordedRu
   world.addChecker(faults.observer);
   const first = world.machines.find(({ name }) => name === plan.boot.first)!;
   first.powerOn();
-  world.plan(plan.boot.secondMs * 1000, () => first.other.powerOn(), 0);
+  world.schedule(plan.boot.secondMs * 1000, () => first.other.powerOn(), 0);
   faults.begin(plan);
   world.runUntil(plan.faultsForMs * 1000);
   faults.heal();

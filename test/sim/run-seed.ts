@@ -3,14 +3,14 @@ import { stageOf } from '../../src/core/node/state.ts';
 import type { Hashes } from '../../src/core/transport/auth/mac.ts';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
 import type { Checker } from '../../src/simulator/checkers/checker.ts';
-import { missing, recoveryBoundUs } from '../../src/simulator/checkers/l1-recovers.ts';
+import { recoveryBoundUs, unmetConditions } from '../../src/simulator/checkers/l1-recovers.ts';
+import { countFinalCounters, createCoincidenceObserver } from '../../src/simulator/coincidences.ts';
+import type { CoverageCounters } from '../../src/simulator/coverage.ts';
 import { DoubleRunning, type Overlap } from '../../src/simulator/double-running.ts';
-import { Faults } from '../../src/simulator/faults/begin.ts';
+import { Faults } from '../../src/simulator/faults/injector.ts';
 import { cleanUp } from '../../src/simulator/faults/operator.ts';
 import type { Matrix } from '../../src/simulator/matrix.ts';
-import { createMoments, momentsAtTheEnd } from '../../src/simulator/moments.ts';
 import { describePlan, type Plan } from '../../src/simulator/plan.ts';
-import type { SometimesCounters } from '../../src/simulator/sometimes.ts';
 import type { Machine } from '../../src/simulator/world/machine.ts';
 import { type Violation, World, type WorldOptions } from '../../src/simulator/world/world.ts';
 import { describeWorld } from './describe-world.ts';
@@ -34,7 +34,7 @@ export interface Outcome {
   /** Every takeover from a silent node waits for a proof that it is off. */
   readonly isProtected: boolean;
   readonly doubleRunning: Overlap;
-  readonly sometimes: SometimesCounters;
+  readonly sometimes: CoverageCounters;
   /** What both nodes knew at the end; only after a violation. */
   readonly ending: readonly string[];
 }
@@ -64,7 +64,7 @@ export function runPlan(plan: Plan, options: RunOptions = {}): Outcome {
   world.addChecker(faults.observer);
   const doubleRunning = new DoubleRunning();
   world.addChecker(doubleRunning.observer);
-  world.addChecker(createMoments());
+  world.addChecker(createCoincidenceObserver());
   const hashes: string[] = [];
   hashEveryMinute(world, hashes);
   bootBoth(world, plan);
@@ -72,8 +72,8 @@ export function runPlan(plan: Plan, options: RunOptions = {}): Outcome {
   world.runUntil(plan.faultsForMs * 1000);
   recover(world, faults);
   hashes.push(digestOf(world));
-  momentsAtTheEnd(world);
-  const { violation, nowUs, steps, hash, sometimes, faultCounts } = world;
+  countFinalCounters(world);
+  const { violation, nowUs, steps, hash, coverage: sometimes, faultCounts } = world;
   return {
     seed,
     violation,
@@ -94,13 +94,13 @@ export function runPlan(plan: Plan, options: RunOptions = {}): Outcome {
 function bootBoth(world: World, { boot }: Plan): void {
   const first = world.machines.find(({ name }) => name === boot.first)!;
   first.powerOn();
-  world.plan(boot.secondMs * 1000, () => first.other.powerOn(), 0);
+  world.schedule(boot.secondMs * 1000, () => first.other.powerOn(), 0);
 }
 
 const minuteUs = 60_000_000;
 
 function hashEveryMinute(world: World, hashes: string[]): void {
-  world.plan(
+  world.schedule(
     minuteUs,
     () => {
       hashes.push(digestOf(world));
@@ -161,7 +161,7 @@ function converge(world: World, exceptFailed: boolean): void {
       for (const { unmanaged, configuration } of machine.daemon?.engine.node.groups ?? [])
         if (unmanaged !== undefined) machine.daemon?.command({ verb: 'manage', group: configuration.key });
     }
-    const problems = [...missing(world, exceptFailed), ...(world.configurations?.missing() ?? [])];
+    const problems = [...unmetConditions(world, exceptFailed), ...(world.configurations?.missing() ?? [])];
     if (problems.length > 0) steadySinceUs = undefined;
     else steadySinceUs ??= world.nowUs;
     if (steadySinceUs !== undefined && world.nowUs - steadySinceUs >= steadyUs) return;

@@ -66,7 +66,7 @@ export function runScenario(scenario: Scenario, more: Pick<WorldOptions, 'planne
     onTrace: (line) => lines.push(line),
     ...more,
   });
-  for (const { atUs, words } of scenario.steps) world.plan(atUs, () => act(world, words));
+  for (const { atUs, words } of scenario.steps) world.schedule(atUs, () => act(world, words));
   world.runUntil(scenario.untilUs);
   return { trace: `${lines.join('\n')}\n`, violation: world.violation, world };
 }
@@ -131,8 +131,8 @@ const actions: Readonly<Record<string, Action>> = {
   dies: (machine, [resource = '']) => machine.agents.die(machine, ...partsOf(resource)),
   /** `says vip#1 not-running`: its status, whatever is; without a word the truth again. */
   says: (machine, [resource = '', outcome]) => {
-    if (outcome === undefined) machine.agents.says.delete(resource);
-    else machine.agents.says.set(resource, outcome as OperationOutcome);
+    if (outcome === undefined) machine.agents.forcedStatus.delete(resource);
+    else machine.agents.forcedStatus.set(resource, outcome as OperationOutcome);
   },
   /** `adds vip 1 store`: haresources of that node names that service at that place, and is read again. */
   adds: (machine, [group = '', at = '1', name = 'added']) => {

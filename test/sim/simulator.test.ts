@@ -54,11 +54,11 @@ describe('the event queue', () => {
     const ties = [3, 1, 2, 9, 9];
     const queue = new EventQueue(() => ties.shift() ?? 0);
     const seen: string[] = [];
-    queue.plan(20, () => seen.push('a'));
-    queue.plan(20, () => seen.push('b'));
-    queue.plan(20, () => seen.push('c')).cancelled = true;
-    queue.plan(10, () => seen.push('first'));
-    queue.plan(30, () => seen.push('late'));
+    queue.schedule(20, () => seen.push('a'));
+    queue.schedule(20, () => seen.push('b'));
+    queue.schedule(20, () => seen.push('c')).cancelled = true;
+    queue.schedule(10, () => seen.push('first'));
+    queue.schedule(30, () => seen.push('late'));
     for (let next = queue.take(25); next !== undefined; next = queue.take(25)) next.run();
     expect(seen).toEqual(['first', 'b', 'a']);
     expect(queue.take(29)).toBeUndefined();
@@ -69,7 +69,7 @@ describe('the event queue', () => {
     const draw = new Draw(5, 'test');
     const queue = new EventQueue(() => draw.uint32());
     const times = Array.from({ length: 500 }, () => draw.between(0, 100));
-    for (const time of times) queue.plan(time, () => {});
+    for (const time of times) queue.schedule(time, () => {});
     const out: number[] = [];
     for (let next = queue.take(1000); next !== undefined; next = queue.take(1000)) out.push(next.atUs);
     expect(out).toEqual(times.toSorted((left, right) => left - right));

@@ -195,7 +195,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
       hashes: this.#world.hashes,
       driver: { feed: (event) => daemon.feed(event) },
       nowUs: () => machine.clock(),
-      salt: new Uint8Array(16).fill(machine.lives),
+      salt: new Uint8Array(16).fill(machine.daemonStarts),
       planner: {
         setPairState: (word) => {
           place.word = word;
@@ -220,7 +220,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
   plan(delayUs: number, run: () => void, node: StoreNode): void {
     const { machine } = this.#placeAt(node);
     const { boots } = machine;
-    this.#world.plan(delayUs, () =>
+    this.#world.schedule(delayUs, () =>
       machine.runUnlessFrozen(() => {
         if (machine.boots !== boots) return;
         run();
@@ -285,8 +285,8 @@ export class StoredConfigurations implements Configurations, StoreWorld {
       const { boots } = machine;
       node.losePower();
       // Not in the middle of a step of the daemon.
-      this.#world.plan(0, () => machine.boots === boots && machine.crash());
-      this.#world.plan(inUs, () => machine.powerOn());
+      this.#world.schedule(0, () => machine.boots === boots && machine.crash());
+      this.#world.schedule(inUs, () => machine.powerOn());
       return;
     }
     node.kill();

@@ -2,8 +2,9 @@
  * What many runs have come to. Plain data: it goes from process to process, into a file and back, and the sum is the same
  * in whatever order it was made.
  */
+
+import { coveragePoints } from '../../src/simulator/coverage.ts';
 import { addMatrix, emptyMatrix, type Matrix } from '../../src/simulator/matrix.ts';
-import { sometimesNames } from '../../src/simulator/sometimes.ts';
 import type { Violation } from '../../src/simulator/world/world.ts';
 import type { Outcome } from './run-seed.ts';
 
@@ -23,7 +24,7 @@ export interface Share {
   faults: number;
   doubleRunningUs: number;
   /** Of these, after a word that was not true. */
-  onFalseWordUs: number;
+  onFalseConfirmationUs: number;
 }
 
 export interface Totals {
@@ -58,7 +59,7 @@ export function noTotals(first: number): Totals {
     steps: 0,
     faults: 0,
     matrix: emptyMatrix(),
-    sometimes: Object.fromEntries(sometimesNames.map((name) => [name, 0])),
+    sometimes: Object.fromEntries(coveragePoints.map((name) => [name, 0])),
     violations: [],
     unprotected: noShare(),
     protected: noShare(),
@@ -76,7 +77,7 @@ export function noTotals(first: number): Totals {
 export function brokenRun(seed: number, checker: string, text: string): Result {
   const { matrix, sometimes } = noTotals(seed);
   const nothing = { simulatedUs: 0, faultPhaseUs: 0, steps: 0, faults: 0, isProtected: false, hash: 0, hashes: [] };
-  const doubleRunning = { us: 0, onFalseWordUs: 0 };
+  const doubleRunning = { us: 0, onFalseConfirmationUs: 0 };
   return { seed, matrix, sometimes, ...nothing, doubleRunning, violation: { checker, atUs: 0, text } };
 }
 
@@ -95,7 +96,7 @@ export function addResult(totals: Totals, result: Result): void {
     simulatedUs,
     faults,
     doubleRunningUs: result.doubleRunning.us,
-    onFalseWordUs: result.doubleRunning.onFalseWordUs,
+    onFalseConfirmationUs: result.doubleRunning.onFalseConfirmationUs,
   });
   // A run that was cut short by a violation says nothing about the mix.
   if (violation === undefined)
@@ -127,7 +128,7 @@ export function mergeTotals(left: Totals, right: Totals): Totals {
 }
 
 function noShare(): Share {
-  return { runs: 0, simulatedUs: 0, faults: 0, doubleRunningUs: 0, onFalseWordUs: 0 };
+  return { runs: 0, simulatedUs: 0, faults: 0, doubleRunningUs: 0, onFalseConfirmationUs: 0 };
 }
 
 function addShare(sum: Share, more: Share): void {
@@ -135,7 +136,7 @@ function addShare(sum: Share, more: Share): void {
   sum.simulatedUs += more.simulatedUs;
   sum.faults += more.faults;
   sum.doubleRunningUs += more.doubleRunningUs;
-  sum.onFalseWordUs += more.onFalseWordUs;
+  sum.onFalseConfirmationUs += more.onFalseConfirmationUs;
 }
 
 function addCounts(sum: Record<string, number>, more: Readonly<Record<string, number>>): void {

@@ -30,7 +30,7 @@ it.each([
   expect(touched).toHaveLength(3);
   touched.length = 0;
   for (const [index, node] of nodeNames.entries())
-    world.plan(2_000_000 * index, () => faultKinds.upgrade.strike(world, { node, to, inPlace, offMs: 50 }));
+    world.schedule(2_000_000 * index, () => faultKinds.upgrade.inject(world, { node, to, inPlace, offMs: 50 }));
   world.runUntil(12_000_000);
   expect(world.violation).toBeUndefined();
   expect(world.machines.map(({ version, daemon }) => `${version} ${daemon?.engine.node.peer.presence}`)).toEqual([

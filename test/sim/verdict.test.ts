@@ -1,9 +1,9 @@
 /** The standard run fails when it does not reach what it should, and sums come out the same in any order. */
 import { expect, it } from 'vitest';
+import { coveragePoints } from '../../src/simulator/coverage.ts';
 import { faultNames } from '../../src/simulator/faults/kinds.ts';
 import { emptyMatrix } from '../../src/simulator/matrix.ts';
 import { phases } from '../../src/simulator/phase.ts';
-import { sometimesNames } from '../../src/simulator/sometimes.ts';
 import { differenceOf, runPool } from './pool.ts';
 import { jsonReport } from './report.ts';
 import { addResult, brokenRun, mergeTotals, noTotals, type Result, type Totals } from './totals.ts';
@@ -15,7 +15,7 @@ const asked: Standard = { seeds: 100, hoursMin: 10, faultsMin: 1000 };
 function good(): Totals {
   const totals = noTotals(1);
   for (const kind of faultNames) for (const phase of phases) totals.matrix[kind]![phase] = 10;
-  for (const name of sometimesNames) totals.sometimes[name] = 1;
+  for (const name of coveragePoints) totals.sometimes[name] = 1;
   return { ...totals, seeds: 100, repeated: 1, faults: 5000, simulatedUs: 11 * 3.6e9, leastFaultsPerMinute: 1.2 };
 }
 
@@ -27,8 +27,8 @@ const failing = (totals: Totals): string[] =>
 it('asks of the standard run what the project promises', () => {
   expect(standard.hoursMin).toBeGreaterThanOrEqual(100);
   expect(standard.faultsMin).toBeGreaterThanOrEqual(5000);
-  expect(new Set(sometimesNames).size).toBeGreaterThanOrEqual(100);
-  expect(new Set(sometimesNames).size).toBe(sometimesNames.length);
+  expect(new Set(coveragePoints).size).toBeGreaterThanOrEqual(100);
+  expect(new Set(coveragePoints).size).toBe(coveragePoints.length);
 });
 
 it('passes a run that has reached everything', () => {
@@ -77,7 +77,7 @@ function result(seed: number): Result {
     hash: seed * 7919,
     hashes: [],
     isProtected: seed % 2 === 0,
-    doubleRunning: { us: 10, onFalseWordUs: 0 },
+    doubleRunning: { us: 10, onFalseConfirmationUs: 0 },
     sometimes: { 'power lost': 1 },
   };
 }

@@ -2,8 +2,9 @@
  * What the standard run must show besides that no checker objects. A run that reaches little proves little, and must
  * not look like one that reaches everything.
  */
+
+import { coveragePoints } from '../../src/simulator/coverage.ts';
 import { emptyCells } from '../../src/simulator/matrix.ts';
-import { sometimesNames } from '../../src/simulator/sometimes.ts';
 import type { Totals } from './totals.ts';
 
 export interface Standard {
@@ -45,13 +46,13 @@ export function checksOf(totals: Totals, asked: Standard | undefined): Check[] {
 }
 
 function coverage(totals: Totals, { hoursMin, faultsMin, spared = [], wantsEveryState = true }: Standard): Check[] {
-  const never = sometimesNames.filter((name) => !(totals.sometimes[name]! > 0));
+  const never = coveragePoints.filter((name) => !(totals.sometimes[name]! > 0));
   const empty = emptyCells(
     Object.fromEntries(Object.entries(totals.matrix).filter(([kind]) => !spared.includes(kind))),
   );
   const hours = totals.simulatedUs / 3.6e9;
   const states = check(
-    `${never.length} of ${sometimesNames.length} states never reached`,
+    `${never.length} of ${coveragePoints.length} states never reached`,
     never.length === 0,
     never.map((name) => `NEVER REACHED ${name}`),
   );

@@ -5,14 +5,14 @@
 import type { Result } from '../../src/core/base/result.ts';
 import type { FileAnswer, FileProcedure, FileStep } from '../../src/io/files/file-procedure.ts';
 import type { DiskFaults } from '../../src/simulator/world/disk.ts';
+import { DiskModel, fileError } from '../../src/simulator/world/disk-model.ts';
 import type { Draw } from '../../src/simulator/world/draw.ts';
-import { fileError, Platter } from '../../src/simulator/world/platter.ts';
 
 export const failures = ['ENOSPC', 'EIO at fsync', 'EIO at the directory', 'EROFS'] as const;
 export type Failing = (typeof failures)[number];
 
 export class StoreDisk {
-  readonly platter = new Platter();
+  readonly platter = new DiskModel();
   /** Probability that one operation fails, and factor on its time. */
   readonly faults: DiskFaults;
   /** The next so many operations fail in this way. */

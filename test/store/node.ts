@@ -161,7 +161,7 @@ export class StoreNode {
     if (digest === undefined) return false;
     const copies = allFiles.filter((each) => this.#digestIn(each) === digest);
     if (digest === state.current.entry.digest && copies.length < 2) return false;
-    this.disk.platter.spoil(`${directory}/${name}`, this.draw);
+    this.disk.platter.corrupt(`${directory}/${name}`, this.draw);
     this.#world.checker.rotted(this, name, digest);
     this.#world.count(
       isRingFile(name) ? 'rot in the ring' : isLostFile(name) ? 'rot in a lost version' : 'rot in cib.xml',

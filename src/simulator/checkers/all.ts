@@ -4,50 +4,50 @@
  */
 
 import type { Checker } from './checker.ts';
-import { createObservations } from './observations.ts';
-import { createOutside } from './outside.ts';
-import { createRetries } from './retries.ts';
-import { createSingleOwner } from './s1-single-owner.ts';
-import { createTrueEvidence } from './s2-true-evidence.ts';
-import { createOneSurvivor } from './s5-one-survivor.ts';
-import { createOnlyTheGone } from './s6-only-the-gone.ts';
-import { createWaitsForAll } from './s7-waits-for-all.ts';
-import { createStickyStop } from './s9-sticky-stop.ts';
-import { createChains } from './s10-chains.ts';
-import { createOrder } from './s10-order.ts';
-import { createRoles } from './s10-roles.ts';
-import { createGenerations } from './s16-generations.ts';
-import { createBounds } from './s18-bounds.ts';
-import { createTraffic } from './s18-traffic.ts';
-import { createTruth } from './s20-truth.ts';
-import { createHandsOff } from './s21-hands-off.ts';
-import { createMaintenance } from './s21-maintenance.ts';
-import { createSecondOpinion } from './second-opinion.ts';
-import { createSilenceIsTrue } from './silence-is-true.ts';
-import { createSplitKeeper } from './split-keeper.ts';
+import { createCoverageObserver } from './coverage-observer.ts';
+import { createPingNodeChecker } from './ping-nodes.ts';
+import { createReferenceChecker } from './reference-checker.ts';
+import { createRetryChecker } from './retries.ts';
+import { createSingleOwnerChecker } from './s1-single-owner.ts';
+import { createSilenceChecker } from './s2-silence.ts';
+import { createEvidenceChecker } from './s2-true-evidence.ts';
+import { createOneSurvivorChecker } from './s5-one-survivor.ts';
+import { createNeedlessFencingChecker } from './s6-needless-fencing.ts';
+import { createWaitForAllChecker } from './s7-waits-for-all.ts';
+import { createFailedStopChecker } from './s9-failed-stop.ts';
+import { createConstraintOrderChecker } from './s10-constraint-order.ts';
+import { createGroupOrderChecker } from './s10-group-order.ts';
+import { createRoleOrderChecker } from './s10-roles.ts';
+import { createGenerationChecker } from './s16-generations.ts';
+import { createMemoryChecker } from './s18-bounds.ts';
+import { createTrafficChecker } from './s18-traffic.ts';
+import { createHonestStatusChecker } from './s20-honest-status.ts';
+import { createMaintenanceChecker } from './s21-maintenance.ts';
+import { createUnmanagedChecker } from './s21-unmanaged.ts';
+import { createSplitBrainChecker } from './split-brain.ts';
 
 export function allCheckers(): readonly Checker[] {
   return [
-    createSingleOwner(),
-    createTrueEvidence(),
-    createSilenceIsTrue(),
-    createOneSurvivor(),
-    createOnlyTheGone(),
-    createWaitsForAll(),
-    createStickyStop(),
-    createGenerations(),
-    createHandsOff(),
-    createMaintenance(),
-    createSplitKeeper(),
-    createOutside(),
-    createSecondOpinion(),
-    createOrder(),
-    createChains(),
-    createRoles(),
-    createRetries(),
-    createBounds(),
-    createTraffic(),
-    createTruth(),
-    createObservations(),
+    createSingleOwnerChecker(),
+    createEvidenceChecker(),
+    createSilenceChecker(),
+    createOneSurvivorChecker(),
+    createNeedlessFencingChecker(),
+    createWaitForAllChecker(),
+    createFailedStopChecker(),
+    createGenerationChecker(),
+    createUnmanagedChecker(),
+    createMaintenanceChecker(),
+    createSplitBrainChecker(),
+    createPingNodeChecker(),
+    createReferenceChecker(),
+    createGroupOrderChecker(),
+    createConstraintOrderChecker(),
+    createRoleOrderChecker(),
+    createRetryChecker(),
+    createMemoryChecker(),
+    createTrafficChecker(),
+    createHonestStatusChecker(),
+    createCoverageObserver(),
   ];
 }

@@ -6,7 +6,7 @@ import { stageOf } from '../../core/node/state.ts';
 import type { World } from '../world/world.ts';
 
 /** Returns whether both daemons run and each has received a report that is addressed to its current incarnation. */
-export function hearEachOther(world: World): boolean {
+export function areInContact(world: World): boolean {
   return world.machines.every(({ daemon, other }) => {
     if (daemon === undefined || !daemon.runs) return false;
     const { node, transport } = daemon.engine;
@@ -25,7 +25,7 @@ export function hearEachOther(world: World): boolean {
  * Returns whether at least one node receives the keepalives of the other's current incarnation. That is enough to end a
  * split brain.
  */
-export function someoneHears(world: World): boolean {
+export function isOneInContact(world: World): boolean {
   return world.machines.some(({ daemon, other }) => {
     if (daemon === undefined || !daemon.runs || !other.daemon?.runs) return false;
     const { node, transport } = daemon.engine;
@@ -38,9 +38,9 @@ export function someoneHears(world: World): boolean {
 }
 
 /** Returns whether the nodes are in contact and both are members. */
-export function agree(world: World): boolean {
+export function areBothMembers(world: World): boolean {
   return (
-    hearEachOther(world) &&
+    areInContact(world) &&
     world.machines.every(({ daemon }) => daemon !== undefined && stageOf(daemon.engine.node) === 'member')
   );
 }

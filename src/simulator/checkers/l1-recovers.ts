@@ -11,14 +11,14 @@ import type { NodeState } from '../../core/node/state.ts';
 import type { Setup } from '../world/setup.ts';
 import { ownershipOf, statementOf } from '../world/versions.ts';
 import type { World } from '../world/world.ts';
-import { agree } from './contact.ts';
+import { areBothMembers } from './contact.ts';
 
 /**
  * Returns the conditions that are not met yet, or an empty list if the pair has recovered. `exceptFailed` exempts the
  * groups that wait for an operator.
  */
-export function missing(world: World, exceptFailed: boolean): string[] {
-  if (!agree(world)) return ['the nodes do not agree that both are members'];
+export function unmetConditions(world: World, exceptFailed: boolean): string[] {
+  if (!areBothMembers(world)) return ['the nodes do not agree that both are members'];
   // In crm mode, a failed resource can keep others stopped through constraints.
   if (exceptFailed && world.machines.some(({ daemon }) => hasFailedInCrmMode(daemon!.engine.node))) return [];
   const problems: string[] = [];
@@ -35,7 +35,7 @@ export function missing(world: World, exceptFailed: boolean): string[] {
       continue;
     }
     if (exceptFailed && known.some((group) => group!.leftOut.length > 0)) continue;
-    if (exceptFailed && resources.some(({ written }) => isStuckElsewhere(world, key, written))) continue;
+    if (exceptFailed && resources.some(({ written }) => hasFailedStopElsewhere(world, key, written))) continue;
     const states = world.machines.map((machine) =>
       ownershipOf(machine.daemon!.engine.node.groups.find((group) => group.configuration.key === key)!),
     );
@@ -64,7 +64,7 @@ export function missing(world: World, exceptFailed: boolean): string[] {
       );
     else if (states[owner] !== 'running' || isHeld(states[1 - owner]!))
       problems.push(`${key}: the nodes report ${states.join(' ')}`);
-    else if (!toldEachOther(world, key, owner))
+    else if (!haveReported(world, key, owner))
       problems.push(`${key}: the nodes have not reported its state to each other`);
   }
   problems.push(...leftovers(world, exceptFailed));
@@ -76,7 +76,7 @@ function hasFailedInCrmMode({ crm, groups }: NodeState): boolean {
 }
 
 /** Returns whether the resource was moved to this group from another group whose stop has failed. */
-function isStuckElsewhere(world: World, key: string, written: string): boolean {
+function hasFailedStopElsewhere(world: World, key: string, written: string): boolean {
   return world.machines.some(({ daemon }) =>
     daemon!.engine.node.groups.some(
       (group) =>
@@ -100,7 +100,7 @@ function leftovers(world: World, exceptFailed: boolean): string[] {
   );
 }
 
-function toldEachOther(world: World, key: string, owner: number): boolean {
+function haveReported(world: World, key: string, owner: number): boolean {
   return world.machines.every((machine) => {
     const { node } = machine.daemon!.engine;
     const ownership =

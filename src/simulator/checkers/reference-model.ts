@@ -46,7 +46,7 @@ export class ReferenceModel {
   readonly #reports = new Map<string, Report>();
   /** The highest report version that this node accepted from each incarnation of the peer. */
   readonly #accepted = new Map<number, number>();
-  readonly #saidGoodbye = new Set<number>();
+  readonly #shutDown = new Set<number>();
   /** The newest guardian report of each generation. */
   readonly #guardians = new Map<number, { readonly number: number; readonly holds: string }>();
   /**
@@ -61,7 +61,7 @@ export class ReferenceModel {
   #held: Pick<Lease, 'generation' | 'sequence'> | undefined;
   #highestAccepted = 0;
   #generation: number;
-  #operatorSpoke = false;
+  #hasOperatorConfirmed = false;
   #requests = new Set<number>();
   /** Whether either node has fence devices, according to the peer's last keepalive or the stored record. */
   #pairIsFenced = false;
@@ -83,8 +83,8 @@ export class ReferenceModel {
     const isForUs = isFromPeer && this.#isMeantForUs(packet);
     const report = isForUs ? decodeReport(packet!.message) : undefined;
     if (report !== undefined) this.#keep(packet!.generation, report);
-    if (isForUs && packet!.type === 'shutdone') this.#saidGoodbye.add(packet!.generation);
-    if (isForUs && packet!.type === guardianReportType) this.#hearGuardian(packet!);
+    if (isForUs && packet!.type === 'shutdone') this.#shutDown.add(packet!.generation);
+    if (isForUs && packet!.type === guardianReportType) this.#recordGuardianReport(packet!);
     const before = transport.accounts.counters.accepted ?? 0;
     const nowUs = this.#daemon.machine.clock();
     take();
@@ -108,8 +108,8 @@ export class ReferenceModel {
     if (what.type === 'rejoined') this.#forget(what.generation);
     if (what.type === 'boot' && what.fencedPeer !== undefined) this.#proven = this.#highestKnown();
     if (what.type === 'command' && (what.command.verb === 'cleanup' || what.command.verb === 'confirmOff'))
-      this.#operatorSpoke = true;
-    if (what.type === 'boot' && what.fencedPeer?.by === 'operator') this.#operatorSpoke = true;
+      this.#hasOperatorConfirmed = true;
+    if (what.type === 'boot' && what.fencedPeer?.by === 'operator') this.#hasOperatorConfirmed = true;
     if (what.type === 'boot' && what.fencingRule?.needsProof === true) this.#pairIsFenced = true;
     if (what.type === 'fenceDeviceProbed' && what.power === 'off') this.#proven = this.#highestKnown();
     if (what.type === 'fenceResult' && what.outcome === 'confirmed' && this.#requests.has(what.attempt))
@@ -163,11 +163,11 @@ export class ReferenceModel {
       case 'peerConfirmedStopped':
         return this.#refusedByReport(group, evidence);
       case 'peerShutDown':
-        return this.#saidGoodbye.has(evidence.peerGeneration) ? undefined : 'the peer announced no shutdown';
+        return this.#shutDown.has(evidence.peerGeneration) ? undefined : 'the peer announced no shutdown';
       case 'guardianStopped':
         return this.#refusedByGuardian(group, evidence.peerGeneration);
       case 'operator':
-        return this.#operatorSpoke ? undefined : 'no operator confirmed it';
+        return this.#hasOperatorConfirmed ? undefined : 'no operator confirmed it';
       case 'peerFenced':
         if (this.#proven === undefined) return 'no device has confirmed';
         return this.#highestAccepted > this.#proven ? 'a newer incarnation was accepted since' : undefined;
@@ -182,22 +182,22 @@ export class ReferenceModel {
    * incarnation can clear it.
    */
   #readRule({ message }: VerifiedPacket, isForUs: boolean): void {
-    const said = textOf(message, 'pbprot') ?? 'silence';
-    if (said !== 'silence' && !said.startsWith('proof unconfigured')) this.#pairIsFenced = true;
+    const reported = textOf(message, 'pbprot') ?? 'silence';
+    if (reported !== 'silence' && !reported.startsWith('proof unconfigured')) this.#pairIsFenced = true;
     else if (isForUs && this.#daemon.engine.node.options.fencing === undefined) this.#pairIsFenced = false;
   }
 
-  #hearGuardian({ generation, message }: VerifiedPacket): void {
+  #recordGuardianReport({ generation, message }: VerifiedPacket): void {
     const number = Number.parseInt(textOf(message, 'pbnum') ?? '', 16);
     if (number > (this.#guardians.get(generation)?.number ?? 0))
       this.#guardians.set(generation, { number, holds: textOf(message, 'pbhold') ?? '*' });
   }
 
   #refusedByGuardian(group: string, generation: number): string | undefined {
-    const word = this.#guardians.get(generation);
-    if (word === undefined) return 'no guardian report has arrived';
+    const report = this.#guardians.get(generation);
+    if (report === undefined) return 'no guardian report has arrived';
     if (this.#highestAccepted > generation) return 'a newer incarnation was accepted since';
-    const named = word.holds.split(' ').map((hold) => hold.slice(2));
+    const named = report.holds.split(' ').map((hold) => hold.slice(2));
     return named.includes(group) || named.includes('*') ? 'its guardian was still stopping it' : undefined;
   }
 
@@ -241,8 +241,11 @@ export class ReferenceModel {
     if (this.#held?.generation === generation && sequence < this.#held.sequence) return;
     // When the peer raises its deadtime, the shorter one applies until this node acknowledges the change. The packet
     // with the longer deadtime may have been dropped while the generation was being written to disk.
-    const sameLife = this.#lease?.generation === generation;
-    const deadtimeMs = Math.min(deadtimeOf(packet), sameLife ? this.#lease!.deadtimeMs : Number.POSITIVE_INFINITY);
+    const isSameGeneration = this.#lease?.generation === generation;
+    const deadtimeMs = Math.min(
+      deadtimeOf(packet),
+      isSameGeneration ? this.#lease!.deadtimeMs : Number.POSITIVE_INFINITY,
+    );
     this.#lease = { generation, sequence, deadtimeMs, untilUs: nowUs + deadtimeMs * usPerMs };
   }
 
@@ -269,14 +272,14 @@ export class ReferenceModel {
     this.#generation = generation;
     this.#reports.clear();
     this.#accepted.clear();
-    this.#saidGoodbye.clear();
+    this.#shutDown.clear();
     this.#guardians.clear();
     this.#withdrawnAt.clear();
     this.#highestSent = 0;
     this.#lease = undefined;
     this.#held = undefined;
     this.#proven = undefined;
-    this.#operatorSpoke = false;
+    this.#hasOperatorConfirmed = false;
   }
 }
 

@@ -13,7 +13,7 @@ import type { Checker } from './checker.ts';
  */
 const failuresPerSecondMax = 4;
 
-export function createRetries(): Checker {
+export function createRetryChecker(): Checker {
   const inFlight = new WeakMap<Daemon, Map<number, Operation>>();
   const failedAtUs = new Map<string, readonly number[]>();
   const hasNotLeft = new Set<string>();

@@ -17,12 +17,12 @@ import type { Instance } from '../world/truth.ts';
 import { ownershipOf } from '../world/versions.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
-import { agree, someoneHears } from './contact.ts';
+import { areBothMembers, isOneInContact } from './contact.ts';
 
 /** The longest time between two reports of a guardian. */
 const reportIntervalUs = 500_000;
 
-export function createSingleOwner(): Checker {
+export function createSingleOwnerChecker(): Checker {
   const overlapSinceUs = new Map<string, number>();
   let contactSinceUs: number | undefined;
   const rule = new PairRule();
@@ -38,7 +38,7 @@ export function createSingleOwner(): Checker {
         );
         return;
       }
-      if (rule.holds(world) && !world.machines.some((each) => world.fences.isLiedAbout(each)))
+      if (rule.holds(world) && !world.machines.some((each) => world.fences.isFalselyConfirmedOff(each)))
         world.violate('S1', `${name} runs on both nodes, although one of them has fence devices that report correctly`);
       world.count(
         world.setup.fencing === undefined ? 'double running (unprotected)' : 'double running (false confirmation)',
@@ -51,9 +51,9 @@ export function createSingleOwner(): Checker {
       if (world.truth.find(1 - node, instance.written) !== undefined) overlapSinceUs.delete(name);
     },
     stepped(world, daemon) {
-      clearTags(world);
-      rule.look(world);
-      if (!someoneHears(world)) contactSinceUs = undefined;
+      clearUnprotectedFlags(world);
+      rule.update(world);
+      if (!isOneInContact(world)) contactSinceUs = undefined;
       else contactSinceUs ??= world.nowUs;
       if (overlapSinceUs.size > 0 && contactSinceUs !== undefined)
         overlapsEnd(world, daemon, overlapSinceUs, contactSinceUs);
@@ -69,8 +69,8 @@ class PairRule {
   #sinceUs: number | undefined;
   #agreedUs = 0;
 
-  look(world: World): void {
-    if (world.setup.fencing === undefined || !agree(world)) return;
+  update(world: World): void {
+    if (world.setup.fencing === undefined || !areBothMembers(world)) return;
     const isFenced = world.machines.some(({ daemon }) => daemon?.engine.node.options.fencing !== undefined);
     this.#sinceUs = isFenced ? (this.#sinceUs ?? world.nowUs) : undefined;
     this.#agreedUs = world.nowUs;
@@ -81,8 +81,8 @@ class PairRule {
    * partition.
    */
   holds(world: World): boolean {
-    const toldUs = 3 * world.longestDeadtimeMs * usPerMs + world.longestDelayUs;
-    return this.#sinceUs !== undefined && this.#agreedUs - this.#sinceUs > toldUs;
+    const reportedWithinUs = 3 * world.longestDeadtimeMs * usPerMs + world.longestDelayUs;
+    return this.#sinceUs !== undefined && this.#agreedUs - this.#sinceUs > reportedWithinUs;
   }
 }
 
@@ -90,10 +90,10 @@ class PairRule {
  * Clears the `unprotected` flag of each instance whose owner both nodes now agree on. A later overlap is then a
  * violation.
  */
-function clearTags(world: World): void {
+function clearUnprotectedFlags(world: World): void {
   for (const machine of world.machines) {
     for (const instance of world.truth.all(machine.index)) {
-      if (!instance.unprotected || !agree(world)) continue;
+      if (!instance.unprotected || !areBothMembers(world)) continue;
       if (world.truth.ofGroup(1 - machine.index, instance.group).length > 0) continue;
       const group = machine.daemon?.engine.node.groups.find(
         (candidate) => candidate.configuration.key === instance.group,
@@ -112,7 +112,7 @@ function overlapsEnd(world: World, { machine }: Daemon, since: Map<string, numbe
   const boundUs = (2 * world.longestDeadtimeMs + 1000 + stopsMs) * usPerMs;
   for (const [name, sinceUs] of since) {
     // The time limit starts again when an operator makes a new stop possible.
-    if (isStuck(world, name) || hasNothingInCommon(world, name)) since.set(name, world.nowUs);
+    if (hasFailedStop(world, name) || hasDivergedDefinitions(world, name)) since.set(name, world.nowUs);
     else if (world.nowUs - Math.max(sinceUs, contactSinceUs) >= boundUs)
       world.violate(
         'S1',
@@ -125,20 +125,20 @@ function overlapsEnd(world: World, { machine }: Daemon, since: Map<string, numbe
  * Returns whether, during a partition, one node renamed the resource and the other changed its parameters. Until they
  * share a configuration, the nodes treat these as two resources.
  */
-function hasNothingInCommon(world: World, name: string): boolean {
-  const [one, other] = world.machines.map(({ index, daemon }) => {
+function hasDivergedDefinitions(world: World, name: string): boolean {
+  const [first, other] = world.machines.map(({ index, daemon }) => {
     const key = world.truth.find(index, name)?.group;
     const node = daemon?.engine.node;
     const resource = node?.groups.find((group) => group.key === key)?.configuration.resources[0];
     const digest = node?.options.crm?.digest;
     return digest === undefined || resource === undefined ? undefined : { key, digest, args: resource.args.join() };
   });
-  if (one === undefined || other === undefined) return false;
-  return one.digest !== other.digest && one.key !== other.key && one.args !== other.args;
+  if (first === undefined || other === undefined) return false;
+  return first.digest !== other.digest && first.key !== other.key && first.args !== other.args;
 }
 
 /** Returns whether a stop of the resource has failed or may fail. Only an operator can end such an overlap. */
-function isStuck(world: World, name: string): boolean {
+function hasFailedStop(world: World, name: string): boolean {
   return world.machines.some(({ index, daemon, agents }) => {
     const key = world.truth.find(index, name)?.group;
     const group = daemon?.engine.node.groups.find((candidate) => candidate.configuration.key === key);

@@ -6,7 +6,7 @@
 import { promotedSuffix } from '../../core/config/crm-configuration.ts';
 import type { Checker } from './checker.ts';
 
-export function createRoles(): Checker {
+export function createRoleOrderChecker(): Checker {
   return {
     effect(world, { machine, engine }, effect) {
       if (effect.type !== 'operation' || effect.operation.action !== 'stop') return;

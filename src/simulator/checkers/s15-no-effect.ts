@@ -13,7 +13,7 @@ export function expectNoEffect(daemon: Daemon, take: () => void): void {
   const { machine, engine } = daemon;
   const { transport } = engine;
   // Any packet makes a stalled daemon notice its stall, which has effects of its own.
-  const slept = machine.clock() - transport.lastKeepaliveUs > transport.ownDeadtime.deadtimeMs * 1000;
+  const hasStalled = machine.clock() - transport.lastKeepaliveUs > transport.ownDeadtime.deadtimeMs * 1000;
   const before = fingerprint(daemon);
   const seen: string[] = [];
   const stopWatching = machine.world.watchEffects((effect) => {
@@ -21,7 +21,7 @@ export function expectNoEffect(daemon: Daemon, take: () => void): void {
   });
   take();
   stopWatching();
-  if (slept || transport.paused || !transport.started) return;
+  if (hasStalled || transport.paused || !transport.started) return;
   if (seen.length > 0) machine.world.violate('S15', `${machine.name}: a forged packet causes ${seen.join(' ')}`);
   const after = fingerprint(daemon);
   if (after !== before) machine.world.violate('S15', `${machine.name}: a forged packet changes ${before} to ${after}`);
@@ -45,7 +45,7 @@ function fingerprint({ engine: { transport, node } }: Daemon): string {
 /** The number of accepted packets that are remembered per machine, across restarts of its daemon. */
 const remembered = 20_000;
 
-export class ActedOn {
+export class ReplayChecker {
   readonly #seen = new Set<string>();
   readonly #packets = new WholePackets();
 

@@ -5,7 +5,7 @@
  */
 import type { Checker } from './checker.ts';
 
-export function createGenerations(): Checker {
+export function createGenerationChecker(): Checker {
   const highest = [0, 0];
   return {
     stepped(world, { machine, engine }) {

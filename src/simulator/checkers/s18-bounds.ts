@@ -35,7 +35,7 @@ function sizes({ engine: { transport, node } }: Daemon): readonly (readonly [str
   ];
 }
 
-export function createBounds(): Checker {
+export function createMemoryChecker(): Checker {
   const steps = new WeakMap<Daemon, number>();
   return {
     stepped(world, daemon) {

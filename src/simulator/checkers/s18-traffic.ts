@@ -31,7 +31,7 @@ interface Traffic {
   readonly requests: Map<string, { readonly count: number; readonly lastUs: number }>;
 }
 
-export function createTraffic(): Checker {
+export function createTrafficChecker(): Checker {
   const all = new WeakMap<Daemon, Traffic>();
   return {
     stepped(world, daemon, _event, effects) {

@@ -18,7 +18,7 @@ import type { Checker } from './checker.ts';
 type Fenced = Extract<StartEvidence, { kind: 'peerFenced' }>;
 type Start = Extract<EngineEffect, { type: 'operation' }>;
 
-export function createTrueEvidence(): Checker {
+export function createEvidenceChecker(): Checker {
   const left = new Set<string>();
   return {
     effect(world, daemon, effect) {
@@ -59,10 +59,11 @@ function check(world: World, daemon: Daemon, start: Start, evidence: StartEviden
     case 'operator':
       world.count('start: operator');
       if (daemon.engine.node.fencing.proof?.by === 'operator') return reallyOff(world, daemon, start);
-      if (!daemon.operatorCleaned.has(start.operation.group)) object(world, daemon, start, 'no operator confirmed it');
+      if (!daemon.operatorCleaned.has(start.operation.group))
+        reportViolation(world, daemon, start, 'no operator confirmed it');
       return;
     case 'shared':
-      if (!isShared(world, start.operation.group)) object(world, daemon, start, 'it may run on one node only');
+      if (!isShared(world, start.operation.group)) reportViolation(world, daemon, start, 'it may run on one node only');
       return;
     case 'heldHere':
       world.count('start: held here');
@@ -81,7 +82,8 @@ function heldHere(world: World, daemon: Daemon, start: Start): void {
   const { written } = start.operation.resource;
   const there = world.truth.find(machine.other.index, written);
   const other = there?.unprotected === true ? undefined : there;
-  if (other !== undefined) object(world, daemon, start, `it runs there on ${other.evidence} since ${other.sinceUs}`);
+  if (other !== undefined)
+    reportViolation(world, daemon, start, `it runs there on ${other.evidence} since ${other.sinceUs}`);
 }
 
 /** The longest time after which a refused report can still be retransmitted. */
@@ -97,20 +99,20 @@ function confirmedStopped(world: World, daemon: Daemon, start: Start): void {
   const windowUs = (world.longestDeadtimeMs + repeatedWithinMs) * usPerMs + world.longestDelayUs;
   for (const instance of world.truth.ofGroup(other.index, group)) {
     if (!instance.unprotected || world.nowUs - instance.sinceUs > windowUs)
-      return object(world, daemon, start, `it runs there on ${instance.evidence} since ${instance.sinceUs}`);
+      return reportViolation(world, daemon, start, `it runs there on ${instance.evidence} since ${instance.sinceUs}`);
   }
   const theirs = other.daemon?.engine.node.groups.find((candidate) => candidate.configuration.key === group);
   if (theirs === undefined || theirs.evidence === undefined || theirs.evidence.kind === 'unprotected') return;
   if (ownershipOf(theirs) === 'starting' || ownershipOf(theirs) === 'running')
-    object(world, daemon, start, `it is being started there on ${theirs.evidence.kind}`);
+    reportViolation(world, daemon, start, `it is being started there on ${theirs.evidence.kind}`);
 }
 
 function shutDown(world: World, daemon: Daemon, start: Start, hasLeft: boolean): void {
-  if (!hasLeft) return object(world, daemon, start, 'the peer announced no shutdown');
+  if (!hasLeft) return reportViolation(world, daemon, start, 'the peer announced no shutdown');
   const { other } = daemon.machine;
   for (const instance of world.truth.ofGroup(other.index, start.operation.group)) {
     if (!instance.unprotected)
-      object(world, daemon, start, `it runs there on ${instance.evidence} since ${instance.sinceUs}`);
+      reportViolation(world, daemon, start, `it runs there on ${instance.evidence} since ${instance.sinceUs}`);
   }
 }
 
@@ -119,14 +121,14 @@ function stoppedByGuardian(world: World, daemon: Daemon, start: Start): void {
   const { other } = daemon.machine;
   for (const instance of world.truth.ofGroup(other.index, start.operation.group)) {
     if (!instance.unprotected)
-      object(world, daemon, start, `it runs there on ${instance.evidence} since ${instance.sinceUs}`);
+      reportViolation(world, daemon, start, `it runs there on ${instance.evidence} since ${instance.sinceUs}`);
   }
 }
 
 /** Checks that a device confirmed this fence request, and that the confirmation is true. */
 function fenced(world: World, daemon: Daemon, start: Start, { confirmedUs }: Fenced): void {
   if (!world.fences.wasConfirmed(daemon.machine, confirmedUs))
-    return object(world, daemon, start, 'no device confirmed it');
+    return reportViolation(world, daemon, start, 'no device confirmed it');
   reallyOff(world, daemon, start);
 }
 
@@ -138,28 +140,28 @@ function reallyOff(world: World, daemon: Daemon, start: Start): void {
   const { other } = daemon.machine;
   const [instance] = world.truth.ofGroup(other.index, start.operation.group);
   if (instance === undefined || instance.unprotected) return;
-  if (world.fences.isLiedAbout(other)) return world.count('start on a false confirmation');
-  object(world, daemon, start, `it runs there on ${instance.evidence} since ${instance.sinceUs}`);
+  if (world.fences.isFalselyConfirmedOff(other)) return world.count('start on a false confirmation');
+  reportViolation(world, daemon, start, `it runs there on ${instance.evidence} since ${instance.sinceUs}`);
 }
 
 /**
- * Checks a takeover without fencing. The checker in `silence-is-true.ts` verifies the silence itself when it is
+ * Checks a takeover without fencing. The checker in `s2-silence.ts` verifies the silence itself when it is
  * declared.
  */
 function silent(world: World, daemon: Daemon, start: Start, peerSeen: boolean): void {
   const { node, transport } = daemon.engine;
-  if (node.options.fencing !== undefined) return object(world, daemon, start, 'fencing is configured (S8)');
+  if (node.options.fencing !== undefined) return reportViolation(world, daemon, start, 'fencing is configured (S8)');
   if (transport.peer?.heard === 'up')
-    return object(world, daemon, start, "the transport receives the peer's keepalives");
+    return reportViolation(world, daemon, start, "the transport receives the peer's keepalives");
   if (peerSeen) {
-    if (node.peer.presence !== 'silent') object(world, daemon, start, `the peer is ${node.peer.presence}`);
+    if (node.peer.presence !== 'silent') reportViolation(world, daemon, start, `the peer is ${node.peer.presence}`);
     return;
   }
   const waitedMs = (daemon.machine.clock() - daemon.machine.clockOf(daemon.waitingSinceUs)) / usPerMs;
   if (waitedMs < daemon.waitMs)
-    object(world, daemon, start, `it waited only ${waitedMs} of ${daemon.waitMs} ms for the peer`);
+    reportViolation(world, daemon, start, `it waited only ${waitedMs} of ${daemon.waitMs} ms for the peer`);
 }
 
-function object(world: World, { machine }: Daemon, start: Start, why: string): void {
+function reportViolation(world: World, { machine }: Daemon, start: Start, why: string): void {
   world.violate('S2', `${machine.name}: start of ${start.operation.group} on ${start.evidence?.kind}, but ${why}`);
 }

@@ -9,7 +9,7 @@ import { isShared } from '../world/clones.ts';
 import type { Machine } from '../world/machine.ts';
 import type { Checker } from './checker.ts';
 
-export function createMaintenance(): Checker {
+export function createMaintenanceChecker(): Checker {
   /** For each machine, the resources that were running there when its daemon last knew them as unmanaged. */
   const unmanaged = [new Set<string>(), new Set<string>()];
   return {
@@ -19,13 +19,13 @@ export function createMaintenance(): Checker {
       for (const { key, ownership } of node.groups) {
         if (crmResource(node.options.crm, key)?.isUnmanaged !== true) here.delete(key);
         else if (ownership === 'running' && world.truth.ofGroup(machine.index, key).length > 0) here.add(key);
-        else if (here.has(key) && isClaimedByPeer(machine, key)) here.delete(key);
+        else if (here.has(key) && isActiveOnPeer(machine, key)) here.delete(key);
       }
     },
     stopped: (_, node, { group }) => void unmanaged[node]!.delete(group),
     stopOrdered(world, machine, group) {
-      if (!unmanaged[machine.index]!.has(group) || machine.host?.lettingGo?.[group]?.isUnmanaged !== true) return;
-      if (!isClaimedByPeer(machine, group))
+      if (!unmanaged[machine.index]!.has(group) || machine.host?.stopOrder?.[group]?.isUnmanaged !== true) return;
+      if (!isActiveOnPeer(machine, group))
         world.violate('S21', `${machine.name}: stop of ${group}, which is unmanaged`);
     },
     effect(world, { machine, engine: { node } }, effect) {
@@ -40,7 +40,7 @@ export function createMaintenance(): Checker {
   };
 }
 
-function isClaimedByPeer({ world, daemon }: Machine, group: string): boolean {
+function isActiveOnPeer({ world, daemon }: Machine, group: string): boolean {
   const peer = daemon?.engine.node.peer;
   if (peer?.presence !== 'up' || isShared(world, group)) return false;
   return [peer.report, peer.latestReport].some((report) =>

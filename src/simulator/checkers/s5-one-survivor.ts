@@ -13,9 +13,9 @@ import { usPerMs } from '../../core/base/types.ts';
 import { stageOf } from '../../core/node/state.ts';
 import type { World } from '../world/world.ts';
 import { type Checker, isLog } from './checker.ts';
-import { agree } from './contact.ts';
+import { areBothMembers } from './contact.ts';
 
-interface Claim {
+interface FenceDecision {
   readonly atUs: number;
   readonly delayMs: number;
   /** The group states of both nodes when they last agreed. */
@@ -23,15 +23,15 @@ interface Claim {
   readonly agreedUs: number;
 }
 
-export function createOneSurvivor(): Checker {
-  const claims: (Claim | undefined)[] = [undefined, undefined];
+export function createOneSurvivorChecker(): Checker {
+  const decisions: (FenceDecision | undefined)[] = [undefined, undefined];
   let states = '';
   /** The start and the end of the period in which the nodes agreed on unchanged states. */
   let sameSinceUs = 0;
   let agreedUs = 0;
   return {
     stepped(world) {
-      if (world.setup.fencing === undefined || !agree(world)) return;
+      if (world.setup.fencing === undefined || !areBothMembers(world)) return;
       const now = machineStatesOf(world);
       if (now !== states || world.nowUs - agreedUs > 2 * world.setup.keepaliveMs * usPerMs) sameSinceUs = world.nowUs;
       states = now;
@@ -39,18 +39,18 @@ export function createOneSurvivor(): Checker {
     },
     effect(world, { machine, engine }, effect) {
       if (!isLog(effect, 'fencing-needed')) return;
-      const claim = { atUs: world.nowUs, delayMs: Number(effect.message.fields['delayMs']), states, agreedUs };
-      claims[machine.index] = claim;
-      const theirs = claims[1 - machine.index];
+      const decision = { atUs: world.nowUs, delayMs: Number(effect.message.fields['delayMs']), states, agreedUs };
+      decisions[machine.index] = decision;
+      const theirs = decisions[1 - machine.index];
       const isOneSilence = theirs !== undefined && theirs.agreedUs === agreedUs && hasNotBooted(world, agreedUs);
       if (!isOneSilence || engine.node.options.fencing!.delayMs === 0) return;
-      if (theirs.delayMs === 0 && claim.delayMs > 0) world.count('the peer fences first');
+      if (theirs.delayMs === 0 && decision.delayMs > 0) world.count('the peer fences first');
       // After this time, every earlier report has arrived and been processed.
       const settledUs = 3 * world.longestDeadtimeMs * usPerMs + world.longestDelayUs;
       if (agreedUs - sameSinceUs < settledUs || stageOf(engine.node) !== 'member') return;
-      if (claim.delayMs === 0 && theirs.delayMs === 0)
+      if (decision.delayMs === 0 && theirs.delayMs === 0)
         world.violate('S5', `both nodes fence without a delay (${states})`);
-      if (claim.delayMs > 0 && theirs.delayMs > 0) world.violate('S5', `both nodes wait for the other (${states})`);
+      if (decision.delayMs > 0 && theirs.delayMs > 0) world.violate('S5', `both nodes wait for the other (${states})`);
     },
   };
 }

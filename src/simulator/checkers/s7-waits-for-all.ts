@@ -16,7 +16,7 @@ import type { Checker } from './checker.ts';
 const pendingForUs = 300_000_000;
 const restartWithinUs = 5_000_000;
 
-export function createWaitsForAll(): Checker {
+export function createWaitForAllChecker(): Checker {
   const released = new WeakSet<Daemon>();
   /** The daemons that may start resources because a device reported the peer as off. They may not fence yet. */
   const mayStart = new WeakSet<Daemon>();
@@ -44,7 +44,7 @@ export function createWaitsForAll(): Checker {
       if (released.has(daemon) || presence === 'up' || presence === 'left') return;
       // This start is part of a group that an earlier daemon of this boot had started.
       if (isStart && effect.evidence?.kind === 'heldHere') return;
-      if (isStart && world.fences.saidOff(machine)) mayStart.add(daemon);
+      if (isStart && world.fences.hasReportedOff(machine)) mayStart.add(daemon);
       if (isStart && mayStart.has(daemon)) return;
       world.violate(
         'S7',
@@ -55,16 +55,17 @@ export function createWaitsForAll(): Checker {
       // Record the confirmation now: the first start may come after the peer has power again, and a device may report
       // ON while its OFF is still being written to disk.
       const { proof, unrecorded } = daemon.engine.node.fencing;
-      if ((proof ?? unrecorded) !== undefined && world.fences.saidOff(daemon.machine)) mayStart.add(daemon);
+      if ((proof ?? unrecorded) !== undefined && world.fences.hasReportedOff(daemon.machine)) mayStart.add(daemon);
       const { presence } = daemon.engine.node.peer;
       const what = event?.to === 'node' ? event.event : undefined;
-      const isWord = what?.type === 'command' && what.command.verb === 'confirmOff';
+      const isConfirmation = what?.type === 'command' && what.command.verb === 'confirmOff';
       const follows =
         what?.type === 'boot' &&
         ((what.fencedPeer !== undefined &&
           what.nowUs - what.hello.lastBeatUs <= daemon.machine.files.deadtimeMs * usPerMs) ||
           continues(daemon, what.hello));
-      if (presence === 'up' || presence === 'left' || presence === 'silent' || isWord || follows) released.add(daemon);
+      if (presence === 'up' || presence === 'left' || presence === 'silent' || isConfirmation || follows)
+        released.add(daemon);
       const isLost = (presence === 'silent' || presence === 'never') && proof === undefined;
       if (isLost && released.has(daemon)) lostUs.set(daemon, daemon.machine.clock());
     },

@@ -2,31 +2,31 @@
  * Simulator faults on the network: an attacker who does not know the key (`../world/adversary.ts`), a path that drops
  * large packets, and a link that flaps. `fault.ts` defines how a fault is drawn and injected.
  */
-import { type Trick, tricks } from '../world/adversary.ts';
+import { type Attack, attacks } from '../world/adversary.ts';
 import { nodeNames } from '../world/setup.ts';
 import { deadtimes, type FaultKind, roundMs, toUs } from './fault.ts';
-import { allPaths, episode, nodeIndex, pathOf, somePaths } from './wire.ts';
+import { allPaths, episode, nodeIndex, pathOf, somePaths } from './network.ts';
 
 /** Sends a number of attack packets to one node, cycling through the chosen attacks. */
 export const adversary: FaultKind<{
   readonly to: string;
-  readonly tricks: readonly Trick[];
+  readonly tricks: readonly Attack[];
   readonly packets: number;
   readonly everyMs: number;
 }> = {
   share: 3,
   draw: (draw, pair) => ({
     to: draw.pick(nodeNames),
-    tricks: draw.shuffled(tricks).slice(0, draw.between(1, 3)),
+    tricks: draw.shuffled(attacks).slice(0, draw.between(1, 3)),
     packets: Math.round(draw.logUniform(1, 100)),
     everyMs: deadtimes(draw, pair, 0.005, 0.5),
   }),
-  strike: (world, { to, tricks: chosen, packets, everyMs }) => {
+  inject: (world, { to, tricks: chosen, packets, everyMs }) => {
     let count = 0;
     const play = (): void => {
       if (count >= packets) return;
       world.adversary.play(chosen[count % chosen.length]!, nodeIndex(to));
-      if (++count < packets) world.plan(toUs(everyMs), play, 0);
+      if (++count < packets) world.schedule(toUs(everyMs), play, 0);
     };
     play();
     return () => {
@@ -47,7 +47,7 @@ export const sizeLoss: FaultKind<{
     largestBytes: Math.round(draw.logUniform(250, 1200)),
     forMs: deadtimes(draw, pair, 1, 30),
   }),
-  strike: (world, { paths, largestBytes }) =>
+  inject: (world, { paths, largestBytes }) =>
     episode(world, paths, { largestBytes }, { largestBytes: Number.POSITIVE_INFINITY }),
 };
 
@@ -65,14 +65,14 @@ export const flapping: FaultKind<{
     wholeMs: roundMs(draw.logUniform(0.2, 3) * pair.setup.deadtimeMs),
     forMs: deadtimes(draw, pair, 3, 40),
   }),
-  strike: (world, { paths, cutMs, wholeMs }) => {
+  inject: (world, { paths, cutMs, wholeMs }) => {
     let over = false;
-    const turn = (cut: boolean): void => {
+    const toggle = (cut: boolean): void => {
       if (over) return;
       for (const path of paths) Object.assign(pathOf(world, path) ?? {}, { cut });
-      world.plan(toUs(cut ? cutMs : wholeMs), () => turn(!cut), 0);
+      world.schedule(toUs(cut ? cutMs : wholeMs), () => toggle(!cut), 0);
     };
-    turn(true);
+    toggle(true);
     return () => {
       over = true;
       for (const path of paths) Object.assign(pathOf(world, path) ?? {}, { cut: false });

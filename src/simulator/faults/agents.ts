@@ -41,7 +41,7 @@ export const slowDisk: FaultKind<OnNodes & { readonly factor: number }> = {
     factor: roundMs(draw.logUniform(2, 500)),
     forMs: deadtimes(draw, pair, 1, 20),
   }),
-  strike: (world, { nodes, factor }) =>
+  inject: (world, { nodes, factor }) =>
     onNodes(world, nodes, ({ disk }) => {
       disk.faults.slowness = factor;
       return () => {
@@ -55,9 +55,9 @@ export const death: FaultKind<{ readonly node: string; readonly which: number }>
   share: 2,
   applies: ({ monitoring }) => monitoring.intervalMs > 0,
   draw: (draw) => ({ node: draw.pick(nodeNames), which: draw.between(0, 11) }),
-  strike: (world, { node, which }) => {
+  inject: (world, { node, which }) => {
     const machine = world.machines.find(({ name }) => name === node)!;
-    const mortal = whatMayDie(world, machine);
+    const mortal = resourcesThatMayDie(world, machine);
     if (mortal.length === 0) return 'missed';
     const { group, index } = mortal[which % mortal.length]!;
     world.count('service died by itself');
@@ -72,10 +72,10 @@ export const death: FaultKind<{ readonly node: string; readonly which: number }>
  * Returns the resources that may die now. One with an operation in flight is excluded, because that would be a failed
  * start.
  */
-function whatMayDie({ truth }: World, { index, host }: Machine) {
+function resourcesThatMayDie({ truth }: World, { index, host }: Machine) {
   return [...truth.all(index)].filter(
     ({ written, isAddress }) =>
-      host?.isAt(written) !== true &&
+      host?.isBusyWith(written) !== true &&
       // If a resource dies before its status has reported "running" once, the node cannot distinguish that from a
       // broken status script.
       (isAddress || host?.inventory.get(written)?.statusSeenRunning === true),
@@ -90,7 +90,7 @@ function unreliable(low: number, high: number, set: (machine: Machine, probabili
       probability: draw.logUniform(low, high),
       forMs: deadtimes(draw, pair, 1, 30),
     }),
-    strike: (world: World, { nodes, probability }: Unreliable) =>
+    inject: (world: World, { nodes, probability }: Unreliable) =>
       onNodes(world, nodes, (machine) => {
         set(machine, probability);
         return () => set(machine, 0);

@@ -20,13 +20,13 @@ export const attributeChange: FaultKind<AttributeChange> = {
     name: draw.pick(['lag', 'state', 'weight']),
     ...(draw.chance(0.7) ? { deleteAfterMs: deadtimes(draw, pair, 0.01, 2) } : {}),
   }),
-  strike: (world, { node, name, deleteAfterMs }) => {
+  inject: (world, { node, name, deleteAfterMs }) => {
     const machine = world.machines.find((each) => each.name === node)!;
     const { daemon } = machine;
     if (daemon === undefined || machine.version !== 'present') return 'missed';
     daemon.command({ verb: 'attribute', name, value: String(world.nowUs) });
     if (deleteAfterMs !== undefined)
-      world.plan(toUs(deleteAfterMs), () => daemon.command({ verb: 'attribute', name }), 0);
+      world.schedule(toUs(deleteAfterMs), () => daemon.command({ verb: 'attribute', name }), 0);
     return undefined;
   },
 };

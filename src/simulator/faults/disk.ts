@@ -22,16 +22,16 @@ export const plugPulled: FaultKind<PlugPulled> = {
     offMs: deadtimes(draw, pair, 0.3, 20),
     ...(draw.chance(0.5) ? { restartMs: deadtimes(draw, pair, 0.02, 2) } : {}),
   }),
-  strike: (world, { node, steps, offMs, restartMs }) => {
+  inject: (world, { node, steps, offMs, restartMs }) => {
     const machine = world.machines.find(({ name }) => name === node)!;
     if (!machine.powered || machine.disk.plugIsToBePulled) return 'missed';
     machine.disk.pullPlugAfter(steps, () => {
       machine.crash();
-      world.plan(toUs(offMs), () => machine.powerOn(), 0);
+      world.schedule(toUs(offMs), () => machine.powerOn(), 0);
     });
     if (restartMs !== undefined) {
       machine.killDaemon();
-      world.plan(toUs(restartMs), () => machine.runUnlessFrozen(() => machine.startDaemon()), 0);
+      world.schedule(toUs(restartMs), () => machine.runUnlessFrozen(() => machine.startDaemon()), 0);
     }
     return () => machine.disk.noPlugPulled();
   },
@@ -40,8 +40,8 @@ export const plugPulled: FaultKind<PlugPulled> = {
 export const bitRot: FaultKind<{ readonly node: string }> = {
   share: 1,
   draw: (draw) => ({ node: draw.pick(nodeNames) }),
-  strike: (world, { node }) => {
+  inject: (world, { node }) => {
     const { disk } = world.machines.find(({ name }) => name === node)!;
-    return disk.spoil() ? undefined : 'missed';
+    return disk.corrupt() ? undefined : 'missed';
   },
 };

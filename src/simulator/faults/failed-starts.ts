@@ -29,16 +29,16 @@ export const failedStarts: FaultKind<FailedStarts> = {
     everyMs: deadtimes(draw, pair, 0.05, 2),
     forMs: deadtimes(draw, pair, 1, 20),
   }),
-  strike: (world, { nodes, stage, attempts, everyMs }) =>
+  inject: (world, { nodes, stage, attempts, everyMs }) =>
     onNodes(world, nodes, (machine) => {
       if (machine.daemon === undefined) return 'missed';
       machine.killDaemon();
-      let isMended = false;
+      let isRepaired = false;
       const everyUs = toUs(everyMs);
       for (let attempt = 1; attempt <= attempts; attempt++)
-        world.plan(attempt * everyUs, () => isMended || failStart(machine, stage, Math.floor(everyUs / 2)));
+        world.schedule(attempt * everyUs, () => isRepaired || failStart(machine, stage, Math.floor(everyUs / 2)));
       return () => {
-        isMended = true;
+        isRepaired = true;
         machine.startDaemon();
       };
     }),
@@ -56,6 +56,6 @@ export function failStart(machine: Machine, stage: StartStage, connectedUs: numb
     machine.killDaemon();
   } else if (host?.alive === true) {
     host.connectWithoutBoot();
-    world.plan(connectedUs, () => machine.runUnlessFrozen(() => host.hasStartingDaemon && host.disconnect()));
+    world.schedule(connectedUs, () => machine.runUnlessFrozen(() => host.hasStartingDaemon && host.disconnect()));
   }
 }

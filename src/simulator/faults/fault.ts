@@ -24,7 +24,7 @@ export interface Fault extends When {
 }
 
 /** Repairs a fault. It must be harmless if the fault has already been repaired. */
-export type Mend = () => void;
+export type Repair = () => void;
 
 /**
  * One kind of fault. `Drawn` holds the random parameters of one fault, as plain JSON. The functions are declared as
@@ -37,7 +37,7 @@ export interface FaultKind<Drawn extends object = object> {
   readonly applies?: (setup: Setup) => boolean;
   draw(draw: Draw, pair: Pair): Drawn;
   /** Injects the fault and returns its repair, or `missed` if it has no target at this moment. */
-  strike(world: World, drawn: Drawn): Mend | 'missed' | undefined;
+  inject(world: World, drawn: Drawn): Repair | 'missed' | undefined;
 }
 
 /** The input for drawing a fault. */

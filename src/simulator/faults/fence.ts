@@ -7,7 +7,7 @@ import { type FenceBehaviour, fenceBehaviours } from '../world/fence-devices.ts'
 import type { Machine } from '../world/machine.ts';
 import { nodeNames, type Setup } from '../world/setup.ts';
 import { deadtimes, type FaultKind } from './fault.ts';
-import { allPaths, episode } from './wire.ts';
+import { allPaths, episode } from './network.ts';
 
 const insistsAfterUs = 2_000_000;
 
@@ -30,12 +30,12 @@ export const fenceUnreachable: FaultKind<{
       forMs: deadtimes(draw, pair, 1, 40),
     };
   },
-  strike: (world, { devices, paths }) => {
+  inject: (world, { devices, paths }) => {
     for (const device of devices) world.fences.unreachable.add(device);
-    const mendPaths = paths.length === 0 ? undefined : episode(world, paths, { cut: true }, { cut: false });
+    const repairPaths = paths.length === 0 ? undefined : episode(world, paths, { cut: true }, { cut: false });
     return () => {
       for (const device of devices) world.fences.unreachable.delete(device);
-      if (mendPaths !== undefined && mendPaths !== 'missed') mendPaths();
+      if (repairPaths !== undefined && repairPaths !== 'missed') repairPaths();
     };
   },
 };
@@ -52,7 +52,7 @@ export const fenceMisbehaves: FaultKind<{
     often: draw.logUniform(0.1, 1),
     forMs: deadtimes(draw, pair, 3, 60),
   }),
-  strike: ({ fences }, { behaviour, often }) => {
+  inject: ({ fences }, { behaviour, often }) => {
     const mine = { is: behaviour, often };
     fences.behaviour = mine;
     return () => {
@@ -79,7 +79,7 @@ export const fenceLines: FaultKind<{
       forMs: deadtimes(draw, pair, 1, 60),
     };
   },
-  strike: (world, { node, devices }) => {
+  inject: (world, { node, devices }) => {
     const machine = world.machines.find(({ name }) => name === node)!;
     world.count(devices === undefined ? 'fence devices on one node only' : 'fence devices changed');
     machine.writeFenceLines({ devices, areNew: devices !== undefined });
@@ -98,7 +98,7 @@ export const operatorConfirms: FaultKind<{
 }> = {
   share: 1,
   draw: (draw) => ({ to: draw.pick(nodeNames), mistaken: draw.chance(0.3), insists: draw.chance(0.5) }),
-  strike: (world, { to, mistaken, insists }) => {
+  inject: (world, { to, mistaken, insists }) => {
     // A mistaken operator works on a node that has lost its peer, if there is one.
     const misses = ({ daemon }: Machine) => daemon !== undefined && daemon.engine.node.peer.presence !== 'up';
     const named = world.machines.find(({ name }) => name === to)!;
@@ -106,9 +106,9 @@ export const operatorConfirms: FaultKind<{
     if (daemon === undefined) return 'missed';
     if (!mistaken) other.crash();
     if (other.powered) world.count('operator was mistaken');
-    const say = (): void => daemon.command({ verb: 'confirmOff', node: other.name });
-    say();
-    if (insists === true) world.plan(insistsAfterUs, say, 0);
+    const confirm = (): void => daemon.command({ verb: 'confirmOff', node: other.name });
+    confirm();
+    if (insists === true) world.schedule(insistsAfterUs, confirm, 0);
     return () => other.powerOn();
   },
 };

@@ -28,7 +28,7 @@ export const keyRotation: FaultKind<{
     everyMs: deadtimes(draw, pair, 0.3, 5),
     forMs: deadtimes(draw, pair, 30, 100),
   }),
-  strike: (world, { first, inOrder, everyMs }) => {
+  inject: (world, { first, inOrder, everyMs }) => {
     if (world.keyRotation !== undefined) return 'missed';
     const index = Math.max(...world.machines.map(({ keys }) => keys.sendIndex)) + 1;
     const there = world.machines.find(({ name }) => name === first)!;
@@ -46,7 +46,7 @@ export const keyRotation: FaultKind<{
       }
       // A step in the wrong order is tried only once.
       if (take(next.machine, next.step, index) || rotation.steps.length > steps.length) rotation.steps.shift();
-      world.plan(toUs(everyMs), go, 0);
+      world.schedule(toUs(everyMs), go, 0);
     };
     go();
     return () => endRotation(world);
@@ -79,7 +79,7 @@ function endRotation(world: World): void {
 export const wallJump: FaultKind<{ readonly node: string; readonly wallSeconds: number }> = {
   share: 1,
   draw: (draw) => ({ node: draw.pick(nodeNames), wallSeconds: draw.between(1, 4_000_000_000) }),
-  strike: (world, { node, wallSeconds }) => {
+  inject: (world, { node, wallSeconds }) => {
     const { daemon } = world.machines.find(({ name }) => name === node)!;
     if (daemon === undefined || !daemon.runs) return 'missed';
     const effects: string[] = [];

@@ -11,6 +11,18 @@ import type { FaultKind } from './fault.ts';
 import { fenceLines, fenceMisbehaves, fenceUnreachable, operatorConfirms } from './fence.ts';
 import { keyRotation, wallJump } from './keys.ts';
 import {
+  cut,
+  damage,
+  duplicates,
+  loss,
+  oneLink,
+  oneWay,
+  outsideCut,
+  reordering,
+  replay,
+  unplugged,
+} from './network.ts';
+import {
   bothKill,
   clockDrift,
   daemonKill,
@@ -23,7 +35,6 @@ import {
 } from './nodes.ts';
 import { operator, reload, workByHand } from './operator.ts';
 import { upgrade } from './upgrade.ts';
-import { cut, damage, duplicates, loss, oneLink, oneWay, outsideCut, reordering, replay, unplugged } from './wire.ts';
 
 const table = {
   loss,

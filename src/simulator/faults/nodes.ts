@@ -4,7 +4,7 @@
  */
 import type { Machine } from '../world/machine.ts';
 import type { World } from '../world/world.ts';
-import { deadtimes, drawNodes, type FaultKind, type Mend, roundMs, toUs } from './fault.ts';
+import { deadtimes, drawNodes, type FaultKind, type Repair, roundMs, toUs } from './fault.ts';
 
 export interface OnNodes {
   readonly nodes: readonly string[];
@@ -19,21 +19,21 @@ interface Pause extends OnNodes {
   readonly order: number | readonly number[];
 }
 
-export const powerLoss = lasting(0.3, 40, (machine) => {
+export const powerLoss = nodeFault(0.3, 40, (machine) => {
   if (!machine.powered) return 'missed';
   machine.world.count('power lost');
   machine.crash();
   return () => machine.powerOn();
 });
 
-export const daemonKill = lasting(0.02, 20, (machine) => {
+export const daemonKill = nodeFault(0.02, 20, (machine) => {
   if (machine.daemon === undefined) return 'missed';
   machine.world.count('daemon killed');
   machine.killDaemon();
   return () => machine.startDaemon();
 });
 
-export const bothKill = lasting(0.02, 20, (machine) => {
+export const bothKill = nodeFault(0.02, 20, (machine) => {
   if (machine.daemon === undefined) return 'missed';
   machine.killDaemon();
   machine.killHost(0);
@@ -44,7 +44,7 @@ export const bothKill = lasting(0.02, 20, (machine) => {
 export const hostKill: FaultKind<{ readonly nodes: readonly string[]; readonly restartMs: number }> = {
   share: 1,
   draw: (draw, pair) => ({ nodes: drawNodes(draw, pair), restartMs: roundMs(draw.between(1000, 100_000) / 1000) }),
-  strike: (world, { nodes, restartMs }) =>
+  inject: (world, { nodes, restartMs }) =>
     onNodes(world, nodes, (machine) => {
       if (machine.host?.alive !== true) return 'missed';
       world.count('agent host killed');
@@ -78,7 +78,7 @@ export const clockDrift: FaultKind<OnNodes & { readonly ppm: number }> = {
     ppm: Math.round(draw.logUniform(50, 20_000)) * draw.pick([-1, 1]),
     forMs: deadtimes(draw, pair, 3, 60),
   }),
-  strike: (world, { nodes, ppm }) =>
+  inject: (world, { nodes, ppm }) =>
     onNodes(world, nodes, (machine) => {
       machine.drift(ppm);
       world.count(ppm > 0 ? 'clock too fast' : 'clock too slow');
@@ -86,28 +86,28 @@ export const clockDrift: FaultKind<OnNodes & { readonly ppm: number }> = {
     }),
 };
 
-export const gracefulStop = lasting(0.5, 20, (machine) => {
+export const gracefulStop = nodeFault(0.5, 20, (machine) => {
   if (machine.daemon === undefined) return 'missed';
   machine.daemon.requestStop();
   return () => machine.startDaemon();
 });
 
 /** Restores the machine's disk from an earlier backup, so that the node loses everything that it has stored since. */
-export const stateRestored = lasting(0.3, 10, (machine) => {
+export const stateRestored = nodeFault(0.3, 10, (machine) => {
   if (!machine.powered || machine.daemon === undefined) return 'missed';
   machine.crash();
   if (machine.disk.restoreBackup()) machine.world.count('state restored from a backup');
   return () => machine.powerOn();
 });
 
-export type Act = (machine: Machine) => Mend | 'missed' | undefined;
+export type Act = (machine: Machine) => Repair | 'missed' | undefined;
 
 /** Defines a node fault that lasts between `low` and `high` deadtimes. */
-function lasting(low: number, high: number, act: Act): FaultKind<OnNodes> {
+function nodeFault(low: number, high: number, act: Act): FaultKind<OnNodes> {
   return {
     share: 1,
     draw: (draw, pair) => ({ nodes: drawNodes(draw, pair), forMs: deadtimes(draw, pair, low, high) }),
-    strike: (world, { nodes }) => onNodes(world, nodes, act),
+    inject: (world, { nodes }) => onNodes(world, nodes, act),
   };
 }
 
@@ -119,37 +119,37 @@ function pause(act: Act): FaultKind<Pause> {
       forMs: deadtimes(draw, pair, 0.05, 10),
       order: draw.uint32(),
     }),
-    strike: (world, { nodes, order }) =>
+    inject: (world, { nodes, order }) =>
       onNodes(world, nodes, (machine) => {
         const sinceUs = world.nowUs;
         const isOwner = [...world.truth.all(machine.index)].length > 0;
-        const mend = act(machine);
-        if (mend === 'missed' || mend === undefined) return mend;
+        const repair = act(machine);
+        if (repair === 'missed' || repair === undefined) return repair;
         machine.drawAfterPause(order);
         return () => {
           const isLong = world.nowUs - sinceUs > machine.files.deadtimeMs * 1000;
           if (!isLong) world.count('pause shorter than the deadtime');
           else if (isOwner) world.count('pause longer than the deadtime while owner');
-          mend();
+          repair();
         };
       }),
   };
 }
 
 /** Applies `act` to the named nodes and returns the combined repair, or `missed` if it hit none of them. */
-export function onNodes(world: World, nodes: readonly string[], act: Act): Mend | 'missed' {
-  const mends: Mend[] = [];
+export function onNodes(world: World, nodes: readonly string[], act: Act): Repair | 'missed' {
+  const repairs: Repair[] = [];
   let hit = 0;
   for (const node of nodes) {
     const machine = world.machines.find(({ name }) => name === node);
-    const mend = machine === undefined ? 'missed' : act(machine);
-    if (mend === 'missed') continue;
+    const repair = machine === undefined ? 'missed' : act(machine);
+    if (repair === 'missed') continue;
     hit++;
-    if (mend !== undefined) mends.push(mend);
+    if (repair !== undefined) repairs.push(repair);
   }
   if (hit === 0) return 'missed';
   if (hit > 1) world.count('both nodes at once');
   return () => {
-    for (const mend of mends) mend();
+    for (const repair of repairs) repair();
   };
 }

@@ -33,7 +33,7 @@ export const operator: FaultKind<Command> = {
     if (which === 9) return { verb: 'acknowledgeSplit', nodes };
     return { verb: 'cleanup', nodes, whereNeeded: draw.chance(0.7), ...(draw.chance(0.5) ? { group } : {}) };
   },
-  strike: (world, command) => {
+  inject: (world, command) => {
     const there = command.nodes.map((node) => world.machines.find(({ name }) => name === node)!);
     if (command.verb !== 'cleanup' && there.every(({ daemon }) => daemon === undefined)) return 'missed';
     for (const machine of there) carryOut(world, machine, command);
@@ -78,7 +78,7 @@ export const workByHand: FaultKind<{
     verb: draw.chance(0.6) ? 'unmanage' : 'manage',
     group: draw.between(0, 5),
   }),
-  strike: ({ machines, setup }, { node, verb, group: place }) => {
+  inject: ({ machines, setup }, { node, verb, group: place }) => {
     const { daemon } = machines.find(({ name }) => name === node)!;
     if (daemon === undefined) return 'missed';
     const group = setup.groups[place % setup.groups.length]!.key;
@@ -104,7 +104,7 @@ export const reload: FaultKind<Edit> = {
     first: draw.pick(nodeNames),
     secondMs: draw.chance(0.3) ? 0 : deadtimes(draw, pair, 0.01, 20),
   }),
-  strike: (world, { change, files, first, secondMs }) => {
+  inject: (world, { change, files, first, secondMs }) => {
     const machine = world.machines.find(({ name }) => name === first)!;
     if (world.configurations !== undefined) return world.configurations.edit(machine, change);
     const written =
@@ -114,7 +114,7 @@ export const reload: FaultKind<Edit> = {
     world.count('configuration changed');
     machine.write(written);
     // If another change comes first, the second node gets only that newer change.
-    world.plan(toUs(secondMs), () => machine.other.write(world.files), 0);
+    world.schedule(toUs(secondMs), () => machine.other.write(world.files), 0);
     return undefined;
   },
 };

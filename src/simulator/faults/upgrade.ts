@@ -28,7 +28,7 @@ export const upgrade: FaultKind<{
       offMs: inPlace ? deadtimes(draw, pair, 0.02, 0.5) : deadtimes(draw, pair, 0.5, 10),
     };
   },
-  strike: (world, { node, to, inPlace, offMs }) => {
+  inject: (world, { node, to, inPlace, offMs }) => {
     const machine = world.machines.find(({ name }) => name === node)!;
     const { daemon } = machine;
     if (daemon === undefined || machine.version === to) return 'missed';
@@ -40,10 +40,10 @@ export const upgrade: FaultKind<{
     else daemon.requestStop();
     const start = (): void => {
       // A node with a failed stop cannot shut down, so the start waits until it has.
-      if (machine.daemon === daemon) world.plan(toUs(offMs), start, 0);
+      if (machine.daemon === daemon) world.schedule(toUs(offMs), start, 0);
       else machine.runUnlessFrozen(() => machine.startDaemon());
     };
-    world.plan(toUs(offMs), start, 0);
+    world.schedule(toUs(offMs), start, 0);
     return undefined;
   },
 };

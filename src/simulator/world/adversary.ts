@@ -15,7 +15,7 @@ import type { Machine } from './machine.ts';
 import type { World } from './world.ts';
 
 /** The kinds of attack, each of which sends one packet. */
-export const tricks = [
+export const attacks = [
   'play back',
   'play back an earlier incarnation',
   'reflect',
@@ -26,7 +26,7 @@ export const tricks = [
   'clash of names',
   'cloned machine',
 ] as const;
-export type Trick = (typeof tricks)[number];
+export type Attack = (typeof attacks)[number];
 
 interface Recording {
   readonly link: LinkId;
@@ -36,8 +36,8 @@ interface Recording {
 
 /** The attacker keeps recent packets of each direction, and the first packets of each daemon run. */
 const recentMax = 64;
-const ofEachLife = 12;
-const livesMax = 12;
+const packetsPerRun = 12;
+const runsMax = 12;
 
 export class Adversary {
   /** Whether the run has an attacker. Recording packets slows the simulation. */
@@ -45,8 +45,8 @@ export class Adversary {
   readonly #world: World;
   readonly #draw: Draw;
   readonly #recent: readonly [Recording[], Recording[]] = [[], []];
-  readonly #lives: readonly [Recording[][], Recording[][]] = [[], []];
-  readonly #livesOf: [unknown, unknown] = [undefined, undefined];
+  readonly #runs: readonly [Recording[][], Recording[][]] = [[], []];
+  readonly #daemons: [unknown, unknown] = [undefined, undefined];
   readonly #others = new Map<string, Stranger>();
 
   constructor(world: World) {
@@ -54,33 +54,33 @@ export class Adversary {
     this.#draw = new Draw(world.seed, 'adversary');
   }
 
-  hear(from: number, link: LinkId, bytes: Uint8Array): void {
+  record(from: number, link: LinkId, bytes: Uint8Array): void {
     const recording = { link, bytes, atUs: this.#world.nowUs };
     const recent = this.#recent[from]!;
     if (recent.length < recentMax) recent.push(recording);
     else recent[this.#draw.between(0, recentMax - 1)] = recording;
-    const lives = this.#lives[from]!;
+    const runs = this.#runs[from]!;
     const { daemon } = this.#world.machines[from]!;
-    if (this.#livesOf[from] !== daemon) {
-      this.#livesOf[from] = daemon;
-      lives.push([]);
-      if (lives.length > livesMax) lives.shift();
+    if (this.#daemons[from] !== daemon) {
+      this.#daemons[from] = daemon;
+      runs.push([]);
+      if (runs.length > runsMax) runs.shift();
     }
-    const life = lives.at(-1)!;
-    if (life.length < ofEachLife) life.push(recording);
+    const firstPackets = runs.at(-1)!;
+    if (firstPackets.length < packetsPerRun) firstPackets.push(recording);
   }
 
   /** Sends one attack packet to the machine with index `at`. */
-  play(trick: Trick, at: number): void {
+  play(attack: Attack, at: number): void {
     const machine = this.#world.machines[at]!;
-    this.#world.count(`adversary: ${trick}`);
-    switch (trick) {
+    this.#world.count(`adversary: ${attack}`);
+    switch (attack) {
       case 'play back':
         return this.#playBack(machine, this.#pick(this.#recent[1 - at]!));
       case 'play back an earlier incarnation':
-        return this.#playBack(machine, this.#pick(this.#lives[1 - at]!.slice(0, -1).flat()));
+        return this.#playBack(machine, this.#pick(this.#runs[1 - at]!.slice(0, -1).flat()));
       case 'reflect': {
-        const own = this.#pick([...this.#recent[at]!, ...this.#lives[at]!.flat()]);
+        const own = this.#pick([...this.#recent[at]!, ...this.#runs[at]!.flat()]);
         if (own !== undefined) machine.receive(own.link, own.bytes, false, true);
         return;
       }
@@ -91,12 +91,16 @@ export class Adversary {
       case 'garbage':
         return this.#forge(machine, () => this.#garbage());
       case 'foreign cluster':
-        return this.#say(machine, { name: machine.other.name, uuid: machine.other.uuid, secret: 'of another cluster' });
+        return this.#sendAs(machine, {
+          name: machine.other.name,
+          uuid: machine.other.uuid,
+          secret: 'of another cluster',
+        });
       case 'clash of names':
-        return this.#say(machine, { name: machine.name, uuid: machine.uuid, secret: 'guessed' });
+        return this.#sendAs(machine, { name: machine.name, uuid: machine.uuid, secret: 'guessed' });
       case 'cloned machine':
         // The clone sends only to the original, because the peer could not distinguish the two.
-        return this.#say(machine, {
+        return this.#sendAs(machine, {
           name: machine.name,
           uuid: this.#draw.chance(0.5) ? machine.uuid : 'ab'.repeat(16),
           secret: undefined,
@@ -120,7 +124,7 @@ export class Adversary {
     const link = recording?.link ?? this.#world.setup.links[0]!;
     const bytes = make(recording?.bytes ?? new Uint8Array());
     // A mutation or splice can reproduce a real packet, which would be a replay and not a forgery.
-    const heard = [...this.#recent.flat(), ...this.#lives.flat(2)];
+    const heard = [...this.#recent.flat(), ...this.#runs.flat(2)];
     if (!heard.some((each) => isSame(each.bytes, bytes))) machine.receive(link, bytes, false, true);
   }
 
@@ -170,14 +174,14 @@ export class Adversary {
     return Uint8Array.from({ length }, () => this.#draw.between(0, 255));
   }
 
-  #say(
+  #sendAs(
     machine: Machine,
     who: { readonly name: NodeName; readonly uuid: string; readonly secret: string | undefined },
   ): void {
     const id = `${who.name} ${who.uuid} ${who.secret} to ${machine.name}`;
     const stranger = this.#others.get(id) ?? new Stranger(this.#world, machine, who);
     this.#others.set(id, stranger);
-    const bytes = this.#draw.pick(stranger.speak());
+    const bytes = this.#draw.pick(stranger.nextPackets());
     if (bytes !== undefined) machine.receive(this.#draw.pick(this.#world.setup.links), bytes, false, true);
   }
 
@@ -218,10 +222,10 @@ class Stranger {
       wallSeconds: 1_700_000_000,
       loadAverage: '0.00 0.00 0.00 1/1 1',
     });
-    this.speak('start');
+    this.nextPackets('start');
   }
 
-  speak(type: 'start' | 'timer' = 'timer'): Uint8Array[] {
+  nextPackets(type: 'start' | 'timer' = 'timer'): Uint8Array[] {
     this.#nowUs = Math.max(this.#nowUs, transportDeadline(this.#transport) ?? 0);
     const effects = stepTransport(this.#transport, { type, nowUs: this.#nowUs });
     return effects.flatMap((effect) => (effect.type === 'transmit' ? [effect.bytes] : []));

@@ -25,9 +25,9 @@ import type {
 import { isRefused, migrate, roleCodeOf } from './clones.ts';
 import type { Daemon } from './daemon.ts';
 import { createSimulatedGuardian, guardianMarginOf } from './guardian.ts';
+import { guardianSenderSystemOf } from './guardian-sender.ts';
 import type { Machine } from './machine.ts';
-import type { Planned } from './queue.ts';
-import { speechSystemOf } from './speech-system.ts';
+import type { ScheduledEvent } from './queue.ts';
 import { startedInstance } from './started-instance.ts';
 
 function leftBehind(entry: InventoryEntry): InventoryEntry {
@@ -47,7 +47,7 @@ interface Job {
 
 interface Lane {
   current: Job | undefined;
-  finishing: Planned | undefined;
+  finishing: ScheduledEvent | undefined;
   readonly waiting: Job[];
 }
 
@@ -61,11 +61,11 @@ export class AgentHost {
   /** For the checkers: the world time of the guardian's last report. */
   reportedUs = Number.NEGATIVE_INFINITY;
   readonly inventory: Map<string, InventoryEntry>;
-  readonly speech: GuardianSender;
+  readonly sender: GuardianSender;
   readonly #guardian: Guardian;
   readonly #machine: Machine;
   readonly #lanes = new Map<string, Lane>();
-  #lettingGo: StopOrderTable | undefined;
+  #stopOrder: StopOrderTable | undefined;
 
   /**
    * Creates a host with the inventory that its predecessor recorded. The record does not show whether those resources
@@ -74,9 +74,9 @@ export class AgentHost {
   constructor(machine: Machine, recorded: ReadonlyMap<string, InventoryEntry>) {
     this.#machine = machine;
     this.inventory = new Map([...recorded].map(([key, entry]) => [key, leftBehind(entry)]));
-    this.#lettingGo = machine.host?.lettingGo;
-    const leftRunning = (): Set<GroupKey> => groupsLeftRunning([...this.inventory.values()], this.lettingGo);
-    this.speech = createGuardianSender({ ...this.#speechSystem(), leftRunning });
+    this.#stopOrder = machine.host?.stopOrder;
+    const leftRunning = (): Set<GroupKey> => groupsLeftRunning([...this.inventory.values()], this.stopOrder);
+    this.sender = createGuardianSender({ ...this.#senderSystem(), leftRunning });
     this.#guardian = createSimulatedGuardian(machine, this, {
       submit: (operation, done) => this.#enqueue({ operation, evidence: undefined, client: undefined, done }),
       killInFlight: () => this.#killInFlight(),
@@ -96,22 +96,22 @@ export class AgentHost {
   }
 
   /** The stop order that a daemon last sent. The guardian knows only configurations that a daemon has read. */
-  get lettingGo(): StopOrderTable | undefined {
-    return this.daemon?.engine.node.options.crm?.lettingGo ?? this.#lettingGo;
+  get stopOrder(): StopOrderTable | undefined {
+    return this.daemon?.engine.node.options.crm?.lettingGo ?? this.#stopOrder;
   }
 
   connect(daemon: Daemon, adopted: boolean): HostHello {
     this.daemon = daemon;
     this.hasStartingDaemon = false;
-    this.speech.daemonConnected(daemon.voice);
-    const inventory = markLeftRunning([...this.inventory.values()], this.lettingGo);
-    const lettingGo = inventory.some(({ isLeftRunning }) => isLeftRunning) ? this.lettingGo : undefined;
+    this.sender.daemonConnected(daemon.guardianCredentials);
+    const inventory = markLeftRunning([...this.inventory.values()], this.stopOrder);
+    const lettingGo = inventory.some(({ isLeftRunning }) => isLeftRunning) ? this.stopOrder : undefined;
     const hello = {
       hostPid: 1,
       adopted,
       inventory,
       ...(lettingGo === undefined ? {} : { lettingGo }),
-      guardianActed: this.#guardian.hasActedSinceKeepalive() || this.speech.isIncarnationEnded(),
+      guardianActed: this.#guardian.hasActedSinceKeepalive() || this.sender.isIncarnationEnded(),
       lastBeatUs: this.lastBeatUs,
       promisedDeadtimeMs: this.#guardian.promisedDeadtimeMs(),
     };
@@ -124,32 +124,32 @@ export class AgentHost {
   connectWithoutBoot(): void {
     const { deadtimeMs } = this.#machine.files;
     this.hasStartingDaemon = true;
-    this.speech.daemonConnected(undefined);
+    this.sender.daemonConnected(undefined);
     this.#guardian.daemonConnected(deadtimeMs, guardianMarginOf(this.#machine, deadtimeMs));
   }
 
-  speakFor(voice: GuardianCredentials): void {
-    if (voice.listener !== undefined) this.incarnationWithListener = voice.incarnation;
-    else if (voice.incarnation === this.incarnationWithListener) this.incarnationWithListener = undefined;
-    this.speech.setCredentials(voice);
+  setGuardianCredentials(credentials: GuardianCredentials): void {
+    if (credentials.listener !== undefined) this.incarnationWithListener = credentials.incarnation;
+    else if (credentials.incarnation === this.incarnationWithListener) this.incarnationWithListener = undefined;
+    this.sender.setCredentials(credentials);
   }
 
   /** Simulates the exit of the daemon's process. */
   disconnect(): void {
     this.hasStartingDaemon = false;
-    this.#lettingGo = this.lettingGo;
+    this.#stopOrder = this.stopOrder;
     this.daemon = undefined;
     if (this.alive) this.#guardian.disconnected();
   }
 
-  beat(): void {
+  keepaliveSent(): void {
     if (!this.alive) return;
     this.#machine.lastBeatUs = this.#machine.world.nowUs;
     this.#guardian.keepaliveSent(this.#machine.clock());
   }
 
   /** Records that the daemon has acknowledged the guardian's action. */
-  seen(): void {
+  acknowledgeGuardianAction(): void {
     this.#guardian.actionAcknowledged();
   }
 
@@ -164,11 +164,11 @@ export class AgentHost {
     if (this.alive && isStart(operation)) this.#guardian.startBegins();
     const refused = !this.alive
       ? 'unknown'
-      : isStart(operation) && (this.acted || this.speech.isIncarnationEnded())
+      : isStart(operation) && (this.acted || this.sender.isIncarnationEnded())
         ? 'failed'
         : undefined;
     if (refused === undefined) this.#enqueue({ operation, evidence, client, done });
-    else this.#machine.world.plan(100, () => this.#machine.runUnlessFrozen(() => done(refused)));
+    else this.#machine.world.schedule(100, () => this.#machine.runUnlessFrozen(() => done(refused)));
   }
 
   /** Adds resources that were found running to the inventory, without touching them. */
@@ -225,12 +225,12 @@ export class AgentHost {
   }
 
   /** Sets the deadtime that the peer now applies to this node. */
-  counts(deadtimeMs: number): void {
+  setDeadtime(deadtimeMs: number): void {
     this.#guardian.setDeadtime(deadtimeMs, guardianMarginOf(this.#machine, deadtimeMs));
   }
 
   /** Returns whether an operation on this resource is in flight. */
-  isAt(written: string): boolean {
+  isBusyWith(written: string): boolean {
     return this.#lanes.get(written)?.current !== undefined;
   }
 
@@ -249,8 +249,8 @@ export class AgentHost {
     return [...this.#lanes.values()].some((lane) => lane.current !== undefined);
   }
 
-  #speechSystem(): GuardianSenderSystem {
-    return speechSystemOf(this.#machine, {
+  #senderSystem(): GuardianSenderSystem {
+    return guardianSenderSystemOf(this.#machine, {
       isAlive: () => this.alive,
       reported: () => {
         this.reportedUs = this.#machine.world.nowUs;
@@ -267,7 +267,7 @@ export class AgentHost {
     for (const lane of this.#lanes.values()) {
       const jobs = [lane.current, ...lane.waiting.splice(0)];
       if (lane.current !== undefined) {
-        this.#machine.world.sometimes.count('guardian killed an operation');
+        this.#machine.world.coverage.count('guardian killed an operation');
         this.#abandon(lane, lane.current);
       }
       for (const job of jobs) job?.done('unknown');
@@ -316,7 +316,7 @@ export class AgentHost {
     }
     const held = this.inventory.get(operation.resource.written);
     if (operation.action === 'stop' && held?.state === 'running') this.#note(operation, 'unknown');
-    lane.finishing = world.plan(behaviour.tookUs, () =>
+    lane.finishing = world.schedule(behaviour.tookUs, () =>
       machine.runUnlessFrozen(() => {
         if (!this.alive || lane.current !== job) return;
         lane.current = undefined;
@@ -332,11 +332,12 @@ export class AgentHost {
     const { written } = operation.resource;
     world.trace(this.#machine, 'agent', () => `${operation.action} ${operation.resource.written}: ${outcome}`);
     if (operation.action === 'status') {
-      const said = this.#machine.agents.statusOf(operation, world.truth.find(node, written) !== undefined);
+      const reported = this.#machine.agents.statusOf(operation, world.truth.find(node, written) !== undefined);
       const held = this.inventory.get(written);
-      if (said === 'running' && held !== undefined) this.inventory.set(written, { ...held, statusSeenRunning: true });
-      if (said === 'not-running' && operation.endsHold === true) this.inventory.delete(written);
-      return said;
+      if (reported === 'running' && held !== undefined)
+        this.inventory.set(written, { ...held, statusSeenRunning: true });
+      if (reported === 'not-running' && operation.endsHold === true) this.inventory.delete(written);
+      return reported;
     }
     if (operation.action === 'reload-agent') {
       const held = this.inventory.get(written);

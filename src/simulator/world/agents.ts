@@ -38,9 +38,9 @@ export class Agents {
   /** The resources (`group#index`) whose stop takes nearly its whole timeout. */
   readonly slowToStop = new Set<string>();
   /** The resources whose script does not support `status` and always reports "stopped". */
-  readonly mute = new Set<string>();
+  readonly withoutStatus = new Set<string>();
   /** The status results that a scenario forces, by `group#index`. */
-  readonly says = new Map<string, OperationOutcome>();
+  readonly forcedStatus = new Map<string, OperationOutcome>();
   readonly #world: World;
   readonly #streams: Streams;
   readonly #node: number;
@@ -71,10 +71,10 @@ export class Agents {
     }
     if (!this.#fails(operation, action)) return { tookUs, outcome: 'done', runsAfterwards: action === 'start' };
     const draw = this.#streams.failures;
-    this.#world.sometimes.count(`${action} failed`);
+    this.#world.coverage.count(`${action} failed`);
     const timedOut = draw.chance(this.faults.hangs);
     const outcome = timedOut ? 'timeout' : 'failed';
-    if (timedOut) this.#world.sometimes.count('operation timed out');
+    if (timedOut) this.#world.coverage.count('operation timed out');
     return {
       tookUs: timedOut ? operation.timeoutMs * usPerMs : tookUs,
       outcome,
@@ -84,7 +84,7 @@ export class Agents {
 
   /** Makes a resource die, as after a crash or the out-of-memory killer. */
   die(machine: Machine, group: string, index: number): void {
-    if (this.mute.has(`${group}#${index}`)) return;
+    if (this.withoutStatus.has(`${group}#${index}`)) return;
     this.#world.trace(machine, 'fault', () => `${group}#${index} dies`);
     const instance = this.#world.truth.ofGroup(machine.index, group).find((each) => each.index === index);
     if (instance !== undefined) this.#world.truth.stop(machine.index, instance.written);
@@ -93,11 +93,11 @@ export class Agents {
   /** Returns the result of a status check, given whether the resource really runs. */
   statusOf(operation: Operation, runs: boolean): OperationOutcome {
     const key = `${operation.group}#${operation.index}`;
-    const said = this.says.get(key) ?? (this.mute.has(key) ? 'not-running' : undefined);
-    if (said !== undefined) return said;
+    const reported = this.forcedStatus.get(key) ?? (this.withoutStatus.has(key) ? 'not-running' : undefined);
+    if (reported !== undefined) return reported;
     const draw = this.#streams.status;
     if (operation.resource.type !== 'IPaddr' && draw.chance(this.faults.wrongStatus)) {
-      this.#world.sometimes.count('status was wrong');
+      this.#world.coverage.count('status was wrong');
       return draw.pick(['not-running', 'unknown', 'timeout', 'running']);
     }
     return runs ? 'running' : 'not-running';

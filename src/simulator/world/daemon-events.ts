@@ -62,7 +62,7 @@ export function describeBoot(generation: number, { inventory }: HostHello): stri
  * Returns whether a cleanup would falsely confirm that a group is stopped on the peer. The simulated operator checks
  * first and never does that.
  */
-export function wouldBeALie({ machine, engine }: Daemon, group: string | undefined): boolean {
+export function wouldConfirmFalsely({ machine, engine }: Daemon, group: string | undefined): boolean {
   const { world, other } = machine;
   // A cleanup counts as such a confirmation only while the peer is offline.
   if (engine.node.peer.presence === 'up') return false;

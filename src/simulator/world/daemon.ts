@@ -9,14 +9,21 @@ import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { NodeCommand } from '../../core/node/events.ts';
 import type { StoredRecords } from '../../daemon/state/records.ts';
 import type { GuardianCredentials, HostHello, InventoryEntry, OperationResult } from '../../ports/agents.ts';
-import { expectRelease } from '../checkers/own-pause.ts';
+import { modelOf } from '../checkers/reference-checker.ts';
 import type { ReferenceModel } from '../checkers/reference-model.ts';
 import { expectNoEffect } from '../checkers/s15-no-effect.ts';
-import { modelOf } from '../checkers/second-opinion.ts';
-import { bootEvent, cableEvent, describeBoot, planAnswered, resultEvent, wouldBeALie } from './daemon-events.ts';
+import { expectRelease } from '../checkers/stall.ts';
+import {
+  bootEvent,
+  cableEvent,
+  describeBoot,
+  planAnswered,
+  resultEvent,
+  wouldConfirmFalsely,
+} from './daemon-events.ts';
 import { createEngine, settingsOf, transportSettings } from './engine.ts';
 import type { Machine } from './machine.ts';
-import type { Planned } from './queue.ts';
+import type { ScheduledEvent } from './queue.ts';
 import { describeFiles, type Setup } from './setup.ts';
 import type { Core } from './versions.ts';
 
@@ -45,7 +52,7 @@ export class Daemon {
   stopped = false;
   ended = false;
   /** The credentials that were last given to the guardian. */
-  voice: GuardianCredentials | undefined;
+  guardianCredentials: GuardianCredentials | undefined;
   /** The world time from which `initdead`, or the wait after a rejoin, is counted. */
   waitingSinceUs: number;
   waitMs: number;
@@ -65,7 +72,7 @@ export class Daemon {
     outside: [],
   };
   #afterStep: (() => void)[] = [];
-  #timer: Planned | undefined;
+  #timer: ScheduledEvent | undefined;
   #armedForUs: number | undefined;
   #nextRequestId = 1;
 
@@ -93,13 +100,13 @@ export class Daemon {
       this.feed({ to: 'node', event: { type: 'ownAddresses', nowUs: machine.clock(), port: 694, addresses } });
     }
     this.feed({ to: 'node', event: bootEvent(this, hello) });
-    this.tellCable();
+    this.reportCarrier();
     this.feed({ to: 'transport', event: { type: 'start', nowUs: machine.clock() } });
     if (promisedMs > deadtimeMs) this.#reconfigure(machine.files);
   }
 
   /** Reports the carrier of the client network to the core. The previous release does not watch the carrier. */
-  tellCable(): void {
+  reportCarrier(): void {
     const { machine } = this;
     const isOut = machine.world.network.unplugged[machine.index];
     if (isOut !== undefined && machine.version === 'present')
@@ -171,7 +178,7 @@ export class Daemon {
   arrive(link: LinkId, bytes: Uint8Array, intact: boolean, forged: boolean): void {
     const { machine } = this;
     if (!this.runs && this.#queues.sockets.length >= receiveBufferMax) {
-      machine.world.sometimes.count('receive buffer full');
+      machine.world.coverage.count('receive buffer full');
       return;
     }
     if (intact) {
@@ -186,13 +193,13 @@ export class Daemon {
     this.deliver('sockets', () => {
       if (this.ended) return;
       if (forged) expectNoEffect(this, take);
-      else this.#look(bytes, take);
+      else this.#receive(bytes, take);
     });
   }
 
   /** Passes a datagram to the core, and shows it to the checkers that inspect packets. */
-  #look(bytes: Uint8Array, take: () => void): void {
-    const { world, actedOn } = this.machine;
+  #receive(bytes: Uint8Array, take: () => void): void {
+    const { world, replayChecker: actedOn } = this.machine;
     const model = modelOf(world, this);
     const read = model === undefined ? take : () => model.arrives(bytes, take);
     if (world.adversary.active) actedOn.expectOnce(this, bytes, read);
@@ -212,13 +219,13 @@ export class Daemon {
   }
 
   guardianActed(inventory: readonly InventoryEntry[]): void {
-    this.machine.host?.seen();
+    this.machine.host?.acknowledgeGuardianAction();
     this.feed({ to: 'node', event: { type: 'guardianActed', nowUs: this.machine.clock(), inventory } });
   }
 
   command(command: NodeCommand): void {
     this.deliver('control', () => {
-      if (!this.core.knows(command) || (command.verb === 'cleanup' && wouldBeALie(this, command.group))) return;
+      if (!this.core.knows(command) || (command.verb === 'cleanup' && wouldConfirmFalsely(this, command.group))) return;
       this.machine.world.trace(this.machine, 'command', () => JSON.stringify(command));
       if (command.verb === 'cleanup')
         for (const { key } of this.engine.node.groups.map(({ configuration }) => configuration))
@@ -282,7 +289,7 @@ export class Daemon {
     const { timerJitterUs } = world.setup;
     const jitterUs = timerJitterUs > 0 ? this.machine.streams.timers.between(0, timerJitterUs) : 0;
     const inUs = this.machine.worldUsFor(Math.max(0, deadlineUs - this.machine.clock()));
-    this.#timer = world.plan(inUs + jitterUs, () => {
+    this.#timer = world.schedule(inUs + jitterUs, () => {
       this.#timer = undefined;
       this.#armedForUs = undefined;
       if (this.runs) {
@@ -299,12 +306,12 @@ export class Daemon {
       case 'transmit':
         return world.network.transmit(machine.index, effect.link, effect.bytes);
       case 'keepaliveSent':
-        return machine.host?.beat();
+        return machine.host?.keepaliveSent();
       case 'ownDeadtime':
-        return machine.host?.counts(effect.deadtimeMs);
+        return machine.host?.setDeadtime(effect.deadtimeMs);
       case 'guardianVoice':
-        this.voice = { ...effect.voice, authentication: this.engine.transport.authentication, links: [] };
-        return machine.host?.speakFor(this.voice);
+        this.guardianCredentials = { ...effect.voice, authentication: this.engine.transport.authentication, links: [] };
+        return machine.host?.setGuardianCredentials(this.guardianCredentials);
       case 'keep':
         return machine.host?.keep(effect.operations);
       case 'regroup':
@@ -326,18 +333,18 @@ export class Daemon {
         });
         return;
       case 'fence':
-        return world.fences.strike(machine, this, effect);
+        return world.fences.fence(machine, this, effect);
       case 'endFence':
-        return world.fences.callBack(machine, effect.attempt);
+        return world.fences.cancel(machine, effect.attempt);
       case 'probeFenceDevice':
         return world.fences.probe(machine, this, effect);
       case 'ask':
         return world.askPlanner(effect.question, (plan) => planAnswered(this, plan));
       case 'ping':
-        for (const { address } of effect.targets) this.#ask(address);
+        for (const { address } of effect.targets) this.#ping(address);
         return;
       case 'log':
-        if (effect.message.code === 'operator-confirmed-off') world.fences.wordTaken(machine);
+        if (effect.message.code === 'operator-confirmed-off') world.fences.operatorConfirmed(machine);
         return;
       case 'storeMessage':
       case 'clusterEvent':
@@ -372,11 +379,11 @@ export class Daemon {
     }
   }
 
-  #ask(address: string): void {
+  #ping(address: string): void {
     const { machine } = this;
     const { world } = machine;
     if (!world.network.reachesOutside(machine.index)) return;
-    world.plan(2 * world.setup.latencyUs, () => {
+    world.schedule(2 * world.setup.latencyUs, () => {
       if (!world.network.reachesOutside(machine.index)) return;
       this.deliver('outside', () =>
         this.feed({ to: 'node', event: { type: 'pingAnswer', nowUs: machine.clock(), address } }),
@@ -389,7 +396,7 @@ export class Daemon {
     machine.disk.nextGeneration(atLeast, (generation) =>
       this.deliver('disk', () => {
         if (generation === undefined) return machine.daemonFailed();
-        machine.world.sometimes.count('rejoined after a pause');
+        machine.world.coverage.count('rejoined after a pause');
         this.waitingSinceUs = machine.world.nowUs;
         this.waitMs = 2 * this.engine.node.options.deadtimeMs;
         this.feed({ to: 'transport', event: { type: 'rejoin', nowUs: machine.clock(), generation } });

@@ -18,10 +18,10 @@ import {
 import { readDurableFile, writeDurableFile } from '../../io/files/durable-file.ts';
 import type { FileAnswer, FileProcedure, FileStep } from '../../io/files/file-procedure.ts';
 import { beginGeneration } from '../../io/files/node-identity.ts';
-import { OldOrNew } from '../checkers/s14-old-or-new.ts';
+import { AtomicFileChecker } from '../checkers/s14-atomic-files.ts';
+import { type Backup, DiskModel, fileError } from './disk-model.ts';
 import { Draw } from './draw.ts';
 import type { Machine } from './machine.ts';
-import { type Backup, fileError, Platter } from './platter.ts';
 
 export interface DiskFaults {
   /** The factor on the normal duration of a write. */
@@ -47,9 +47,9 @@ export class SimDisk {
   /** A pending power loss, which happens after the given number of steps. */
   #pull: { steps: number; readonly pulled: () => void } | undefined;
   readonly #machine: Machine;
-  readonly #platter = new Platter();
+  readonly #model = new DiskModel();
   readonly #draw: Draw;
-  readonly #oldOrNew: OldOrNew;
+  readonly #checker: AtomicFileChecker;
   #peers: readonly PersistedPeer[] = [];
   #writes = this.#newWrites();
   #waiting: (() => void)[] = [];
@@ -60,7 +60,7 @@ export class SimDisk {
   constructor(machine: Machine) {
     this.#machine = machine;
     this.#draw = new Draw(machine.world.seed, `disk of ${machine.name}`);
-    this.#oldOrNew = new OldOrNew(machine);
+    this.#checker = new AtomicFileChecker(machine);
   }
 
   /**
@@ -72,16 +72,16 @@ export class SimDisk {
     this.#writes = this.#newWrites();
     this.#busy = false;
     const fails = this.faults.fails > 0 && this.#draw.chance(this.faults.fails);
-    const generation = this.#atOnce(this.#nextGeneration(), fails ? this.#draw.pick(failures) : undefined);
+    const generation = this.#runNow(this.#nextGeneration(), fails ? this.#draw.pick(failures) : undefined);
     if (generation === undefined) return undefined;
     if (!generation.ok) return this.#cannotStart(generation.problem.code);
     const written = this.#readRecords();
     if (written === undefined) return undefined;
     if (!written.ok) return this.#cannotStart(written.problem.code);
     this.#peers = written.value.persistedPeers;
-    this.#oldOrNew.usedGeneration(generation.value);
+    this.#checker.usedGeneration(generation.value);
     this.generation = Math.max(this.generation, generation.value);
-    this.#backup ??= this.#platter.copy();
+    this.#backup ??= this.#model.copy();
     return { generation: generation.value, written: written.value };
   }
 
@@ -89,8 +89,8 @@ export class SimDisk {
     return this.#peers;
   }
 
-  savePeer({ node, uuid, generation, life }: PersistedPeer, then: (ok: boolean) => void): void {
-    this.#peers = withPeer(this.#peers, node, uuid, generation, life);
+  savePeer({ node, uuid, generation, life: firstPackets }: PersistedPeer, then: (ok: boolean) => void): void {
+    this.#peers = withPeer(this.#peers, node, uuid, generation, firstPackets);
     this.#write(peersFile, peersContent(this.#peers), then);
   }
 
@@ -101,9 +101,9 @@ export class SimDisk {
 
   /** Writes a new generation for a daemon that rejoins. The callback gets `undefined` if the write fails. */
   nextGeneration(atLeast: number, then: (generation: number | undefined) => void): void {
-    this.#inTurn(this.#nextGeneration(atLeast), { contents: 3, directories: 2 }, (result) => {
+    this.#runQueued(this.#nextGeneration(atLeast), { contents: 3, directories: 2 }, (result) => {
       if (result.ok) {
-        this.#oldOrNew.usedGeneration(result.value);
+        this.#checker.usedGeneration(result.value);
         this.generation = Math.max(this.generation, result.value);
       }
       then(result.ok ? result.value : undefined);
@@ -112,12 +112,12 @@ export class SimDisk {
 
   /** Simulates a power loss, after which unsynced data may be lost. */
   powerLost(): void {
-    if (this.#platter.isUnsure) this.#machine.world.count('power lost with a write under way');
+    if (this.#model.isUnsure) this.#machine.world.count('power lost with a write under way');
     this.#pull = undefined;
     this.#waiting = [];
     this.#writes = this.#newWrites();
     this.#busy = false;
-    this.#platter.powerLost(this.#draw);
+    this.#model.powerLost(this.#draw);
   }
 
   /** Schedules a power loss just before the given step of the coming writes. */
@@ -134,12 +134,12 @@ export class SimDisk {
   }
 
   /** Flips one bit in a file whose second copy is intact. Returns `false` if there is no such file. */
-  spoil(): boolean {
+  corrupt(): boolean {
     const path = this.#draw.pick(
-      this.#oldOrNew.copies((name) => this.#platter.read(`${directory}/${name}`, 0) !== undefined),
+      this.#checker.copies((name) => this.#model.read(`${directory}/${name}`, 0) !== undefined),
     );
-    if (path === undefined || !this.#platter.spoil(`${directory}/${path}`, this.#draw)) return false;
-    this.#oldOrNew.spoilt(path);
+    if (path === undefined || !this.#model.corrupt(`${directory}/${path}`, this.#draw)) return false;
+    this.#checker.corrupted(path);
     this.hasRotted = true;
     this.#machine.world.trace(this.#machine, 'fault', () => `a bit of ${path} is spoilt`);
     this.#machine.world.count('bit flipped on the disk');
@@ -149,13 +149,13 @@ export class SimDisk {
   /** Restores the last backup while the machine is off, and keeps the current contents as the next backup. */
   restoreBackup(): boolean {
     const backup = this.#backup;
-    this.#backup = this.#platter.copy();
+    this.#backup = this.#model.copy();
     const { other, version } = this.#machine;
     // The previous release cannot readmit a restored peer without an operator, so the restore is skipped.
     if (backup === undefined || version === 'previous' || other.version === 'previous') return false;
     this.wasRestored = true;
-    this.#platter.restore(backup);
-    this.#oldOrNew.restored();
+    this.#model.restore(backup);
+    this.#checker.restored();
     this.hasRotted = true;
     return true;
   }
@@ -172,8 +172,8 @@ export class SimDisk {
 
   /** Returns whether the stored peer generation has gone back since the last call. */
   takeForgotPeer(): boolean {
-    const forgot = this.#oldOrNew.peersAreOld;
-    this.#oldOrNew.peersAreOld = false;
+    const forgot = this.#checker.peersAreOld;
+    this.#checker.peersAreOld = false;
     this.#forgotPeer ||= forgot;
     return forgot;
   }
@@ -183,7 +183,7 @@ export class SimDisk {
   }
 
   *#nextGeneration(atLeast = 0): FileProcedure<Result<number>> {
-    this.#oldOrNew.generating();
+    this.#checker.generating();
     const options = { wallSeconds: () => 0, makeUuid: () => this.#machine.uuid, atLeast };
     const identity = yield* beginGeneration(directory, options);
     return identity.ok ? success(identity.value.generation) : identity;
@@ -194,12 +194,12 @@ export class SimDisk {
     let next = reading.next();
     while (next.done !== true) {
       const name = next.value;
-      const content = this.#atOnce(
+      const content = this.#runNow(
         readDurableFile(directory, name, () => this.#machine.world.count('damaged file, older copy used')),
         undefined,
       );
       if (content === undefined) return undefined;
-      if (content.ok) this.#oldOrNew.read(name, content.value);
+      if (content.ok) this.#checker.read(name, content.value);
       next = reading.next(content);
     }
     return next.value;
@@ -209,7 +209,7 @@ export class SimDisk {
     const { world } = this.#machine;
     world.trace(this.#machine, 'disk', () => `the daemon cannot start: ${code}`);
     world.count('daemon refused to start on its disk');
-    if (this.faults.fails === 0) this.#oldOrNew.refused(code);
+    if (this.faults.fails === 0) this.#checker.refused(code);
     return undefined;
   }
 
@@ -220,16 +220,16 @@ export class SimDisk {
   /** Creates the product's own write queue, in which only the newest content of each file waits. */
   #newWrites(): CoalescingWriter {
     return new CoalescingWriter((name, bytes, done) => {
-      this.#oldOrNew.writing(name, bytes);
-      this.#inTurn(writeDurableFile(directory, name, bytes), { contents: 1, directories: 1 }, (result) => {
-        if (result.ok) this.#oldOrNew.written(name, bytes);
+      this.#checker.writing(name, bytes);
+      this.#runQueued(writeDurableFile(directory, name, bytes), { contents: 1, directories: 1 }, (result) => {
+        if (result.ok) this.#checker.written(name, bytes);
         done(result);
       });
     });
   }
 
   /** Runs file procedures one at a time. A power loss or the death of the daemon ends a procedure between two steps. */
-  #inTurn<Value>(
+  #runQueued<Value>(
     procedure: FileProcedure<Result<Value>>,
     syncs: { readonly contents: number; readonly directories: number },
     then: (result: Result<Value>) => void,
@@ -240,7 +240,7 @@ export class SimDisk {
     const [low, high] = setup.diskUs;
     const tookUs = Math.round(draw.between(low, high) * this.faults.slowness);
     const failing = draw.chance(this.faults.fails) ? this.#draw.pick(failures) : undefined;
-    if (failing !== undefined) machine.world.sometimes.count('disk write failed');
+    if (failing !== undefined) machine.world.coverage.count('disk write failed');
     const contentUs = Math.round((tookUs * shareOfContent) / syncs.contents);
     const directoryUs = Math.round((tookUs * (1 - shareOfContent)) / syncs.directories);
     const { boots, daemon } = machine;
@@ -257,8 +257,8 @@ export class SimDisk {
         const costUs = step.do === 'writeSynced' ? contentUs : step.do === 'syncDirectory' ? directoryUs : 0;
         if (costUs > 0) {
           if (step.do === 'writeSynced' && this.#isPulled()) return;
-          if (step.do === 'writeSynced' && failing !== 'EROFS') this.#platter.write(step.path, step.bytes);
-          machine.world.plan(costUs, () =>
+          if (step.do === 'writeSynced' && failing !== 'EROFS') this.#model.write(step.path, step.bytes);
+          machine.world.schedule(costUs, () =>
             machine.runUnlessFrozen(() => {
               if (!isOver() && !this.#isPulled()) go(() => this.#resume(procedure, step, failing));
             }),
@@ -279,11 +279,10 @@ export class SimDisk {
   }
 
   /** Runs a procedure synchronously, as a starting daemon does. Returns `undefined` if the power is lost. */
-  #atOnce<Value>(procedure: FileProcedure<Value>, failing: Failing | undefined): Value | undefined {
+  #runNow<Value>(procedure: FileProcedure<Value>, failing: Failing | undefined): Value | undefined {
     let next = procedure.next();
     while (next.done !== true) {
-      if (next.value.do === 'writeSynced' && failing !== 'EROFS')
-        this.#platter.write(next.value.path, next.value.bytes);
+      if (next.value.do === 'writeSynced' && failing !== 'EROFS') this.#model.write(next.value.path, next.value.bytes);
       if (this.#isPulled()) return undefined;
       next = this.#resume(procedure, next.value, failing);
     }
@@ -306,28 +305,28 @@ export class SimDisk {
 
   #take(step: FileStep, failing: Failing | undefined): FileAnswer {
     if (failing === 'EROFS' && step.do !== 'read') throw fileError('EROFS');
-    const platter = this.#platter;
+    const model = this.#model;
     switch (step.do) {
       case 'read':
-        return platter.read(step.path, step.limitBytes);
+        return model.read(step.path, step.limitBytes);
       case 'writeSynced':
         if (failing === 'ENOSPC') {
-          platter.write(step.path, step.bytes.slice(0, step.bytes.length >> 1));
+          model.write(step.path, step.bytes.slice(0, step.bytes.length >> 1));
           throw fileError('ENOSPC');
         }
         if (failing === 'EIO at fsync') {
-          platter.loseUnsynced(step.path, this.#draw);
+          model.loseUnsynced(step.path, this.#draw);
           throw fileError('EIO');
         }
-        platter.sync(step.path);
+        model.sync(step.path);
         return undefined;
       case 'rename':
-        return platter.rename(step.from, step.to) as undefined;
+        return model.rename(step.from, step.to) as undefined;
       case 'remove':
-        return platter.remove(step.path) as undefined;
+        return model.remove(step.path) as undefined;
       case 'syncDirectory':
         if (failing === 'EIO at the directory') throw fileError('EIO');
-        return platter.syncDirectory(step.path) as undefined;
+        return model.syncDirectory(step.path) as undefined;
     }
   }
 

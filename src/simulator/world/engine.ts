@@ -28,7 +28,7 @@ export function createEngine(machine: Machine, generation: number): Engine {
     seed: machine.streams.clock.uint32(),
     persistedPeers: machine.disk.peers,
     hashes: world.hashes,
-    entropy: `entropy of ${machine.name}, life ${++machine.lives}`,
+    entropy: `entropy of ${machine.name}, life ${++machine.daemonStarts}`,
     capabilities: machine.version === 'present' ? [guardianCapability, partsCapability] : [],
     wallSeconds: 1_700_000_000,
     loadAverage: '0.00 0.00 0.00 1/1 1',

@@ -7,7 +7,7 @@
 import { usPerMs } from '../../core/base/types.ts';
 import type { EngineEffect } from '../../core/engine.ts';
 import type { FenceAction, FenceOutcome, FencePower } from '../../core/node/fencing/settings.ts';
-import { saysThatStopFailed } from '../failed-stop.ts';
+import { peerReportsFailure } from '../failed-stop.ts';
 import type { Daemon } from './daemon.ts';
 import { Draw } from './draw.ts';
 import type { Machine } from './machine.ts';
@@ -69,7 +69,7 @@ export interface Attempt {
   /** The daemon's number for the attempt. */
   readonly id: number;
   doneUs: number | undefined;
-  calledBack: boolean;
+  isCancelled: boolean;
 }
 
 interface Answer {
@@ -98,7 +98,7 @@ export class FenceDevices {
   }
 
   /** Returns whether this machine was falsely confirmed to be off and has not been off since. */
-  isLiedAbout(machine: Machine): boolean {
+  isFalselyConfirmedOff(machine: Machine): boolean {
     return this.#lies[machine.index]!;
   }
 
@@ -107,7 +107,7 @@ export class FenceDevices {
   }
 
   /** Records an operator's confirmation. A mistaken one counts like a false report of a device. */
-  believedOff(machine: Machine): void {
+  recordConfirmation(machine: Machine): void {
     if (machine.powered) this.#lies[machine.index] = true;
   }
 
@@ -116,10 +116,10 @@ export class FenceDevices {
   }
 
   /** Cancels an attempt. A device that has already accepted the command may still carry it out. */
-  callBack(machine: Machine, id: number): void {
+  cancel(machine: Machine, id: number): void {
     const attempt = this.recent.findLast((each) => each.by === machine.index && each.id === id);
     if (attempt === undefined || machine.host?.alive !== true) return;
-    attempt.calledBack = true;
+    attempt.isCancelled = true;
     this.#world.count('attempt to fence cancelled');
   }
 
@@ -127,22 +127,23 @@ export class FenceDevices {
    * Records that the daemon accepted an operator's confirmation. It is a violation if a device had just reported the
    * peer as ON.
    */
-  wordTaken(machine: Machine): void {
+  operatorConfirmed(machine: Machine): void {
     if (!machine.other.powered) return;
-    const said = this.#power.get(machine.index);
-    const device = said !== undefined && this.#world.nowUs - said.atUs < wordWithinUs ? said.is : 'unknown';
+    const reported = this.#power.get(machine.index);
+    const device =
+      reported !== undefined && this.#world.nowUs - reported.atUs < powerReportValidUs ? reported.is : 'unknown';
     if (device === 'on')
       this.#world.violate(
         'S2',
         `${machine.name}: accepts that ${machine.other.name} is off, although a device has reported ON`,
       );
-    this.believedOff(machine.other);
+    this.recordConfirmation(machine.other);
   }
 
   /** Returns whether a device has reported the peer as OFF to this machine since its boot. */
-  saidOff(machine: Machine): boolean {
-    const said = this.#power.get(machine.index);
-    return said?.is === 'off' && said.boots === machine.boots;
+  hasReportedOff(machine: Machine): boolean {
+    const reported = this.#power.get(machine.index);
+    return reported?.is === 'off' && reported.boots === machine.boots;
   }
 
   probe(machine: Machine, daemon: Daemon, { device, timeoutMs, power }: Probe): void {
@@ -153,25 +154,25 @@ export class FenceDevices {
       if (is !== 'unknown') this.#power.set(machine.index, { is, atUs: this.#world.nowUs, boots: machine.boots });
       return { power: is };
     };
-    this.#world.plan(ok ? 2 * this.#world.setup.latencyUs : timeoutMs * usPerMs, () => {
-      const said = answer();
+    this.#world.schedule(ok ? 2 * this.#world.setup.latencyUs : timeoutMs * usPerMs, () => {
+      const reported = answer();
       const detail = ok ? '' : 'no answer';
       daemon.deliver('host', () => {
-        if (said.power === 'off') this.#confirmed.add(`${machine.index} ${machine.clock()}`);
+        if (reported.power === 'off') this.#confirmed.add(`${machine.index} ${machine.clock()}`);
         daemon.feed({
           to: 'node',
-          event: { type: 'fenceDeviceProbed', nowUs: machine.clock(), device, ok, detail, ...said },
+          event: { type: 'fenceDeviceProbed', nowUs: machine.clock(), device, ok, detail, ...reported },
         });
       });
     });
   }
 
-  strike(machine: Machine, daemon: Daemon, effect: Fence): void {
+  fence(machine: Machine, daemon: Daemon, effect: Fence): void {
     const world = this.#world;
     const { host } = machine;
     const limitUs = effect.timeoutMs * usPerMs;
     const answer = (inUs: number, what: Answer, detail: string): void => {
-      world.plan(inUs, () =>
+      world.schedule(inUs, () =>
         machine.runUnlessFrozen(() =>
           daemon.deliver('host', () =>
             this.#answer(machine, daemon, effect, machine.host === host ? what : unknown, detail),
@@ -192,11 +193,11 @@ export class FenceDevices {
    * Checks S6 (no needless fencing) when a command takes effect. If its sender has received a keepalive from the target
    * since, it should have cancelled the attempt.
    */
-  #notTheHealthy(machine: Machine, daemon: Daemon, host: Machine['host'], hit: Machine): void {
+  #checkTargetIsLost(machine: Machine, daemon: Daemon, host: Machine['host'], hit: Machine): void {
     if (machine.daemon !== daemon || !daemon.runs || machine.host !== host || host?.alive !== true) return;
     if (hit === machine) return;
     const { node } = daemon.engine;
-    if (node.peer.presence === 'up' && !saysThatStopFailed(node))
+    if (node.peer.presence === 'up' && !peerReportsFailure(node))
       this.#world.violate('S6', `${hit.name} is powered off by ${machine.name}, which receives its keepalives`);
   }
 
@@ -223,7 +224,7 @@ export class FenceDevices {
       behaviour,
       id: effect.attempt,
       doneUs: undefined,
-      calledBack: false,
+      isCancelled: false,
     };
     this.recent.push(attempt);
     if (this.recent.length > 20) this.recent.shift();
@@ -233,24 +234,24 @@ export class FenceDevices {
     const { boots, host } = machine;
     const strikesUs = waitsUs + Math.round(tookUs * 0.9);
     const judge = (): void => {
-      if (laterUs === 0 && !attempt.calledBack) this.#notTheHealthy(machine, daemon, host, hit);
+      if (laterUs === 0 && !attempt.isCancelled) this.#checkTargetIsLost(machine, daemon, host, hit);
     };
     // An attempt cannot be cancelled after its timeout, so the sender is judged by what it knew at that time.
-    if (hasEffect(behaviour) && strikesUs > limitUs) world.plan(limitUs, judge);
+    if (hasEffect(behaviour) && strikesUs > limitUs) world.schedule(limitUs, judge);
     if (hasEffect(behaviour))
-      world.plan(strikesUs + laterUs, () => {
+      world.schedule(strikesUs + laterUs, () => {
         // A command that was still queued when its sender died never began.
         if (waitsUs > 0 && (!machine.powered || machine.boots !== boots)) return;
         // A device that acts late ignores a cancellation.
-        if (attempt.calledBack && laterUs === 0) return;
+        if (attempt.isCancelled && laterUs === 0) return;
         if (strikesUs <= limitUs) judge();
         this.#hit(attempt, hit, effect.action);
       });
     const answersUs = waitsUs + tookUs;
-    const said = saidBy(behaviour, effect.action);
+    const reported = resultOf(behaviour, effect.action);
     if (behaviour !== 'works') world.count(`fence device ${behaviour}`);
-    if (said === undefined || answersUs >= limitUs) answer(limitUs, unknown, 'timeout');
-    else answer(answersUs, said, behaviour);
+    if (reported === undefined || answersUs >= limitUs) answer(limitUs, unknown, 'timeout');
+    else answer(answersUs, reported, behaviour);
   }
 
   #hit(attempt: Attempt, machine: Machine, action: FenceAction): void {
@@ -269,7 +270,7 @@ export class FenceDevices {
     // A machine that was powered off stays off until an operator powers it on, which takes longer than a reset.
     const inUs = (action === 'reset' ? 1 : 10) * this.#draw.between(low, high);
     if (wasOn || action === 'off')
-      world.plan(inUs, () => {
+      world.schedule(inUs, () => {
         if (machine.boots === boots) machine.powerOn();
       });
   }
@@ -302,14 +303,14 @@ export class FenceDevices {
 }
 
 /** The time for which a device's power report must override an operator's confirmation. */
-const wordWithinUs = 1_000_000;
+const powerReportValidUs = 1_000_000;
 
 const unknown: Answer = { outcome: 'unknown', verified: false };
 const failed: Answer = { outcome: 'failed', verified: false };
 
 const hasEffect = (behaviour: FenceBehaviour): boolean => !behaviour.endsWith('does nothing');
 
-function saidBy(behaviour: FenceBehaviour, action: FenceAction): Answer | undefined {
+function resultOf(behaviour: FenceBehaviour, action: FenceAction): Answer | undefined {
   if (behaviour.startsWith('says nothing')) return undefined;
   if (behaviour.startsWith('says no')) return failed;
   return { outcome: 'confirmed', verified: action === 'off' };

@@ -17,11 +17,11 @@ export function changedFiles(files: Setup, draw: Draw): Setup {
   const change = draw.pick([
     addResource,
     addResource,
-    takeResource,
-    takeResource,
+    removeResource,
+    removeResource,
     moveResource,
     addGroup,
-    takeGroup,
+    removeGroup,
     retime,
     reorder,
     otherOwner,
@@ -37,7 +37,7 @@ function addResource(files: Setup, draw: Draw): Setup {
 }
 
 /** Removes a resource other than the first, which is the name of the group. */
-function takeResource(files: Setup, draw: Draw): Setup {
+function removeResource(files: Setup, draw: Draw): Setup {
   const group = draw.pick(files.groups);
   if (group.resources.length === 1) return addResource(files, draw);
   const at = draw.between(1, group.resources.length - 1);
@@ -59,13 +59,13 @@ function reorder(files: Setup, draw: Draw): Setup {
 }
 
 function addGroup(files: Setup, draw: Draw): Setup {
-  if (files.groups.length > 3) return takeGroup(files, draw);
+  if (files.groups.length > 3) return removeGroup(files, draw);
   const key = `later${++serial}`;
   const group = makeGroup(key, draw.pick(nodeNames), ['service'], 50 + serial);
   return { ...files, groups: [...files.groups, { ...group, resources: [...group.resources, newResource(draw)] }] };
 }
 
-function takeGroup(files: Setup, draw: Draw): Setup {
+function removeGroup(files: Setup, draw: Draw): Setup {
   if (files.groups.length === 1) return addResource(files, draw);
   const gone = draw.pick(files.groups);
   return { ...files, groups: files.groups.filter((group) => group !== gone) };
@@ -104,6 +104,6 @@ function withGroup(files: Setup, changed: GroupConfiguration, resources: readonl
 }
 
 /** Resets the name counter, so that a run does not depend on earlier runs in the same process. */
-export function beginNames(): void {
+export function resetNames(): void {
   serial = 0;
 }

@@ -32,7 +32,7 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
   };
   const timers: GuardianTimers = {
     after(delayUs, run) {
-      const timer = world.plan(machine.worldUsFor(delayUs), () =>
+      const timer = world.schedule(machine.worldUsFor(delayUs), () =>
         machine.runUnlessFrozen(() => {
           if (timer.cancelled || !host.alive) return;
           run();
@@ -58,7 +58,7 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
     executor: {
       submit: (operation, answer) => operations.submit(operation, (outcome) => answer(resultOf(operation, outcome))),
       release(stops, answer) {
-        world.sometimes.count('guardian acted');
+        world.coverage.count('guardian acted');
         world.trace(machine, 'guardian', () => 'no keepalive: stops everything');
         host.release(stops);
         for (const stop of stops) answer(resultOf(stop, 'done'));
@@ -66,11 +66,11 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
       killInFlight: operations.killInFlight,
       isBusy: () => host.busy,
     },
-    sender: host.speech,
+    sender: host.sender,
     sharedKeepaliveUs: () => undefined,
     isAddress: ({ resource }) => resource.type === 'IPaddr',
     stopTimeoutMs: () => world.setup.stopTimeoutMs,
-    lettingGo: () => host.lettingGo,
+    lettingGo: () => host.stopOrder,
     log: () => undefined,
     acted(remaining) {
       unsent = remaining;

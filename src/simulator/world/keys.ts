@@ -56,7 +56,7 @@ export function writeKeys(machine: Machine, keys: Authentication): void {
     );
     daemon?.feed({ to: 'transport', event: { type: 'keysChanged', authentication: keys } });
     // Earlier arrivals were verified with the old keys, so the silence checker must not parse them again
-    // (`silence-is-true.ts`).
+    // (`s2-silence.ts`).
     daemon?.arrivals.splice(0);
   });
 }

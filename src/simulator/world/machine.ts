@@ -6,7 +6,7 @@
 import { type LinkId, type NodeName, usPerMs } from '../../core/base/types.ts';
 import type { Authentication } from '../../core/config/configuration.ts';
 import type { InventoryEntry } from '../../ports/agents.ts';
-import { ActedOn } from '../checkers/s15-no-effect.ts';
+import { ReplayChecker } from '../checkers/s15-no-effect.ts';
 import { AgentHost } from './agent-host.ts';
 import { Agents } from './agents.ts';
 import { MachineClock } from './clock.ts';
@@ -32,7 +32,7 @@ export class Machine {
   readonly agents: Agents;
   /** The release that the next daemon on this machine runs. */
   version: Version;
-  readonly actedOn = new ActedOn();
+  readonly replayChecker = new ReplayChecker();
   /** The contents of its authkeys. */
   keys: Authentication;
   /** The configuration on its disk. */
@@ -54,7 +54,7 @@ export class Machine {
   readonly #clock = new MachineClock();
   boots = 0;
   /** The number of daemons that have started on this machine. */
-  lives = 0;
+  daemonStarts = 0;
   /** The last incarnation that a guardian here ended. The real record is in /run, so a power loss clears it. */
   endedIncarnation: string | undefined;
   /** The world time at which the machine last resumed from a freeze. */
@@ -163,7 +163,7 @@ export class Machine {
     daemon.boot(this.host.connect(daemon, adopted));
     this.lastBooted = daemon;
     if (configuredInMs > 0 && Number.isFinite(configuredInMs))
-      this.world.plan(configuredInMs * usPerMs, () => daemon === this.daemon && this.#configure(daemon));
+      this.world.schedule(configuredInMs * usPerMs, () => daemon === this.daemon && this.#configure(daemon));
   }
 
   #configure(daemon: Daemon): void {
@@ -175,7 +175,7 @@ export class Machine {
   #startAgain(): void {
     const { boots, powered } = this;
     if (!powered) return;
-    this.world.plan(restartUs, () =>
+    this.world.schedule(restartUs, () =>
       this.runUnlessFrozen(() => {
         if (this.boots === boots) this.startDaemon();
       }),
@@ -208,7 +208,7 @@ export class Machine {
     host.kill();
     if (daemon === undefined) return;
     daemon.deliver('host', () => daemon.hostLost('killed'));
-    this.world.plan(restartUs, () => {
+    this.world.schedule(restartUs, () => {
       this.runUnlessFrozen(() => {
         if (this.daemon !== daemon || this.host !== host) return;
         this.host = new AgentHost(this, host.inventory);
@@ -225,7 +225,7 @@ export class Machine {
     if (this.host === undefined) return;
     this.host.disconnect();
     if (!keepHost) {
-      this.host.speech.stopSending();
+      this.host.sender.stopSending();
       this.host.kill();
       // The inventory of unmanaged resources stays for the next agent host.
       if (this.host.inventory.size === 0) this.host = undefined;

@@ -72,12 +72,12 @@ export class SimNetwork {
     const linkIndex = link === detourLink ? setup.links.length : setup.links.indexOf(link);
     const path = this.paths[from]![linkIndex]!;
     if (this.recording) this.#record(from, link, bytes);
-    if (world.adversary.active) world.adversary.hear(from, link, bytes);
+    if (world.adversary.active) world.adversary.record(from, link, bytes);
     if (this.hasOneRelease && bytes.length > this.payloadLimit) return world.count('datagram lost for its size');
     if (path.cut) return;
     if (bytes.length > path.largestBytes) return world.count('datagram lost for its size');
     if (draw.chance(path.loss)) {
-      world.sometimes.count('datagram lost');
+      world.coverage.count('datagram lost');
       return;
     }
     const copies = draw.chance(path.duplicate) ? 2 : 1;
@@ -85,12 +85,12 @@ export class SimNetwork {
       let delayUs = setup.latencyUs + (setup.latencyJitterUs > 0 ? latency.between(0, setup.latencyJitterUs) : 0);
       if (draw.chance(path.reorder)) {
         delayUs += draw.between(0, path.reorderUs);
-        world.sometimes.count('datagram delayed');
+        world.coverage.count('datagram delayed');
       }
       const damaged = draw.chance(path.corrupt);
-      if (damaged) world.sometimes.count('datagram damaged');
+      if (damaged) world.coverage.count('datagram damaged');
       const arriving = damaged ? damage(bytes, draw.between(0, bytes.length * 8 - 1)) : bytes;
-      world.plan(delayUs, () => world.machines[1 - from]!.receive(link, arriving, !damaged));
+      world.schedule(delayUs, () => world.machines[1 - from]!.receive(link, arriving, !damaged));
     }
   }
 
@@ -99,7 +99,7 @@ export class SimNetwork {
     const recordings = this.#recorded[from]!;
     if (recordings.length === 0) return;
     const { link, bytes } = this.#recorder.pick(recordings);
-    this.#world.sometimes.count('datagram replayed');
+    this.#world.coverage.count('datagram replayed');
     this.#world.machines[1 - from]!.receive(link, bytes, false);
   }
 
@@ -112,7 +112,7 @@ export class SimNetwork {
     const { machines } = this.#world;
     for (const { index, name } of machines)
       this.unplugged[index] = nodes.includes(name) ? isOut : (this.unplugged[index] ?? false);
-    for (const { daemon } of machines) daemon?.deliver('control', () => daemon.tellCable());
+    for (const { daemon } of machines) daemon?.deliver('control', () => daemon.reportCarrier());
   }
 
   /** Ends all network faults. */

@@ -2,7 +2,7 @@
  * The simulator's event queue, a binary heap ordered by simulated time. Events at the same instant run in an order that
  * is drawn from the seed, so that the code under test cannot rely on any order.
  */
-export interface Planned {
+export interface ScheduledEvent {
   readonly atUs: number;
   readonly tie: number;
   readonly run: () => void;
@@ -10,7 +10,7 @@ export interface Planned {
 }
 
 export class EventQueue {
-  readonly #heap: Planned[] = [];
+  readonly #heap: ScheduledEvent[] = [];
   readonly #tie: () => number;
 
   /** Creates a queue. `tie` supplies the number that orders events with equal times. */
@@ -18,8 +18,8 @@ export class EventQueue {
     this.#tie = tie;
   }
 
-  plan(atUs: number, run: () => void, tie: number = this.#tie()): Planned {
-    const planned: Planned = { atUs, tie, run, cancelled: false };
+  schedule(atUs: number, run: () => void, tie: number = this.#tie()): ScheduledEvent {
+    const planned: ScheduledEvent = { atUs, tie, run, cancelled: false };
     const heap = this.#heap;
     let at = heap.length;
     heap.push(planned);
@@ -34,7 +34,7 @@ export class EventQueue {
   }
 
   /** Removes and returns the next event that is not cancelled, if it is due by `untilUs`. */
-  take(untilUs: number): Planned | undefined {
+  take(untilUs: number): ScheduledEvent | undefined {
     const heap = this.#heap;
     while (heap.length > 0 && heap[0]!.atUs <= untilUs) {
       const first = this.#removeFirst();
@@ -43,7 +43,7 @@ export class EventQueue {
     return undefined;
   }
 
-  #removeFirst(): Planned {
+  #removeFirst(): ScheduledEvent {
     const heap = this.#heap;
     const first = heap[0]!;
     const moved = heap.pop()!;
@@ -62,6 +62,6 @@ export class EventQueue {
   }
 }
 
-function isBefore(left: Planned, right: Planned): boolean {
+function isBefore(left: ScheduledEvent, right: ScheduledEvent): boolean {
   return left.atUs < right.atUs || (left.atUs === right.atUs && left.tie < right.tie);
 }

@@ -31,8 +31,8 @@ export function isUnprotected(
 ): boolean {
   const { world, index, daemon } = machine;
   if (evidence?.kind === 'unprotected') return true;
-  const isWord = evidence?.kind === 'peerFenced' || evidence?.kind === 'operator';
-  if (isWord && world.fences.isLiedAbout(machine.other)) return true;
+  const isConfirmation = evidence?.kind === 'peerFenced' || evidence?.kind === 'operator';
+  if (isConfirmation && world.fences.isFalselyConfirmedOff(machine.other)) return true;
   if (evidence?.kind !== 'heldHere') return false;
   return (
     evidence.first === 'unprotected' ||

@@ -11,19 +11,19 @@ import { encodeOwnership } from '../../core/node/ownership/state-letters.ts';
 import { stageOf } from '../../core/node/state.ts';
 import type { Hashes } from '../../core/transport/auth/mac.ts';
 import type { Checker } from '../checkers/checker.ts';
-import { hasSecondOpinion } from '../checkers/second-opinion.ts';
+import { usesReferenceModel } from '../checkers/reference-checker.ts';
+import { CoverageCounters, type CoveragePoint } from '../coverage.ts';
 import { FaultCounts } from '../matrix.ts';
-import { type Sometimes, SometimesCounters } from '../sometimes.ts';
 import { Adversary } from './adversary.ts';
 import type { Configurations } from './configurations.ts';
 import type { Daemon } from './daemon.ts';
 import { Draw } from './draw.ts';
 import { FenceDevices } from './fence-devices.ts';
-import { beginNames } from './files.ts';
-import { standInHashes } from './hashes.ts';
+import { resetNames } from './files.ts';
+import { fakeHashes } from './hashes.ts';
 import { Machine } from './machine.ts';
 import { SimNetwork } from './network.ts';
-import { EventQueue, type Planned } from './queue.ts';
+import { EventQueue, type ScheduledEvent } from './queue.ts';
 import type { Setup } from './setup.ts';
 import { Truth } from './truth.ts';
 import { type Core, ownershipOf, presentCore, type Version } from './versions.ts';
@@ -55,7 +55,7 @@ export interface WorldOptions {
 }
 
 /** How long a daemon waits for the planner's answer. */
-const plannerPatienceUs = 2_000_000;
+const plannerTimeoutUs = 2_000_000;
 /** The limits on events per instant, steps per event and effects per step. Exceeding one is reported as a livelock. */
 const sameInstantMax = 20_000;
 const stepsPerEventMax = 2000;
@@ -72,10 +72,10 @@ export class World {
   readonly adversary: Adversary;
   readonly configurations: Configurations | undefined;
   /** Whether the reference model checks every start in this run. */
-  readonly secondOpinion: boolean;
+  readonly usesReferenceModel: boolean;
   /** The key rotation in progress, if any. */
   keyRotation: { readonly steps: unknown[] } | undefined;
-  readonly sometimes = new SometimesCounters();
+  readonly coverage = new CoverageCounters();
   readonly hashes: Hashes;
   readonly macMethod: 'md5' | 'sha256';
   /** The latest configuration, which both nodes must have in the end. */
@@ -99,12 +99,12 @@ export class World {
     this.setup = options.setup;
     this.files = options.setup;
     this.longestDeadtimeMs = options.setup.deadtimeMs;
-    this.hashes = options.hashes ?? standInHashes;
+    this.hashes = options.hashes ?? fakeHashes;
     const { seed } = options;
     this.seed = seed;
     this.macMethod = options.setup.keyMethod ?? 'md5';
-    this.secondOpinion = hasSecondOpinion(seed);
-    beginNames();
+    this.usesReferenceModel = usesReferenceModel(seed);
+    resetNames();
     const order = new Draw(seed, 'order');
     let serial = 0;
     this.#queue = new EventQueue(options.ordered ? () => ++serial : () => order.uint32());
@@ -134,10 +134,10 @@ export class World {
     assert(planner !== undefined, 'crm mode has a planner');
     const dies = question.id % 17 === 0;
     const afterMs = dies ? 1000 : question.id % 5 === 0 ? 400 : 5;
-    this.plan(afterMs * 1000, () => {
+    this.schedule(afterMs * 1000, () => {
       const plan = dies ? undefined : planner(question, Math.floor(this.nowUs / 1e6));
       if (dies || plan !== undefined) answered(plan);
-      else this.plan(plannerPatienceUs, () => answered(undefined));
+      else this.schedule(plannerTimeoutUs, () => answered(undefined));
     });
   }
 
@@ -153,8 +153,8 @@ export class World {
   }
 
   /** Calls `observe` for every effect from now on, including transmissions, until the returned function is called. */
-  watchEffects(look: (effect: EngineEffect) => void): () => void {
-    const checker: Checker = { stepped: (_world, _daemon, _event, effects) => effects.forEach(look) };
+  watchEffects(observe: (effect: EngineEffect) => void): () => void {
+    const checker: Checker = { stepped: (_world, _daemon, _event, effects) => effects.forEach(observe) };
     this.addChecker(checker);
     return () => {
       this.#checkers.splice(this.#checkers.indexOf(checker), 1);
@@ -165,8 +165,8 @@ export class World {
    * Schedules `run` after `inUs`. `tie` orders events with equal times and is drawn if it is omitted. A `tie` of 0 runs
    * first and uses no random number.
    */
-  plan(inUs: number, run: () => void, tie?: number): Planned {
-    return this.#queue.plan(this.nowUs + inUs, run, tie);
+  schedule(inUs: number, run: () => void, tie?: number): ScheduledEvent {
+    return this.#queue.schedule(this.nowUs + inUs, run, tie);
   }
 
   /** Runs the simulation until `untilUs`, or until a checker reports a violation. */
@@ -230,8 +230,8 @@ export class World {
     this.#options.onTrace?.(`${stamp(this.nowUs)} VIOLATION ${checker}: ${text}`);
   }
 
-  count(name: Sometimes): void {
-    this.sometimes.count(name);
+  count(name: CoveragePoint): void {
+    this.coverage.count(name);
   }
 
   trace(machine: Machine | undefined, what: string, text: () => string): void {

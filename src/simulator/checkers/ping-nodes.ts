@@ -9,9 +9,9 @@ import { type Checker, isLog } from './checker.ts';
 /** The allowance for replies in transit, late timers and a starting process. */
 const slackUs = 2_000_000;
 
-export function createOutside(): Checker {
+export function createPingNodeChecker(): Checker {
   const lastCutUs = [Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY];
-  const look = (world: World): void => {
+  const update = (world: World): void => {
     // A frozen machine sends no pings, so the replies that it missed still count after it resumes.
     for (const { index, frozen, thawedUs } of world.machines) {
       if (frozen || !world.network.reachesOutside(index)) lastCutUs[index] = world.nowUs;
@@ -21,7 +21,7 @@ export function createOutside(): Checker {
   };
   return {
     effect(world, { machine }, effect) {
-      look(world);
+      update(world);
       const deadpingUs = world.setup.deadpingMs * usPerMs;
       const fineForUs = world.nowUs - lastCutUs[machine.index]!;
       if (isLog(effect, 'ping-node-dead') && fineForUs > deadpingUs + slackUs)
@@ -34,6 +34,6 @@ export function createOutside(): Checker {
           `${machine.name}: hands over although it reaches ${ours} ping nodes and the peer ${theirs}`,
         );
     },
-    stepped: (world) => look(world),
+    stepped: (world) => update(world),
   };
 }

@@ -12,11 +12,11 @@ import { ReferenceModel } from './reference-model.ts';
 
 const share = 0.2;
 
-export function hasSecondOpinion(seed: number): boolean {
+export function usesReferenceModel(seed: number): boolean {
   return new Draw(seed, 'second opinion').chance(share);
 }
 
-export function createSecondOpinion(): Checker {
+export function createReferenceChecker(): Checker {
   return {
     effect: (world, daemon, effect) => modelOf(world, daemon)?.does(effect),
     stepped: (world, daemon, _event, effects) => {
@@ -29,7 +29,7 @@ export function createSecondOpinion(): Checker {
 }
 
 export function modelOf(world: World, daemon: Daemon): ReferenceModel | undefined {
-  if (!world.secondOpinion) return undefined;
+  if (!world.usesReferenceModel) return undefined;
   daemon.model ??= new ReferenceModel(daemon);
   return daemon.model;
 }

@@ -18,7 +18,7 @@ import { type Checker, isLog } from './checker.ts';
 
 const forcing: ReadonlySet<string> = new Set(['ownPause', 'guardianActed', 'hostLost', 'hostReady', 'stopRequested']);
 
-export function createHandsOff(): Checker {
+export function createUnmanagedChecker(): Checker {
   const before = new WeakMap<Daemon, readonly string[]>();
   /** The groups that lost a split brain and are not stopped yet, which can take a few steps. */
   const yielding = new WeakMap<Daemon, readonly unknown[]>();

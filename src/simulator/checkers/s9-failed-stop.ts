@@ -10,12 +10,12 @@ import { statementOf } from '../world/versions.ts';
 import { type Checker, isLog } from './checker.ts';
 
 /** Returns whether the peer's current report shows that the stop is no longer failed. */
-function saysOtherwise({ engine }: Daemon, key: string): boolean {
+function isClearedByPeer({ engine }: Daemon, key: string): boolean {
   const group = engine.node.groups.find((candidate) => candidate.configuration.key === key);
   return group !== undefined && engine.node.peer.fresh && statementOf(engine.node, group)?.ownership !== 'stopFailed';
 }
 
-export function createStickyStop(): Checker {
+export function createFailedStopChecker(): Checker {
   const known = new WeakMap<Daemon, Set<string>>();
   return {
     effect(world, daemon, effect) {
@@ -24,7 +24,7 @@ export function createStickyStop(): Checker {
       if (effect.type !== 'operation' || effect.operation.action !== 'start') return;
       const { group } = effect.operation;
       if (isShared(world, group)) return;
-      if (saysOtherwise(daemon, group)) return;
+      if (isClearedByPeer(daemon, group)) return;
       if (wasEnded(effect.evidence?.kind)) known.get(daemon)?.delete(group);
       if (!known.get(daemon)?.has(group)) return;
       world.violate(
@@ -37,21 +37,21 @@ export function createStickyStop(): Checker {
       const command = event?.to === 'node' && event.event.type === 'command' ? event.event.command : undefined;
       const cleaned = command?.verb === 'cleanup' ? command : undefined;
       if (event?.to === 'node' && event.event.type === 'boot') known.set(daemon, new Set(event.event.stuckAtPeer));
-      let stuck = known.get(daemon);
+      let failedStops = known.get(daemon);
       for (const group of node.groups) {
         const { key } = group.configuration;
         if (cleaned !== undefined && (cleaned.group === undefined || cleaned.group === key)) {
-          stuck?.delete(key);
+          failedStops?.delete(key);
           continue;
         }
         if (!node.peer.fresh || node.peer.presence !== 'up') continue;
         const ownership = statementOf(node, group)?.ownership;
         if (ownership === 'stopFailed') {
-          stuck ??= new Set();
-          stuck.add(key);
-        } else stuck?.delete(key);
+          failedStops ??= new Set();
+          failedStops.add(key);
+        } else failedStops?.delete(key);
       }
-      if (stuck !== undefined) known.set(daemon, stuck);
+      if (failedStops !== undefined) known.set(daemon, failedStops);
     },
   };
 }

@@ -7,12 +7,12 @@ import { usPerMs } from '../../core/base/types.ts';
 import { protectionOf } from '../../core/node/status/protection.ts';
 import { ownershipOf, presentCore } from '../world/versions.ts';
 import type { Checker } from './checker.ts';
-import { agree } from './contact.ts';
+import { areBothMembers } from './contact.ts';
 
 /** The number of steps between two checks. */
 const every = 50;
 
-export function createTruth(): Checker {
+export function createHonestStatusChecker(): Checker {
   let steps = 0;
   /** For each node, the time since which its peer has had no fence device. The node needs some time to learn that. */
   const lacksSinceUs = new Map<number, number>();
@@ -26,7 +26,7 @@ export function createTruth(): Checker {
         if (node.options.fencing === undefined || node.peer.presence !== 'up')
           world.violate('S20', `${machine.name}: reports PROTECTED ${why}`);
         const there = machine.other.daemon?.engine.node.options.fencing?.devices.length ?? 0;
-        if (there > 0 || !agree(world)) lacksSinceUs.delete(machine.index);
+        if (there > 0 || !areBothMembers(world)) lacksSinceUs.delete(machine.index);
         else if (!lacksSinceUs.has(machine.index)) lacksSinceUs.set(machine.index, world.nowUs);
         const sinceUs = lacksSinceUs.get(machine.index) ?? world.nowUs;
         if (world.nowUs - sinceUs > 3 * world.longestDeadtimeMs * usPerMs + world.longestDelayUs)
@@ -39,7 +39,7 @@ export function createTruth(): Checker {
         if (ownershipOf(group) !== 'stopped' || group.inFlight !== undefined || group.isArriving === true) continue;
         const held = [...machine.host.inventory.values()].filter((entry) => entry.group === key);
         const running = held.find(
-          ({ state, resource }) => state === 'running' && machine.host?.isAt(resource.written) !== true,
+          ({ state, resource }) => state === 'running' && machine.host?.isBusyWith(resource.written) !== true,
         );
         if (running !== undefined)
           world.violate(

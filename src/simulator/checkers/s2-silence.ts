@@ -12,7 +12,7 @@ import type { Daemon } from '../world/daemon.ts';
 import type { World } from '../world/world.ts';
 import { type Checker, isLog } from './checker.ts';
 
-export function createSilenceIsTrue(): Checker {
+export function createSilenceChecker(): Checker {
   return {
     effect(world, daemon, effect) {
       if (isLog(effect, 'peer-silent')) check(world, daemon);
@@ -31,7 +31,7 @@ function check(world: World, daemon: Daemon): void {
   for (const { atUs, bytes } of daemon.arrivals) {
     const arrivedUs = machine.clockOf(atUs);
     if (arrivedUs <= heardUs || arrivedUs >= deadlineUs - usPerMs) continue;
-    if (isNews(daemon, bytes))
+    if (isNewKeepalive(daemon, bytes))
       world.violate(
         'S2',
         `${machine.name}: the peer is declared dead, but a keepalive arrived ${(arrivedUs - heardUs) / usPerMs} ms after the last one`,
@@ -39,7 +39,7 @@ function check(world: World, daemon: Daemon): void {
   }
 }
 
-function isNews({ engine }: Daemon, bytes: Uint8Array): boolean {
+function isNewKeepalive({ engine }: Daemon, bytes: Uint8Array): boolean {
   const { transport } = engine;
   const { peer } = transport;
   const opened = openPacket(bytes, transport.authentication, transport.options.hashes);
@@ -48,12 +48,16 @@ function isNews({ engine }: Daemon, bytes: Uint8Array): boolean {
   if (packet?.type !== 'status' || textOf(packet.message, 'src') !== peer.name) return false;
   if (packet.generation !== peer.generation || packet.sequence <= peer.lastStatusSequence) return false;
   if (wasGivenUp(engine, packet.sequence)) return false;
-  const { acceptedGeneration, acceptedIncarnationId: acceptedLife, incarnationId: life } = packet.forPairbeat ?? {};
-  if (acceptedGeneration === 0) return isLife(life, peer.incarnationId);
+  const {
+    acceptedGeneration,
+    acceptedIncarnationId: acceptedId,
+    incarnationId: firstPackets,
+  } = packet.forPairbeat ?? {};
+  if (acceptedGeneration === 0) return isSameIncarnation(firstPackets, peer.incarnationId);
   return (
     acceptedGeneration === transport.generation &&
-    isLife(life, peer.incarnationId) &&
-    isLife(acceptedLife, transport.incarnationId)
+    isSameIncarnation(firstPackets, peer.incarnationId) &&
+    isSameIncarnation(acceptedId, transport.incarnationId)
   );
 }
 
@@ -61,8 +65,8 @@ function isNews({ engine }: Daemon, bytes: Uint8Array): boolean {
  * Compares incarnation IDs, which distinguish two runs with the same generation after a restore. The previous release
  * sends none, and that matches any ID.
  */
-function isLife(said: string | undefined, present: string | undefined): boolean {
-  return said === undefined || present === undefined || said === '0' || said === present;
+function isSameIncarnation(reported: string | undefined, present: string | undefined): boolean {
+  return reported === undefined || present === undefined || reported === '0' || reported === present;
 }
 
 /**

@@ -7,7 +7,7 @@ import type { Draw } from '../world/draw.ts';
 import type { PathFaults } from '../world/network.ts';
 import { nodeNames, type Setup } from '../world/setup.ts';
 import type { World } from '../world/world.ts';
-import { deadtimes, drawNodes, type FaultKind, type Mend, type Pair, roundMs, toUs } from './fault.ts';
+import { deadtimes, drawNodes, type FaultKind, type Pair, type Repair, roundMs, toUs } from './fault.ts';
 
 interface OnPaths {
   readonly paths: readonly string[];
@@ -34,7 +34,7 @@ export const reordering: FaultKind<Delay> = {
     delayMs: deadtimes(draw, pair, 0.01, 3),
     forMs: deadtimes(draw, pair, 1, 30),
   }),
-  strike: (world, { paths, probability, delayMs }) => {
+  inject: (world, { paths, probability, delayMs }) => {
     const reorderUs = toUs(delayMs);
     world.longestDelayUs = Math.max(world.longestDelayUs, reorderUs);
     return episode(world, paths, { reorder: probability, reorderUs }, { reorder: 0 });
@@ -59,12 +59,12 @@ export const replay: FaultKind<{ readonly from: string; readonly packets: number
     packets: Math.round(draw.logUniform(1, 60)),
     everyMs: deadtimes(draw, pair, 0.02, 1),
   }),
-  strike: (world, { from, packets, everyMs }) => {
+  inject: (world, { from, packets, everyMs }) => {
     let left = packets;
     const play = (): void => {
       if (left === 0) return;
       world.network.replay(nodeIndex(from));
-      if (--left > 0) world.plan(toUs(everyMs), play, 0);
+      if (--left > 0) world.schedule(toUs(everyMs), play, 0);
     };
     play();
     return () => {
@@ -81,7 +81,7 @@ export const outsideCut: FaultKind<{ readonly nodes: readonly string[]; readonly
     nodes: drawNodes(draw, { ...pair, together: 0.4 }),
     forMs: deadtimes(draw, pair, 0.3, 20),
   }),
-  strike: ({ network }, { nodes }) => {
+  inject: ({ network }, { nodes }) => {
     for (const node of nodes) network.outsideCut[nodeIndex(node)] = true;
     return () => {
       for (const node of nodes) network.outsideCut[nodeIndex(node)] = false;
@@ -96,7 +96,7 @@ export const unplugged: FaultKind<{ readonly nodes: readonly string[]; readonly 
     nodes: drawNodes(draw, { ...pair, together: 0.3 }),
     forMs: roundMs(draw.logUniform(100, 20_000)),
   }),
-  strike: ({ network }, { nodes }) => {
+  inject: ({ network }, { nodes }) => {
     network.plug(nodes, true);
     return () => network.plug(nodes, false);
   },
@@ -110,7 +110,7 @@ function noise(what: 'loss' | 'duplicate' | 'corrupt', low: number, high: number
       probability: draw.logUniform(low, high),
       forMs: deadtimes(draw, pair, 1, 30),
     }),
-    strike: (world, { paths, probability }) => episode(world, paths, { [what]: probability }, { [what]: 0 }),
+    inject: (world, { paths, probability }) => episode(world, paths, { [what]: probability }, { [what]: 0 }),
   };
 }
 
@@ -118,7 +118,7 @@ function cutOf(paths: (draw: Draw, pair: Pair) => string[]): FaultKind<OnPaths> 
   return {
     share: 2,
     draw: (draw, pair) => ({ paths: paths(draw, pair), forMs: deadtimes(draw, pair, 0.3, 20) }),
-    strike: (world, drawn) => episode(world, drawn.paths, { cut: true }, { cut: false }),
+    inject: (world, drawn) => episode(world, drawn.paths, { cut: true }, { cut: false }),
   };
 }
 
@@ -127,7 +127,7 @@ export function episode(
   paths: readonly string[],
   begin: Partial<PathFaults>,
   end: Partial<PathFaults>,
-): Mend | 'missed' {
+): Repair | 'missed' {
   const chosen = paths.flatMap((path) => pathOf(world, path) ?? []);
   if (chosen.length === 0) return 'missed';
   for (const path of chosen) Object.assign(path, begin);

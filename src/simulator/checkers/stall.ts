@@ -12,8 +12,8 @@ export function expectRelease(world: World, daemon: Daemon): () => void {
   const { transport } = daemon.engine;
   const { machine } = daemon;
   const gapUs = machine.clock() - transport.lastKeepaliveUs;
-  const slept = transport.started && !transport.paused && gapUs > transport.ownDeadtime.deadtimeMs * 1000;
-  if (!slept) return () => {};
+  const hasStalled = transport.started && !transport.paused && gapUs > transport.ownDeadtime.deadtimeMs * 1000;
+  if (!hasStalled) return () => {};
   world.count('stall detected');
   const { node } = daemon.engine;
   // S21 (unmanaged means untouched): an unmanaged address stays.
@@ -23,7 +23,7 @@ export function expectRelease(world: World, daemon: Daemon): () => void {
   return () => {
     if (daemon.ended) return;
     for (const { group, index, written } of held) {
-      if (world.truth.find(machine.index, written) === undefined || machine.host?.isAt(written)) continue;
+      if (world.truth.find(machine.index, written) === undefined || machine.host?.isBusyWith(written)) continue;
       const known = daemon.engine.node.groups.find((candidate) => candidate.configuration.key === group);
       if (known?.snapshot.value === 'stopFailed' || known?.snapshot.value === 'stopped') continue;
       world.violate('F2', `${machine.name}: stalled for ${gapUs} us and still has ${group}#${index}`);

@@ -4,27 +4,27 @@
  * recovery can be checked.
  */
 import type { Checker } from '../checkers/checker.ts';
-import { momentOfMend, momentOfStrike } from '../moments.ts';
+import { countInjection, countRepair } from '../coincidences.ts';
 import { phaseOf } from '../phase.ts';
 import type { Plan } from '../plan.ts';
 import type { World } from '../world/world.ts';
-import { type Fault, type Mend, toUs } from './fault.ts';
+import { type Fault, type Repair, toUs } from './fault.ts';
 import { type FaultName, faultKinds } from './kinds.ts';
 
 /** How long a fault waits for its phase. After that it is injected in any phase. */
-const phasePatienceUs = 60_000_000;
+const phaseTimeoutUs = 60_000_000;
 /** The interval at which a fault that found no target is retried, up to `retriesMax` times. */
-const againUs = 100_000;
-const againMax = 100;
+const retryIntervalUs = 100_000;
+const retriesMax = 100;
 /** The retry interval within the fault's phase, which may be short. */
-const phaseAgainUs = 5000;
+const phaseRetryIntervalUs = 5000;
 
 export class Faults {
   /** Checks after every step whether the phase that a fault waits for has begun. */
-  readonly observer: Checker = { stepped: (world) => this.#look(world) };
+  readonly observer: Checker = { stepped: (world) => this.#injectWaiting(world) };
   readonly #world: World;
   #waiting: Waiting[] = [];
-  readonly #mends = new Set<Mend>();
+  readonly #repairs = new Set<Repair>();
   #over = false;
 
   constructor(world: World) {
@@ -33,13 +33,13 @@ export class Faults {
 
   begin({ faults, setup, mute }: Plan): void {
     const world = this.#world;
-    for (const name of mute) for (const machine of world.machines) machine.agents.mute.add(name);
+    for (const name of mute) for (const machine of world.machines) machine.agents.withoutStatus.add(name);
     world.network.recording = faults.some(({ kind }) => kind === 'replay');
     world.adversary.active = faults.some(({ kind }) => kind === 'adversary');
     for (const [place, fault] of faults.entries()) {
       const { applies } = faultKinds[fault.kind as FaultName];
       if (applies?.(setup) === false) continue;
-      world.plan(toUs(fault.atMs), () => this.#due(fault), place);
+      world.schedule(toUs(fault.atMs), () => this.#due(fault), place);
     }
   }
 
@@ -64,18 +64,18 @@ export class Faults {
       if (world.configurations === undefined && machine.files !== world.files) machine.write(world.files);
       machine.startDaemon();
     }
-    for (const mend of this.#mends) mend();
+    for (const repair of this.#repairs) repair();
   }
 
   #due(fault: Fault): void {
     if (this.#over) return;
     const { nowUs } = this.#world;
-    const waiting = { fault, untilUs: nowUs + phasePatienceUs, notBeforeUs: nowUs, again: againMax };
-    if (fault.when === undefined || phaseOf(this.#world) === fault.when) this.#strike(waiting);
+    const waiting = { fault, untilUs: nowUs + phaseTimeoutUs, notBeforeUs: nowUs, again: retriesMax };
+    if (fault.when === undefined || phaseOf(this.#world) === fault.when) this.#inject(waiting);
     else this.#waiting.push(waiting);
   }
 
-  #look(world: World): void {
+  #injectWaiting(world: World): void {
     if (this.#waiting.length === 0) return;
     const phase = phaseOf(world);
     const { nowUs } = world;
@@ -85,31 +85,31 @@ export class Faults {
     if (ready.length === 0) return;
     this.#waiting = this.#waiting.filter((each) => !ready.includes(each));
     // Schedule the injection, because a fault must not be injected in the middle of a step.
-    for (const waiting of ready) world.plan(0, () => this.#strike(waiting), 0);
+    for (const waiting of ready) world.schedule(0, () => this.#inject(waiting), 0);
   }
 
-  #strike(waiting: Waiting): void {
+  #inject(waiting: Waiting): void {
     const world = this.#world;
     if (this.#over) return;
     const { fault } = waiting;
     const kind = fault.kind as FaultName;
     const phase = phaseOf(world);
-    const mend = faultKinds[kind].strike(world, fault);
-    if (mend === 'missed') return this.#missed(waiting);
+    const repair = faultKinds[kind].inject(world, fault);
+    if (repair === 'missed') return this.#missed(waiting);
     world.trace(undefined, 'fault', () => describeFault(fault));
     world.faultCounts.count(kind, phase);
-    momentOfStrike(world, kind, phase);
-    if (mend === undefined) return;
-    this.#mends.add(mend);
+    countInjection(world, kind, phase);
+    if (repair === undefined) return;
+    this.#repairs.add(repair);
     if (fault.forMs === undefined) return;
-    world.plan(
+    world.schedule(
       toUs(fault.forMs),
       () => {
-        this.#mends.delete(mend);
+        this.#repairs.delete(repair);
         if (this.#over) return;
         world.trace(undefined, 'fault', () => `${kind} ends`);
-        momentOfMend(world, kind);
-        mend();
+        countRepair(world, kind);
+        repair();
       },
       0,
     );
@@ -120,8 +120,8 @@ export class Faults {
     const { fault, untilUs, again } = waiting;
     const { nowUs } = this.#world;
     if (fault.when !== undefined && nowUs < untilUs)
-      this.#waiting.push({ ...waiting, notBeforeUs: nowUs + phaseAgainUs });
-    else if (again > 0) this.#world.plan(againUs, () => this.#strike({ ...waiting, again: again - 1 }), 0);
+      this.#waiting.push({ ...waiting, notBeforeUs: nowUs + phaseRetryIntervalUs });
+    else if (again > 0) this.#world.schedule(retryIntervalUs, () => this.#inject({ ...waiting, again: again - 1 }), 0);
   }
 }
 
@@ -136,9 +136,9 @@ interface Waiting {
 /** Formats a fault for traces and lists, for example `cut paths node1>node2#0 for 900 ms`. */
 export function describeFault(fault: Fault): string {
   const { kind, atMs: _at, when, forMs, ...parameters } = fault;
-  const words = Object.entries(parameters).map(([name, value]) => `${name} ${describeValue(value)}`);
+  const parts = Object.entries(parameters).map(([name, value]) => `${name} ${describeValue(value)}`);
   const place = when === undefined ? '' : ` (during ${when})`;
-  return `${kind}${place} ${words.join(', ')}${forMs === undefined ? '' : ` for ${forMs} ms`}`;
+  return `${kind}${place} ${parts.join(', ')}${forMs === undefined ? '' : ` for ${forMs} ms`}`;
 }
 
 function describeValue(value: unknown): string {

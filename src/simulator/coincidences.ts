@@ -1,6 +1,6 @@
 /**
  * Defines and counts the coverage points for coincidences in a simulation run: two faults at once, or a fault in the
- * middle of an operation. A batch of runs must reach each of them (`sometimes.ts`). They are detected from the state of
+ * middle of an operation. A batch of runs must reach each of them (`coverage.ts`). They are detected from the state of
  * the simulated world, not from the nodes' logs.
  */
 
@@ -16,7 +16,7 @@ import { ownershipOf } from './world/versions.ts';
 import type { World } from './world/world.ts';
 
 /** The combinations of a fault and a phase that have their own coverage point. */
-export const strikeNames = [
+export const faultInPhaseNames = [
   'power lost in the middle of a start',
   'power lost in the middle of a stop',
   'power lost during a handover',
@@ -47,7 +47,7 @@ export const strikeNames = [
   'fence device lost in the middle of fencing',
 ] as const;
 
-const strikes: Partial<Record<FaultName, Partial<Record<Phase, (typeof strikeNames)[number]>>>> = {
+const faultsInPhase: Partial<Record<FaultName, Partial<Record<Phase, (typeof faultInPhaseNames)[number]>>>> = {
   powerLoss: {
     start: 'power lost in the middle of a start',
     stop: 'power lost in the middle of a stop',
@@ -86,8 +86,8 @@ const strikes: Partial<Record<FaultName, Partial<Record<Phase, (typeof strikeNam
   operator: { start: 'operator in the middle of a start', fencing: 'operator in the middle of fencing' },
 };
 
-export const momentNames = [
-  ...strikeNames,
+export const coincidenceNames = [
+  ...faultInPhaseNames,
   // both nodes
   'both daemons dead at once',
   'both machines off at once',
@@ -138,10 +138,10 @@ export const momentNames = [
   'message sent again',
 ] as const;
 
-export type Moment = (typeof momentNames)[number];
+export type Coincidence = (typeof coincidenceNames)[number];
 
-export function momentOfStrike(world: World, kind: FaultName, phase: Phase): void {
-  const name = strikes[kind]?.[phase];
+export function countInjection(world: World, kind: FaultName, phase: Phase): void {
+  const name = faultsInPhase[kind]?.[phase];
   if (name !== undefined) world.count(name);
   if (bothAre(world, ({ daemon }) => daemon === undefined)) world.count('both daemons dead at once');
   if (bothAre(world, ({ powered }) => !powered)) world.count('both machines off at once');
@@ -154,7 +154,7 @@ export function momentOfStrike(world: World, kind: FaultName, phase: Phase): voi
 const cuts: ReadonlySet<string> = new Set(['cut', 'oneWay', 'oneLink']);
 
 /** Counts the coverage points of a repair. It is called just before the fault is repaired. */
-export function momentOfMend(world: World, kind: FaultName): void {
+export function countRepair(world: World, kind: FaultName): void {
   if (!cuts.has(kind)) return;
   if (phaseOf(world) === 'fencing') world.count('cut repaired in the middle of fencing');
   const knows = ({ daemon }: Machine) => daemon?.engine.node.peer.presence !== 'up';
@@ -168,7 +168,7 @@ export function momentOfMend(world: World, kind: FaultName): void {
     world.count('cut repaired in the middle of a start');
 }
 
-function wires({ network, setup, sometimes }: World): void {
+function wires({ network, setup, coverage: sometimes }: World): void {
   const [out, back] = network.paths;
   const works = setup.links.map((_, link) => !out[link]!.cut && !back[link]!.cut);
   if (works.length > 1 && works.filter((whole) => whole).length === 1) sometimes.count('only one of two links works');
@@ -177,7 +177,7 @@ function wires({ network, setup, sometimes }: World): void {
 }
 
 /** Creates the observer that counts coverage points after every step that does more than send a keepalive. */
-export function createMoments(): Checker {
+export function createCoincidenceObserver(): Checker {
   const takenUs = new Map<string, number>();
   return {
     effect(world, daemon, effect) {
@@ -192,7 +192,7 @@ export function createMoments(): Checker {
     stepped(world, daemon, event, effects) {
       if (!effects.some(({ type }) => type === 'log' || type === 'operation' || type === 'persist')) return;
       stages(world);
-      stuck(world, daemon);
+      failedStops(world, daemon);
       if (daemon.engine.node.peer.notReceivingSinceUs !== undefined) world.count('peer does not receive our packets');
       if (isSettling(daemon.engine.node)) world.count('split being settled');
       if (event?.to === 'node' && event.event.type === 'boot') booted(world, daemon);
@@ -201,13 +201,13 @@ export function createMoments(): Checker {
 }
 
 /** Counts the kinds of packets that the final two daemons refused or retransmitted. */
-export function momentsAtTheEnd(world: World): void {
-  const named: readonly string[] = momentNames;
+export function countFinalCounters(world: World): void {
+  const named: readonly string[] = coincidenceNames;
   for (const { daemon } of world.machines) {
     const counters = daemon?.engine.transport.accounts.counters ?? {};
     const seen = (name: CounterName) => (counters[name] ?? 0) > 0;
     for (const name of counterNames)
-      if (seen(name) && named.includes(`refused: ${name}`)) world.count(`refused: ${name}` as Moment);
+      if (seen(name) && named.includes(`refused: ${name}`)) world.count(`refused: ${name}` as Coincidence);
     if (seen('retransmit-requests')) world.count('message asked for again');
     if (seen('retransmitted')) world.count('message sent again');
   }
@@ -241,7 +241,7 @@ function stages(world: World): void {
   }
 }
 
-function stuck(world: World, { machine, engine }: Daemon): void {
+function failedStops(world: World, { machine, engine }: Daemon): void {
   if (!hasFailedStop(machine)) return;
   if (engine.node.peer.presence === 'silent') world.count('failed stop and silence');
   if (hasFailedStop(machine.other)) world.count('failed stop on both nodes');

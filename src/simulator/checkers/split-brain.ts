@@ -15,7 +15,7 @@ import { isLog } from './checker.ts';
  * Creates the checker. Set `linksAreSymmetric` for a run without long one-way faults, in which an apparent one-way link
  * is no excuse for yielding.
  */
-export function createSplitKeeper(linksAreSymmetric = false): Checker {
+export function createSplitBrainChecker(linksAreSymmetric = false): Checker {
   const yielded = new Map<string, { readonly node: number; readonly atUs: number; readonly theirStartUs: number }>();
   return {
     effect(world, daemon, effect) {
@@ -28,18 +28,18 @@ export function createSplitKeeper(linksAreSymmetric = false): Checker {
       }
       // If the peer could not stop the group, this node must yield, whichever ran it first (S9).
       const group = String(Object.values(effect.message.fields)[0]);
-      if (saysStopFailed(engine.node, group)) return;
+      if (peerReportsStopFailed(engine.node, group)) return;
       const ours = world.truth.ofGroup(machine.index, group)[0];
       const theirs = world.truth.ofGroup(1 - machine.index, group)[0];
       if (ours === undefined || theirs === undefined) return;
       if (hasForgotten(machine, ours) || hasForgotten(machine.other, theirs)) return;
       // A start on an operator's confirmation is flagged as unfenced. If both starts are flagged, other rules decide.
-      if (isMarked(engine.node, group) && ours.evidence === 'operator') return;
+      if (isTakenUnfenced(engine.node, group) && ours.evidence === 'operator') return;
       // If two fence devices reported falsely, neither start is flagged, so ping nodes and UUIDs decide
       // (docs/configure/fencing.md).
-      if (theirs.evidence === 'peerFenced' && !isMarked(engine.node, group)) return;
+      if (theirs.evidence === 'peerFenced' && !isTakenUnfenced(engine.node, group)) return;
       // The record of unfenced takeovers was corrupted, and its previous copy still listed this group.
-      if (isMarked(engine.node, group) && daemon.bootedUs > ours.sinceUs && machine.disk.hasRotted) return;
+      if (isTakenUnfenced(engine.node, group) && daemon.bootedUs > ours.sinceUs && machine.disk.hasRotted) return;
       if (!ours.unprotected && theirs.unprotected) {
         world.violate('split', `${machine.name}: yields ${group}, which it had before the split`);
       }
@@ -52,12 +52,12 @@ export function createSplitKeeper(linksAreSymmetric = false): Checker {
   };
 }
 
-function saysStopFailed(node: NodeState, key: string): boolean {
+function peerReportsStopFailed(node: NodeState, key: string): boolean {
   const group = node.groups.find((candidate) => candidate.configuration.key === key);
   return group !== undefined && statementOf(node, group)?.ownership === 'stopFailed';
 }
 
-function isMarked(node: NodeState, key: string): boolean {
+function isTakenUnfenced(node: NodeState, key: string): boolean {
   return node.groups.some(({ configuration, takenUnfenced }) => configuration.key === key && takenUnfenced);
 }
 

@@ -23,7 +23,7 @@ export type Backup = ReadonlyMap<string, Uint8Array>;
 type Names = Map<string, Content>;
 type NameChange = (names: Names) => void;
 
-export class Platter {
+export class DiskModel {
   #names: Names = new Map();
   #sureNames: Names = new Map();
   /** The unsynced changes of names, in order, each with the directory whose fsync makes it durable. */
@@ -115,13 +115,13 @@ export class Platter {
   }
 
   /** Flips one bit of a file. Returns `false` if the file is missing or empty. */
-  spoil(path: string, draw: Draw): boolean {
+  corrupt(path: string, draw: Draw): boolean {
     const content = this.#names.get(path);
     if (content === undefined || content.seen.length === 0) return false;
     const bit = draw.between(0, content.seen.length * 8 - 1);
-    const spoilt = content.seen.slice();
-    spoilt[bit >> 3] = spoilt[bit >> 3]! ^ (1 << (bit & 7));
-    content.seen = content.sure = spoilt;
+    const corrupted = content.seen.slice();
+    corrupted[bit >> 3] = corrupted[bit >> 3]! ^ (1 << (bit & 7));
+    content.seen = content.sure = corrupted;
     return true;
   }
 

@@ -8,7 +8,7 @@ import { type GroupKey, usPerMs } from '../../core/base/types.ts';
 import type { Machine } from './machine.ts';
 
 /** The simulated agent host, as the sender sees it. */
-interface Speaker {
+interface SenderHost {
   readonly isAlive: () => boolean;
   /** Called for each report that is sent. */
   readonly reported: () => void;
@@ -17,13 +17,13 @@ interface Speaker {
   readonly busy: () => readonly GroupKey[];
 }
 
-export function speechSystemOf(machine: Machine, speaker: Speaker): GuardianSenderSystem {
+export function guardianSenderSystemOf(machine: Machine, host: SenderHost): GuardianSenderSystem {
   const { world } = machine;
   return {
     clock: { nowUs: () => machine.clock(), wallSeconds: () => 1_700_000_000 },
     hashes: world.hashes,
     entropy: `entropy of the host on ${machine.name}`,
-    held: () => ({ groups: new Set(speaker.held()), busy: new Set(speaker.busy()) }),
+    held: () => ({ groups: new Set(host.held()), busy: new Set(host.busy()) }),
     isInventoryComplete: () => true,
     endedIncarnation: () => machine.endedIncarnation,
     endIncarnation(incarnation) {
@@ -32,21 +32,21 @@ export function speechSystemOf(machine: Machine, speaker: Speaker): GuardianSend
     },
     open: () => ({
       send(datagrams) {
-        world.sometimes.count('guardian sent a report');
-        speaker.reported();
+        world.coverage.count('guardian sent a report');
+        host.reported();
         for (const link of world.setup.links)
           for (const bytes of datagrams) world.network.transmit(machine.index, link, bytes);
       },
       close: () => undefined,
     }),
-    every: (intervalMs, run) => every(machine, machine.worldUsFor(intervalMs * usPerMs), speaker.isAlive, run),
+    every: (intervalMs, run) => every(machine, machine.worldUsFor(intervalMs * usPerMs), host.isAlive, run),
   };
 }
 
 function every(machine: Machine, intervalUs: number, isAlive: () => boolean, run: () => void): () => void {
   let isOver = false;
   const plan = (): void => {
-    machine.world.plan(intervalUs, () =>
+    machine.world.schedule(intervalUs, () =>
       machine.runUnlessFrozen(() => {
         if (isOver || !isAlive()) return;
         run();

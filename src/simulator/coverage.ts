@@ -3,10 +3,10 @@
  * brain. A simulator that never reaches a situation proves nothing about it, so the standard batch of runs fails if a
  * counter stays at zero.
  */
-import { momentNames } from './moments.ts';
+import { coincidenceNames } from './coincidences.ts';
 
-export const sometimesNames = [
-  ...momentNames,
+export const coveragePoints = [
+  ...coincidenceNames,
   // the wire
   'datagram lost',
   'datagram delayed',
@@ -154,20 +154,20 @@ export const sometimesNames = [
   'guardian released before the peer started',
 ] as const;
 
-export type Sometimes = (typeof sometimesNames)[number];
+export type CoveragePoint = (typeof coveragePoints)[number];
 
-export class SometimesCounters {
-  readonly counts = new Map<Sometimes, number>(sometimesNames.map((name) => [name, 0]));
+export class CoverageCounters {
+  readonly counts = new Map<CoveragePoint, number>(coveragePoints.map((name) => [name, 0]));
 
-  count(name: Sometimes): void {
+  count(name: CoveragePoint): void {
     this.counts.set(name, this.counts.get(name)! + 1);
   }
 
-  add(other: SometimesCounters): void {
+  add(other: CoverageCounters): void {
     for (const [name, count] of other.counts) this.counts.set(name, this.counts.get(name)! + count);
   }
 
-  never(): Sometimes[] {
-    return sometimesNames.filter((name) => this.counts.get(name) === 0);
+  never(): CoveragePoint[] {
+    return coveragePoints.filter((name) => this.counts.get(name) === 0);
   }
 }

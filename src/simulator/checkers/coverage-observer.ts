@@ -9,12 +9,12 @@
 import type { Problem } from '../../core/base/result.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import { betterReach } from '../../core/node/ping/reach.ts';
-import type { Sometimes } from '../sometimes.ts';
+import type { CoveragePoint } from '../coverage.ts';
 import type { Machine } from '../world/machine.ts';
 import { ownershipOf, statementOf } from '../world/versions.ts';
 import type { Checker } from './checker.ts';
 
-const ofLogCode: Readonly<Record<string, Sometimes>> = {
+const ofLogCode: Readonly<Record<string, CoveragePoint>> = {
   'group-adopted': 'daemon restarted, group adopted',
   'split-found': 'split found',
   'split-healed': 'split healed',
@@ -50,7 +50,7 @@ function isIpfailDone({ code, fields }: Problem): boolean {
   return code === 'handover-done' && fields['reason'] === 'ipfail';
 }
 
-export function createObservations(): Checker {
+export function createCoverageObserver(): Checker {
   return {
     effect(world, { machine, engine }, effect) {
       if (effect.type === 'exit') world.count('left gracefully');

@@ -5,26 +5,28 @@
  */
 import { usPerMs } from '../../core/base/types.ts';
 import { hasLeftResourcesRunning } from '../../core/node/fencing/maintenance.ts';
-import { saysThatStopFailed } from '../failed-stop.ts';
+import { peerReportsFailure } from '../failed-stop.ts';
 import type { Checker } from './checker.ts';
 
-export function createOnlyTheGone(): Checker {
+export function createNeedlessFencingChecker(): Checker {
   return {
     effect(world, { machine, engine }, effect) {
       if (effect.type !== 'fence') return;
       const { peer } = engine.transport;
-      const object = (why: string): void => world.violate('S6', `${machine.name}: fences ${effect.target}, ${why}`);
-      if (effect.target !== machine.other.name) object('which is not its peer');
+      const reportViolation = (why: string): void =>
+        world.violate('S6', `${machine.name}: fences ${effect.target}, ${why}`);
+      if (effect.target !== machine.other.name) reportViolation('which is not its peer');
       if (engine.node.options.fencing?.devices.every(({ name }) => name !== effect.device))
-        object(`with ${effect.device}, which is not its device`);
+        reportViolation(`with ${effect.device}, which is not its device`);
       // An administrator may fence a stopped node that has left unmanaged resources running.
       const { confirmation: word, ordered } = engine.node.fencing;
       if ((word ?? ordered) !== undefined && hasLeftResourcesRunning(engine.node)) return;
-      if (engine.node.peer.presence === 'left') object('which has shut down cleanly');
+      if (engine.node.peer.presence === 'left') reportViolation('which has shut down cleanly');
       if (peer === undefined || peer.heard === 'never') return;
-      if (saysThatStopFailed(engine.node)) return;
+      if (peerReportsFailure(engine.node)) return;
       const silentMs = (machine.clock() - peer.lastStatusUs) / usPerMs;
-      if (peer.heard === 'up' || silentMs < peer.deadtimeMs) object(`whose last keepalive arrived ${silentMs} ms ago`);
+      if (peer.heard === 'up' || silentMs < peer.deadtimeMs)
+        reportViolation(`whose last keepalive arrived ${silentMs} ms ago`);
     },
   };
 }

@@ -29,15 +29,15 @@ const copyOf: Readonly<Record<string, string>> = {
   'pairbeat-identity': 'hb_generation',
 };
 
-export class OldOrNew {
+export class AtomicFileChecker {
   readonly #machine: Machine;
   readonly #files = new Map<string, Versions>();
-  readonly #spoilt = new Set<string>();
+  readonly #corrupted = new Set<string>();
   /**
    * The files that were already corrupted when their latest write began. That write repairs them; a later corruption
    * may hit the new copy.
    */
-  readonly #spoiltBefore = new Set<string>();
+  readonly #corruptedBefore = new Set<string>();
   #generation = 0;
   #isRestored = false;
   /** Set when a corrupted file made this machine forget the peer generation that it had accepted. */
@@ -58,12 +58,12 @@ export class OldOrNew {
   }
 
   #writeBegins(name: string): void {
-    if (this.#spoilt.has(name)) this.#spoiltBefore.add(name);
-    else this.#spoiltBefore.delete(name);
+    if (this.#corrupted.has(name)) this.#corruptedBefore.add(name);
+    else this.#corruptedBefore.delete(name);
   }
 
   #writeEnds(name: string): void {
-    if (this.#spoiltBefore.delete(name)) this.#spoilt.delete(name);
+    if (this.#corruptedBefore.delete(name)) this.#corrupted.delete(name);
   }
 
   written(name: string, bytes: Uint8Array): void {
@@ -83,7 +83,7 @@ export class OldOrNew {
     if (versions.unknown && !versions.possible.includes(found ?? '')) versions.sure = found;
     versions.unknown = false;
     const allowed = [versions.sure, ...versions.possible];
-    if (this.#spoilt.has(name)) allowed.push(...versions.before);
+    if (this.#corrupted.has(name)) allowed.push(...versions.before);
     if (!allowed.includes(found))
       this.#machine.world.violate('S14', `${this.#machine.name}: ${name} reads as ${found}, not as ${versions.sure}`);
     if (versions.possible.includes(found ?? '')) this.#machine.world.count('unfinished write survived');
@@ -97,8 +97,8 @@ export class OldOrNew {
   /** Records a restore from a backup, after which any earlier content is allowed. */
   restored(): void {
     this.#files.clear();
-    this.#spoilt.clear();
-    this.#spoiltBefore.clear();
+    this.#corrupted.clear();
+    this.#corruptedBefore.clear();
     this.#generation = 0;
     this.#isRestored = true;
     this.peersAreOld = true;
@@ -126,11 +126,11 @@ export class OldOrNew {
     // At a node's first start, the generation is briefly in only one of the two files.
     const ofIdentity = identity.every(exists) ? identity : [];
     const all = [...ofIdentity, ...[...this.#files.keys()].filter((name) => exists(`${name}.previous`))];
-    return all.filter((name) => !this.#spoilt.has(name) && !this.#spoilt.has(copyOf[name] ?? ''));
+    return all.filter((name) => !this.#corrupted.has(name) && !this.#corrupted.has(copyOf[name] ?? ''));
   }
 
-  spoilt(name: string): void {
-    this.#spoilt.add(name);
+  corrupted(name: string): void {
+    this.#corrupted.add(name);
   }
 
   #of(name: string): Versions {

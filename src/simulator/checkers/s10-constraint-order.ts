@@ -8,7 +8,7 @@ import { stageOf } from '../../core/node/state.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { Checker } from './checker.ts';
 
-export function createChains(): Checker {
+export function createConstraintOrderChecker(): Checker {
   return {
     effect(world, daemon, effect) {
       if (effect.type !== 'operation') return;

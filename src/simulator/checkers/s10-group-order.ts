@@ -8,7 +8,7 @@ import type { Daemon } from '../world/daemon.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
 
-export function createOrder(): Checker {
+export function createGroupOrderChecker(): Checker {
   return {
     effect(world, daemon, effect) {
       if (effect.type !== 'operation') return;
@@ -19,18 +19,18 @@ export function createOrder(): Checker {
       const state = daemon.engine.node.groups.find(({ configuration }) => configuration.key === group);
       if (state === undefined) return;
       const { resources } = state.configuration;
-      const place = resources.findIndex(({ written }) => written === resource.written);
-      if (place < 0) return;
-      const before = resources.slice(0, place).filter((each) => !state.beingRemoved.includes(each));
-      if (action === 'start') startsInTurn(world, daemon, group, before, resource.written);
+      const index = resources.findIndex(({ written }) => written === resource.written);
+      if (index < 0) return;
+      const before = resources.slice(0, index).filter((each) => !state.beingRemoved.includes(each));
+      if (action === 'start') checkStartOrder(world, daemon, group, before, resource.written);
       // While a reload changes the group in place, single resources may stop out of order.
       else if (state.beingRemoved.length === 0 && state.configuration === state.wanted)
-        stopsInTurn(world, daemon, group, resources.slice(place + 1), resource.written);
+        checkStopOrder(world, daemon, group, resources.slice(index + 1), resource.written);
     },
   };
 }
 
-function stopsInTurn(
+function checkStopOrder(
   world: World,
   { machine }: Daemon,
   group: string,
@@ -46,7 +46,7 @@ function stopsInTurn(
     );
 }
 
-function startsInTurn(
+function checkStartOrder(
   world: World,
   { machine }: Daemon,
   group: string,
