@@ -1,15 +1,17 @@
 /**
- * What the daemon asks the planner in crm mode, and what comes back: plain data, small, and without passwords. The planner knows
- * the cluster's configuration (the CIB) and decides by it; who may start something is for the ownership gate alone.
+ * The messages between the daemon and the planner process in crm mode: a `CrmQuestion` describes the state of the
+ * cluster, and a `CrmPlan` lists the actions that the scheduler wants. Both are small plain data without passwords. The
+ * planner has the CIB and decides placement, but only the ownership gate permits a start. Journals record these types,
+ * so their property names are fixed.
  */
 
-/** How a resource is on a node, as far as that is known. */
+/** The state of a resource on a node, as far as it is known. */
 export type CrmPresence =
   | 'running'
-  /** With other parameters than the configuration has now. */
+  /** It runs, but needs a restart, usually because its parameters have changed. */
   | 'outdated'
   | 'stopped'
-  /** A start or a stop is under way, or its end is not known. */
+  /** A start, stop, migration or probe is in progress, or its result is unknown. */
   | 'changing'
   | 'start-failed'
   | 'stop-failed';
@@ -18,57 +20,63 @@ export interface CrmFailure {
   readonly resource: string;
   readonly task: 'start' | 'stop' | 'monitor';
   readonly intervalMs: number;
-  /** 0: no agent has failed, somebody has set the count. */
+  /** The agent's exit code, or 0 if an administrator has set the count. */
   readonly exitCode: number;
-  /** What the agent said, where this node has heard it: the peer tells codes alone. */
+  /** The agent's exit reason. The peer's failures have none, because its report carries only codes. */
   readonly reason?: string;
-  /** 1,000,000 (INFINITY): once was enough. */
+  /** The fail count. 1,000,000 (INFINITY) means that one failure was fatal. */
   readonly count: number;
-  /** The resource has not been started since: this is why it has to be. */
+  /** Set if the resource has not recovered from this failure yet. */
   readonly isPresent?: true;
-  /** How long ago the last one was: machines do not share a clock. */
+  /** The time since the last failure. It is an age because the nodes share no clock. */
   readonly ageMs: number;
 }
 
-/** It runs, and its agent calls it degraded (OCF API 1.1): told to people, and no reason to do anything. */
+/**
+ * Returns whether the entry only says that a running resource is degraded (OCF API 1.1). That is shown, but causes no
+ * action.
+ */
 export const isDegradedResult = ({ task, exitCode, count }: Pick<CrmFailure, 'task' | 'exitCode' | 'count'>): boolean =>
   task === 'monitor' && count === 0 && (exitCode === 190 || exitCode === 191);
 
 export interface CrmNode {
   readonly name: string;
   /**
-   * `gone`: it has said goodbye, or is proven to be off. `lost`: it has fallen silent, and nothing proves its end.
-   * `never`: this node has not heard it since it began.
+   * `gone`: the node has left cleanly, is confirmed to be off, or is silent and need not be fenced. `lost`: it is
+   * silent and has to be fenced. `never`: this node has not seen it since it started.
    */
   readonly state: 'member' | 'joining' | 'leaving' | 'gone' | 'lost' | 'never';
-  /** By resource; what is missing was never there. */
+  /** The state of each resource. A resource that is missing is not known on that node. */
   readonly resources: Readonly<Record<string, CrmPresence>>;
-  /** What is done just now with those that are `changing`; `look`: it is asked whether they run. For people: the policy does not need it. */
+  /** The action in progress for resources that are `changing`, where `look` is a probe. This is for display only. */
   readonly underWay?: Readonly<Record<string, 'start' | 'stop' | 'look'>>;
   readonly failures: readonly CrmFailure[];
   readonly attributes: Readonly<Record<string, string>>;
-  /** By resource: the former name by which its agent there is called, and so names attributes. */
+  /** By resource, the former name that its agent on that node still receives, and uses in attribute names. */
   readonly called?: Readonly<Record<string, string>>;
-  /** Resources that somebody works on there (`pairbeat unmanage`). */
+  /** The resources to treat as unmanaged there: under `pairbeat unmanage`, or left running by an absent node. */
   readonly unmanaged?: readonly string[];
-  /** What ran there when it was shut down and waits for it, and since how many milliseconds. */
+  /** The resources under `shutdown-lock` for that node, with the age of each lock in milliseconds. */
   readonly awaited?: Readonly<Record<string, number>>;
-  /** Addresses whose device has lost its carrier there. `avoided`: the address should run on the other node if it can. */
+  /**
+   * The addresses whose device has lost its carrier there. `avoided` means that the address should run on the other
+   * node if it can.
+   */
   readonly noCarrier?: Readonly<Record<string, 'avoided' | 'lost'>>;
 }
 
 export interface CrmQuestion {
   readonly id: number;
-  /** Who decides, for tools that tell it; nothing depends on it. */
+  /** The coordinator, for display only. */
   readonly coordinator?: string;
   readonly configuration: string;
   readonly quorum: boolean;
-  /** A device of ha.cf can put an end to a lost node. */
+  /** Whether a fence device is configured. */
   readonly canFence: boolean;
   readonly nodes: readonly CrmNode[];
 }
 
-/** What happens to the instances of a clone, in the words of the variables that agents read. */
+/** The instance lists of a clone notification, named as in the variables that agents read. */
 export const notificationKinds = [
   'start',
   'stop',
@@ -81,7 +89,10 @@ export const notificationKinds = [
   'available',
 ] as const;
 
-/** Each as `db:0@node1`; without a node where it runs nowhere, without an instance for a node alone. */
+/**
+ * The lists of one notification. An entry has the form `db:0@node1`, without a node for an inactive instance and
+ * without an instance for a node alone.
+ */
 export type CrmNotification = Readonly<Partial<Record<(typeof notificationKinds)[number], readonly string[]>>>;
 
 export interface CrmNotify {
@@ -90,30 +101,38 @@ export interface CrmNotify {
 }
 
 export interface CrmTask {
-  /** `migrate`: it leaves this node while it runs; `arrive`: it has come to this one. */
+  /**
+   * `migrate` is a live migration away from `node`, and `arrive` its arrival on `node`. `forget` clears the resource's
+   * failures there.
+   */
   readonly task: 'start' | 'stop' | 'forget' | 'notify' | 'migrate' | 'arrive';
-  /** Only with `notify`: what the instance is told of. */
+  /** For the task `notify`, the action that the instance is notified of. */
   readonly notify?: CrmNotify;
   readonly resource: string;
   readonly node: string;
-  /** Places in `tasks` of what must be over before. */
+  /** The indexes in `tasks` of the tasks that must be done first. */
   readonly after: readonly number[];
-  /** Nothing is begun before the lost node is proven to be off. */
+  /** Set if the task must not begin before the lost node is confirmed to be off. */
   readonly afterFencing?: true;
-  /** With `afterFencing`: the resources and roles on the lost node whose end this task waits for (crm/lost-peer.ts). */
+  /**
+   * With `afterFencing`, the resources and roles on the lost node whose stop this task waits for (crm/lost-peer.ts).
+   */
   readonly afterLostStops?: readonly string[];
 }
 
 export interface CrmPlan {
   readonly id: number;
-  /** In an order in which they can be done. Empty: everything is as it should be, or as good as it can be. */
+  /**
+   * The tasks, in an order in which they can run. The list is empty if the cluster is as it should be, or cannot be
+   * improved.
+   */
   readonly tasks: readonly CrmTask[];
-  /** Nodes that are to be fenced, lost or not. */
+  /** The nodes to be fenced, whether lost or not. */
   readonly fence?: readonly string[];
-  /** Of clones with notify=true, by instance. */
+  /** The notification lists of clones with `notify=true`, by instance. */
   readonly notices?: Readonly<Record<string, CrmNotification>>;
-  /** What does not run although it should, and why, in the words of the policy. */
+  /** The resources that should run but do not, with the scheduler's reason. */
   readonly idle: readonly { readonly resource: string; readonly why: string }[];
-  /** When time alone will change the answer. */
+  /** The time after which the answer may change although nothing else has. */
   readonly recheckInMs?: number;
 }

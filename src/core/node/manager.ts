@@ -1,7 +1,8 @@
 /**
- * What a resource manager is. Both managers keep what they run as groups (groups/): these are adopted, started, stopped, watched and
- * let go of in one way, and the ownership gate judges each start. A manager says which groups are to run where. Its functions
- * are plain, and what it knows is in the node's state; managers.ts picks them.
+ * The interface between the node machine (step.ts) and its two resource managers, haresources/manager.ts and
+ * crm/manager.ts. A manager decides which groups run where. Adopting, starting, stopping and monitoring a group is
+ * shared code (groups/), and the ownership gate judges every start. A manager is a set of plain functions that keep
+ * their data in `NodeState`, and managers.ts selects it.
  */
 
 import type { Problem } from '../base/result.ts';
@@ -13,19 +14,22 @@ import type { CrmReport } from './ownership/report-state.ts';
 import type { NodeState } from './state.ts';
 
 export interface Manager extends ManagerTraits {
-  /** Its rules, in every round; they end when nothing follows any more. */
+  /** Applies the manager's rules. This runs in every round of a step, until a round changes nothing. */
   readonly settle: (state: NodeState) => void;
-  /** For each group in every round, before `settle`: what does not run here may be started. */
+  /**
+   * Applies the manager's rule for one group, such as starting it. This runs for each group in every round, before
+   * `settle`.
+   */
   readonly settleGroup: (state: NodeState, group: GroupState) => void;
-  /** Whatever one of its rules decides and another one goes by: a change of it means another round. */
+  /** Returns, as text, the manager's decisions that other rules depend on. A change causes another round. */
   readonly decisionSummary: (state: NodeState) => string;
-  /** An operation of a group has ended; the group has drawn its consequences. */
+  /** Called when a start, stop or migration has ended, after the group's state machine has taken the result. */
   readonly operationFinished: (state: NodeState, operation: Operation, result: OperationResult) => void;
-  /** The agent of a resource that nobody has started was asked whether it runs. */
+  /** Called with the result of a probe. */
   readonly probed: (state: NodeState, key: string, result: OperationResult) => void;
   /**
-   * A resource that should run does not, by the monitor with this interval. True: what follows is up to the manager, and nothing
-   * is started again in its place.
+   * Called when the monitor with this interval finds a resource failed. Returns true if the manager handles the
+   * recovery, and false if the shared rules are to restart it in place.
    */
   readonly handleMonitorFailure: (
     state: NodeState,
@@ -33,21 +37,21 @@ export interface Manager extends ManagerTraits {
     intervalMs: number,
     fields: FailureFields,
   ) => boolean;
-  /** The monitor with this interval has found it running. */
+  /** Called when the monitor with this interval finds the resource running. */
   readonly seenRunning: (state: NodeState, group: GroupState, intervalMs: number) => void;
-  /** A monitor that does not answer in time has failed; otherwise it has said nothing. */
+  /** Whether a monitor that times out counts as a failure. Otherwise its result is unknown. */
   readonly isTimeoutFailure: boolean;
-  /** This node leaves the cluster: what is still held is let go of. Called in every round until nothing is held. */
+  /** Stops the groups of a node that is leaving the cluster. This runs in every round until nothing is held. */
   readonly leave: (state: NodeState) => void;
-  /** An operator wants groups moved. */
+  /** Carries out a standby or takeover command. */
   readonly move: (state: NodeState, command: MoveCommand, requestId: number) => void;
-  /** An operator says that the reason of failures is gone; of one group, or of all. */
+  /** Clears the failures of one group, or of all, for a cleanup. */
   readonly clearFailures: (state: NodeState, key: string | undefined) => void;
-  /** What the report says besides. */
+  /** Returns the crm part of the report, if there is one. */
   readonly crmReport: (state: NodeState) => CrmReport | undefined;
 }
 
-/** What its status said, as the log tells it. */
+/** The details of a failed monitor, as the fields of its log message. */
 export type FailureFields = Readonly<Record<string, string | number>>;
 
 export type MoveCommand = Extract<NodeCommand, { verb: 'standby' | 'takeover' }>;

@@ -1,4 +1,7 @@
-/** Which manager a node has: a question of its configuration, the same for as long as the process lives. */
+/**
+ * Selects the resource manager of a node, for the node machine (step.ts). The mode follows from the configuration at
+ * startup, and stays the same for the life of the daemon: `state.crm` exists exactly in crm mode.
+ */
 import { crm } from './crm/manager.ts';
 import { haresources } from './haresources/manager.ts';
 import type { Manager } from './manager.ts';

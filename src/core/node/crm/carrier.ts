@@ -1,9 +1,10 @@
 /**
- * Lost carriers in crm mode. Both nodes report for each address whether clients could reach it there. From those reports each node
- * derives the node that an address should avoid, and the planner moves it if the other node can take it (planner/carrier.ts).
+ * Moves an address away from a node whose network device has lost its carrier, in crm mode. Both nodes report for each
+ * address whether clients could reach it there. From those reports each node derives the node that an address should
+ * avoid, and the planner moves it if the other node can take it (planner/carrier.ts).
  *
- * An address avoids at most one node, so a lost carrier never stops it. It goes on avoiding that node until the carrier has held for a
- * while, so a loose plug moves it once.
+ * An address avoids at most one node, so a lost carrier never stops it. It keeps avoiding that node until the carrier
+ * has been back for a while, so a loose plug moves it only once.
  */
 import { arm, disarm } from '../../base/timers.ts';
 import type { Microseconds, NodeName } from '../../base/types.ts';
@@ -20,17 +21,17 @@ import type { AddressCarrier, Carrier, CrmState } from './crm-state.ts';
 
 const timerName = 'carrier';
 
-/** One address on one node. */
+/** The situation of one address on one node. */
 interface Side {
   readonly node: NodeName;
   readonly carrier: Carrier | undefined;
   readonly runs: boolean;
 }
 
-/** Whether `forUs` has passed since the carrier last changed; if not, the node wakes when it has. */
+/** Returns whether `forUs` has passed since the carrier last changed. If not, a timer is set for that moment. */
 type HasLasted = (carrier: Carrier, forUs: Microseconds) => boolean;
 
-/** Called after every event. */
+/** Updates the carrier state and the alarms of every address. This runs in every round of the rules. */
 export function settleCarriers(state: NodeState, crm: CrmState): void {
   const before = crm.carriers ?? {};
   const carriers: Record<string, AddressCarrier> = {};
@@ -53,7 +54,7 @@ export function settleCarriers(state: NodeState, crm: CrmState): void {
   else arm(state.timers, timerName, nextUs);
 }
 
-/** For the planner: the addresses that have no carrier on this node, or avoid it. */
+/** Returns, for the planner, the addresses that have no carrier on that node or avoid it. */
 export function noCarrierAt({ carriers = {} }: CrmState, node: NodeName): Pick<CrmNode, 'noCarrier'> {
   const found = Object.entries(carriers).flatMap(([key, { avoids, lostOn }]) =>
     avoids === node ? [[key, 'avoided']] : lostOn.includes(node) ? [[key, 'lost']] : [],
@@ -61,7 +62,7 @@ export function noCarrierAt({ carriers = {} }: CrmState, node: NodeName): Pick<C
   return found.length === 0 ? {} : { noCarrier: Object.fromEntries(found) };
 }
 
-/** Returns `undefined` if both nodes have had a carrier for this address for long enough. */
+/** Returns the new state of one address, or `undefined` if both nodes have had a carrier for long enough. */
 function updateAddressCarrier(
   state: NodeState,
   group: GroupState,
@@ -97,14 +98,17 @@ function updateCarrier(
   return before?.isUp === isUp ? before : { isUp, sinceUs: nowUs };
 }
 
-/** An address that runs on `side` leaves only when both states have lasted. One that does not run there is kept away at once. */
+/**
+ * An address that runs on `side` leaves only once both carrier states have lasted. One that does not run there is kept
+ * away at once.
+ */
 function shouldAvoid(side: Side, other: Side, hasLasted: HasLasted): boolean {
   if (side.carrier?.isUp !== false) return false;
   if (!side.runs) return other.runs || other.carrier?.isUp === true;
   return other.carrier?.isUp === true && hasLasted(side.carrier, lostForUs) && hasLasted(other.carrier, lostForUs);
 }
 
-/** The address runs here without a carrier, and no plan takes it away. */
+/** Raises an alarm if the address runs here without a carrier, and no plan moves it. */
 function settleUnreachable(
   state: NodeState,
   key: string,
@@ -114,7 +118,7 @@ function settleUnreachable(
   const code = 'address-unreachable';
   const here = carrier?.here;
   if (here?.isUp !== false || findGroup(state, key)?.ownership !== 'running') return endAlarm(state, code, key);
-  // A move gets as long again to begin, and it begins with the stops of the dependent resources.
+  // A move gets the same time again to begin, and it begins with the stops of the dependent resources.
   if (!hasLasted(here, 2 * lostForUs) || hasAlarm(state, code, key)) return;
   if (carrier?.avoids === state.options.self && state.groups.some(({ ownership }) => ownership === 'stopping')) return;
   const fields = { group: key, device: reachabilityFor(state, key)?.device ?? '', peer: state.options.peer };
@@ -122,7 +126,10 @@ function settleUnreachable(
   state.effects.push({ type: 'log', level: 'critical', message: { code, fields } });
 }
 
-/** Also after the address has moved: the pair has no second node for it. */
+/**
+ * Raises an alarm for a node that has lost a carrier. It stays after the address has moved, because the address has no
+ * standby node.
+ */
 function settleLost(state: NodeState, carriers: Readonly<Record<string, AddressCarrier>>, node: NodeName): void {
   const code = 'carrier-lost';
   const keys = Object.keys(carriers).filter((key) => carriers[key]?.lostOn.includes(node));

@@ -1,4 +1,8 @@
-/** Failures are forgotten where they are counted: in crm mode, where nobody has to know on which node, that may be either. */
+/**
+ * Forwards a cleanup to the peer in crm mode. Each node counts its own failures, but the administrator may clean up on
+ * either node, so the command is sent on as the message `pbcleanup`. Its field `looks` marks a refresh, which also
+ * probes the resource and ends its shutdown lock.
+ */
 
 import { crmResource } from '../../config/crm-configuration.ts';
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
@@ -10,13 +14,13 @@ const messageType = 'pbcleanup';
 
 type Cleanup = Extract<NodeCommand, { verb: 'cleanup' }>;
 
-/** True: this was for the other node alone. */
+/** Sends the cleanup to the peer if it concerns the peer. Returns true if it was meant for the peer alone. */
 export function forwardCleanup(state: NodeState, { group, node, looks }: Cleanup): boolean {
   const { self, peer, crm } = state.options;
   const isForUs = node === self;
-  // What waits for this node to come back the other one remembers, too.
+  // A refresh for this node is sent too if `shutdown-lock` is on, because the peer also remembers this node's locks.
   if (state.crm === undefined || (isForUs && (looks !== true || crm?.locksOnShutdown !== true))) return false;
-  // What a node has counted ends with it.
+  // An absent peer needs no message, because its fail counts end with it.
   if (state.peer.presence === 'up') {
     const message = messageOf(messageType, {
       ...(group === undefined ? {} : { group }),
@@ -28,7 +32,10 @@ export function forwardCleanup(state: NodeState, { group, node, looks }: Cleanup
   return node === peer;
 }
 
-/** `undefined`: another message. `node`: what is counted here is none of its business. */
+/**
+ * Decodes a forwarded cleanup, or returns `undefined` for any other message. If `node` is set, the failures counted
+ * here are not to be cleared.
+ */
 export function readCleanupRequest(
   { crm }: NodeState,
   message: Message,
@@ -43,8 +50,9 @@ export function readCleanupRequest(
 }
 
 /**
- * Whether `key` is what somebody means by `wanted`: the resource itself, its role, or the group or clone that it belongs to. What
- * could not be stopped before it was renamed has its former name here, which nobody finds in the configuration any more.
+ * Returns whether a command that names `requestedName` applies to the group `key`: the resource itself, its role, or a
+ * member of that group or clone. A resource whose stop failed before a rename still has its former key here, and is
+ * found by the new name too.
  */
 export function matchesResourceName(state: NodeState, key: string, requestedName: string): boolean {
   const name = resolveName(state, key);

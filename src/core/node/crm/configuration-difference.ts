@@ -1,6 +1,7 @@
 /**
- * While the two nodes go by different configurations nothing is started or moved. That is right for the moment that a commit takes;
- * where it lasts, somebody has to hear of it before he needs a takeover.
+ * Raises an alarm if the two nodes have different CIBs for too long. While they differ, nothing is started or moved.
+ * That is harmless for the moment that a commit takes, but the administrator must learn of a lasting difference before
+ * a takeover is needed.
  */
 import { arm, disarm } from '../../base/timers.ts';
 import { usPerSecond } from '../../base/types.ts';
@@ -12,7 +13,7 @@ import type { CrmState } from './crm-state.ts';
 
 const code = 'crm-configurations-differ';
 const timerName = 'crm difference';
-/** A commit, or an editor who copies a file by hand. */
+/** Long enough for a commit, or for an administrator to copy a file to the other node. */
 const gracePeriodUs = 10 * usPerSecond;
 
 export function settleConfigurationDifference(state: NodeState, crm: CrmState): void {

@@ -1,6 +1,10 @@
 /**
- * Who decides what runs where. It is no question of safety, so there is no election: both nodes come to the same answer from what
- * both say. Whoever joins goes by whom the other names; where both are fit and each names another, the lower name has it.
+ * Chooses the coordinator (Pacemaker's DC): the node whose planner decides what runs where. Safety does not depend on
+ * the choice, so there is no election: both nodes derive the same answer from the two reports. A node that can
+ * coordinate wins over one that cannot, and a joining node accepts the peer's choice. If the two name different
+ * coordinators, the lower node name wins.
+ *
+ * The coordinator is the owner of every group, so the other node starts a group only when it is offered.
  */
 
 import { compareText, type NodeName } from '../../base/types.ts';
@@ -10,7 +14,10 @@ import { type NodeState, stageOf } from '../state.ts';
 import type { CrmState } from './crm-state.ts';
 import { forgetCalls } from './notifications.ts';
 
-/** A planner dies now and then. One that always does leaves the decisions to the other node's. */
+/**
+ * After this many unanswered questions in a row, a node leaves the role to its peer. A single crash of the planner is
+ * tolerated.
+ */
 const unansweredMax = 3;
 
 export function canCoordinate(state: NodeState): boolean {
@@ -18,16 +25,16 @@ export function canCoordinate(state: NodeState): boolean {
   return state.options.crm !== undefined && hasPlanner && stageOf(state) === 'member';
 }
 
-/** What the peer says of crm mode, if it is there and says it to this incarnation. */
+/** Returns the peer's crm report, if the peer is up and the report is addressed to this incarnation. */
 export function peerCrmReport({ peer }: NodeState): CrmReport | undefined {
   return peer.presence === 'up' && peer.fresh ? peer.report?.crm : undefined;
 }
 
 export function settleCoordinator(state: NodeState, crm: CrmState): void {
-  // The other one cannot decide any more either: this node's planner may work again, and nobody else would find out.
+  // The peer cannot coordinate any more either, so this node's planner gets another chance.
   if (crm.coordinator === state.options.peer && peerCrmReport(state)?.canCoordinate === false) crm.unanswered = 0;
   const coordinator = chooseCoordinator(state, crm);
-  // A reload has made each node the owner again.
+  // This is repeated in every round, because a new configuration resets the owners.
   for (const group of state.groups) changeOwner(group, coordinator);
   if (coordinator === crm.coordinator) return;
   crm.coordinator = coordinator;

@@ -1,30 +1,37 @@
 /**
- * Crm mode's part of the node's state. Each resource of the configuration is a group of its own with one resource, so that
- * ownership, marks, splits, the guardian and what was found running work as they do for haresources; only what is to run where is
- * decided elsewhere, by the planner (docs/configure/crm-resources.md).
+ * The part of `NodeState` that exists only in crm mode: the coordinator, the plan in progress, notifications and
+ * failures. Each resource of the CIB is a group of its own with one resource, so ownership, split-brain resolution, the
+ * guardian and probes work as in haresources mode. Only placement is decided elsewhere, by the scheduler in the planner
+ * process.
  */
 import type { Microseconds, NodeName } from '../../base/types.ts';
 import type { CrmFailure, CrmPlan } from '../crm-plan.ts';
 import type { UnmanagedAtPeerStore } from '../ownership/report-state.ts';
 
-/** What has failed here, and still counts. */
+/** A failure on this node that still counts. */
 export interface OwnFailure extends Omit<CrmFailure, 'ageMs'> {
   readonly lastUs: Microseconds;
-  /** Holds only for what is called so: an agent with other parameters may say something else. */
+  /**
+   * If set, the failure applies only to this definition of the resource, because its agent may answer differently with
+   * other parameters.
+   */
   readonly call?: string;
 }
 
 export interface RunningPlan extends CrmPlan {
-  /** What it was made for, but for letters: another value ends it. */
+  /**
+   * The situation that the plan was made for, without resource states (`situationOf` in question.ts). A different value
+   * aborts the plan.
+   */
   readonly situation: string;
-  /** What ran when it was made, as `RESOURCE NODE`. */
+  /** The resources that ran when the plan was made, as `RESOURCE NODE` (outdated-plan.ts). */
   readonly ran: ReadonlySet<string>;
-  /** Places of tasks that were begun. */
+  /** The indexes of the tasks that have begun. */
   readonly begun: Set<number>;
   readonly done: Set<number>;
 }
 
-/** It ran on this node when that was shut down. */
+/** A resource that ran on `node` when that was shut down, and waits for its return (shutdown-lock.ts). */
 export interface ShutdownLock {
   readonly resource: string;
   readonly node: NodeName;
@@ -37,7 +44,7 @@ export interface Carrier {
   readonly sinceUs: Microseconds;
 }
 
-/** An address whose device has no carrier on a node, or has had none until recently (carrier.ts). */
+/** An address whose device has no carrier on a node, or had none until recently (carrier.ts). */
 export interface AddressCarrier {
   readonly here: Carrier | undefined;
   readonly there: Carrier | undefined;
@@ -49,42 +56,49 @@ export interface AddressCarrier {
 export interface CrmState extends UnmanagedAtPeerStore {
   coordinator: NodeName | undefined;
   nextQuestionId: number;
-  /** The question that the planner has not answered. */
+  /** The question that the planner has not answered yet. */
   pendingQuestion: { readonly id: number; readonly basis: string; readonly situation: string } | undefined;
-  /** So many questions in a row had no answer. */
+  /** The number of consecutive questions that got no answer. */
   unanswered: number;
   plan: RunningPlan | undefined;
-  /** Given up before its end. What was done of it has to be told all the same (pending-notifications.ts). */
+  /** A plan that was aborted. Its completed actions still need their notifications (pending-notifications.ts). */
   abortedPlan?: RunningPlan | undefined;
-  /** Plans that are over, but for notifications that the other node has not delivered yet. */
+  /** Aborted plans whose notifications the peer has not delivered yet. */
   plansToNotify?: readonly RunningPlan[] | undefined;
-  /** Answered, and there was nothing (more) to do: not asked again before something changes. */
+  /**
+   * The basis (`basisOf` in question.ts) of the last answered question. The planner is not asked again until the basis
+   * changes.
+   */
   settledBasis: string;
-  /** Time alone may change the answer. */
+  /**
+   * The time at which the planner is asked again even if nothing has changed, because time alone may change the answer.
+   */
   recheckAtUs: Microseconds | undefined;
   idle: CrmPlan['idle'];
-  /** Whom the last answer wants fenced. */
+  /** The nodes that the last plan wants fenced. */
   fence: readonly string[];
-  /** The incarnation of the peer that it was said of. */
+  /** The generation of the peer to which `fence` applies. */
   fenceListGeneration: number;
-  /** Of the last plan, until the next answer (suspended-monitors.ts). */
+  /** The instances whose monitors the last plan suspends until the next answer (suspended-monitors.ts). */
   suspendedMonitors?: readonly { readonly instance: string; readonly node: string }[];
-  /** Notifications by the id of their call, with the operation that is under way; none: it is over. */
+  /**
+   * The notification calls on this node by ID. A value holds the operation in flight and, as `words`, the text that
+   * identifies equal calls. It is `undefined` once the call has finished.
+   */
   readonly calls: Map<string, { readonly operation: number; readonly words: string } | undefined>;
-  /** The incarnation of the coordinator that has counted them. */
+  /** The generation of the coordinator that assigned the IDs in `calls`. */
   callsGeneration: number;
-  /** The peer goes by another configuration since. */
+  /** The time since which the peer has had a different configuration. */
   differsSinceUs?: Microseconds | undefined;
   failures: readonly OwnFailure[];
-  /** Names given to `cleanup` before the configuration was known, which says what belongs to a group or a clone. */
+  /** The names given to a cleanup before the configuration was known, which is needed to expand a group or a clone. */
   deferredCleanups?: readonly string[] | undefined;
-  /** As last written down, as text. */
+  /** `failures` as it was last written to disk. */
   failuresRecorded: string;
-  /** When each failure of the peer was first heard of, by its text. */
+  /** The time at which each failure of the peer was first reported, by its wire text. */
   readonly peerFailureSeenUs: Map<string, Microseconds>;
-  /** For a node to come back (shutdown-lock.ts). */
   shutdownLocks?: readonly ShutdownLock[] | undefined;
-  /** By resource. */
+  /** The addresses with carrier trouble, by resource. */
   carriers?: Readonly<Record<string, AddressCarrier>>;
 }
 

@@ -1,7 +1,8 @@
 /**
- * Instances that differ (`globally-unique=true`) have roles that differ, and where there is one Promoted role for all of them, each
- * role rules out the others. So whoever takes one up must be as sure of the others as of the one: what may be started here would be
- * permitted for each, and the other node is offered no more than one at a time.
+ * Keeps a globally unique clone from being promoted twice, for plan-runner.ts. With `globally-unique=true` each
+ * instance has a Promoted role with its own key, so the ownership gate sees different groups. If only one instance may
+ * be promoted, these roles exclude each other, and the configuration lists the others as `rivals`. A node may then
+ * start a role only if it is equally sure that none of the others runs, and the peer is offered only one at a time.
  */
 import type { GroupState } from '../groups/group-state.ts';
 import { factsFor, peerStatementOf } from '../ownership/facts.ts';
@@ -18,12 +19,12 @@ const exclusiveGroupsOf = (
 const isHeldAtPeer = (state: NodeState, group: GroupState): boolean =>
   group.stopFailedAtPeer || isHeld(peerStatementOf(state, group)?.ownership ?? 'stopped');
 
-/** Nobody else has it, and nobody can take it up on our word. */
+/** Returns whether no excluding role is held on either node, and the peer cannot start one because of our reports. */
 export function isFreeOfExclusiveRoles(state: NodeState, group: GroupState): boolean {
   const { self } = state.options;
   return exclusiveGroupsOf(state, group).every((exclusive) => {
     if (exclusive.ownership !== 'stopped') return false;
-    // What the coordinator offers it does not take up itself.
+    // The peer owns it as coordinator, and does not start one role while it offers another.
     return exclusive.owner === self ? evidenceFor(factsFor(state, exclusive)).ok : !isHeldAtPeer(state, exclusive);
   });
 }

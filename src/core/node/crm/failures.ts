@@ -1,4 +1,9 @@
-/** Failures of resources on this node: counted once, where they happen, and told to the coordinator until they are forgotten. */
+/**
+ * Counts the failures of resources in crm mode (Pacemaker's fail counts). Each node counts its own, saves them for a
+ * restarted daemon, and includes them in its report, so that the coordinator can pass those of both nodes to the
+ * scheduler. A failure ends with a cleanup or its `failure-timeout`. `isPresent` marks a failed monitor from which the
+ * resource has not recovered yet.
+ */
 
 import { arm, disarm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
@@ -14,7 +19,7 @@ import { type CrmState, noFailures, type OwnFailure } from './crm-state.ts';
 
 const infinity = 1_000_000;
 const expiryTimer = 'crm failure';
-/** Where the agent gave no exit code: a generic error. */
+/** The OCF exit code that is recorded if the agent gave none. */
 const genericError = 1;
 
 export function countFailure(
@@ -27,7 +32,7 @@ export function countFailure(
   const isSame = (failure: { resource: string; task: string; intervalMs: number }): boolean =>
     failure.resource === group && failure.task === task && failure.intervalMs === intervalMs;
   const known = crm.failures.find(isSame);
-  // Until something is done about it, a dead service is found dead again and again: that is one failure.
+  // Each monitor finds a dead service again until it is recovered, and that is one failure.
   if (known?.isPresent === true) return;
   const before = known?.count ?? 0;
   const isFatal = task === 'start' && state.options.crm?.isStartFailureFatal === true;
@@ -44,7 +49,10 @@ export function countFailure(
   crm.failures = [...crm.failures.filter((other) => !isSame(other)), failure].slice(-failuresMax);
 }
 
-/** Said by a probe: the resource is kept from this node. Nothing has failed that would count. */
+/**
+ * Records whether a probe returned "not installed". That keeps the resource away from this node, but does not count as
+ * a failure.
+ */
 export function noteProbe(state: NodeState, crm: CrmState, resource: string, result: OperationResult): void {
   const definition = crmResource(state.options.crm, resource);
   if (definition === undefined || definition.roleOf !== undefined) return;
@@ -64,8 +72,8 @@ export const isNotInstalled = ({ crm }: NodeState, key: string): boolean =>
   crm?.failures.some((failure) => failure.resource === key && isNotInstalledResult(failure)) === true;
 
 /**
- * It has been started anew, or its monitor with this interval finds that it runs after all: what was found dead is no reason any
- * more, but still counts.
+ * Marks the failed monitors of a resource as past, because it was started again or the monitor with this interval has
+ * succeeded. They still count.
  */
 export function markRecovered(crm: CrmState, resource: string, intervalMs?: number): void {
   const isOver = (failure: OwnFailure): boolean =>
@@ -80,7 +88,10 @@ export function markRecovered(crm: CrmState, resource: string, intervalMs?: numb
   });
 }
 
-/** The last part of a step: a daemon that is restarted puts nothing back where it has failed too often. */
+/**
+ * Saves the failures at the end of a step, so that a restarted daemon does not put a resource back where it has failed
+ * too often.
+ */
 export function recordFailures(state: NodeState): void {
   const { crm } = state;
   if (crm === undefined || (crm.failures.length === 0 && crm.failuresRecorded === noFailures)) return;
@@ -91,18 +102,24 @@ export function recordFailures(state: NodeState): void {
   state.effects.push({ type: 'persist', recordId, name: 'crm-failures.json', content: `{"failures":${failures}}` });
 }
 
-/** Of a daemon of this boot; they hold on where its host is still there, and else they are over, on the disk as well. */
+/**
+ * Restores the failures that an earlier daemon of this boot saved, if its agent host still runs. Otherwise they are
+ * dropped, and the file is rewritten.
+ */
 export function adoptFailures({ crm }: NodeState, recorded: readonly OwnFailure[], isHostThere: boolean): void {
   if (crm === undefined) return;
   if (isHostThere) crm.failures = recorded;
   crm.failuresRecorded = JSON.stringify(recorded);
 }
 
-/** What is older than the configuration lets it count goes by itself, unless the resource is still here, and dead. */
+/**
+ * Drops failures that are older than their `failure-timeout`, unless the resource is still failed on this node. It also
+ * drops those of removed resources, and probe results for an earlier definition.
+ */
 export function dropExpired({ options, nowUs, timers, groups }: NodeState, crm: CrmState): void {
   const isObsolete = ({ resource, call }: OwnFailure): boolean => {
     const definition = crmResource(options.crm, resource);
-    // Whoever is configured by that name later begins anew.
+    // A resource that is later configured under the same name begins without failures.
     if (definition === undefined && options.crm !== undefined)
       return !isHeld(findGroup({ groups }, resource)?.ownership ?? 'stopped');
     return call !== undefined && definition?.call !== call;
@@ -121,7 +138,7 @@ export function dropExpired({ options, nowUs, timers, groups }: NodeState, crm: 
   else disarm(timers, expiryTimer);
 }
 
-/** Of one resource with all that belongs to it, or of all. */
+/** Clears the failures of one resource with all its members and roles, or of all resources. */
 export function clearCrmFailures(state: NodeState, resource?: string): void {
   const { crm } = state;
   if (crm === undefined) return;
@@ -132,7 +149,7 @@ export function clearCrmFailures(state: NodeState, resource?: string): void {
     crm.deferredCleanups = [...new Set([...(crm.deferredCleanups ?? []), resource])].slice(-failuresMax);
 }
 
-/** Completes the cleanups that came before the configuration. */
+/** Completes the cleanups that arrived before the configuration. */
 export function finishCleanups(state: NodeState): void {
   const { crm } = state;
   if (crm?.deferredCleanups === undefined || state.options.crm === undefined) return;
@@ -140,7 +157,10 @@ export function finishCleanups(state: NodeState): void {
   crm.deferredCleanups = undefined;
 }
 
-/** Of what runs, and is degraded by the word of its agent: no failure that counts, but tools show it. */
+/**
+ * Returns an entry for each resource that its agent reports as degraded. These do not count as failures, but the tools
+ * show them.
+ */
 export function degradedResults({ groups }: NodeState): OwnFailure[] {
   const found: OwnFailure[] = [];
   for (const { key, monitor } of groups)
@@ -161,7 +181,10 @@ export function ownFailures(state: NodeState, crm: CrmState): CrmFailure[] {
   }));
 }
 
-/** In every step: how old a failure of the peer is counts from when it was heard of, and not from when somebody asks. */
+/**
+ * Notes when each failure of the peer is first reported. This runs in every step, so that its age does not depend on
+ * when it is needed.
+ */
 export function trackPeerFailures(
   state: NodeState,
   crm: CrmState,
@@ -170,7 +193,10 @@ export function trackPeerFailures(
   if (reported.length > 0 || crm.peerFailureSeenUs.size > 0) peerFailures(state, crm, reported);
 }
 
-/** The peer tells no times: machines do not share a clock. Each failure is as old as this node knows of it. */
+/**
+ * Returns the peer's failures with their ages. The nodes share no clock, so each age counts from when this node first
+ * saw the failure.
+ */
 export function peerFailures(
   { nowUs }: NodeState,
   crm: CrmState,

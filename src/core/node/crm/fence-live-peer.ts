@@ -1,7 +1,10 @@
 /**
- * A node that lives may have to be fenced: a stop has failed there, the configuration says `on-fail=fence`, or root has given it the
- * attribute `terminate`. Whoever coordinates strikes, or asks to be struck. The victim itself must say so, the failure in its report
- * (S6) or the attribute, and where the plan is against both the coordinator goes on (S5).
+ * Decides whether a peer that is still in contact has to be fenced in crm mode: because a stop failed there, an
+ * operation has `on-fail=fence`, or root has set its node attribute `terminate`. The coordinator either fences the
+ * peer, or asks the peer to fence it. The fencing workflow then acts on the flag in `state.fencing`.
+ *
+ * By S6 (no needless fencing), the target itself must report the failure or the attribute. By S5 (one survivor), the
+ * coordinator survives if a plan names both nodes.
  */
 import { fencingAttribute } from '../attributes/attributes-state.ts';
 import { isDegradedResult } from '../crm-plan.ts';
@@ -12,12 +15,15 @@ import type { CrmState } from './crm-state.ts';
 
 export function settleLivePeerFencing(state: NodeState, crm: CrmState): void {
   if (crm.fenceListGeneration !== state.peer.generation) resetForNewIncarnation(state, crm);
-  // Whoever is lost is fenced for that. Once it is heard again a plan that knows that has to say why.
+  // A lost peer is fenced because it is lost. If it returns, only a new plan can demand its fencing.
   if (state.peer.presence !== 'up') crm.fence = [];
   state.fencing.mustFencePeer = mustFenceLivePeer(state, crm);
 }
 
-/** What a plan wanted of an earlier life of the peer is not wanted of this one, not even where it says the same. */
+/**
+ * A plan's demand to fence an earlier incarnation of the peer does not apply to a new one, even if that reports the
+ * same.
+ */
 function resetForNewIncarnation({ options, peer }: NodeState, crm: CrmState): void {
   crm.fenceListGeneration = peer.generation;
   crm.fence = crm.fence.filter((name) => name !== options.peer);
@@ -27,7 +33,7 @@ function resetForNewIncarnation({ options, peer }: NodeState, crm: CrmState): vo
 function mustFenceLivePeer(state: NodeState, crm: CrmState): boolean {
   if (stageOf(state) !== 'member') return false;
   const { fencing, peer: peerState } = state;
-  // It is off already, and counts as heard for another deadtime.
+  // The peer is off already, but counts as up for another deadtime.
   const isFenced = (fencing.proof ?? fencing.unrecorded)?.peerGeneration === peerState.generation;
   if (fencing.mustFencePeer && isFenced && peerState.presence === 'up') return true;
   const peerReport = peerCrmReport(state);
@@ -42,11 +48,11 @@ function mustFenceLivePeer(state: NodeState, crm: CrmState): boolean {
   return isRequested;
 }
 
-/** Root has ordered it by an attribute, and the node itself says that it has it. */
+/** Returns whether these node attributes, which the node itself reports, contain root's order to fence it. */
 const hasTerminateAttribute = (attributes: ReadonlyMap<string, string>): boolean =>
   /^(?:true|yes|on|y|0*[1-9]\d*)$/i.test(attributes.get(fencingAttribute) ?? '');
 
-/** Its own report names a stop that failed, or whatever else the configuration takes for a reason (`on-fail=fence`). */
+/** Returns whether a report shows a failed stop, or any other failure that `on-fail=fence` could apply to. */
 export function reportsFailure(report: Report | undefined): boolean {
   if (report === undefined) return false;
   return (
@@ -55,7 +61,7 @@ export function reportsFailure(report: Report | undefined): boolean {
   );
 }
 
-/** For the report: this node coordinates, and the other one is to fence it. */
+/** Returns whether this node coordinates and asks the peer, in its report, to fence it. */
 export function requestsOwnFencing({ options, groups, attributes }: NodeState, crm: CrmState): boolean {
   const { self, peer } = options;
   if (crm.coordinator !== self || !crm.fence.includes(self) || crm.fence.includes(peer)) return false;

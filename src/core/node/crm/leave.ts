@@ -1,4 +1,7 @@
-/** A node that leaves in crm mode: the other one moves everything away by its plan. Without it, one after the other from the end. */
+/**
+ * Stops the resources of a node that leaves the cluster in crm mode. Normally the peer coordinates, and its plan moves
+ * them away. If it cannot, the leaving node stops them itself, one at a time, dependents first.
+ */
 
 import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
 import { stopGroup } from '../groups/group-driver.ts';
@@ -23,8 +26,9 @@ export function stopInOrderOnLeave(state: NodeState): void {
 }
 
 /**
- * Lists what the leaving peer is to stop now although the scheduler would leave it there, each chain from its end (S10). The peer
- * keeps only the unmanaged resources that its report marks; an older release marks none.
+ * On the coordinator, returns the resources that the leaving peer is to stop now although the scheduler would leave
+ * them there, dependents first (S10, order). The peer keeps only the unmanaged resources that its report flags, and an
+ * older release flags none.
  */
 export function stopsForLeavingPeer(state: NodeState, crm: CrmState): string[] {
   const { report, presence } = state.peer;
@@ -34,7 +38,7 @@ export function stopsForLeavingPeer(state: NodeState, crm: CrmState): string[] {
   const held = new Set(
     report.groups.filter((group) => isYetToStop(group) && group.staysRunning !== true).map(({ key }) => key),
   );
-  // In a circle somebody has to begin.
+  // In a cycle of orders, one resource has to begin.
   const [first] = inStopOrder(held, table);
   const isNext = (key: string): boolean => key === first || heldStoppingBefore(key, held, table).length === 0;
   return report.groups.flatMap(({ key, ownership }) =>

@@ -1,6 +1,8 @@
 /**
- * A plan that has to fence a lost peer puts its tasks behind the fencing. If only the peer's daemon has died, its guardian stops the
- * resources there instead, and no device is asked. A task then waits only for the stops that the plan orders before it.
+ * Decides whether a task of a plan still has to wait for a lost peer; plan-runner.ts asks before it begins each task. A
+ * plan that has to fence a lost peer puts its tasks after the fencing. If only the peer's daemon has died, its guardian
+ * stops the resources there instead, and no fence device is used. A task then waits only for the stops that the plan
+ * orders before it.
  */
 
 import type { CrmTask } from '../crm-plan.ts';
@@ -11,7 +13,7 @@ import { guardianVerdict, isGuardianStoppingAll } from '../ownership/peer-guardi
 import { unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import type { NodeState } from '../state.ts';
 
-/** A start still needs the evidence of the ownership gate afterwards. */
+/** Returns whether the task has to wait. A start that need not wait still needs the evidence of the ownership gate. */
 export function waitsForLostPeer(state: NodeState, { afterFencing, afterLostStops }: CrmTask): boolean {
   if (afterFencing !== true) return false;
   if (afterLostStops === undefined || !isPlanAwareOfAllStops(state)) return true;
@@ -23,8 +25,8 @@ export function waitsForLostPeer(state: NodeState, { afterFencing, afterLostStop
 }
 
 /**
- * The plan knows the peer's resources from its last report and from the configuration. If the guardian is stopping any other
- * resource, the plan has not ordered anything after that stop, so every task waits.
+ * Returns whether the plan knows every resource that the guardian is stopping, from the peer's last report and the
+ * configuration. The plan has ordered nothing after any other stop, so every task then waits.
  */
 function isPlanAwareOfAllStops(state: NodeState): boolean {
   const { guardian, presence } = state.peer;

@@ -1,4 +1,9 @@
-/** The rules of crm mode, applied after every event: who coordinates, what is asked, what is carried out, what is obeyed. */
+/**
+ * The resource manager of crm mode, which the node machine calls through the `Manager` interface. In every round it
+ * determines the coordinator. The coordinator asks its planner for a plan whenever the situation has changed and
+ * nothing is in progress, and executes it (plan-runner.ts). The other node follows the orders in the coordinator's
+ * report. Every start on either node still passes that node's ownership gate.
+ */
 
 import { setOf } from '../../base/derived.ts';
 import { arm, disarm } from '../../base/timers.ts';
@@ -50,7 +55,7 @@ import { instancesToSuspend, suspendedMonitorsOn, suspendMonitors } from './susp
 import { crmTraits } from './traits.ts';
 
 const recheckTimer = 'crm recheck';
-/** OCF's words for what no exit code says. */
+/** The OCF exit codes that are recorded when the agent gave no usable one. */
 const notRunning = 7;
 const genericError = 1;
 
@@ -62,7 +67,7 @@ export const crm: Manager = {
   operationFinished(state, operation, result) {
     if (state.crm === undefined) return;
     const { outcome } = result;
-    // What could not migrate is stopped and started: that is no failure of the resource.
+    // A resource that could not migrate is stopped and started instead, which is not a failure of the resource.
     if (operation.action === 'migrate_to' || operation.action === 'migrate_from') return;
     if (outcome === 'failed' || outcome === 'timeout') countFailure(state, state.crm, operation, result);
     else if (outcome === 'done' && operation.action === 'start') markRecovered(state.crm, operation.group);
@@ -87,7 +92,7 @@ export const crm: Manager = {
   crmReport: buildCrmReport,
 };
 
-/** Old scripts say in words that they do not run, and end with 0. */
+/** Old scripts print that they are not running, but exit with 0. */
 function exitCodeOf(fields: Readonly<Record<string, string | number>>): number {
   return fields['said'] === 'not-running' ? notRunning : Number(fields['exitCode']) || genericError;
 }
@@ -109,7 +114,9 @@ function settle(state: NodeState): void {
   else followCoordinator(state, crm);
 }
 
-/** The planner's answer. One to an earlier question, or about what is no longer so, is worth nothing. */
+/**
+ * Takes the planner's answer. It is discarded if it belongs to an earlier question, or the situation has changed since.
+ */
 export function handlePlan(state: NodeState, plan: CrmPlan): void {
   const { crm } = state;
   if (crm?.pendingQuestion === undefined || crm.pendingQuestion.id !== plan.id) return;
@@ -124,7 +131,7 @@ export function handlePlan(state: NodeState, plan: CrmPlan): void {
     crm.recheckAtUs = state.nowUs + plan.recheckInMs * usPerMs;
     arm(state.timers, recheckTimer, crm.recheckAtUs);
   }
-  // An answer that changes nothing must not be asked for again and again.
+  // The same question is not asked again, even if the plan changes nothing.
   crm.settledBasis = basis;
   crm.suspendedMonitors = instancesToSuspend(state, plan);
   setNotifyVariables(state, plan.notices ?? {});
@@ -133,7 +140,7 @@ export function handlePlan(state: NodeState, plan: CrmPlan): void {
     crm.plan = { ...plan, situation, ran: runningNow(state), begun: new Set(), done: new Set() };
 }
 
-/** Whatever it was asked is open again. */
+/** Called when the planner has exited. Its open question counts as unanswered, and will be asked again. */
 export function handlePlannerLost({ crm }: NodeState): void {
   if (crm?.pendingQuestion === undefined) return;
   crm.pendingQuestion = undefined;
@@ -181,7 +188,7 @@ function formerNamesHere(state: NodeState): Pick<CrmReport, 'formerNames'> {
   return formerNames === undefined ? {} : { formerNames };
 }
 
-/** What of crm mode a later round of rules may go by. */
+/** Returns, as text, the crm state that other rules depend on. A change causes another round. */
 function decisionSummary({ crm, fencing, groups }: NodeState): string {
   if (crm === undefined) return '';
   const suspendedMonitors = groups
@@ -211,7 +218,7 @@ function coordinate(state: NodeState, crm: CrmState): void {
       ? questionFor(state, crm)
       : undefined;
   const basis = question === undefined ? undefined : basisOf(question);
-  // Where no answer is to come, whatever is left alone until then would be so for good.
+  // If no further answer will come, the monitors would otherwise stay suspended for good.
   if (basis !== undefined && (!hasSameConfiguration(state) || crm.settledBasis === basis)) crm.suspendedMonitors = [];
   suspendMonitors(state, suspendedMonitorsOn(crm, state.options.self));
   if (!isReadyToPlan || question === undefined || basis === undefined) return;
@@ -224,13 +231,13 @@ function coordinate(state: NodeState, crm: CrmState): void {
   state.effects.push({ type: 'ask', question: { id, ...question } });
 }
 
-/** Beside a node that goes by another configuration, or by none, nothing is begun. */
+/** Returns whether the peer is absent or has the same configuration. Otherwise no plan is made or followed. */
 function hasSameConfiguration(state: NodeState): boolean {
   if (state.peer.presence !== 'up') return true;
   return peerCrmReport(state)?.configuration === state.options.crm?.digest.slice(0, digestDigits);
 }
 
-/** What the coordinator offers is an order to start it, and what it names is to be stopped. */
+/** Carries out the orders in the coordinator's report. An offer is an order to start the group. */
 function followCoordinator(state: NodeState, crm: CrmState): void {
   const orders = peerCrmReport(state);
   suspendMonitors(state, orders?.suspendedMonitors ?? []);
@@ -239,16 +246,17 @@ function followCoordinator(state: NodeState, crm: CrmState): void {
   followCalls(state, crm, orders);
   const [stops, starts, moves] = [setOf(orders.stops), setOf(orders.starts), setOf(orders.moves)];
   for (const group of state.groups) {
-    // Orders are said until they are answered.
+    // The rest can wait for a later step, because orders are repeated until they are carried out.
     if (isStepFull(state)) return;
     const { key, ownership } = group;
-    // S21. The coordinator has not read yet that somebody has taken it in hand; when it has, it plans anew.
+    // S21 (unmanaged means untouched). The coordinator may not know yet that the group is unmanaged, and plans again
+    // when it does.
     const isManaged = !isUnmanaged(state, group) && (group.unmanaged === undefined || stageOf(state) === 'leaving');
     const mayStop = ownership === 'running' && isManaged;
     if (mayStop && stops.has(key)) stopRoleFirst(state, group, 'stopped');
     if (mayStop && moves.has(key)) sendToGroup(state, group, { type: 'migrate' });
     const offered = group.isShared ? starts.has(key) : peerStatementOf(state, group)?.ownership === 'offered';
-    // Whoever coordinates has read that the start failed, and offers it no longer.
+    // The coordinator has seen that the start failed, and no longer offers the group.
     if (!offered && (ownership === 'startFailed' || ownership === 'offered')) withdrawOffer(state, group);
     if (offered) startIfPermitted(state, group);
   }

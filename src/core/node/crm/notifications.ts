@@ -1,7 +1,8 @@
 /**
- * Notifications of clones with notify=true. A call of an agent that leaves no trace in any letter: the coordinator names it in every
- * report until the other node says that it is over; one that comes twice is carried out once. What agents are told of the other
- * instances goes with it, and with whatever else happens to the clone.
+ * Delivers the notifications of clones with `notify=true`, on both nodes. A notification changes no ownership state, so
+ * it needs its own exchange: the coordinator lists the call in every report until the peer reports it as finished, and
+ * a repeated call runs only once. The variables that describe the other instances (`OCF_RESKEY_CRM_meta_notify_*`) go
+ * with each notification, and with every other action on the clone except monitors.
  */
 
 import { compareText } from '../../base/types.ts';
@@ -20,7 +21,7 @@ const callOf = (plan: RunningPlan, at: number): NotifyCall | undefined => {
   return notify === undefined ? undefined : { id: `${plan.id}.${at}`, resource, ...notify };
 };
 
-/** What the other node is to call now. */
+/** Returns the notification calls that the peer is to make now. */
 export function callsAtPeer(state: NodeState, plan: RunningPlan | undefined): NotifyCall[] {
   return [...(plan?.begun ?? [])].flatMap((at) => {
     if (plan!.done.has(at) || plan!.tasks[at]!.node !== state.options.peer) return [];
@@ -32,21 +33,27 @@ export function beginCall(state: NodeState, crm: CrmState, plan: RunningPlan, at
   if (plan.tasks[at]!.node === state.options.self) carryOutCall(state, crm, callOf(plan, at)!);
 }
 
-/** Of another plan or coordinator, whose numbers say nothing now. What an agent is being told, the next plan may want as well. */
+/**
+ * Drops the call IDs when the plan or the coordinator changes, because they mean nothing afterwards. Calls in flight
+ * are kept under other keys, since the next plan may want the same notification.
+ */
 export function forgetCalls(crm: CrmState): void {
   const underWay = new Set([...crm.calls.values()].filter((call) => call !== undefined));
   crm.calls.clear();
   for (const call of underWay) crm.calls.set(`earlier ${call.operation}`, call);
 }
 
-/** Whatever came of it: an agent that does not want to know is no reason to stop. */
+/** Returns whether the call has finished, whatever its result. A failed notification is no reason to abort the plan. */
 export function isCallOver(state: NodeState, crm: CrmState, plan: RunningPlan, at: number): boolean {
   const { id } = callOf(plan, at)!;
   if (plan.tasks[at]!.node === state.options.self) return isFinished(crm, id);
   return state.peer.report?.crm?.answered.includes(id) === true;
 }
 
-/** What its agents are being told at the other node belongs to an earlier plan: this one leaves the clone alone until then. */
+/**
+ * Returns whether the peer is still delivering an earlier plan's notifications to this clone. The current plan does not
+ * touch the clone until then.
+ */
 export function hasPendingNotifications(
   { groups }: NodeState,
   { plansToNotify = [] }: CrmState,
@@ -57,7 +64,10 @@ export function hasPendingNotifications(
   return plansToNotify.some(({ tasks, begun }) => [...begun].some((at) => tasks[at]!.resource === instance));
 }
 
-/** As the one that does not coordinate. Another incarnation of the peer counts anew. */
+/**
+ * Makes the calls that the coordinator lists, on the other node. A new incarnation of the coordinator numbers its calls
+ * from the beginning.
+ */
 export function followCalls(state: NodeState, crm: CrmState, { calls }: CrmReport): void {
   if (crm.callsGeneration !== state.peer.generation) forgetCalls(crm);
   crm.callsGeneration = state.peer.generation;
@@ -82,7 +92,8 @@ function carryOutCall(state: NodeState, crm: CrmState, { id, resource, type, ope
     notify_key_operation: type === 'pre' ? operation : postOperationNames[operation],
   };
   const signature = JSON.stringify([resource, variables]);
-  // Agents set attributes all the time, and each makes another plan: what one is being told already it is not told again.
+  // Agents often set attributes, and each change causes a new plan. So a notification that is already in flight is not
+  // sent again.
   const same = [...crm.calls.values()].find((call) => call?.words === signature);
   crm.calls.set(id, same ?? { operation: notify.id, words: signature });
   if (same !== undefined) return;
@@ -94,14 +105,14 @@ export const finishedCalls = (crm: CrmState): string[] => [...crm.calls.keys()].
 
 const isFinished = (crm: CrmState, id: string): boolean => crm.calls.has(id) && crm.calls.get(id) === undefined;
 
-/** False: it was no such call. */
+/** Marks the calls of this operation as finished. Returns false if it was not a notification. */
 export function handleNotifyResult({ crm }: NodeState, { id }: Pick<OperationResult, 'id'>): boolean {
   const ended = [...(crm?.calls ?? [])].filter(([, call]) => call?.operation === id);
   for (const [key] of ended) crm!.calls.set(key, undefined);
   return ended.length > 0;
 }
 
-/** The lists as agents read them: by instance and, in the same order, by node. Old and new names of the roles. */
+/** Gives each group the notification variables of its clone. */
 export function setNotifyVariables(state: NodeState, notices: Readonly<Record<string, CrmNotification>>): void {
   const { self, peer } = state.options;
   const allNodes = [self, peer].sort(compareText).join(' ');
@@ -114,7 +125,7 @@ export function setNotifyVariables(state: NodeState, notices: Readonly<Record<st
   }
 }
 
-/** What a notification after it is called for. */
+/** The value of `notify_key_operation` in a notification after each action. */
 const postOperationNames = { start: 'running', stop: 'stopped', promote: 'promoted', demote: 'demoted' } as const;
 
 const oldNames: Partial<Record<(typeof notificationKinds)[number], string>> = {
@@ -122,7 +133,10 @@ const oldNames: Partial<Record<(typeof notificationKinds)[number], string>> = {
   unpromoted: 'slave',
 };
 
-/** An agent that is called by a former name hears that of the other instances too. */
+/**
+ * Returns the variables as agents read them: for each kind, a list of instances and a parallel list of nodes. The roles
+ * also appear under their old names, master and slave.
+ */
 function variablesOf(state: NodeState, group: GroupState, notification: CrmNotification): Record<string, string> {
   const nameOf = (instance = ''): string => instanceNameForAgent(state, group, instance);
   const variables: Record<string, string> = {};
@@ -136,7 +150,7 @@ function variablesOf(state: NodeState, group: GroupState, notification: CrmNotif
   return variables;
 }
 
-/** Of the clones that anything is done to at the other node. */
+/** Returns the notification data of the clones on which the peer has a task in progress. */
 export function notificationsForPeer(
   state: NodeState,
   plan: RunningPlan | undefined,

@@ -1,13 +1,14 @@
 /**
- * A plan holds for what ran when it was made and for what it has changed itself. Where a split was settled meanwhile, or a node has
- * slept, what its tasks wait for need not be so any more.
+ * Detects that a plan in progress no longer matches reality, so that the coordinator aborts it (manager.ts). A plan is
+ * valid for the resources that ran when it was made, and for the changes that it has made itself. If anything else
+ * started or stopped, for example after a split brain or a stall, the preconditions of its tasks may no longer hold.
  */
 import { peerStatementOf } from '../ownership/facts.ts';
 import type { NodeState } from '../state.ts';
 import type { RunningPlan } from './crm-state.ts';
 
 const placeOf = (resource: string, node: string): string => `${resource} ${node}`;
-/** A node may have to be fenced for it: when the stop succeeds in the end, nobody needs that any more. */
+/** A failed stop is tracked too. The plan may fence a node for it, which is needless if the stop succeeds after all. */
 const failedStopAt = (resource: string, node: string): string => `${resource} ${node} stuck`;
 
 export function runningNow(state: NodeState): ReadonlySet<string> {
@@ -22,13 +23,15 @@ export function runningNow(state: NodeState): ReadonlySet<string> {
       if (ownership === 'running') places.add(placeOf(group.key, node));
       if (ownership === 'stopFailed') places.add(failedStopAt(group.key, node));
     }
-    // There it may have another name.
+    // The peer may report the failed stop under another name.
     if (group.stopFailedAtPeer) places.add(failedStopAt(group.key, peer));
   }
   return places;
 }
 
-/** Something has been started or stopped that the plan knows nothing of. */
+/**
+ * Returns whether a resource has started or stopped, or a failed stop has appeared or ended, other than by the plan.
+ */
 export function isPlanOutdated(state: NodeState, { tasks, ran, begun, done }: RunningPlan): boolean {
   const { self, peer } = state.options;
   const expected = new Set(ran);
@@ -39,7 +42,7 @@ export function isPlanOutdated(state: NodeState, { tasks, ran, begun, done }: Ru
     if (task === 'start' || task === 'arrive') expected.add(place);
     else expected.delete(place);
     if (!done.has(at)) changing.add(place);
-    // How far it has got each node tells when it can.
+    // Each node reports the progress of a migration in its own time, so both count as changing.
     if (task === 'migrate') for (const name of [self, peer]) changing.add(placeOf(resource, name));
   }
   const present = runningNow(state);

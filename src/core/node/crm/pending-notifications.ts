@@ -1,6 +1,7 @@
 /**
- * Agents change attributes and options while they are promoted, and each such change ends the plan. What was done until then is told
- * to the instances all the same: a database that nobody tells of its new primary follows none.
+ * Delivers the `post` notifications of a plan that was aborted, on the coordinator. Agents change attributes and
+ * options while they are promoted, and each such change aborts the plan. The instances must still learn of the actions
+ * that were completed: a database that is never notified of its new primary replicates from none.
  */
 import type { CrmNotification } from '../crm-plan.ts';
 import type { NotifyCall } from '../ownership/report-state.ts';
@@ -9,10 +10,13 @@ import type { CrmState, RunningPlan } from './crm-state.ts';
 import { beginCall, callsAtPeer, isCallOver, notificationsForPeer } from './notifications.ts';
 import { isDone } from './plan-runner.ts';
 
-/** More than that many plans in a row were never heard of; the oldest go. */
+/** The most aborted plans that wait for the peer's confirmation. Beyond that, the oldest are dropped. */
 const plansToNotifyMax = 8;
 
-/** Called once everything that the plan had begun is over, before the next one is made. */
+/**
+ * Sends the notifications whose actions have completed. This runs once everything that the plan began has ended, before
+ * the next plan is requested.
+ */
 export function notifyForAbortedPlan(state: NodeState, crm: CrmState): void {
   const plan = crm.abortedPlan;
   if (plan === undefined) return;
@@ -42,7 +46,7 @@ export function settlePendingNotifications(state: NodeState, crm: CrmState): voi
   crm.plansToNotify = plansToNotify.length === 0 ? undefined : plansToNotify;
 }
 
-/** Of the present plan and of those that are over. */
+/** Returns the calls and notification data for the report, from the current plan and from aborted ones. */
 export function notificationOrders(
   state: NodeState,
   { plan, plansToNotify = [] }: CrmState,

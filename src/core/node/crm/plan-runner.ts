@@ -1,7 +1,9 @@
 /**
- * The coordinator carries a plan out: each task is begun when those before it are done, here by starting and stopping, on the other
- * node by an offer and by the word that something is to stop there. What is done is read from letters, so that no message has to
- * arrive. Whatever else changes ends the plan: what was begun ends, then the planner is asked anew.
+ * Executes a plan on the coordinator. Each task begins when those before it are done. On this node that means a start
+ * or a stop. On the peer a start is ordered by an offer, and other tasks by lists in our report. Completion is read
+ * from the ownership states, so no particular message has to arrive.
+ *
+ * Any other change aborts the plan (manager.ts): the tasks in progress finish, and then the planner is asked again.
  */
 
 import type { CrmTask } from '../crm-plan.ts';
@@ -28,7 +30,7 @@ export function executePlan(state: NodeState, crm: CrmState, plan: RunningPlan):
     if (hasPendingNotifications(state, crm, task.resource)) continue;
     const isNotification = task.task === 'notify';
     const wasBegun = plan.begun.has(at);
-    // The proof of a fencing changes the situation, and with it comes another plan.
+    // A confirmed fencing changes the situation, and so leads to a new plan.
     if (!isNotification && !wasBegun && waitsForLostPeer(state, task)) continue;
     if (isNotification ? isCallOver(state, crm, plan, at) : isDone(state, task, wasBegun)) plan.done.add(at);
     else if (isNotification && !wasBegun) {
@@ -39,7 +41,7 @@ export function executePlan(state: NodeState, crm: CrmState, plan: RunningPlan):
   if (plan.done.size === plan.tasks.length) crm.plan = undefined;
 }
 
-/** Something that was begun has ended otherwise than planned: it failed. */
+/** Returns whether a task that was begun has failed. */
 export function hasFailed(state: NodeState, plan: RunningPlan): boolean {
   return [...plan.begun].some((at) => {
     const { task, resource, node } = plan.tasks[at]!;
@@ -61,7 +63,7 @@ export function isDone(state: NodeState, { task, resource, node }: CrmTask, wasB
   return wasBegun;
 }
 
-/** By the node that it moves to. */
+/** Returns whether a migrating resource is starting or running on its target. */
 function hasArrived({ options, ...state }: NodeState, resource: string, source: string): boolean {
   const target = source === options.self ? options.peer : options.self;
   return ['starting', 'running'].includes(ownershipAt({ options, ...state }, resource, target) ?? 'stopped');
@@ -77,10 +79,10 @@ function beginTask(state: NodeState, { task, resource, node }: CrmTask): boolean
   }
   if (task === 'stop') {
     if (isHere && group.ownership === 'running') stopRoleFirst(state, group, 'stopped');
-    // The other node reads it in every report for as long as it holds.
+    // On the peer, the order is repeated in every report until it is done.
     return !isHere || group.ownership !== 'running';
   }
-  // It comes by itself (groups/migration.ts).
+  // The arrival follows from the peer's state (groups/migration.ts).
   if (task === 'arrive') return true;
   if (task === 'migrate') {
     if (!isHere) withdrawOffer(state, group);
@@ -88,11 +90,11 @@ function beginTask(state: NodeState, { task, resource, node }: CrmTask): boolean
     return true;
   }
   if (isHere) return startHere(state, group);
-  // Like a stop, the other node reads it in every report.
+  // The start of a shared group is listed in every report, like a stop.
   return group.isShared || offer(state, group);
 }
 
-/** What was offered is taken back first; the gate then waits until the other node has read that. */
+/** Withdraws any offer first. The gate then waits until the peer has acknowledged that. */
 function startHere(state: NodeState, group: GroupState): boolean {
   withdrawOffer(state, group);
   return startIfPermitted(state, group);
@@ -108,20 +110,23 @@ export function startIfPermitted(state: NodeState, group: GroupState): boolean {
 
 function offer(state: NodeState, group: GroupState): boolean {
   if (group.ownership === 'startFailed') sendToGroup(state, group, { type: 'cleanup' });
-  // It is being answered. What is offered to whoever has it already would be taken back at once, in every step again.
+  // The peer is already taking it. Another offer would be withdrawn at once, again in every step.
   if (isHeldByPeer(state, group)) return true;
   if (group.ownership === 'stopped' && mayOffer(state, group)) sendToGroup(state, group, { type: 'offer' });
   return group.ownership === 'offered';
 }
 
-/** `o` or `x` to `-`. What could not be taken in is said until the other node has given it up. */
+/**
+ * Returns a group from `offered` or `startFailed` to `stopped`. A failed arrival stays `startFailed` until the peer has
+ * ended the migration.
+ */
 export function withdrawOffer(state: NodeState, group: GroupState): void {
   const ownership = group.ownership;
   if (ownership === 'startFailed' && isMigrating(peerStatementOf(state, group)?.ownership)) return;
   if (isOffered(ownership)) sendToGroup(state, group, { type: ownership === 'offered' ? 'withdraw' : 'cleanup' });
 }
 
-/** Offers that no task stands behind any more. One that is being answered has done its work. */
+/** Withdraws the offers that no task needs any more, and those that the peer has taken up. */
 export function withdrawOffers(state: NodeState, plan: RunningPlan | undefined): void {
   const offered = state.groups.filter(({ ownership }) => isOffered(ownership));
   if (offered.length === 0) return;
@@ -134,7 +139,7 @@ export function withdrawOffers(state: NodeState, plan: RunningPlan | undefined):
 const isHeldByPeer = (state: NodeState, group: GroupState): boolean =>
   isHeld(peerStatementOf(state, group)?.ownership ?? 'stopped');
 
-/** What the other node is to do now. */
+/** Returns the peer's tasks of this kind that have begun and are not done. */
 export function tasksAtPeer(state: NodeState, plan: RunningPlan | undefined, kind: CrmTask['task']): CrmTask[] {
   if (plan === undefined) return [];
   return plan.tasks.filter(
@@ -142,7 +147,7 @@ export function tasksAtPeer(state: NodeState, plan: RunningPlan | undefined, kin
   );
 }
 
-/** All else it is offered. */
+/** Returns the shared groups that the peer is to start. Its other starts are ordered by offers. */
 export function startsAtPeer(state: NodeState, plan: RunningPlan | undefined): string[] {
   return tasksAtPeer(state, plan, 'start')
     .map(({ resource }) => resource)

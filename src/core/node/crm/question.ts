@@ -1,4 +1,8 @@
-/** The situation as the planner is asked about it. */
+/**
+ * Builds the question for the planner (`CrmQuestion` in crm-plan.ts) from the node's state: for each node its
+ * membership, resource states, failures and attributes. The coordinator sends it when it needs a plan, and compares its
+ * text forms to see whether a plan is still current. Status tools get the same data.
+ */
 
 import { type CrmNode, type CrmPresence, type CrmQuestion, isDegradedResult } from '../crm-plan.ts';
 import type { GroupState } from '../groups/group-state.ts';
@@ -30,7 +34,10 @@ const presences: Readonly<Record<OwnershipState, CrmPresence>> = {
   migrated: 'changing',
 };
 
-/** `withResources`: what runs where, which takes the longest to find out and does not count for `situationOf`. */
+/**
+ * Returns the question. `withResources: false` omits the resource states, which take longest to collect and do not
+ * count for `situationOf`.
+ */
 export function questionFor(state: NodeState, crm: CrmState, withResources = true): Omit<CrmQuestion, 'id'> {
   return {
     configuration: state.options.crm?.digest ?? '',
@@ -40,10 +47,14 @@ export function questionFor(state: NodeState, crm: CrmState, withResources = tru
   };
 }
 
-/** The same for somebody who only looks; `undefined`: this node has no part in crm mode. */
+/**
+ * Returns the question for display, with the actions in progress and the coordinator. Returns `undefined` in
+ * haresources mode.
+ */
 export function situationNow(state: NodeState): CrmQuestion | undefined {
   const { crm } = state;
-  // To look must change nothing that a step goes by.
+  // Building a question updates `peerFailureSeenUs`, so a copy is used below: reading the status must not change the
+  // state.
   if (crm === undefined) return undefined;
   const { coordinator } = crm;
   const question = questionFor(state, { ...crm, peerFailureSeenUs: new Map(crm.peerFailureSeenUs) });
@@ -72,7 +83,7 @@ function underWayOn(state: NodeState, name: string): NonNullable<CrmNode['underW
   );
 }
 
-/** Nothing is under way on either node, so that the answer will still fit when it comes. */
+/** Returns whether no action is in progress on either node, so that an answer will still fit when it arrives. */
 export function isQuiet(state: NodeState): boolean {
   if (!state.hostReady) return false;
   const isBusy = (ownership: OwnershipState | undefined): boolean =>
@@ -86,19 +97,25 @@ export function isQuiet(state: NodeState): boolean {
   );
 }
 
-/** Both run it after a split, and one of them is about to yield: a plan would stop it on both. */
+/**
+ * Returns whether both nodes run the group after a split brain, and one is about to yield. A plan made now would stop
+ * it on both.
+ */
 function isInDispute(state: NodeState, group: GroupState): boolean {
   if (group.disputedSinceUs === undefined) return false;
   const peerState = competingPeerStatement(state, group)?.ownership;
   return peerState === 'running' || peerState === 'starting';
 }
 
-/** As text: two questions with the same have the same answer, unless time changes it. */
+/**
+ * Returns the question as text, without ages. Two questions with the same basis get the same answer, unless time alone
+ * changes it.
+ */
 export function basisOf({ nodes, ...rest }: Omit<CrmQuestion, 'id'>): string {
   return JSON.stringify({ ...rest, nodes: nodes.map(withoutAges) });
 }
 
-/** Everything but what runs where: a plan expects that to change. */
+/** Returns the basis without the resource states and shutdown locks, which a plan expects to change. */
 export function situationOf({ nodes, ...rest }: Omit<CrmQuestion, 'id'>): string {
   return JSON.stringify({
     ...rest,
@@ -148,7 +165,10 @@ const resourcesHere = (state: NodeState): CrmNode['resources'] =>
 const formerNamesField = (formerNames: CrmNode['called']): Pick<CrmNode, 'called'> =>
   formerNames === undefined ? {} : { called: formerNames };
 
-/** Work by hand ends when its node leaves: the plan stops that in its turn, like everything else there. */
+/**
+ * Lists the groups under `pairbeat unmanage`. That ends when the node leaves, so the plan then stops them in order like
+ * everything else.
+ */
 const unmanagedField = (
   stage: string | undefined,
   groups: readonly { readonly key: string }[],
@@ -204,11 +224,14 @@ function presenceOfPeer(state: NodeState): CrmNode['state'] {
   }
   if (peer.presence === 'left') return 'gone';
   if (peer.presence === 'never') return 'never';
-  // Without fencing there is nothing better to know than its silence.
+  // Without fencing, silence is all that can be known, so the peer counts as gone.
   return needsProof(state) && !guardianHasStoppedAll(state) ? 'lost' : 'gone';
 }
 
-/** Of a lost node its last word counts: it may still run all of that, but for what its guardian has stopped. */
+/**
+ * Returns a resource's state on the peer. For a lost peer the last report counts: it may still run everything but what
+ * its guardian has stopped.
+ */
 function presenceAtPeer(state: NodeState, group: NodeState['groups'][number]): CrmPresence | undefined {
   if (group.stopFailedAtPeer) return 'stop-failed';
   if (isLeftRunningAtPeer(state, group)) return 'running';
@@ -222,8 +245,9 @@ function presenceAtPeer(state: NodeState, group: NodeState['groups'][number]): C
 }
 
 /**
- * The scheduler would have the absent peer fenced for a managed resource that runs there. So it learns of a clone instance there only
- * while that is unmanaged or promoted, and all else that the peer left running is passed to it as unmanaged (planner/unmanaged.ts).
+ * Returns whether the scheduler is told that the absent peer runs the resource. It would have the peer fenced for a
+ * managed resource there. So it learns of a clone instance only while that is unmanaged or promoted, and everything
+ * else that the peer left running is passed to it as unmanaged.
  */
 function isLeftRunningAtPeer(state: NodeState, { key, isShared }: GroupState): boolean {
   const leftRunning = unmanagedAtPeer(state);

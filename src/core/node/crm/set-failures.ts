@@ -1,4 +1,7 @@
-/** Somebody sets a fail count: to see what would follow, or to tell the cluster what it has not seen. Counted where it is meant to be. */
+/**
+ * Sets the fail count of a resource on an administrator's command, for example to test a failover. Each node keeps its
+ * own counts, so a count for the peer is sent there as the message `pbfailures`.
+ */
 import type { Problem } from '../../base/result.ts';
 import { crmResource } from '../../config/crm-configuration.ts';
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
@@ -11,7 +14,10 @@ import type { OwnFailure } from './crm-state.ts';
 
 const messageType = 'pbfailures';
 const infinity = 1_000_000;
-/** No agent has failed: what the configuration has done about failures (`on-fail=fence`) is not done for a number. */
+/**
+ * The exit code of a count that was set by command. No agent has failed, so `on-fail` actions such as fencing do not
+ * apply.
+ */
 const noError = 0;
 
 export function setFailures(
@@ -31,7 +37,7 @@ export function setFailures(
   return undefined;
 }
 
-/** True: the message was the peer's wish to have failures counted here. */
+/** Applies a fail count that the peer has forwarded. Returns false for any other message. */
 export function handleFailCountRequest(state: NodeState, message: Message): boolean {
   if (textOf(message, 't') !== messageType) return false;
   const [resource, count] = [textOf(message, 'resource'), textOf(message, 'count')];
@@ -40,13 +46,16 @@ export function handleFailCountRequest(state: NodeState, message: Message): bool
   return true;
 }
 
-/** Not by a name that the configuration has given up. */
+/**
+ * Returns the configured resources that the name refers to, without roles. A name that is no longer configured matches
+ * nothing.
+ */
 const keysOf = (state: NodeState, resource: string): string[] =>
   (state.options.crm?.resources ?? []).flatMap(({ id, roleOf }) =>
     roleOf === undefined && matchesResourceName(state, id, resource) ? [id] : [],
   );
 
-/** Among those of the monitor. */
+/** Replaces the resource's failures on this node by one failed monitor with this count. A count of 0 clears them. */
 function setFailCount(state: NodeState, resource: string, count: number): void {
   const { crm, nowUs, options } = state;
   if (crm === undefined) return;

@@ -1,6 +1,7 @@
 /**
- * `shutdown-lock`: what ran on a node that was shut down waits for it instead of moving to the other one, until it has been started
- * there again. A node that was lost is waited for by nobody.
+ * Implements the cluster option `shutdown-lock`: a resource that ran on a node which was shut down cleanly waits for
+ * that node instead of moving, until it has been started there again. Both nodes track the locks, and the coordinator
+ * passes them to the scheduler (question.ts). A node that was lost has no locks.
  */
 import type { NodeName } from '../../base/types.ts';
 import type { GroupState } from '../groups/group-state.ts';
@@ -21,7 +22,7 @@ export function settleShutdownLocks(state: NodeState, crm: CrmState): void {
   for (const node of [self, peer]) {
     if (stageOn(state, node) !== 'leaving') continue;
     for (const group of state.groups) {
-      // Instances of clones and roles do not wait.
+      // Clone instances and roles are not locked.
       if (group.isShared || group.configuration.roleOf !== undefined || ownershipOn(state, node, group) !== 'running')
         continue;
       if (!locks.some(({ resource }) => resource === group.key))
@@ -50,7 +51,7 @@ function ownershipOn(state: NodeState, node: NodeName, group: GroupState): Owner
   return state.peer.presence === 'up' ? peerStatementOf(state, group)?.ownership : undefined;
 }
 
-/** An operator does not want to wait any longer. */
+/** Ends the locks of one resource, or of all, on an administrator's refresh. */
 export function clearShutdownLocks(state: NodeState, requestedName: string | undefined): void {
   const { crm } = state;
   if (crm?.shutdownLocks === undefined) return;

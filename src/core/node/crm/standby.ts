@@ -1,10 +1,16 @@
-/** `hb_standby` and `hb_takeover` in crm mode: the node attribute that the policy goes by. It ends with this life of the node. */
+/**
+ * Implements `hb_standby` and `hb_takeover` in crm mode. They set the transient node attribute `standby` on or off, and
+ * the scheduler then moves the resources. The attribute ends when the node restarts.
+ */
 import type { Problem } from '../../base/result.ts';
 import { setDampenedAttribute } from '../attributes/attributes.ts';
 import type { StandbyScope } from '../groups/command-types.ts';
 import type { NodeState } from '../state.ts';
 
-/** The problem, if it cannot be: only a whole node can be in standby. Whatever it is to take back ends that. */
+/**
+ * Returns a problem if the command names groups, or asks for a partial standby: only a whole node can be in standby. A
+ * takeover of any scope ends the standby.
+ */
 export function setStandby(
   state: NodeState,
   { scope, groups }: { readonly scope: StandbyScope; readonly groups?: readonly string[] },

@@ -1,13 +1,17 @@
 /**
- * What gives up its role or stops by the present plan is not asked how it is before the next answer of the planner: many a database
- * ends with its demotion, and what is to stop anyway must not count as a failure then.
+ * Suspends the monitors of promotable instances that the current plan demotes or stops, until the planner's next
+ * answer. Many databases exit when they are demoted, and that must not count as a failure. The coordinator applies this
+ * to its own instances, and lists the peer's in its report.
  */
 import type { CrmPlan } from '../crm-plan.ts';
 import { findGroup } from '../groups/find-group.ts';
 import type { NodeState } from '../state.ts';
 import type { CrmState } from './crm-state.ts';
 
-/** Instances that can have a role; all others are watched until their stop begins. */
+/**
+ * Returns the promotable instances that the plan demotes or stops. All other resources are monitored until their stop
+ * begins.
+ */
 export function instancesToSuspend(state: NodeState, { tasks }: CrmPlan): NonNullable<CrmState['suspendedMonitors']> {
   const withRole = new Set<string>(state.groups.flatMap(({ configuration }) => configuration.roleOf ?? []));
   return tasks.flatMap(({ task, resource, node }) => {

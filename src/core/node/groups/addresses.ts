@@ -1,6 +1,10 @@
 /**
- * Which resources are addresses of our own agent. They are released first, announced again after a split, and do not
- * count as "ran twice" in a SPLIT record: two hosts answering for one address disturb, but they corrupt nothing.
+ * Recognizes the resources that are IP addresses of a built-in agent, and releases or announces them. The node machine
+ * releases addresses before it stops anything else, and announces them (gratuitous ARP or its IPv6 equivalent) after a
+ * split brain and at the configured interval.
+ *
+ * A group of addresses alone is not recorded as a split brain: two hosts that answer for one address disrupt traffic,
+ * but corrupt no data.
  */
 
 import { arm } from '../../base/timers.ts';
@@ -21,7 +25,10 @@ export const isAddress = (resource: ResourceConfiguration): boolean =>
 export const addressIndexes = (group: GroupState): number[] =>
   group.configuration.resources.flatMap((resource, index) => (isAddress(resource) ? [index] : []));
 
-/** The first act after an own pause and of a node that yields: nothing else is quicker or more urgent. */
+/**
+ * Removes the addresses of the held groups at once, ahead of their ordinary stops. This is the first action after a
+ * stall and when a node yields, because it is the quickest and the most urgent.
+ */
 export function releaseAddresses(state: NodeState, groups: readonly GroupState[]): void {
   const operations = groups
     .filter((group) => isHeld(group.ownership))
@@ -29,7 +36,9 @@ export function releaseAddresses(state: NodeState, groups: readonly GroupState[]
   if (operations.length > 0) state.effects.push({ type: 'releaseAddresses', operations });
 }
 
-/** Tells the network again where the addresses of these groups live: neighbours may hold the other node's answer. */
+/**
+ * Announces the addresses of the running groups, because neighbours may still have the peer's hardware address cached.
+ */
 export function announceAddresses(state: NodeState, groups: readonly GroupState[]): void {
   for (const group of groups) {
     if (group.ownership !== 'running') continue;

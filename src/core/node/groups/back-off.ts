@@ -1,8 +1,10 @@
 /**
- * Delays a start or a stop that keeps failing. The rules decide from levels, so without a delay they would repeat such an action as
- * fast as its agent answers. The first retry is immediate; each further one waits twice as long as the one before, up to a limit.
+ * Delays a start or a stop that keeps failing. The rules of the node machine decide from the current state, so without
+ * a delay they would repeat such an action as fast as its agent returns. The first retry is immediate; each further one
+ * waits twice as long as the one before, up to a limit.
  *
- * Starts and stops are counted apart: the stop that cleans up after a failed start neither waits nor resets the count.
+ * Starts and stops are counted separately: the stop that cleans up after a failed start neither waits nor resets the
+ * count.
  */
 import { type BackOff, pauseAfter } from '../../base/back-off.ts';
 import { arm, disarm } from '../../base/timers.ts';
@@ -15,9 +17,12 @@ const delays: BackOff = { firstUs: usPerSecond, longestUs: 15 * usPerSecond, dou
 
 const timerOf = ({ key }: GroupState, action: RetriedAction): string => `back-off ${action} ${key}`;
 
-/** Counts the result of the group's operation. A promotion is a start, a demotion a stop, and an arrival by migration a start. */
+/**
+ * Counts the result of the group's operation. A promotion and an arrival by migration count as starts, and a demotion
+ * as a stop.
+ */
 export function countAttempt(state: NodeState, group: GroupState, ended: Operation, outcome: OperationOutcome): void {
-  // One resource that succeeds resets nothing: the next one of the group may be the one that fails.
+  // The success of one resource resets nothing, because the next resource of the group may be the one that fails.
   if (outcome === 'done' || ended.action === 'migrate_to') return;
   const action = ended.action === 'stop' ? 'stop' : 'start';
   const failures = (group.backOff?.[action]?.failures ?? 0) + 1;
@@ -25,7 +30,10 @@ export function countAttempt(state: NodeState, group: GroupState, ended: Operati
   group.backOff = { ...group.backOff, [action]: { failures, untilUs: state.nowUs + delayUs } };
 }
 
-/** True while the action has to wait. A timer then ends the wait, and the log says once how long it lasts. */
+/**
+ * Returns whether the action still has to wait. If so, it arms a timer for the end of the wait, and logs the delay
+ * once.
+ */
 export function isBackingOff(state: NodeState, group: GroupState, action: RetriedAction): boolean {
   const attempts = group.backOff?.[action];
   if (attempts === undefined || state.nowUs >= attempts.untilUs) return false;
@@ -39,7 +47,7 @@ export function isBackingOff(state: NodeState, group: GroupState, action: Retrie
   return true;
 }
 
-/** The action has succeeded for the whole group, or there is a reason to try it again at once. */
+/** Resets the delay, because the action has succeeded for the whole group or there is a reason to retry it at once. */
 export function endBackOff(state: NodeState, group: GroupState, action: RetriedAction): void {
   if (group.backOff?.[action] === undefined) return;
   group.backOff = { ...group.backOff, [action]: undefined };

@@ -1,11 +1,13 @@
 /**
- * What has to be done to a running group so that it consists of other resources. Stops go from the right, starts from the
- * left, and only what must be is touched:
+ * Computes the stops and starts that turn a running group into one with a different list of resources, after a reload
+ * of haresources. reconfigure.ts passes the result to the group's state machine. Stops run from right to left, then
+ * starts from left to right, and as little as possible is touched:
  *
- * - what is added is started in its place, what is taken out is stopped;
- * - a service that comes or goes has its reasons to stand where it stands: the services to the right of it are stopped
- *   before and started after it. An address comes and goes by itself, and is never restarted for a neighbour's sake;
- * - another order alone stops nothing. It counts from the next stop or start on.
+ * - An added resource is started at its position, and a removed one is stopped.
+ * - If a service (any resource but an address) is added or removed, the services to its right may depend on it. They
+ *   are stopped before the change and started after it.
+ * - Adding or removing an address restarts nothing, and an address is never restarted because of a neighbour.
+ * - A change of order alone stops nothing. The new order applies from the next stop or start.
  */
 import { mapNonEmpty } from '../../base/non-empty.ts';
 import type { ResourceConfiguration, ResourceList } from '../../config/configuration.ts';
@@ -14,11 +16,14 @@ import { sameResource } from './change.ts';
 import type { GroupChange } from './group-machine.ts';
 
 export interface ChangePlan extends Omit<GroupChange, 'size'> {
-  /** The list while the change lasts: what comes and what goes; the indexes of the change count in it. */
+  /**
+   * The list that applies during the change, with both the added and the removed resources. The indexes of the change
+   * refer to it.
+   */
   readonly merged: ResourceList;
 }
 
-/** `undefined`: nothing is to be stopped or started. */
+/** Returns the plan, or `undefined` if nothing has to be stopped or started. */
 export function planChange(current: readonly ResourceConfiguration[], wanted: ResourceList): ChangePlan | undefined {
   const isRemoved = (resource: ResourceConfiguration): boolean => !includesResource(wanted, resource);
   const isAdded = (resource: ResourceConfiguration): boolean => !includesResource(current, resource);
@@ -40,7 +45,10 @@ export function planChange(current: readonly ResourceConfiguration[], wanted: Re
   };
 }
 
-/** The wanted order; what goes stays behind the neighbour that it had. What both have is what runs already. */
+/**
+ * Returns the wanted list with each removed resource inserted after its former left neighbour. For a resource in both
+ * lists, the object of the running one is kept.
+ */
 function mergeLists(current: readonly ResourceConfiguration[], wanted: ResourceList): ResourceList {
   const merged: [ResourceConfiguration, ...ResourceConfiguration[]] = [
     ...mapNonEmpty(wanted, (resource) => current.find((other) => sameResource(other, resource)) ?? resource),

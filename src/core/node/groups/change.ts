@@ -1,8 +1,10 @@
 /**
- * What becomes of a group's list of resources once a part of it was changed in place. While the change lasts the list
- * holds everything that runs or may run: what comes and what goes. A resource that did not start is left out of a group
- * that ran well without it, and the group goes on: without what was to be started behind it too, since a database that
- * comes up beside its missing file system writes to the wrong disk.
+ * Maintains the resource list of a running group that is changed in place, for the group driver (group-driver.ts) and
+ * the reload rules (reconfigure.ts). During a change the list contains everything that runs or may run, both added and
+ * removed resources.
+ *
+ * If an added resource fails to start, it is "left out" and the group keeps running without it. Everything that was to
+ * start after it is left out too, because a database that starts without its file system writes to the wrong disk.
  */
 
 import { isNonEmpty } from '../../base/non-empty.ts';
@@ -12,7 +14,10 @@ import type { NodeState } from '../state.ts';
 import type { GroupState } from './group-state.ts';
 import { syncWatches } from './monitor-state.ts';
 
-/** The change is over: only the resources that run stay in the list. Returns false if none runs; the list is then kept. */
+/**
+ * Ends a change, and keeps only the running resources in the list. Returns false, and leaves the list as it is, if none
+ * runs.
+ */
 export function finishChange(state: NodeState, group: GroupState): boolean {
   const stays = (resource: ResourceConfiguration): boolean =>
     !group.leftOut.includes(resource.written) && !group.beingRemoved.includes(resource);
@@ -26,7 +31,10 @@ export function finishChange(state: NodeState, group: GroupState): boolean {
   return true;
 }
 
-/** `behind`: what was to be started after it. Some of that may have run before, and been stopped for the change. */
+/**
+ * Leaves out the resource at index `at`, whose start failed, and raises an alarm. `laterStarts` are the resources that
+ * were to start after it. Some of them may have been running, and were stopped for the change.
+ */
 export function leaveOut(state: NodeState, group: GroupState, at: number, laterStarts: readonly number[]): void {
   const { configuration, snapshot } = group;
   const nameOf = (index: number): string => configuration.resources[index]?.written ?? '';
@@ -48,14 +56,17 @@ export function leaveOut(state: NodeState, group: GroupState, at: number, laterS
   state.effects.push({ type: 'log', level: 'error', message: problem });
 }
 
-/** After a reload, or when an operator says that the reason is gone. */
+/** Permits another attempt to start the resources that were left out, for example after a reload or a cleanup. */
 export function clearLeftOut(state: NodeState, group: GroupState): void {
   for (const written of group.leftOut) endAlarm(state, 'resource-left-out', `${group.configuration.key} ${written}`);
   group.leftOut = [];
   group.stoppedDependents = undefined;
 }
 
-/** Only where no operation of the group is on its way. */
+/**
+ * Replaces the group's resource list. No operation of the group may be in flight, because operations refer to resources
+ * by index.
+ */
 export function setResources(group: GroupState, resources: ResourceList): void {
   group.configuration = { ...group.configuration, resources };
   syncWatches(group.monitor, resources);
@@ -63,13 +74,19 @@ export function setResources(group: GroupState, resources: ResourceList): void {
   group.snapshot = { value, context: { ...context, size: resources.length } };
 }
 
-/** The configuration names something that is not in force, such as the same thing with other parameters. */
+/**
+ * Returns whether the configuration names a resource that is not in the active list, such as the same one with other
+ * parameters.
+ */
 export function isOutdated({ wanted, configuration }: GroupState): boolean {
   if (wanted === undefined || wanted.resources === configuration.resources) return false;
   return wanted.resources.some((resource) => !configuration.resources.some((other) => sameResource(other, resource)));
 }
 
-/** `10.0.0.1` and `IPaddr::10.0.0.1` are the same thing. */
+/**
+ * Compares two resources by agent and arguments, not by spelling: `10.0.0.1` and `IPaddr::10.0.0.1` are the same
+ * resource.
+ */
 export function sameResource(left: ResourceConfiguration, right: ResourceConfiguration): boolean {
   return (
     left.kind === right.kind &&

@@ -1,18 +1,24 @@
-/** Words of the haresources manager that commands, records and the journal use too. */
-/** Who has said so, and the wall clock in words: nothing is decided by it. */
+/**
+ * The types for `pairbeat unmanage` and for standby requests. They are in a file of their own because the node's
+ * events, the state files and the journal use them too.
+ */
+/** The user who made a group unmanaged, and the wall-clock time as text. Both are for display only. */
 export interface Unmanaged {
   readonly who: string;
   readonly at: string;
 }
 
-/** What the record on disk holds and a restarted daemon brings back. */
+/** An entry of unmanaged.json, from which a restarted daemon restores the flag. */
 export interface UnmanagedGroup extends Unmanaged {
   readonly group: string;
 }
 
 export type StandbyScope = 'all' | 'local' | 'foreign';
 
-/** A request to give groups to the peer. `requestId` is that of the operator's command, if one waits for the result. */
+/**
+ * A request to give groups to the peer. `requestId` is that of the administrator's command, if one waits for the
+ * result.
+ */
 export interface StandbyRequest {
   readonly scope: StandbyScope;
   readonly requestId: number | undefined;

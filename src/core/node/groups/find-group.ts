@@ -1,9 +1,15 @@
-/** The group of that name. There may be hundreds, and this is asked for each of them in every step. */
+/**
+ * Looks up a group by its key. The rules of the node machine do that for each of possibly hundreds of groups in every
+ * step, so the lookup uses a cached index.
+ */
 import { byKey } from '../../base/derived.ts';
 import type { NodeState } from '../state.ts';
 import type { GroupState } from './group-state.ts';
 
-/** A list of groups only grows: when one leaves, there is a new list. */
+/**
+ * The index of each array of groups. An array only grows, and removing a group makes a new array, so the length shows
+ * whether the index is current.
+ */
 const indexes = new WeakMap<readonly GroupState[], ReadonlyMap<string, GroupState>>();
 
 export function findGroup({ groups }: Pick<NodeState, 'groups'>, name: string | undefined): GroupState | undefined {

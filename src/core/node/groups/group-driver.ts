@@ -1,6 +1,8 @@
 /**
- * Drives the group machines: turns their actions into operations and the operations' answers into their events.
- * A start leaves here only through the ownership gate.
+ * Drives the state machine of each group (group-machine.ts): it turns the machine's actions into operations for the
+ * agent host, and their results into events. Both resource managers start and stop groups through this file. Every
+ * start operation is built by the ownership gate (`authorizeStart`), which demands evidence that the peer does not run
+ * the group.
  */
 
 import { assert } from '../../base/assert.ts';
@@ -34,14 +36,14 @@ import { chooseAgentName, resetAgentName } from './renaming/identity.ts';
 
 const recentRunUs = 10 * usPerSecond;
 
-/** The one way a group begins to start: with evidence, which the gate checks again for every resource of it. */
+/** Begins to start a group, which is possible only here. The gate checks the evidence again for each resource. */
 export function startGroup(
   state: NodeState,
   group: GroupState,
   evidence: StartEvidence,
   event: 'start' | 'arrive' | 'adopt' = 'start',
 ): void {
-  // A resource that has migrated here is in force, whatever this node was still waiting for.
+  // A resource that has migrated here is active, whatever this node was still waiting for.
   if (event === 'arrive') group.isPending = false;
   if (group.ownership === 'stopped') chooseAgentName(state, group);
   group.evidence = evidence;
@@ -62,7 +64,10 @@ export function startGroup(
   sendToGroup(state, group, { type: event });
 }
 
-/** An operator who says that the whole peer is off may be mistaken: then the one that had the group keeps it. */
+/**
+ * An administrator who confirms that the peer is off may be mistaken. The start then counts as unfenced, so the peer
+ * keeps the group after a split brain.
+ */
 function isBasedOnManualConfirmation({ fencing }: NodeState, { kind }: StartEvidence): boolean {
   return kind === 'operator' && fencing.proof?.by === 'operator';
 }
@@ -71,14 +76,17 @@ export function stopGroup(state: NodeState, group: GroupState, after: AfterStop)
   sendToGroup(state, group, { type: 'stop', after });
 }
 
-/** Stops and starts a part of a group that runs. `resources`: the list that the indexes count in, if it is another one. */
+/**
+ * Stops and starts part of a running group. `resources` is the list that the indexes refer to, and becomes the group's
+ * list.
+ */
 export function changeGroup(
   state: NodeState,
   group: GroupState,
   change: Omit<GroupChange, 'size'>,
   resources = group.configuration.resources,
 ): void {
-  assert(group.ownership === 'running', `only what runs is changed in part: ${group.configuration.key}`);
+  assert(group.ownership === 'running', `only a running group can be changed in place: ${group.configuration.key}`);
   group.configuration = { ...group.configuration, resources };
   syncWatches(group.monitor, resources);
   group.beingRemoved = change.stops.filter((at) => !change.starts.includes(at)).map((at) => resources[at]!);
@@ -95,7 +103,10 @@ export function sendToGroup(state: NodeState, group: GroupState, event: GroupEve
   for (const action of actions) performAction(state, group, action.type, action.params);
 }
 
-/** The answer of the operation in flight; answers of superseded operations change nothing. */
+/**
+ * Applies the result of a group's operation in flight, and returns that operation. The result of a superseded operation
+ * is ignored.
+ */
 export function handleGroupResult(state: NodeState, result: OperationResult): Operation | undefined {
   const group = state.groups.find((candidate) => candidate.inFlight?.id === result.id);
   if (group?.inFlight === undefined) return undefined;
@@ -113,7 +124,7 @@ export function handleGroupResult(state: NodeState, result: OperationResult): Op
   }
   if (result.outcome === 'done') sendToGroup(state, group, { type: 'done' });
   else if (result.outcome === 'unknown') sendToGroup(state, group, { type: 'lost' });
-  // Stopped in its turn (stop-order.ts).
+  // Its dependents have to stop first (stop-order.ts).
   else if (operation.action === 'start' && hasActiveDependents(state, group))
     sendToGroup(state, group, { type: 'suspect' });
   else sendToGroup(state, group, { type: 'failed' });
@@ -122,7 +133,10 @@ export function handleGroupResult(state: NodeState, result: OperationResult): Op
   return operation;
 }
 
-/** S10. What rests on it runs here, or has not stopped yet: it was found running, and so was this. */
+/**
+ * Returns whether a dependent of the group still runs here, which happens if a probe found both running. S10 (order)
+ * then applies to the stop.
+ */
 function hasActiveDependents({ groups, options }: NodeState, { key }: GroupState): boolean {
   const isUp = ({ ownership }: GroupState): boolean =>
     ownership === 'running' || ownership === 'unknown' || ownership === 'stopping';
@@ -130,7 +144,10 @@ function hasActiveDependents({ groups, options }: NodeState, { key }: GroupState
   return heldStoppingBefore(key, up, options.crm?.lettingGo).length > 0;
 }
 
-/** What a host that outlived the daemon says of a group: all of it running is adopted, anything else is suspect. */
+/**
+ * Takes over a group from the inventory of an agent host that outlived the previous daemon. A group that runs
+ * completely is adopted, a failed stop is remembered, and anything else is stopped.
+ */
 export function adoptInventory(state: NodeState, group: GroupState, inventory: readonly InventoryEntry[]): void {
   const entries = inventory.filter((entry) => entry.group === group.configuration.key);
   if (entries.length === 0) return;
@@ -257,7 +274,10 @@ function migrate(
   else state.effects.push({ type: 'operation', operation });
 }
 
-/** Whatever else an agent is called for goes before questions about its instance and role: it answers one call at a time. */
+/**
+ * Drops the pending checks of an instance and its role, and repeats them a second later. Other operations go first,
+ * because the agent handles one call at a time.
+ */
 export function postponeChecks({ groups, nowUs }: NodeState, instance: GroupKey): void {
   for (const { key, configuration, monitor } of groups) {
     if (key !== instance && configuration.roleOf !== instance) continue;
@@ -273,11 +293,14 @@ function startGrounds(
 ): { evidence: StartEvidence | undefined; careful: boolean } {
   if (group.snapshot.value !== 'filling') return { evidence: group.evidence, careful: isColdStart(state, group) };
   const held = { sinceUs: group.startedUs, first: group.evidence };
-  // Nobody waits for what was not there before.
+  // No client waits for a newly added resource, so there is time to check carefully.
   return { evidence: evidenceForPart(group.ownership, held), careful: group.snapshot.context.optional.includes(at) };
 }
 
-/** S9: a failed stop survives this daemon. Nothing waits for the disk here: the letter already forbids every start. */
+/**
+ * Writes the failed stops to disk, so that S9 (a failed stop blocks every start) survives this daemon. Nothing waits
+ * for the write, because the state `stopFailed` already forbids every start.
+ */
 export function persistFailedStops(state: NodeState): void {
   const groups = state.groups
     .filter((group) => group.ownership === 'stopFailed')
@@ -287,14 +310,14 @@ export function persistFailedStops(state: NodeState): void {
 }
 
 /**
- * Nobody waits for a cold start: an address is first looked for on the network. That also keeps a node that boots cut
- * off from its peer from taking an address that is alive.
+ * Returns whether no client is waiting for this start, so that there is time to check first whether another machine has
+ * the address. That check also keeps a node that boots cut off from its peer from taking a live address.
  */
 function isColdStart(state: NodeState, { evidence, ranUntilUs }: GroupState): boolean {
   if (evidence?.kind !== 'peerConfirmedStopped') return evidence?.kind === 'unprotected' && !evidence.peerSeen;
-  // It has just run on a node of this pair: somebody waits for it, and nobody else can have taken it meanwhile.
+  // If it has just run in this cluster, clients are waiting, and no other machine can have taken the address meanwhile.
   const ranRecently = ranUntilUs !== undefined && state.nowUs - ranUntilUs < recentRunUs;
-  // In crm mode whatever is to start on the other node is offered.
+  // An offer usually means a handover, but in crm mode every start on the peer is ordered by an offer.
   return !ranRecently && (decodeOwnership(evidence.letter) === 'stopped' || traitsOf(state).ordersStartsByOffer);
 }
 
@@ -303,7 +326,7 @@ function resetAfterStop(state: NodeState, group: GroupState): void {
   group.evidence = undefined;
   group.disputedSinceUs = undefined;
   resetAgentName(group);
-  // A stop that succeeded in the end, or a failure that an operator has dealt with, is over.
+  // The failure is over once a stop has succeeded or an administrator has cleaned it up.
   if (group.ownership !== 'startFailed') group.lastFailure = undefined;
   endAlarm(state, 'address-in-use', group.configuration.key);
   endAlarm(state, 'address-shared', group.configuration.key);

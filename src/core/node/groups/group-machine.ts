@@ -1,40 +1,43 @@
 /**
- * The life of one group on this node, as a diagram (docs/diagrams/group.md is generated from it). Resources start left to right
- * and stop right to left, one at a time. The machine only says which resource is next; the manager turns `runStart`
- * into an intent for the ownership gate and `runStop` into an operation.
+ * The state machine of one resource group on this node. Resources start from left to right and stop from right to left,
+ * one at a time. The machine only chooses the next resource: group-driver.ts turns `runStart` into a start through the
+ * ownership gate, and `runStop` into a stop. A diagram in docs/diagrams is generated from it, and journals record its
+ * state names.
  *
- * Part of a running group is stopped and started by `change`: what a reload adds or takes away, or a monitor found dead. First
- * all stops, from the right, then all starts, from the left; it counts as held throughout, and is otherwise as one that starts.
+ * The event `change` stops and starts part of a running group, after a reload or a failed monitor: first all stops from
+ * the right, then all starts from the left. Throughout, the group reports itself as `starting`, so it stays held.
  */
 import { assign, setup } from 'xstate';
 import type { OwnershipState } from '../ownership/ownership-state.ts';
 
-/** What a group becomes once everything in it is stopped. */
+/** The machine state that a group enters once all its resources are stopped. */
 export type AfterStop = 'stopped' | 'offered' | 'failed';
 
 export interface GroupContext {
   readonly size: number;
-  /** Resource that is being started or stopped. */
+  /** The index of the resource that is being started or stopped. */
   readonly at: number;
   readonly after: AfterStop;
-  /** Failed attempts to stop the present resource. */
+  /** The number of failed attempts to stop the current resource. */
   readonly attempts: number;
   readonly stopRetryMax: number;
-  /** The present start began with something that ran already. */
+  /**
+   * Whether the current start keeps a group that a probe found running, so that any of its resources may run already.
+   */
   readonly wasFound?: boolean;
-  /** What a change has yet to stop and to start; the first of them is being done. */
+  /** The indexes that a change has yet to stop and to start. The first one is in progress. */
   readonly stops: readonly number[];
   readonly starts: readonly number[];
-  /** Of these a failed start is left out, instead of giving up the group. */
+  /** The indexes of added resources. If one fails to start, it is left out and the group keeps running. */
   readonly optional: readonly number[];
 }
 
-/** Indexes count in the list of `size` resources that holds while the change lasts. */
+/** A partial stop and start. The indexes refer to the list of `size` resources that applies during the change. */
 export interface GroupChange {
   readonly size: number;
-  /** In this order: from the right. */
+  /** The indexes to stop, from right to left. */
   readonly stops: readonly number[];
-  /** In this order: from the left. */
+  /** The indexes to start, from left to right. */
   readonly starts: readonly number[];
   readonly optional: readonly number[];
 }
@@ -42,28 +45,30 @@ export interface GroupChange {
 export type GroupEvent =
   | { readonly type: 'start' }
   | { readonly type: 'stop'; readonly after: AfterStop }
-  /** A part of what runs. Not an empty one. */
+  /** Stops and starts part of a running group. The change must not be empty. */
   | ({ readonly type: 'change' } & GroupChange)
-  /** Outcome of the operation in flight. */
+  /** The outcome of the operation in flight. */
   | { readonly type: 'done' | 'failed' | 'lost' }
   | { readonly type: 'retry' }
-  /** A host that outlived the daemon already runs all of it. */
+  /** The whole group already runs, for example under an agent host that outlived the previous daemon. */
   | { readonly type: 'adopt' }
-  /** The daemon has just started, and nobody has watched it: held until everything is asked and decided. */
+  /** A probe begins (probe.ts). The group counts as held until that is decided. */
   | { readonly type: 'look' }
-  /** Everything was asked, and nothing of it runs. */
+  /** The probe found nothing running. */
   | { readonly type: 'absent' }
-  /** Something of it may run: stop all before anything else. */
+  /** Part of the group may run, so all of it has to be stopped before anything else happens. */
   | { readonly type: 'suspect' }
   | { readonly type: 'sticky' }
-  /** This node will not start it: the peer may. */
+  /** This node will not start the group, and permits the peer to start it. */
   | { readonly type: 'offer' }
   | { readonly type: 'withdraw' }
   | { readonly type: 'cleanup' }
-  /** It moves while it runs. `leave`: the other node has read that it comes; `stay`: that cannot take it any more, and nothing has
-   * begun; `moved`: it has taken it in, or has said no. */
+  /**
+   * Live migration to the peer. `migrate` announces it. `leave`: the peer has acknowledged that. `stay`: the peer can
+   * no longer receive it, and nothing has begun. `moved`: the peer has taken it in, or has refused.
+   */
   | { readonly type: 'migrate' | 'leave' | 'stay' | 'moved' }
-  /** It has come from the other node and runs. */
+  /** The running resource has migrated here from the peer. */
   | { readonly type: 'arrive' };
 
 export const ownershipOfMachineState: Readonly<Record<string, OwnershipState>> = {
@@ -96,14 +101,17 @@ const machineSetup = setup({
     runStop: (_, _params: { at: number }) => {},
     runMigrateTo: () => {},
     runMigrateFrom: () => {},
-    /** Ask for `retry` after the configured pause. */
+    /** Schedules the event `retry` after the configured delay. */
     armRetry: () => {},
     started: () => {},
     stopped: () => {},
     startFailed: () => {},
     stopFailedForGood: () => {},
     changed: () => {},
-    /** The start of an optional resource failed: the group goes on without it, and without what was to start behind it. */
+    /**
+     * The start of an optional resource failed. The group continues without it, and without those that were to start
+     * after it.
+     */
     leftOut: (_, _params: { at: number; behind: readonly number[] }) => {},
   },
   guards: {
@@ -132,7 +140,7 @@ const rewindFound = assign<GroupContext, GroupEvent, undefined, GroupEvent, neve
   attempts: 0,
   wasFound: true,
 });
-/** What stands to the right of the present resource may run as well. */
+/** After a probe, resources to the right of the current one may run too, so the stop then begins with the last one. */
 const fromLastPossiblyRunning = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>({
   at: ({ context }) => (context.wasFound === true ? context.size - 1 : context.at),
 });
@@ -224,7 +232,9 @@ export const groupMachine = machineSetup.createMachine({
         suspect: 'unknown',
       },
     },
-    /** A stop was asked for while a start is in flight: its answer first, then back from there. */
+    /**
+     * A stop was requested while an operation is in flight. The machine awaits the result, and then stops backwards.
+     */
     cancelling: {
       on: {
         done: { target: 'stopping', actions: [clearAttempts, fromLastPossiblyRunning, runStop] },
@@ -246,7 +256,7 @@ export const groupMachine = machineSetup.createMachine({
         migrate: 'migrating',
       },
     },
-    /** Said, and not begun. */
+    /** The migration is announced to the peer, but has not begun. */
     migrating: {
       on: {
         leave: { target: 'leaving', actions: 'runMigrateTo' },
@@ -255,7 +265,10 @@ export const groupMachine = machineSetup.createMachine({
         suspect: 'unknown',
       },
     },
-    /** After a failed `migrate_to` the resource may run on either node: both stop it, and there is no `migrate_from`. */
+    /**
+     * `migrate_to` is running. If it fails, the resource may run on either node: both stop it, and there is no
+     * `migrate_from`.
+     */
     leaving: { on: { done: 'migrated', failed: 'unknown', lost: 'unknown', suspect: 'unknown' } },
     migrated: {
       on: { moved: { target: 'stopping', actions: [thenStop, fromEnd, runStop] }, suspect: 'unknown' },
@@ -269,7 +282,7 @@ export const groupMachine = machineSetup.createMachine({
         suspect: 'unknown',
       },
     },
-    /** A change stops a part of the group. */
+    /** A change is stopping part of the group. */
     trimming: {
       on: {
         done: [
@@ -293,7 +306,7 @@ export const groupMachine = machineSetup.createMachine({
         suspect: 'unknown',
       },
     },
-    /** A change starts a part of the group. */
+    /** A change is starting part of the group. */
     filling: {
       on: {
         done: [
@@ -309,7 +322,10 @@ export const groupMachine = machineSetup.createMachine({
         suspect: 'unknown',
       },
     },
-    /** What did not start may have started by half. S10: nothing behind it is started. */
+    /**
+     * An added resource failed to start and may be half started, so it is stopped. By S10 (order), nothing after it is
+     * started.
+     */
     dropping: {
       on: {
         done: { target: 'running', actions: 'changed' },
@@ -358,7 +374,9 @@ export const groupMachine = machineSetup.createMachine({
         { target: 'stopped', actions: 'stopped' },
       ],
     },
-    /** Sticky: never started anywhere before an operator's cleanup, or a stop that succeeds. */
+    /**
+     * S9 (a failed stop blocks every start): only a cleanup, followed by a successful stop or probe, ends this state.
+     */
     stopFailed: {
       on: {
         cleanup: { target: 'stopping', actions: [fromEnd, thenStop, runStop] },
@@ -366,7 +384,7 @@ export const groupMachine = machineSetup.createMachine({
         suspect: 'stopFailed',
       },
     },
-    /** Left by `stop` as soon as a host is there to run it. */
+    /** The group may run. The rules send `stop` as soon as an agent host is available. */
     unknown: {
       on: {
         stop: { target: 'stopping', actions: [fromEnd, rememberAfter, runStop] },
@@ -375,13 +393,13 @@ export const groupMachine = machineSetup.createMachine({
         look: 'found',
       },
     },
-    /** When the daemon starts: what runs of it, and may it stay? */
+    /** A probe is finding out which resources run, and whether they may stay (probe.ts). */
     found: {
       on: {
         absent: 'stopped',
-        /** It stays as it is, and nobody calls its agent. */
+        /** The group is kept as it is, without calling any agent. */
         adopt: 'running',
-        /** All or some of it runs: agents do nothing to what does. */
+        /** All or part of the group runs. An agent's start leaves a running resource as it is. */
         start: { target: 'starting', actions: [rewindFound, runStart] },
         stop: { target: 'stopping', actions: [fromEnd, rememberAfter, runStop] },
         suspect: 'unknown',

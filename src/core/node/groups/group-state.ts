@@ -1,4 +1,8 @@
-/** A group of haresources and a handover of groups, as plain data in the node's state. */
+/**
+ * The state of a resource group on this node, and of a handover of groups, as plain data within `NodeState`. A group is
+ * the unit that is started, stopped and owned: a line of haresources, or in crm mode a single primitive, clone instance
+ * or Promoted role. The other files of this folder hold the rules that change this state.
+ */
 
 import type { StoredSnapshot } from '../../base/machine.ts';
 import { begin } from '../../base/machine.ts';
@@ -15,98 +19,123 @@ import type { Monitor } from './monitor-state.ts';
 import { createMonitor } from './monitor-state.ts';
 
 export interface Probe {
-  /** Status calls in flight. */
+  /** The status calls in flight. */
   pending: readonly { readonly id: number; readonly index: number; readonly isRetry: boolean }[];
-  /** Resources that run here, by index. */
+  /** The indexes of the resources that run here. */
   running: readonly number[];
-  /** Started by an earlier daemon, and their status has never told the truth: "stopped" means nothing. */
+  /**
+   * The indexes of resources that an earlier daemon started and whose status has never reported "running". Their
+   * "stopped" is not trusted.
+   */
   readonly unproven: readonly number[];
   readonly sinceUs: Microseconds;
-  /** The administrator has been told, and the guardian. */
+  /** Whether the finding has been logged and sent to the agent host. */
   isReported: boolean;
-  /** The host has it on record, and would go on holding it. */
+  /** Whether the agent host has the group in its inventory, where it stays until a stop succeeds. */
   recorded: boolean;
-  /** Both nodes found it, and this one keeps it. */
+  /** Whether both nodes found the group running, and this node keeps it. */
   keepsHere: boolean;
-  /** Another machine answers for its address. */
+  /** Whether another machine answers for the group's address. */
   conflict: boolean;
-  /** Its stop had failed: only an agent that says that nothing runs ends the matter. */
+  /** Set if a stop had failed. The group then counts as stopped only if its agents clearly report that. */
   readonly followsFailedStop?: true;
-  /** The resource was unmanaged when the probe began. It is taken as it is found, even if maintenance ends meanwhile. */
+  /**
+   * Set if the resource was unmanaged when the probe began. It is taken as it is found, even if maintenance ends
+   * meanwhile.
+   */
   readonly wasUnmanaged?: true;
   nextProbeUs: Microseconds;
 }
 
 export type RetriedAction = 'start' | 'stop';
 
-/** Attempts in a row that did not succeed, and the earliest time of the next one. */
+/** The number of consecutive failed attempts, and the earliest time of the next one. */
 export interface FailedAttempts {
   readonly failures: number;
   readonly untilUs: Microseconds;
 }
 
 export interface GroupState extends OwnershipRecord {
-  /** In force: what is started and stopped as this group. While a part of it changes, also what is on its way out. */
+  /**
+   * The active configuration, whose resources are started and stopped as this group. During a change it includes those
+   * being removed.
+   */
   configuration: GroupConfiguration;
   /**
-   * None of its resources is in force yet, because they may still run in another group on either node (reconfigure.ts). A pending
-   * group is not started or probed. Its `configuration` keeps the last known list, so that it can always be stopped.
+   * Whether none of the resources is active yet, because they may still run in another group on either node
+   * (reconfigure.ts). A pending group is not started or probed. Its `configuration` keeps the last known list, so that
+   * it can always be stopped.
    */
   isPending: boolean;
-  /** What haresources says now; `undefined` once it does not name the group any more. */
+  /** The group as it is configured now, or `undefined` if it has been removed from the configuration. */
   wanted: GroupConfiguration | undefined;
-  /** No line has this name any more, and it goes on until the other node has read that too (haresources-line.ts). */
+  /**
+   * Whether the group is no longer configured, but keeps running until the peer has reloaded too
+   * (renaming/haresources-line.ts).
+   */
   awaitsPeerReload?: boolean | undefined;
-  /** Resources (as written) that were to be added and did not start: not tried again before a reload or a cleanup. */
+  /**
+   * The added resources, as written, that were not started because a start failed (change.ts). They are retried after a
+   * reload or a cleanup.
+   */
   leftOut: readonly string[];
-  /** Of these, what ran before: stopped for the change, and not started again behind a resource that did not start. */
+  /** Those of `leftOut` that were running before the change, and were not started again after the failed resource. */
   stoppedDependents?: readonly string[] | undefined;
-  /** What the present change stops for good. */
+  /** The resources that the current change stops and does not start again. */
   beingRemoved: readonly ResourceConfiguration[];
   snapshot: StoredSnapshot<GroupContext>;
-  /** The one operation of this group whose answer counts. */
+  /** The only start, stop or migration of this group whose result counts. */
   inFlight: Operation | undefined;
-  /** When it was asked for. */
+  /** The time at which `inFlight` was requested. */
   inFlightSinceUs?: Microseconds | undefined;
-  /** When the present start was decided, and when the last one was done. */
+  /** The time at which the current start was decided. `startedUs` is the time at which the last one completed. */
   decidedUs: Microseconds;
   startedUs: Microseconds;
   lastFailure: string | undefined;
-  /** Delays retries (back-off.ts). */
+  /** The delays of retries (back-off.ts). */
   backOff?: { readonly [Action in RetriedAction]?: FailedAttempts | undefined } | undefined;
-  /** When it last ceased to run on a node of this pair, as far as this one knows. */
+  /** The time at which the group last left the state `running` on this node. */
   ranUntilUs?: Microseconds | undefined;
-  /** Crm mode: not here when the daemon began, and not looked for since. */
+  /** In crm mode, true for a group that was added after boot and has not been probed yet, and false afterwards. */
   isNew?: boolean | undefined;
-  /** The peer is sending it over: it may run here without having been started here. */
+  /** Whether the peer is migrating the group here, so that it may run here without having been started here. */
   isArriving?: boolean | undefined;
-  /** What agents are told of the other instances of its clone. */
+  /** The notification variables that describe the other instances of its clone to the agent. */
   notifyVariables?: Readonly<Record<string, string>> | undefined;
   readonly monitor: Monitor;
-  /** Crm mode: offered to its agent while it runs. `operation`: it has not answered yet. */
+  /** In crm mode, the changed parameters that the agent was asked to reload. `operation` is set until it answers. */
   newParameters?: { readonly resources: ResourceList; readonly operation?: number } | undefined;
-  /** Not asked for its status: a plan is about to take its role, or to stop it. */
+  /** Whether monitors are suspended because a plan is about to demote or stop the instance. */
   isMonitorSuspended?: boolean | undefined;
-  /** It is open whether any of it ran when the daemon started, and what becomes of that. */
+  /** The probe in progress, or one whose consequence is not decided yet (probe.ts). */
   probe: Probe | undefined;
-  /** Of what was found and is being let go of: said to a peer that may have found the same. */
+  /**
+   * The result of the probe that led to the current stop. It stays in the report for a peer that may have found the
+   * same group.
+   */
   releasedProbeResult?: ProbeResult | undefined;
-  /** Somebody works on its services: hands off. Only while it runs here. */
+  /** Set by `pairbeat unmanage`, and only while the group runs here (unmanage.ts). */
   unmanaged: Unmanaged | undefined;
 }
 
-/** What the handshake that is under way is about; its phase is the state of the handover machine. */
+/**
+ * The subject of the handover in progress. Its phase is the state of the handover machine
+ * (haresources/handover-machine.ts).
+ */
 export interface Handover {
   readonly reason: 'standby' | 'failback' | 'ipfail' | 'carrier' | 'peer';
   readonly scope: StandbyScope;
   readonly keys: readonly string[];
   readonly requestId: number | undefined;
   readonly startedUs: Microseconds;
-  /** As giver: there were more than one step stops. */
+  /** On the giving node, the groups that did not fit into one step and still have to be stopped. */
   yetToStop?: readonly string[] | undefined;
-  /** As taker: the giver has begun to stop what it gives. */
+  /** On the taking node, whether the giver has begun to stop the groups. */
   moving: boolean;
-  /** As taker from a real Heartbeat: it says again that nothing moves, without having said `done`. */
+  /**
+   * On a node that takes from a Heartbeat 3 peer, the time since which the peer reports itself stable again without
+   * having sent `done`.
+   */
   stableSinceUs?: Microseconds | undefined;
 }
 
@@ -114,13 +143,17 @@ export interface PendingTakeover {
   readonly requestId: number;
   readonly keys: readonly string[];
   readonly limitUs: Microseconds;
-  /** Said again at this time unless the peer has begun; absent where an earlier version asked once. */
+  /**
+   * The request that is repeated at `atUs` unless the peer has begun. It is absent in the state of an earlier release,
+   * which asked only once.
+   */
   again?: { readonly question: Message; readonly atUs: Microseconds; readonly untilUs: Microseconds };
 }
 
 /**
- * There may be hundreds, and every rule looks at each of them in every step. So all have the same fields in the same order, also
- * those that few will need: V8 finds a field three times as fast then. An object that begins with a spread has a layout of its own.
+ * Creates the state of a stopped group. Every rule reads each of possibly hundreds of groups in every step, so all
+ * groups get the same fields in the same order, including rarely used ones: V8 then finds a field three times as fast.
+ * An object literal that begins with a spread would get a layout of its own.
  */
 export function createGroup(configuration: GroupConfiguration, stopRetryMax: number): GroupState {
   const record = createOwnershipRecord(configuration.key, configuration.owner);
@@ -157,21 +190,27 @@ export function createGroup(configuration: GroupConfiguration, stopRetryMax: num
 
 const noResources: readonly ResourceConfiguration[] = [];
 
-/** The resources that this node reports as belonging to the group. */
+/** Returns the resources that this node reports as belonging to the group. */
 export const activeResources = ({ isPending, configuration }: GroupState): readonly ResourceConfiguration[] =>
   isPending ? noResources : configuration.resources;
 
-/** The configured list of resources is in force as a whole. */
+/** Returns whether the whole configured list of resources is active. */
 export const isListSettled = ({ isPending, configuration, wanted }: GroupState): boolean =>
   !isPending && configuration.resources === wanted?.resources;
 
-/** The peer may be starting it because both could: as with an offer, it must have read that this is over. */
+/**
+ * Sets whether the group may run on both nodes. If that ends, the peer may be starting it just now, so it must
+ * acknowledge the change like a withdrawn offer.
+ */
 export function changeSharing(group: GroupState, isShared: boolean): void {
   if (group.isShared && !isShared) group.withdrawnAtVersion = unpublished;
   group.isShared = isShared;
 }
 
-/** What was said before may have permitted the peer to start it: as with an offer, it must have read the change. */
+/**
+ * Sets the owner. Earlier reports may have permitted the peer to start the group, so it must acknowledge the change
+ * like a withdrawn offer.
+ */
 export function changeOwner(group: GroupState, owner: NodeName): void {
   if (owner === group.owner) return;
   group.owner = owner;

@@ -1,11 +1,15 @@
-/** Where the handover stands that is under way, for the rules that go by it. */
+/**
+ * Tells the shared rules whether a handover is in progress, and which groups it concerns. A handover is the negotiated
+ * move of groups to the peer in haresources mode (haresources/handover.ts). Reloads and monitors leave such groups as
+ * they are.
+ */
 import { setOf } from '../../base/derived.ts';
 import type { NodeState } from '../state.ts';
 import type { GroupState } from './group-state.ts';
 
 export const isHandingOver = (state: NodeState): boolean => state.handoverPhase.value !== 'idle';
 
-/** This node has agreed to give the group away, and the peer waits for it. */
+/** Returns whether this node has agreed to give the group to the peer, which is waiting for it. */
 export function isGivingAway(state: NodeState, group: GroupState): boolean {
   const phase = state.handoverPhase.value;
   const giving = phase === 'releasing' || phase === 'handing';

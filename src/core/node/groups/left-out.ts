@@ -1,8 +1,8 @@
 /**
- * What becomes of a group that a reload, or a restart of the daemon, has left without something that it needs: a resource
- * did not start, and what stands behind it is down although it ran before. The other node may have what is missing here
- * (its file system, its script): the group is offered to it once. If it fails there too, it comes back as it was here:
- * the part that runs serves, and the alarm says what does not.
+ * Offers a group to the peer after a reload or a daemon restart has left it incomplete: an added resource failed to
+ * start, and resources after it that were running are now down (change.ts). The peer may have what is missing here,
+ * such as a file system or a script, so the group is offered once. If it fails there too, it returns here as it was:
+ * the working part runs, and an alarm names the rest.
  */
 
 import { peerStatementOf } from '../ownership/facts.ts';
@@ -17,7 +17,7 @@ import { resourceId } from './resource-lists.ts';
 export function settleLeftOut(state: NodeState, group: GroupState): void {
   if (group.leftOut.length === 0) return;
   const ownership = group.ownership;
-  // All of it runs there: when it comes back, all of it is to run here.
+  // The whole group runs on the peer, so all of it is tried again when it returns here.
   if (
     ownership === 'stopped' &&
     state.peer.fresh &&
@@ -34,7 +34,10 @@ export function settleLeftOut(state: NodeState, group: GroupState): void {
   stopGroup(state, group, 'offered');
 }
 
-/** The peer has read the same haresources: with an older one it would start what is down here without what it needs. */
+/**
+ * Returns whether the peer's list has every configured resource. With an older haresources it would start the
+ * dependents without the resource that they need.
+ */
 function peerListsAllResources(state: NodeState, group: GroupState): boolean {
   const reported = peerStatementOf(state, group)?.resources;
   if (reported === undefined || group.wanted === undefined) return false;

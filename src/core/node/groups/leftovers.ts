@@ -1,4 +1,8 @@
-/** What an earlier daemon has left running, as groups of this one. */
+/**
+ * At boot, reconciles the configured groups with the agent host's inventory, which lists what an earlier daemon left
+ * running. The configuration may have changed in between. The rules for reloads (reconfigure.ts) then bring each group
+ * to its configured form.
+ */
 
 import { isNonEmpty, mapNonEmpty } from '../../base/non-empty.ts';
 import { groupKey } from '../../base/types.ts';
@@ -13,9 +17,9 @@ import { wasLeftRunning } from './maintenance.ts';
 import { resourceId } from './resource-lists.ts';
 
 /**
- * At boot: what an earlier daemon started and haresources does not name any more is known, or nobody would stop it. A
- * group of which only a part runs, and nothing is in doubt, consists of that part: the rest is added to it in its order,
- * as by a reload, and what runs is not interrupted.
+ * Adds the resources and groups that are in the inventory but no longer configured, because they would otherwise never
+ * be stopped. A group of which only a part runs, with nothing in doubt, is narrowed to that part. The rest is then
+ * added in order, as by a reload, without interrupting what runs.
  */
 export function addLeftoverResources(state: NodeState, inventory: readonly InventoryEntry[]): void {
   for (const entry of inventory.toSorted((left, right) => left.index - right.index)) {
@@ -34,12 +38,12 @@ export function addLeftoverResources(state: NodeState, inventory: readonly Inven
     }
     const { resources } = group.configuration;
     const at = resources.findIndex((resource) => sameResource(resource, entry.resource));
-    // In the spelling that the host knows it by.
+    // The resource keeps the spelling by which the agent host knows it.
     if (at < 0) setResources(group, [...resources, entry.resource]);
     else if (resources[at]?.written !== entry.resource.written) {
       const respelled = mapNonEmpty(resources, (resource, index) => (index === at ? entry.resource : resource));
       setResources(group, respelled);
-      // Started under a former name (rename-group.ts): nothing is left to be settled.
+      // In crm mode the spelling is only the name that the agent receives, so the list still counts as settled.
       if (entry.resource.kind === 'call' && group.wanted?.resources === resources)
         group.wanted = { ...group.wanted, resources: respelled };
     }
@@ -48,7 +52,10 @@ export function addLeftoverResources(state: NodeState, inventory: readonly Inven
   if (traitsOf(state).regroupsResources) for (const group of state.groups) waitForFormerGroup(state, group, inventory);
 }
 
-/** What runs as part of another group, which is to lose it, is neither looked for nor started before that has let go: as by a reload. */
+/**
+ * Makes a group pending if one of its resources still runs in another group that is to lose it. As after a reload, it
+ * is neither probed nor started before that group has released the resource.
+ */
 function waitForFormerGroup(state: NodeState, group: GroupState, inventory: readonly InventoryEntry[]): void {
   if (group.wanted === undefined || inventory.some((entry) => entry.group === group.key)) return;
   const own = new Set(group.wanted.resources.map(resourceId));
@@ -62,7 +69,7 @@ function waitForFormerGroup(state: NodeState, group: GroupState, inventory: read
 function narrowToRunningPart(state: NodeState, group: GroupState, inventory: readonly InventoryEntry[]): void {
   const entries = inventory.filter((entry) => entry.group === group.configuration.key);
   const isInDoubt = entries.some((entry) => entry.state !== 'running' || entry.found);
-  // An unmanaged resource keeps the parameters of its start, whatever the configuration says by now.
+  // An unmanaged resource keeps the parameters that it was started with, whatever the configuration says now.
   if (entries.length === 0 || (isInDoubt && !wasLeftRunning(state, group, entries))) return;
   const { resources } = group.configuration;
   const running = resources.filter((resource) => entries.some((entry) => sameResource(entry.resource, resource)));

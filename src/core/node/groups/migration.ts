@@ -1,14 +1,16 @@
 /**
- * Live migration, from the letters of both nodes and without a message that could be lost:
+ * Carries out a live migration in crm mode, on both the source and the target. It is driven only by the ownership
+ * states in the two nodes' reports, so no single message can be lost:
  *
- *   source                          target
- *   m  it is about to come   ---->  whatever comes here from now on is held here
- *   (has read that)          <----
- *   migrate_to, then a       ---->  migrate_from, letter s, then r
- *   stops what is left, -    <----
+ *   source                                     target
+ *   reports `migrating`                 ---->  is responsible from now on for anything that arrives
+ *   waits for the acknowledgement       <----
+ *   runs migrate_to, reports `migrated` ---->  runs migrate_from, reports `starting`, then `running`
+ *   stops what is left, `stopped`       <----
  *
- * Where it does not come to its end both stop it, and it is started anew by somebody whom the gate permits that. Until that is
- * settled the target treats it as its own: it keeps the parameters that it runs with, and does not leave.
+ * If the migration does not complete, both nodes stop the resource, and it is started again wherever the gate permits.
+ * Until that is settled the target treats the resource as its own: it keeps its parameters, and does not leave the
+ * cluster.
  */
 import { derived } from '../../base/derived.ts';
 import { factsFor, peerStatementOf } from '../ownership/facts.ts';
@@ -19,10 +21,12 @@ import type { NodeState } from '../state.ts';
 import { operationFor, sendToGroup, startGroup } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
 
-/** Held, or on its way here: nobody has started that here, and it may arrive at any moment. */
+/** Returns whether the group is held here, or is migrating here and may arrive at any moment. */
 export const mayRunHere = ({ ownership, isArriving }: GroupState): boolean => isHeld(ownership) || isArriving === true;
 
-/** Most of the time nothing does, of hundreds. */
+/**
+ * Returns whether this node has a part in a migration of the group. This quick test spares most groups the rules below.
+ */
 export const isInMigration = ({ ownership, isSentToPeer, isArriving }: GroupState): boolean =>
   ownership === 'migrating' || ownership === 'migrated' || isSentToPeer === true || isArriving === true;
 
@@ -35,17 +39,17 @@ export function settleMigration(state: NodeState, group: GroupState): void {
   const { peer } = state;
   const peerOwnership = peer.presence === 'up' && peer.fresh ? peerStatementOf(state, group)?.ownership : undefined;
   if (isMigrating(group.ownership)) return settleSource(state, group, peerOwnership);
-  // It has read that this is over: what is there it holds, or stops.
+  // The peer has acknowledged the end of the migration, so it now holds or stops whatever arrived there.
   if (group.isSentToPeer === true && peerOwnership !== undefined && (peer.report?.ack ?? 0) >= group.withdrawnAtVersion)
     group.isSentToPeer = false;
   settleTarget(state, group, peerOwnership);
 }
 
-/** It goes on only as long as the other node can take it in. */
+/** Advances the migration on the source, for as long as the peer can receive the resource. */
 function settleSource(state: NodeState, group: GroupState, peerOwnership: OwnershipState | undefined): void {
   const { report, presence } = state.peer;
   const peerCanReceive = (peerOwnership === 'stopped' || peerOwnership === 'starting') && report?.stage === 'member';
-  // Read by the present incarnation of the peer: another one would not look for it.
+  // The current incarnation of the peer must have acknowledged it, because another one would not expect the resource.
   const peerHasAcknowledged = peerOwnership !== undefined && (report?.ack ?? 0) >= group.offeredAtVersion;
   if (group.snapshot.value === 'migrating') {
     if (!peerCanReceive) sendToGroup(state, group, { type: 'stay' });
@@ -65,9 +69,9 @@ function settleTarget(state: NodeState, group: GroupState, peerOwnership: Owners
     if (evidence.ok) startGroup(state, group, evidence.value, 'arrive');
   }
   if (wasArriving !== isArriving) group.isArriving = isArriving;
-  // A guardian lets go only of what it knows.
+  // The agent host must record it, because the guardian stops only what is in the inventory.
   if (isArriving && !wasArriving && group.ownership === 'stopped')
     state.effects.push({ type: 'keep', operations: [operationFor(state, group, 0, 'start')] });
-  // Taken in it is ours; otherwise it may be here, and nobody has seen it.
+  // The migration has ended without an arrival. The resource may be here anyway, so it is stopped.
   if (wasArriving && !isArriving && group.ownership === 'stopped') sendToGroup(state, group, { type: 'suspect' });
 }

@@ -1,4 +1,7 @@
-/** When resources are asked for their status: each when it is due, and few at a time. What follows from the answers: monitor.ts. */
+/**
+ * Schedules the recurring status checks (monitor operations) of running resources: each one when it is due, and only a
+ * few at a time. monitor.ts calls this in every round of the rules, and acts on the results.
+ */
 
 import { arm, disarm } from '../../base/timers.ts';
 import type { Microseconds } from '../../base/types.ts';
@@ -11,7 +14,7 @@ import type { GroupState } from './group-state.ts';
 import { intervalOf, selectDueMonitor, type Watch } from './monitor-state.ts';
 
 export const monitorTimer = 'monitor';
-/** Status calls in flight at a time, on the whole node: half of the processes that the agent host runs at once. */
+/** The most checks in flight on the whole node: half of the processes that the agent host runs at once. */
 const checksMax = 4;
 
 export function runDueChecks(state: NodeState): void {
@@ -19,7 +22,10 @@ export function runDueChecks(state: NodeState): void {
   armMonitorTimer(state);
 }
 
-/** A check says what the last one said, that all is well, and no rule waits for that or reads more into it. */
+/**
+ * Returns whether the result only repeats that a resource runs well, and no rule waits for it. The node machine then
+ * need not run its rules (at-rest.ts).
+ */
 export function isRepeatedSuccess(state: NodeState, result: OperationResult): boolean {
   if (result.outcome !== 'running' || isDegraded(result)) return false;
   const group = state.groups.find(({ monitor }) => monitor.watches.some(({ check }) => check?.id === result.id));
@@ -50,7 +56,7 @@ function startChecks(state: NodeState): void {
     }
   }
   if (freeSlots <= 0) return;
-  // Who has waited longest: slow ones at the head of the list must not keep the others from their turn.
+  // The longest overdue go first, so that slow checks at the head of the list cannot starve the others.
   due.sort((left, right) => left.dueUs - right.dueUs);
   for (const { group, watch, index } of due.slice(0, freeSlots)) {
     const intervalMs = intervalOf(state.options.monitoring, group.configuration, index);
@@ -74,7 +80,10 @@ function timesOf({ intervalMs, timeoutMs }: { readonly intervalMs: number; reado
   return { intervalMs, ...(timeoutMs === undefined ? {} : { timeoutMs }) };
 }
 
-/** What is overdue waits for an answer, a host or membership: those are events, and no timer is needed for them. */
+/**
+ * Arms the timer for the next check in the future. An overdue check needs no timer: it waits for a result, an agent
+ * host or membership, and each of those is an event.
+ */
 function armMonitorTimer(state: NodeState): void {
   let nextUs: Microseconds | undefined;
   for (const { monitor } of state.groups) {

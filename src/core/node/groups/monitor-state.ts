@@ -1,4 +1,8 @@
-/** What is known of one running resource from asking for its status, as plain data in the node's state. */
+/**
+ * The monitoring state of a group, as plain data within `NodeState`. A `Monitor` belongs to a group, and has one
+ * `Watch` for each resource with the schedule and last result of its status checks. monitor-schedule.ts issues the
+ * checks, and monitor.ts acts on the results.
+ */
 
 import { type Microseconds, usPerMs } from '../../base/types.ts';
 import type { GroupConfiguration, ResourceConfiguration } from '../../config/configuration.ts';
@@ -7,26 +11,28 @@ import { builtInAgentTypes } from '../../config/parse/resource.ts';
 import type { MonitoringOptions } from '../../config/resources/monitoring.ts';
 import type { Operation } from '../agents.ts';
 
-/** What its status said last. `unknown`: it gave no answer in time, or none that means anything. */
+/** The meaning of a status result. `unknown` is a result that was lost, late or meaningless. */
 export type WatchState = 'running' | 'stopped' | 'failed' | 'unknown';
 
 export interface Watch {
-  /** The resource as haresources writes it. */
+  /** The resource as the configuration writes it, which identifies the watch when the group's list changes. */
   readonly written: string;
   /** The status call in flight. */
   check: Operation | undefined;
-  /** When to ask next; `undefined`: not at all. */
+  /** The time of the next check, or `undefined` if none is scheduled. */
   dueUs: Microseconds | undefined;
   checkedUs: Microseconds;
   lastResult: WatchState | undefined;
   lastResultUs: Microseconds;
-  /** Answers since it was last started: the first of them comes too early to be acted upon. */
+  /** The number of results since the resource was last started. The first one comes too early to be acted on. */
   resultCount: number;
-  /** Its status has said "running" while it ran here, so "stopped" means something. */
+  /**
+   * Whether "stopped" can be trusted: the agent has standard exit codes, or has reported "running" on this node before.
+   */
   proven: boolean;
-  /** Its status said "stopped" of what had just been started, and has never said anything else. */
+  /** Whether the status reported "stopped" for a resource that was started, and has never reported "running". */
   unreliable: boolean;
-  /** It runs, and its agent says that something is wrong: since when, and by which of its monitors. */
+  /** Set while the agent reports the resource as running but degraded: since when, and by which monitor. */
   degraded?:
     | {
         readonly sinceUs: Microseconds;
@@ -35,40 +41,40 @@ export interface Watch {
         readonly reason: string;
       }
     | undefined;
-  /** Where there are several monitors: when each was last asked, by its interval. */
+  /** For a resource with several monitors, the time at which each last ran, by its interval. */
   lastRunUs?: Readonly<Record<number, Microseconds>> | undefined;
 }
 
 export interface Monitor {
-  /** In the order of the group's resources. */
+  /** One watch for each resource, in the order of the group's list. */
   watches: Watch[];
-  /** The group has been running, as far as this node knows, since this rule was last applied. */
+  /** Whether the group was running when the monitoring rules last saw it. */
   watching: boolean;
-  /** Leftmost resource that is started again in place: what is known of those to the left of it stays. */
+  /** The index of the leftmost resource of a restart in place. The results of those to its left remain valid. */
   restartedFrom: number | undefined;
   restartedUs: Microseconds;
-  /** When failures were found, within the window. */
+  /** The times of the failures within the failure window. */
   failures: Microseconds[];
-  /** The last failure, in words of the log, and how often this node has restarted something of the group. */
+  /** The last failure as text. `restarts` counts how often this node has restarted part of the group. */
   lastFailed: string | undefined;
   restarts: number;
-  /** No more restarts here before then, and nobody who could take the group. */
+  /** Set if the failure limit is reached and the peer cannot take the group. There is no restart before this time. */
   waitUntilUs: Microseconds | undefined;
-  /** A part of the group is to be started once what stands to the left of it has been found running, asked since then. */
+  /** Set while a start within the group waits for fresh checks of the resources to its left. */
   recheck?: Recheck | undefined;
 }
 
 export interface Recheck {
   readonly sinceUs: Microseconds;
-  /** Indexes of those that are asked. */
+  /** The indexes of the resources that are checked again. */
   readonly indexes: readonly number[];
-  /** The resource whose failure is the reason; `undefined`: a reload adds something. */
+  /** The index of the resource whose failure is the reason, or `undefined` if a reload adds a resource. */
   readonly failed?: number;
 }
 
 /**
- * Several monitors of one resource take turns at the pace of the most frequent one: whenever a rarer one is due it is asked
- * instead, since it looks more closely.
+ * Selects which of a resource's monitors runs now. `monitors` begins with the most frequent one, which sets the pace. A
+ * rarer monitor that is due runs in its place, because it checks more thoroughly.
  */
 export function selectDueMonitor(
   monitors: readonly CrmMonitor[] | undefined,
@@ -95,7 +101,7 @@ export function createMonitor(configuration: GroupConfiguration): Monitor {
   };
 }
 
-/** The list of the group has changed: what is known of a resource goes with it. */
+/** Matches the watches to a changed resource list. A resource that stays keeps its watch. */
 export function syncWatches(monitor: Monitor, resources: readonly ResourceConfiguration[]): void {
   const known = new Map(monitor.watches.map((watch) => [watch.written, watch]));
   monitor.watches = resources.map((resource) => known.get(resource.written) ?? createWatch(resource));
@@ -119,15 +125,18 @@ export function createWatch(resource: ResourceConfiguration): Watch {
 }
 
 /**
- * Own agents and OCF agents answer by a contract. What a script of resource.d or init.d prints is judged by words, and many
- * a script knows no status at all: it has to show once that it can say "running". So has a unit of systemd, whose word may
- * mean somebody's own script.
+ * Returns whether the resource's status can be trusted from the start, as that of built-in and OCF agents can. A script
+ * in resource.d or init.d is judged by its output, and many have no status action, so it must first report "running"
+ * once. The same holds for a systemd unit, whose name may refer to a custom script.
  */
 export function hasStandardStatus(resource: ResourceConfiguration): boolean {
   return resource.kind !== 'script' || builtInAgentTypes.includes(resource.type);
 }
 
-/** The most particular interval counts: the word as written, then the group, then the type. */
+/**
+ * Returns the monitor interval of a resource. The most specific setting wins: for the resource as written, then for its
+ * group, then for its type.
+ */
 export function intervalOf(options: MonitoringOptions, group: GroupConfiguration, index: number): number {
   const resource = group.resources[index]!;
   for (const name of [resource.written, group.key, resource.type]) {

@@ -1,16 +1,19 @@
 /**
- * Monitoring: every running resource is asked for its status now and then, and what has died is started again here,
- * with everything to the right of it in its group. After so many failures within a time the group is given up: stopped
- * here, and offered to the peer. The rules in a few words (docs/configure/resource-monitoring.md):
+ * Monitors running resources, and recovers from failures. monitor-schedule.ts issues the status checks, and this file
+ * acts on their results. In crm mode a failure goes to the manager, which lets the scheduler decide. In haresources
+ * mode the failed resource is restarted here, with everything to its right in the group. After too many failures within
+ * the window, the group is stopped and offered to the peer. docs/configure/resource-monitoring.md describes this for
+ * users.
  *
- * - Only a clear answer counts. No answer, a timeout, an answer that means nothing: not "not running".
- * - The first answer after a start is never acted upon: a service may take its time. A script whose status says "stopped"
- *   there and has never said "running" is unreliable: shown, logged once, never acted upon.
- * - An address that somebody removed is put back in its place, and nothing else is touched.
- * - Nothing is started beside a neighbour to its left that has died too: those are asked first, and the restart begins with
- *   the leftmost that is down. The same before a reload adds something.
- * - A restart in place does not let go of the group: no report says that it is free (ownership.ts, `evidenceForPart`).
- * - An unmanaged group is not asked, and nothing is done to it.
+ * - Only a clear result counts. A lost or meaningless result is not a failure, and in haresources mode neither is a
+ *   timeout.
+ * - The first result after a start is never acted on, because a service may need time. A script whose status has never
+ *   reported "running" is unreliable: that is shown and logged once, and its "stopped" is ignored.
+ * - An address that was removed from its device is restored, and nothing else is touched.
+ * - Before a restart, the resources to the left are checked again, and the restart begins with the leftmost one that is
+ *   down. The same check precedes a start that a reload adds.
+ * - A restart in place keeps the group held, so the peer cannot start it (`evidenceForPart` in ownership/gate.ts).
+ * - A group under `pairbeat unmanage` is neither checked nor restarted.
  */
 
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
@@ -29,10 +32,13 @@ import { runDueChecks } from './monitor-schedule.ts';
 import { intervalOf, type Recheck, syncWatches, type Watch, type WatchState } from './monitor-state.ts';
 import { checkRoleFromExitCode } from './roles.ts';
 
-/** How soon a "stopped" that came right after a start is asked about again, where the interval is longer. */
+/** The longest delay before a "stopped" that came right after a start is checked again. */
 const recheckDelayUs = usPerSecond;
 
-/** Called after every event: begins the checks that are due and draws the consequences of what is known. */
+/**
+ * Starts or ends the monitoring of each group as its state requires, and issues the checks that are due. This runs in
+ * every round of the rules.
+ */
 export function settleMonitoring(state: NodeState): void {
   for (const group of state.groups) {
     updateMonitoring(state, group);
@@ -41,12 +47,16 @@ export function settleMonitoring(state: NodeState): void {
   runDueChecks(state);
 }
 
-/** False: not the answer to a check. Answers to checks that no longer matter are dropped by their id. */
+/**
+ * Applies the result of a status check. Returns false if no check with this ID is pending, which includes checks that
+ * were cancelled.
+ */
 export function handleCheckResult(state: NodeState, result: OperationResult, manager: Manager): boolean {
   for (const group of state.groups) {
     const index = group.monitor.watches.findIndex((watch) => watch.check?.id === result.id);
     if (index < 0) continue;
-    // Results that arrive together are taken before the rules run (pace.ts): an earlier one may have ended the monitoring.
+    // Results that arrive together are applied before the rules run (pace.ts), so an earlier one may have ended the
+    // monitoring.
     if (group.ownership !== 'running') {
       for (const watch of group.monitor.watches) watch.check = undefined;
       return true;
@@ -58,7 +68,10 @@ export function handleCheckResult(state: NodeState, result: OperationResult, man
   return false;
 }
 
-/** After `manage`: nobody knows what happened meanwhile, so everything is asked at once, also where monitoring is off. */
+/**
+ * Checks every resource of the group at once, even where monitoring is off. This is used when its state is in doubt,
+ * for example after `pairbeat manage`.
+ */
 export function checkAllNow(state: NodeState, group: GroupState): void {
   group.monitor.failures = [];
   for (const watch of group.monitor.watches) {
@@ -67,7 +80,10 @@ export function checkAllNow(state: NodeState, group: GroupState): void {
   }
 }
 
-/** The network says that an address of a running group is gone: asked about at once, also where monitoring is off. */
+/**
+ * Checks one resource of a running group at once, even where monitoring is off, for example because its address has
+ * vanished.
+ */
 export function checkResourceNow(state: NodeState, group: GroupState, index: number): void {
   const watch = group.monitor.watches[index];
   if (group.ownership !== 'running' || group.unmanaged !== undefined || watch === undefined) return;
@@ -81,7 +97,10 @@ export function clearMonitorFailures(state: NodeState, group: GroupState): void 
   for (const code of ['monitor-gave-up', 'monitor-nobody-else']) endAlarm(state, code, group.configuration.key);
 }
 
-/** S10: whether these run, which stand to the left of what a reload is about to start: asked anew. */
+/**
+ * Returns whether a fresh check has shown that the resources at the indexes `before` run, and requests that check if
+ * needed. By S10 (order), a reload starts a resource only if those to its left run.
+ */
 export function confirmRunning(state: NodeState, group: GroupState, before: readonly number[]): boolean {
   const { monitor } = group;
   const { recheck, watches, waitUntilUs } = monitor;
@@ -96,7 +115,7 @@ export function confirmRunning(state: NodeState, group: GroupState, before: read
   return indexes.length === 0;
 }
 
-/** Only where its status is asked at all, and is known to mean something. */
+/** Returns whether the resource is monitored, and its status is known to be meaningful. */
 function hasReliableStatus(state: NodeState, { monitor, configuration }: GroupState, at: number): boolean {
   const { proven, unreliable } = monitor.watches[at]!;
   return proven && !unreliable && intervalOf(state.options.monitoring, configuration, at) > 0;
@@ -104,7 +123,7 @@ function hasReliableStatus(state: NodeState, { monitor, configuration }: GroupSt
 
 const isDown = ({ lastResult }: Watch): boolean => lastResult === 'stopped' || lastResult === 'failed';
 
-/** An answer that is on its way is as good as a new one. */
+/** Requests new results for the resources of `recheck`. A check that is already in flight counts as a new one. */
 function startRecheck(state: NodeState, { monitor }: GroupState, recheck: Recheck): void {
   monitor.recheck = recheck;
   for (const at of recheck.indexes)
@@ -159,7 +178,7 @@ function beginWatching(state: NodeState, group: GroupState): void {
   }
 }
 
-/** A reload may have given an interval to what had none. */
+/** Schedules resources that have no check due, because a reload may have given them an interval. */
 function scheduleUnscheduled(state: NodeState, group: GroupState): void {
   const { watches } = group.monitor;
   for (let index = 0; index < watches.length; index++) {
@@ -170,7 +189,10 @@ function scheduleUnscheduled(state: NodeState, group: GroupState): void {
   }
 }
 
-/** Resources take turns within the interval instead of being asked all at the same moment. From a tenth to all of it. */
+/**
+ * Returns a delay between a tenth and the whole of the interval, which differs by resource so that the checks are
+ * spread out.
+ */
 function staggeredDelayUs(group: GroupState, index: number, intervalMs: number): Microseconds {
   const percent = 10 + (((group.configuration.index * 7 + index) * 61) % 91);
   return Math.round((intervalMs * usPerMs * percent) / 100);
@@ -229,7 +251,7 @@ function noteRunning(state: NodeState, watch: Watch, previousResult: WatchState 
   watch.unreliable = false;
 }
 
-/** What one monitor has found only the same one can find to be over. */
+/** Tracks the OCF "degraded" result. Only the monitor with the same interval can clear it. */
 function noteDegraded(
   { nowUs, effects }: NodeState,
   watch: Watch,
@@ -250,10 +272,11 @@ function noteDegraded(
 }
 
 function handleFailure(state: NodeState, group: GroupState, index: number, fields: Fields): void {
-  // On its way to the peer, or claimed by both: that is settled first, and the next check asks again.
+  // The group is being handed over, or both nodes may hold it. That is settled first, and the next check finds the
+  // failure again.
   if (isGivingAway(state, group) || group.disputedSinceUs !== undefined || mayRunAtPeer(state, group)) return;
   const { monitor } = group;
-  // A restart is about to begin, and will begin with this one if it stands to the left.
+  // A restart is about to begin, and it includes this resource.
   if (monitor.recheck?.failed !== undefined) return;
   if (monitor.waitUntilUs !== undefined) return waitOrRestart(state, group, index, monitor.waitUntilUs);
   const { failuresMax, failureWindowMs } = state.options.monitoring;
@@ -270,7 +293,7 @@ function handleFailure(state: NodeState, group: GroupState, index: number, field
   raiseMonitorAlarm(state, group, 'monitor-nobody-else', 'error');
 }
 
-/** Nobody else can run it: restarted here all the same, but no more often than the window allows. */
+/** Restarts a group that the peer cannot take, but no more often than the failure window allows. */
 function waitOrRestart(state: NodeState, group: GroupState, index: number, untilUs: Microseconds): void {
   if (state.nowUs < untilUs) group.monitor.watches[index]!.dueUs = untilUs;
   else restart(state, group, index);
@@ -297,14 +320,14 @@ function restartFrom(state: NodeState, group: GroupState, index: number): void {
   const fields = { group: group.configuration.key, resource: group.configuration.resources[index]!.written };
   log(state, 'notice', 'group-restarting', fields);
   monitor.restartedUs = state.nowUs;
-  // Somebody removed it: what stands to the right goes on running without it, and finds it again.
+  // A removed address is restored alone. The resources to its right keep running, and use it again once it is back.
   const starts = isMissing(state, group, index)
     ? [index]
     : group.configuration.resources.map((_, at) => at).slice(index);
   changeGroup(state, group, { stops: starts.toReversed(), starts, optional: [] });
 }
 
-/** Stopped here, and free for the peer: the letter is that of a failed start. */
+/** Stops the group and leaves it to the peer. It ends in the state `startFailed`, which counts as an offer. */
 function giveUp(state: NodeState, group: GroupState): void {
   group.lastFailure = group.monitor.lastFailed;
   endAlarm(state, 'monitor-nobody-else', group.configuration.key);
@@ -312,7 +335,9 @@ function giveUp(state: NodeState, group: GroupState): void {
   stopGroup(state, group, 'failed');
 }
 
-/** It is there, hears us, and has not failed with this group itself. */
+/**
+ * Returns whether the peer is a member, receives our packets, and neither holds the group nor has failed to start it.
+ */
 export function peerCanTake(state: NodeState, group: GroupState): boolean {
   const { peer } = state;
   if (peer.presence !== 'up' || !peer.fresh || peer.notReceivingSinceUs !== undefined) return false;
@@ -320,7 +345,7 @@ export function peerCanTake(state: NodeState, group: GroupState): boolean {
   return peer.report?.stage === 'member' && (ownership === 'stopped' || ownership === 'offered');
 }
 
-/** Both nodes have failed with it: nothing starts it any more before somebody mends it. */
+/** Raises an alarm while the group has failed on both nodes, because nothing starts it again without a cleanup. */
 function updateRunsNowhereAlarm(state: NodeState, group: GroupState): void {
   const { peer } = state;
   const isPeerCurrent = peer.presence === 'up' && peer.fresh;

@@ -1,4 +1,7 @@
-/** A group that was named and does not exist: the groups that do, and the nearest of them, help a tired person most. */
+/**
+ * Builds the error for a command that names an unknown group. It lists the existing groups and suggests the most
+ * similar name, since the cause is usually a typing error.
+ */
 
 import type { Problem } from '../../base/result.ts';
 import { nearestWord } from '../../config/syntax/nearest.ts';

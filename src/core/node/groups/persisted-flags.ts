@@ -1,6 +1,10 @@
 /**
- * Which groups were taken on silence is written down: a daemon that is restarted in the middle of a split and adopts
- * what runs must know it, or it would claim at the heal what the other node had first.
+ * Saves and restores two flags of each group that must survive a restart of the daemon. The node machine restores them
+ * at boot, and saves changes at the end of each step.
+ *
+ * - `takenUnfenced` (taken-on-silence.json). A daemon that restarts during a split brain must still know that it is the
+ *   one to yield.
+ * - `stopFailedAtPeer` (stuck-at-peer.json), for S9 (a failed stop blocks every start).
  */
 
 import { unpublished } from '../ownership/ownership-record.ts';
@@ -17,14 +21,17 @@ export function adoptTakenUnfenced(state: NodeState, keys: readonly string[]): v
   }
 }
 
-/** S9: a failed stop of the peer is remembered across a restart of this daemon, until the peer or an operator says more. */
+/**
+ * Restores the peer's failed stops, which hold until the peer reports otherwise or an administrator confirms the stop.
+ * Before the first CIB there are no groups to flag, so the keys are kept in the state.
+ */
 export function adoptStopFailedAtPeer(state: NodeState, keys: readonly string[]): void {
   state.persisted.stopFailedAtPeer = keys.join(' ');
   for (const group of state.groups) group.stopFailedAtPeer = keys.includes(group.configuration.key);
   if (state.options.awaitsCib === true) state.stuckUnnamed = keys;
 }
 
-/** The configuration is known: what was remembered without one holds for its groups. */
+/** Applies the failed stops that were restored before the configuration was known to the groups that it has added. */
 export function applyDeferredFailedStops(state: NodeState): void {
   const { stuckUnnamed = none } = state;
   if (stuckUnnamed.length === 0 || state.options.awaitsCib === true) return;
@@ -32,7 +39,10 @@ export function applyDeferredFailedStops(state: NodeState): void {
   state.stuckUnnamed = none;
 }
 
-/** A write failed, nobody knows which records are out of date: all of them once more, a little later. */
+/**
+ * Has all state files written again. A timer calls this after a failed write, because it is unknown which files are
+ * outdated.
+ */
 export function writeRecordsAgain(state: NodeState): void {
   persistFailedStops(state);
   persist(state, 'split.json', state.split?.groups ?? []);
@@ -45,7 +55,7 @@ export function writeRecordsAgain(state: NodeState): void {
   state.fencing.contactRecorded = '';
 }
 
-/** The last part of a step; nothing waits for the disk. */
+/** Writes each file whose content has changed. This runs at the end of a step, and nothing waits for the disk. */
 export function persistGroupFlags(state: NodeState): void {
   const takenUnfenced = keysOf(state, isTakenUnfenced);
   const takenUnfencedText = textOf(takenUnfenced);
@@ -66,7 +76,7 @@ const isTakenUnfenced = (group: GroupState): boolean => group.takenUnfenced;
 const hasStopFailedAtPeer = (group: GroupState): boolean => group.stopFailedAtPeer;
 const none: readonly string[] = [];
 
-/** Asked for in every step, and nearly always empty. */
+/** This runs in every step and the result is nearly always empty, so that case allocates nothing. */
 function keysOf({ groups }: NodeState, predicate: (group: GroupState) => boolean): readonly string[] {
   return groups.some(predicate) ? groups.filter(predicate).map((group) => group.configuration.key) : none;
 }

@@ -1,19 +1,21 @@
 /**
- * What already runs when the daemon starts, and that nobody has watched: left behind, or started by the boot of the machine.
- * Every resource is asked. Until all have answered and it is decided what becomes of the group, it counts as held (`u`), so the
- * peer cannot start it meanwhile; nothing is stopped either.
+ * Probes a group for resources that already run although this daemon did not start them, and decides whether to keep
+ * them. That happens at boot (they were left behind, or started by the init system), for resources added in crm mode,
+ * and after maintenance. Until every resource has answered and the decision is made, the group is `unknown`. That state
+ * counts as held, so the peer cannot start the group, and nothing is stopped either.
  *
- *   the peer holds it                       stopped here
- *   the peer is heard and does not          kept, without a stop; what is missing is started. If both found it, the one with
- *                                           the address keeps it, else the owner
- *   nobody was ever heard, on a first start kept, as long as no other machine answers for its address; what is missing is
- *                                           started after initdead
- *   anything else                           released
+ *   the peer holds it                  It is stopped here.
+ *   the peer is up and does not        It is kept, and missing resources are started. If both nodes found it, the one with
+ *                                      the address keeps it, and otherwise the owner.
+ *   first start, peer never seen       It is kept unless another machine answers for its address. Missing resources are
+ *                                      started after initdead.
+ *   any other case                     It is stopped.
  *
- * In crm mode that goes along the chains: what is kept waits for what it rests on, and is released where that does not run here;
- * before something is released, whatever rests on it is.
+ * Crm mode also follows dependencies: a resource is kept only if those it depends on run here, and its dependents stop
+ * before it.
  *
- * To keep it is a start like any other: the ownership gate decides, and agents do nothing to what runs.
+ * Keeping a group is a start like any other: the ownership gate decides, and an agent's start leaves a running resource
+ * as it is.
  */
 
 import { arm } from '../../base/timers.ts';
@@ -41,10 +43,13 @@ import { findHeldRole, stopRoleFirst } from './roles.ts';
 import { dependencyStatus } from './stop-order.ts';
 
 const reprobeIntervalUs = 5 * usPerSecond;
-/** OCF: generic error, failed while promoted. Other codes say that it cannot run here: nothing does. */
+/**
+ * The OCF exit codes "generic error" and "failed while promoted". Other errors mean that the resource cannot run here,
+ * so it does not.
+ */
 const failedButActiveCodes: ReadonlySet<number> = new Set([1, 9]);
 
-/** At boot: nobody knows whether any of it runs here. */
+/** Begins to probe every resource of the group. `entries` is what the agent host's inventory records for it. */
 export function startProbe(
   state: NodeState,
   group: GroupState,
@@ -74,7 +79,7 @@ export function startProbe(
   requestStatus(state, group, group.configuration.resources.keys());
 }
 
-/** After a failed stop: what agents can tell of it is asked before another stop. */
+/** Probes a group whose stop failed, to find out whether another stop is needed. */
 export function probeAfterFailedStop(state: NodeState, group: GroupState): void {
   sendToGroup(state, group, { type: 'look' });
   const emptyProbe = { pending: [], running: [], unproven: [], isReported: false, recorded: false, keepsHere: false };
@@ -82,14 +87,14 @@ export function probeAfterFailedStop(state: NodeState, group: GroupState): void 
   requestStatus(state, group, group.configuration.resources.keys());
 }
 
-/** What a change of the configuration has brought may run already: somebody else has started it. */
+/** Probes a group that a new configuration has added, once, because it may have been started outside the cluster. */
 export function probeIfNew(state: NodeState, group: GroupState): void {
   if (group.isNew !== true || group.ownership !== 'stopped') return;
   group.isNew = false;
   startProbe(state, group, []);
 }
 
-/** A new agent host: what the one before it was asked is unanswered. */
+/** Repeats all open probes for a new agent host, because the previous one never answered them. */
 export function repeatProbes(state: NodeState): void {
   for (const group of state.groups) {
     if (group.probe === undefined) continue;
@@ -99,7 +104,7 @@ export function repeatProbes(state: NodeState): void {
   }
 }
 
-/** False: it was not asked here. */
+/** Records the result of a probe. Returns false if the operation was not a probe. */
 export function handleProbeResult(state: NodeState, result: OperationResult): boolean {
   const key = state.probes.get(result.id);
   if (key === undefined) return false;
@@ -109,7 +114,7 @@ export function handleProbeResult(state: NodeState, result: OperationResult): bo
   if (group?.probe === undefined || request === undefined) return true;
   const { index, isRetry } = request;
   group.probe.pending = group.probe.pending.filter(({ id }) => id !== result.id);
-  // The host may be dying: its next one is asked everything anew.
+  // A lost result is retried once. If the agent host is dying, its successor gets all probes again.
   if (result.outcome === 'unknown' && !isRetry) requestStatus(state, group, [index], true);
   else if (countsAsRunning(group, index, result))
     group.probe.running = [...new Set([...group.probe.running, index])].sort(byNumber);
@@ -118,7 +123,9 @@ export function handleProbeResult(state: NodeState, result: OperationResult): bo
   return true;
 }
 
-/** Only while it is open what becomes of it, or it is being let go of. */
+/**
+ * Returns the probe result for the report, as long as the decision is open or the group is being stopped because of it.
+ */
 export function probeResultOf(group: GroupState): ProbeResult | undefined {
   const { probe, configuration } = group;
   if (probe === undefined) return group.ownership === 'stopping' ? group.releasedProbeResult : undefined;
@@ -127,7 +134,10 @@ export function probeResultOf(group: GroupState): ProbeResult | undefined {
   return hasAddress(probe, configuration.resources) ? 'address' : 'service';
 }
 
-/** Of a group that is held because it was found here: what becomes of it, if that can be said. `mayStop`: nothing else stops before it. */
+/**
+ * Keeps or stops a probed group once that can be decided, and otherwise probes it again later. `mayStop` is false while
+ * another group has to stop first.
+ */
 export function settleProbe(state: NodeState, group: GroupState, mayStop: boolean): void {
   const { probe } = group;
   if (probe === undefined || !state.hostReady || (probe.pending.length > 0 && !probe.isReported)) return;
@@ -153,7 +163,7 @@ export function settleProbe(state: NodeState, group: GroupState, mayStop: boolea
   arm(state.timers, 'found', nowUs < waitUntilUs ? Math.min(waitUntilUs, probe.nextProbeUs) : probe.nextProbeUs);
 }
 
-/** What was found and not decided goes the way of everything that may run: it is stopped. */
+/** Ends the probe. If the group is still `unknown` afterwards, it is stopped like any group that may run. */
 export function endProbe(state: NodeState, group: GroupState): void {
   group.probe = undefined;
   endAlarm(state, 'found-running-kept', group.configuration.key);
@@ -168,9 +178,10 @@ function decideVerdict(state: NodeState, group: GroupState, probe: Probe): Verdi
   if (group.wanted === undefined && traitsOf(state).stopsProbedOrphans && !survivesRemoval(state, group))
     return 'release';
   const mayStillWait = state.nowUs < probe.sinceUs + peerWaitUs(state);
-  // The gate has the last word. An instance takes its new name first, which waits for the end of its demotion.
+  // The gate makes the final decision. A renamed instance first takes its new name, which waits for its demotion to
+  // end.
   if (group.isShared) return group.wanted === undefined && isBeingRenamed(state, group) ? 'wait' : 'keep';
-  // An unmanaged resource is stopped only where S1 demands it.
+  // An unmanaged resource is stopped only where S1 (single owner) demands it.
   if (isProbedAsUnmanaged(state, group) && (peer.presence !== 'up' || !peer.fresh)) return 'keep';
   const isFirstStartWithAddress = state.firstStart && hasAddress(probe, group.configuration.resources);
   switch (peer.presence) {
@@ -178,7 +189,7 @@ function decideVerdict(state: NodeState, group: GroupState, probe: Probe): Verdi
       if (!peer.fresh || peer.report === undefined) return mayStillWait || isFirstStartWithAddress ? 'wait' : 'release';
       return verdictFromPeerReport(state, group, probe);
     case 'never':
-      // The gate has the last word: not before initdead, and not without a proof where one is needed.
+      // The gate makes the final decision: not before initdead, and not without fencing where that is required.
       if (isFirstStartWithAddress || mayKeepAddedGroup(state, group)) return 'keep';
       return mayStillWait ? 'wait' : 'release';
     default:
@@ -186,27 +197,30 @@ function decideVerdict(state: NodeState, group: GroupState, probe: Probe): Verdi
   }
 }
 
-/** No configuration names it any more, and it goes on all the same: under another name, or as it is. */
+/** Returns whether a group that is no longer configured may keep running, as it is or under a new name. */
 const survivesRemoval = (state: NodeState, group: GroupState): boolean =>
   state.options.crm?.keepsRemoved === true || state.options.awaitsCib === true || isBeingRenamed(state, group);
 
-/** New to a cluster of which this node is all there is: the gate knows whether that is certain. */
+/**
+ * Returns whether the group was added or renamed by the configuration, and the gate is certain that the peer does not
+ * run it.
+ */
 function mayKeepAddedGroup(state: NodeState, group: GroupState): boolean {
   return group.isNew === false && evidenceForFound(factsFor(state, group), true).ok;
 }
 
 function verdictFromPeerReport(state: NodeState, group: GroupState, probe: Probe): Verdict {
   const peerStatement = peerStatementOf(state, group) ?? peerHoldOfSameResource(state, group);
-  // In crm mode it has not read of it yet.
+  // The peer does not list the group. In crm mode it has not applied the configuration yet.
   if (peerStatement === undefined) return traitsOf(state).replicatesConfiguration ? 'wait' : 'release';
   if (peerStatement.probeResult === 'probing' || peerStatement.probeResult === 'nothing') return 'wait';
-  // It read what both have found before this node did, and has decided.
+  // The peer saw both probe results before this node did, and has already decided to stop it.
   if (peerStatement.probeResult !== undefined && peerStatement.ownership === 'stopping') return 'wait';
   if (peerStatement.probeResult !== undefined) {
     probe.keepsHere = winsTieBreak(state, group, probe, peerStatement.probeResult, peerStatement.owner);
     return probe.keepsHere ? 'wait' : 'release';
   }
-  // It lets go of what both had found.
+  // Both nodes found it, and the peer is still releasing it.
   if (probe.keepsHere && (peerStatement.ownership === 'unknown' || peerStatement.ownership === 'stopping'))
     return 'wait';
   // The peer does not monitor it, and probes it when it reads that it was found here (reprobe.ts).
@@ -214,7 +228,7 @@ function verdictFromPeerReport(state: NodeState, group: GroupState, probe: Probe
   return isHeld(peerStatement.ownership) ? 'release' : 'keep';
 }
 
-/** Both nodes found it running: the same answer on both. */
+/** Returns whether this node keeps a group that both nodes found running. Both reach the same answer. */
 function winsTieBreak(
   state: NodeState,
   group: GroupState,
@@ -228,7 +242,10 @@ function winsTieBreak(
   return effectiveOwner(group.configuration.owner, ownerByPeer) === state.options.self;
 }
 
-/** False: the gate does not permit it, or not yet. */
+/**
+ * Keeps the group, or stops it if it lacks a resource that it depends on. Returns false if the gate does not permit
+ * keeping it, or not yet.
+ */
 function tryKeep(state: NodeState, group: GroupState, probe: Probe): boolean {
   const evidence = evidenceForFound(
     factsFor(state, group, isHeartbeat3Peer(state) && isGivingAway(state, group)),
@@ -256,7 +273,10 @@ function tryKeep(state: NodeState, group: GroupState, probe: Probe): boolean {
 const isProbedAsUnmanaged = (state: NodeState, group: GroupState): boolean =>
   group.probe?.wasUnmanaged === true || isUnmanaged(state, group);
 
-/** A service that runs beside a file system that is not there must not go on when that is mounted over it (S10). */
+/**
+ * Returns a stopped service to the left of a running one. S10 (order): a service must not keep running while its file
+ * system is mounted under it.
+ */
 function findMissingDependency(
   { running }: Probe,
   resources: readonly ResourceConfiguration[],
@@ -266,11 +286,14 @@ function findMissingDependency(
   return resources.find((resource, index) => index < last && !running.includes(index) && !isAddress(resource));
 }
 
-/** S10. True: something rests on it, and ends first. */
+/**
+ * Marks the dependents of `base` for stopping, by S10 (order). Returns whether there are any, in which case `base` has
+ * to wait.
+ */
 function stopDependentsFirst(state: NodeState, base: GroupState): boolean {
   const { groups, options } = state;
   if (!traitsOf(state).hasStopOrder(state)) {
-    // Without a configuration only that is known.
+    // Without a stop order, the only known dependent is the Promoted role.
     const role = findHeldRole(state, base);
     if (role !== undefined) markForStop(state, role);
     return role !== undefined;
@@ -284,7 +307,10 @@ function stopDependentsFirst(state: NodeState, base: GroupState): boolean {
   return dependents.length > 0;
 }
 
-/** S10. Unmanaged resources have no turn in stop-order.ts, because most of them stay. Those that must yield keep their order here. */
+/**
+ * Returns whether an unmanaged resource has to wait for a dependent to stop, by S10 (order). stop-order.ts ignores
+ * unmanaged resources because most of them keep running, so those that must yield are ordered here.
+ */
 function waitsForDependent(state: NodeState, base: GroupState): boolean {
   if (!isProbedAsUnmanaged(state, base)) return false;
   const isAboutToStop = (group: GroupState): boolean =>
@@ -293,7 +319,7 @@ function waitsForDependent(state: NodeState, base: GroupState): boolean {
       : !group.probe.isReported || decideVerdict(state, group, group.probe) === 'release';
   const stopping = new Set<string>(state.groups.filter(isAboutToStop).map(({ key }) => key));
   const table = state.options.crm?.lettingGo;
-  // In a circle of orders, the first one waits for nothing.
+  // In a cycle of orders, the first resource waits for nothing.
   const earlier = inStopOrder(stopping, table);
   return heldStoppingBefore(base.key, stopping, table).some((key) => earlier.indexOf(key) < earlier.indexOf(base.key));
 }
@@ -322,20 +348,24 @@ function release(
 }
 
 /**
- * What ended by itself since it was found is stopped all the same: only that takes it off the host's record. In its turn, since a
- * status may be wrong.
+ * Ends a probe that found nothing running. If the agent host has the group in its inventory, the group is stopped
+ * anyway, because only a stop removes the entry. That stop keeps the stop order, since a status may be wrong.
  */
 function settleNothingFound(state: NodeState, group: GroupState, mayStop: boolean): void {
   const isRecorded = group.probe?.recorded === true && !isProbedAsUnmanaged(state, group);
   if (isRecorded && (stopDependentsFirst(state, group) || !mayStop)) return;
-  // The administrator may have restarted it by hand with the new parameters, so it is probed with those too (probeIfNew).
+  // The administrator may have restarted it manually with the new parameters, so it is probed with those too
+  // (`probeIfNew`).
   if (isProbedAsUnmanaged(state, group) && isOutdated(group)) group.isNew = true;
   endProbe(state, group);
   if (isRecorded) stopRoleFirst(state, group, stageOf(state) === 'leaving' ? 'offered' : 'stopped');
   else sendToGroup(state, group, { type: 'absent' });
 }
 
-/** The administrator, and first of all the host: a guardian lets go only of what it knows. */
+/**
+ * Reports what was found, first to the agent host, because the guardian stops only what is in its inventory, and then
+ * in the log.
+ */
 function reportFound(state: NodeState, group: GroupState, probe: Probe): void {
   probe.isReported = true;
   probe.recorded = true;
@@ -356,7 +386,7 @@ function requestStatus(state: NodeState, group: GroupState, indexes: Iterable<nu
   if (probe === undefined) return;
   for (const index of indexes) {
     const status = operationFor(state, group, index, 'status');
-    // An address that is here: does anybody else answer for it?
+    // For an address, `careful` also checks whether another machine answers for it.
     const operation: Operation = {
       ...status,
       ...(isAddress(status.resource) ? { careful: true } : {}),
@@ -369,8 +399,8 @@ function requestStatus(state: NodeState, group: GroupState, indexes: Iterable<nu
 }
 
 /**
- * An address counts as here unless its agent says that it is not. Many a script has no status worth the name: a service
- * counts only when it says that it runs, or that it is broken.
+ * Interprets a probe result. An address counts as running unless its agent says that it is not. Many scripts have no
+ * usable status, so a service counts as running only if its agent reports it running, or running but failed.
  */
 function countsAsRunning({ configuration, probe }: GroupState, index: number, result: OperationResult): boolean {
   const { outcome, exitCode } = result;
@@ -387,7 +417,7 @@ function countsAsRunning({ configuration, probe }: GroupState, index: number, re
 const hasAddress = ({ running }: Probe, resources: readonly ResourceConfiguration[]): boolean =>
   running.some((index) => isAddress(resources[index]!));
 
-/** So long a peer may take to be heard. */
+/** Returns how long a probed group waits for the peer's first report. */
 const peerWaitUs = ({ options }: NodeState): Microseconds => Math.min(options.deadtimeMs, options.initdeadMs) * usPerMs;
 
 const byNumber = (left: number, right: number): number => left - right;

@@ -1,18 +1,18 @@
 /**
- * haresources was read again: which resources belong to which group here from now on. What `wanted` says becomes true
- * step by step, by rules that look at levels and not at events:
+ * Applies a new configuration to the groups of this node, after a reload of haresources or a commit in crm mode.
+ * `reconfigure` stores it as each group's `wanted`. The rules in `settleResources` then move the active resource lists
+ * towards it, step by step:
  *
- * - A resource that haresources does not name any more is stopped; that needs nobody's permission. The same with a group.
- * - A resource that haresources names and that is not in force yet is *claimed*, and said to be so. It comes into force
- *   (and is started, where its group runs) when the peer does not have it in another group, by a report that answers
- *   ours: the peer has read the claim, and from then on claims no such thing itself. With the same lists on both nodes,
- *   or without a peer, there is nothing to wait for.
- * - A group of which no resource is in force is *pending*. It is not started, and it keeps its last list of resources.
- * - If both claim it for different groups, the group with the lower name goes first. If both run it in different groups
- *   (brought into force while they did not hear each other), the one with the higher name gives it up.
+ * - A resource or group that is no longer configured is stopped. That needs no permission.
+ * - A resource that is configured but not active yet is *reserved*, and reported as such (reservations.ts). It becomes
+ *   active, and is started if its group runs, once the peer has acknowledged the reservation and does not have it in
+ *   another group. If both nodes have the same lists, or there is no peer, there is nothing to wait for.
+ * - A group without any active resource is *pending*. It is not started, and it keeps its last list of resources.
+ * - If the nodes reserve a resource for different groups, the group with the lower name wins. If they run it in
+ *   different groups, which is possible after a partition, the group with the higher name gives it up.
  *
- * So nothing runs twice while only one of the two nodes has been reloaded, and what both files agree upon runs once both
- * have (docs/operate/change-configuration.md). Who starts the groups themselves is none of this file's business.
+ * So nothing runs twice while only one node has reloaded, and everything that both configurations agree on runs once
+ * both have. The managers decide where whole groups start.
  */
 
 import { isNonEmpty } from '../../base/non-empty.ts';
@@ -83,14 +83,14 @@ export function reconfigure(state: NodeState, settings: NodeSettings): void {
     state.waitMs = settings.initdeadMs;
     arm(state.timers, 'wait', waitsUntilUs(state));
   }
-  // Said at once, also where nothing of the report has changed: the deadtime, the digest.
+  // Publish at once even if the report is unchanged, because the deadtime or the configuration digest may have changed.
   state.published.ack = -1;
 }
 
-/** The rules. Called after every event. */
+/** Applies the rules above. This runs in every round of the node machine's rules. */
 export function settleResources(state: NodeState): void {
   const stage = stageOf(state);
-  // Without a configuration nothing says that what runs is to stop.
+  // Before the first CIB has arrived, no resource counts as removed.
   if ((stage !== 'member' && stage !== 'joining') || state.options.awaitsCib === true) return;
   settleRemoved(state);
   let context: ListContext | undefined;
@@ -106,7 +106,7 @@ export function settleResources(state: NodeState): void {
     settleLeftOut(state, group);
     if (group.leftOut !== leftOut || !isContextStillValid(group, ownership, before)) context = undefined;
   }
-  // What is offered under its former name is there until the other node has read the offer.
+  // An offered group stays listed under its former name until the peer has acknowledged the offer.
   const isOnOffer = ({ ownership }: GroupState): boolean =>
     ownership === 'offered' && traitsOf(state).regroupsResources;
   const stays = (group: GroupState): boolean =>
@@ -120,8 +120,8 @@ export function settleResources(state: NodeState): void {
 }
 
 /**
- * What was claimed may have come into force since, and be looked for: neither the other node nor another group here learns anything
- * from that.
+ * Returns whether the cached `ListContext` survives a change of this group. It does if the group only activated its
+ * reservations and perhaps began a probe, which changes nothing for the peer or for other groups.
  */
 function isContextStillValid(
   group: GroupState,
@@ -133,7 +133,10 @@ function isContextStillValid(
   return before.every((resource) => findActive(group, resource) !== undefined);
 }
 
-/** The group may start if it waits for no claimed resource, and no earlier failure delays the start. */
+/**
+ * Returns whether the group may start: it is configured, waits for no reserved resource, and no earlier failure delays
+ * the start.
+ */
 export function isReadyToStart(state: NodeState, group: GroupState): boolean {
   if (group.wanted === undefined || group.isPending || isAgentNameInUse(state, group)) return false;
   if (!isListSettled(group) && reservationsOf(createListContext(state), group).length > 0) return false;
@@ -162,7 +165,7 @@ function applyGroups(state: NodeState, configured: readonly GroupConfiguration[]
     group.wanted = configuration;
     group.isPending = true;
     if (traitsOf(state).probesAddedGroups) group.isNew = true;
-    // It may have been offered before it was forgotten: the other node must have read that this is over.
+    // An earlier group of this name may have been offered, so the peer must acknowledge that the offer is over.
     else group.withdrawnAtVersion = unpublished;
     state.groups.push(group);
   }
@@ -170,7 +173,7 @@ function applyGroups(state: NodeState, configured: readonly GroupConfiguration[]
   applyDeferredFailedStops(state);
 }
 
-/** Nothing of it runs here, and nobody needs to know of it any more. */
+/** Removes the timer and alarms of a group that is being dropped. Returns false, for use in a filter. */
 function dropGroup(state: NodeState, group: GroupState): false {
   disarm(state.timers, `retry ${group.configuration.key}`);
   for (const name of [...state.alarms.keys()])
@@ -180,7 +183,7 @@ function dropGroup(state: NodeState, group: GroupState): false {
 
 function settleList(context: ListContext, group: GroupState, wanted: GroupConfiguration): void {
   const { state } = context;
-  // When it may stop, and what stops before it, is for the planner to say.
+  // The scheduler decides when the resource restarts, and what stops before it.
   if (traitsOf(state).restartsOnChangedParameters && mayRunHere(group) && isOutdated(group)) {
     const isManaged = group.unmanaged === undefined && !isUnmanaged(state, group);
     if (group.ownership === 'running' && isManaged) reloadParameters(state, group, wanted);
@@ -203,14 +206,14 @@ function settleList(context: ListContext, group: GroupState, wanted: GroupConfig
     if (complete) probeIfNew(state, group);
     return;
   }
-  // Somebody works on it with his own hands.
+  // Only a running, idle group is changed in place, and not while an administrator has unmanaged it.
   if (ownership !== 'running' || group.inFlight !== undefined || group.unmanaged !== undefined) return;
   if (!isNonEmpty(resources)) return stopWholeGroup(state, group);
   const plan = planChange(group.configuration.resources, resources);
   if (plan === undefined) {
     const reordered = !hasSameItems(group.configuration.resources, resources);
     setResources(group, resources);
-    // All of it is in force already, in other words perhaps: nothing is left to be settled.
+    // Every resource is active already, perhaps in another spelling, so the list counts as settled.
     if (resources.length === wanted.resources.length) group.wanted = { ...wanted, resources };
     if (reordered) sendListToHost(state, group);
     return;
@@ -225,7 +228,7 @@ function settleList(context: ListContext, group: GroupState, wanted: GroupConfig
   sendListToHost(state, group);
 }
 
-/** No resource of a running group may stay in it: the group stops as a whole, and is pending afterwards. */
+/** Stops a running group in which no resource may stay. The group is pending afterwards. */
 function stopWholeGroup(state: NodeState, group: GroupState): void {
   if (!state.hostReady || (isHandingOver(state) && isInHandover(state, group.key))) return;
   const { resources } = group.configuration;
@@ -234,8 +237,9 @@ function stopWholeGroup(state: NodeState, group: GroupState): void {
 }
 
 /**
- * What the group is to consist of now. S10: behind a resource that may not be started here nothing is started, and no
- * service goes on that would have to be started again because that resource goes. What runs already goes on.
+ * Returns the resources that the group may consist of now. By S10 (order), nothing is started after a resource that is
+ * not permitted here. A running resource after such a gap keeps running, unless it is a service and the gap is a
+ * running service that has to go.
  */
 function permittedResources(
   context: ListContext,
@@ -258,7 +262,7 @@ function permittedResources(
   return permitted;
 }
 
-/** What goes on running to the left of the first start, as indexes in the list that is in force. */
+/** Returns the resources that keep running to the left of the plan's first start, as indexes into the active list. */
 function runningBeforeFirstStart({ configuration }: GroupState, { merged, starts, stops }: ChangePlan): number[] {
   const [firstStart = 0] = starts;
   const before = merged.filter((_, at) => at < firstStart && !stops.includes(at));
@@ -276,14 +280,14 @@ function isPermitted(context: ListContext, group: GroupState, resource: Resource
   );
 }
 
-/** While the group is not held the lists of both nodes are compared anew: what it consists of is only a wish. */
+/** A group that is not held has no claim to its resources, so they are compared with the peer's lists again. */
 function isActiveAndHeld(group: GroupState, resource: ResourceConfiguration): boolean {
   return isHeld(group.ownership) && findActive(group, resource) !== undefined;
 }
 
 /**
- * Both run it, in different groups: only after a time in which they did not hear each other. In crm mode that is the same thing with two
- * names, and settled like any other split.
+ * Returns whether both nodes run the resource in different groups, and ours has the higher name. That can happen only
+ * after a partition. In crm mode it is one resource with two names, and split-brain.ts resolves it.
  */
 function mustYieldResource(state: NodeState, group: GroupState, resource: ResourceConfiguration): boolean {
   if (!state.peer.fresh || !traitsOf(state).regroupsResources) return false;
@@ -297,7 +301,10 @@ function mustYieldResource(state: NodeState, group: GroupState, resource: Resour
   return compareText(otherGroup.key, group.configuration.key) < 0;
 }
 
-/** The peer's lists and ours are not the same: then they are looked at again and again. */
+/**
+ * Returns whether the peer's resource lists differ from ours. While they do, every group's list is checked in every
+ * round.
+ */
 function listsDifferFromPeer({ peer, published }: NodeState): boolean {
   return peer.presence === 'up' && peer.report?.lists !== undefined && peer.report.lists !== published.listsDigest;
 }

@@ -1,6 +1,6 @@
 /**
- * Crm mode: the configuration has other parameters for what runs. The agent is asked first to take them in while it runs
- * (`reload-agent`); only what it cannot take in is a reason to restart, and when that may be is for the planner to say.
+ * Applies changed parameters to a running resource in crm mode. The agent is first asked to reload them
+ * (`reload-agent`). If it cannot, the resource is reported as outdated, and the scheduler decides when to restart it.
  */
 import type { GroupConfiguration } from '../../config/configuration.ts';
 import type { OperationResult } from '../agents.ts';
@@ -11,18 +11,21 @@ import { operationFor, postponeChecks } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
 import { hasAgentNameConflict } from './renaming/identity.ts';
 
-/** It runs with parameters that are not those of the configuration, and its agent does not take in the new ones. */
+/**
+ * Returns whether a running resource can only be updated by a restart: its agent has not reloaded the new parameters,
+ * or its name is needed for another resource.
+ */
 export function needsRestart(state: NodeState, group: GroupState): boolean {
   if (group.ownership !== 'running') return false;
   if (hasAgentNameConflict(state, group)) return true;
   if (!isOutdated(group)) return false;
   const { roleOf } = group.configuration;
-  // One call is for an instance and its role.
+  // One reload applies to both an instance and its role.
   const instance = roleOf === undefined ? group : findGroup(state, roleOf);
   return instance === undefined || !(mayStillReload(instance) || (instance !== group && !isOutdated(instance)));
 }
 
-/** Its agent has not answered yet. */
+/** Returns whether a reload is in flight. */
 export const isReloading = ({ newParameters, ownership }: GroupState): boolean =>
   ownership === 'running' && newParameters?.operation !== undefined;
 
@@ -34,7 +37,10 @@ function mayStillReload({ configuration, wanted, newParameters, ownership }: Gro
   return !wasTried || newParameters.operation !== undefined;
 }
 
-/** Of a group that runs and is outdated. */
+/**
+ * Asks the agent of a running, outdated group to reload, once for each set of parameters. A role takes them over when
+ * its instance has.
+ */
 export function reloadParameters(state: NodeState, group: GroupState, { resources }: GroupConfiguration): void {
   if (group.inFlight !== undefined || !state.hostReady) return;
   const { roleOf } = group.configuration;
@@ -50,13 +56,13 @@ export function reloadParameters(state: NodeState, group: GroupState, { resource
   state.effects.push({ type: 'operation', operation });
 }
 
-/** False: it was the answer to something else. */
+/** Applies the result of a reload. Returns false if the operation was not a reload. */
 export function handleReloadResult(state: NodeState, { id, outcome }: OperationResult): boolean {
   const group = state.groups.find(({ newParameters }) => newParameters?.operation === id);
   if (group?.newParameters === undefined) return false;
   const { resources } = group.newParameters;
   group.newParameters = { resources };
-  // Whatever stops it meanwhile was asked for with the former ones.
+  // A stop that began meanwhile was issued with the former parameters, so they are kept.
   if (outcome !== 'done' || group.ownership !== 'running' || group.inFlight !== undefined) return true;
   setResources(group, resources);
   const fields = { group: group.key };

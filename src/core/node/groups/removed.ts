@@ -1,6 +1,7 @@
 /**
- * What the configuration does not name any more is stopped; that needs nobody's permission. In crm mode what rests on it by the
- * configuration that named both goes first, on whichever node it is.
+ * Stops the groups that are no longer configured, which needs no permission from the peer. reconfigure.ts calls this in
+ * every round of the rules. A group that only changes its name is not stopped (renaming/). In crm mode, removed
+ * resources stop in the order of the last configuration that named them, across both nodes.
  */
 
 import type { StopOrderTable } from '../../config/resources/stop-order.ts';
@@ -28,7 +29,10 @@ export function settleRemoved(state: NodeState): void {
 const canStop = ({ ownership, unmanaged }: GroupState): boolean =>
   isHeld(ownership) && ownership !== 'stopFailed' && unmanaged === undefined;
 
-/** It has not read that they are gone, or is stopping them. */
+/**
+ * Returns the removed resources that the peer still holds, because it has not applied the configuration yet or is
+ * stopping them.
+ */
 function removedAtPeer(state: NodeState): string[] {
   const { peer, groups } = state;
   if (!traitsOf(state).hasStopOrder(state) || peer.presence !== 'up' || !peer.fresh) return [];
@@ -41,16 +45,19 @@ function removedAtPeer(state: NodeState): string[] {
 function stopRemoved(state: NodeState, group: GroupState): void {
   const ownership = group.ownership;
   if ((ownership !== 'running' && ownership !== 'starting') || group.unmanaged !== undefined) return;
-  // Once all of it runs, and there is a host to tell, it goes on under its new name.
+  // It takes its new name once it has started completely and an agent host is available.
   if (isBeingRenamed(state, group)) return;
-  // What was sent here while it ran is refused until the other node has read that.
+  // A resource that was migrating here is refused (`startFailed`) until the peer has read that.
   stopRoleFirst(state, group, group.isArriving === true ? 'failed' : 'stopped');
   if (group.ownership === ownership) return;
   const fields = { group: group.configuration.key };
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-removed', fields } });
 }
 
-/** A daemon before this one may have been killed while it stopped something, and its host knows in which order. */
+/**
+ * At boot, takes over the stop order that the agent host has from the previous daemon, which may have been killed while
+ * it was stopping resources.
+ */
 export function adoptStopOrder(state: NodeState, former: StopOrderTable | undefined): void {
   if (former === undefined) return;
   state.formerOrder = former;

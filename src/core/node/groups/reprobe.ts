@@ -1,6 +1,7 @@
 /**
- * Probes unmanaged resources again, because the administrator may have stopped, started or moved them by hand. While a probe is
- * open the resource counts as held (`u`); probe.ts decides what follows, and calls no agent action except the probe.
+ * Probes unmanaged resources again in crm mode, because the administrator may have stopped, started or moved them
+ * manually. While a probe is open the resource is `unknown`, which counts as held. probe.ts decides what follows, and
+ * calls no agent action except the probe.
  */
 import { type CrmConfiguration, isUnmanagedIn } from '../../config/crm-configuration.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
@@ -23,19 +24,21 @@ export function reprobe(state: NodeState, group: GroupState): void {
   startProbe(state, group, entries, true);
 }
 
-/** Called after a new configuration: each resource that it manages again is probed before the scheduler may act on it. */
+/**
+ * Called after a new configuration. Each resource that it manages again is probed before the scheduler may act on it.
+ */
 export function reprobeManagedAgain(state: NodeState, before: CrmConfiguration | undefined): void {
   if (before === undefined) return;
   for (const group of state.groups) {
     if (group.wanted === undefined || group.unmanaged !== undefined) continue;
     if (!isUnmanagedIn(before, group.key) || isUnmanaged(state, group)) continue;
-    // Without the peer the gate might not give the resource back, so only its monitor is asked.
+    // Without the peer the gate might not give the resource back after a probe, so only its monitor runs.
     if (group.ownership === 'running' && state.peer.presence !== 'up') checkAllNow(state, group);
     else reprobe(state, group);
   }
 }
 
-/** The peer has found a resource that is unmanaged and not monitored here. It may have been moved there by hand. */
+/** Probes a running unmanaged resource that the peer has found too, since it may have been moved there manually. */
 export function reprobeFoundByPeer(state: NodeState, group: GroupState): void {
   if (group.ownership !== 'running' || group.isShared || state.peer.presence !== 'up' || !state.peer.fresh) return;
   const theirs = peerStatementOf(state, group);

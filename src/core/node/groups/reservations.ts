@@ -1,8 +1,11 @@
 /**
- * What this node claims: resources that haresources names and that are not in force here yet. Whether anything speaks against a
- * claim, whether the peer has read it, and what is said of all that (reconfigure.ts has the rules).
+ * Reserves resources that the configuration adds to a group, so that the two nodes never run one resource in different
+ * groups while their configurations differ. A reserved resource is configured but not active yet, and is reported as
+ * such to the peer. This file decides whether anything blocks a reservation and whether the peer has acknowledged it,
+ * and builds the resource lists of the report. reconfigure.ts has the rules that use this.
  *
- * There may be hundreds of groups, and this is asked for in every step: what holds for all of them is a `Look`, found out once.
+ * These questions are asked in every step, possibly for hundreds of groups, so a `ListContext` caches what applies to
+ * all of them.
  */
 
 import { derived } from '../../base/derived.ts';
@@ -23,10 +26,10 @@ import {
   toReportedResources,
 } from './resource-lists.ts';
 
-/** Good until the list or the letter of a group changes. */
+/** Facts about all groups, valid until the resource list or the ownership state of any group changes. */
 export interface ListContext {
   readonly state: NodeState;
-  /** Groups here that are about to lose a resource, and have not yet, by its id. */
+  /** By resource ID, the groups here that still hold the resource but are about to lose it. */
   readonly leaving: ReadonlyMap<string, readonly GroupState[]>;
   isAcknowledged?: boolean;
 }
@@ -43,14 +46,17 @@ export function createListContext(state: NodeState): ListContext {
   return { state, leaving };
 }
 
-/** What this node says of its groups, in their order; `undefined` for the lists themselves where the digest says it all. */
+/**
+ * Returns the digest and the resource lists for the report, in the order of the groups. `lists` is `undefined` if the
+ * peer needs only the digest.
+ */
 export function reportedLists(state: NodeState): {
   readonly digest: string;
   readonly lists: readonly (readonly ReportedResource[])[] | undefined;
 } {
   const peerDigest = state.peer.presence === 'up' ? state.peer.report?.lists : undefined;
   const settled = state.groups.every(isListSettled);
-  // Asked for in every step, and hardly ever another answer.
+  // This runs in every step and the answer rarely changes, so the digest is cached.
   const known = settled ? knownDigest(state) : undefined;
   const peerNeedsNoLists = peerDigest === undefined && !peerMayBeListening(state);
   if (known !== undefined)
@@ -67,11 +73,14 @@ export function reportedLists(state: NodeState): {
   );
   const present = state.groups.map(({ configuration }) => configuration.resources);
   state.listsMemo = settled ? { present, digest } : undefined;
-  // As long as something is not in force the other node goes by where it is, also where both say the same.
+  // While any resource is not active yet, the peer needs the lists to see where it is, even if both digests are equal.
   return { digest, lists: peerNeedsNoLists || (settled && peerDigest === digest) ? undefined : reported };
 }
 
-/** A peer that is not heard may hear us all the same, and know what runs here by another name: it has to give way (split-brain.ts). */
+/**
+ * A peer that we do not receive may still receive us, and may know a resource that runs here by another name. It needs
+ * our lists to see that it has to yield (split-brain.ts).
+ */
 const peerMayBeListening = (state: NodeState): boolean =>
   traitsOf(state).renamesRunningResources && state.peer.presence !== 'up';
 
@@ -80,7 +89,7 @@ const activeLists = derived(
     present.map((resources) => toReportedResources(resources, [])),
 );
 
-/** Of these very lists, if they are those of the last time. */
+/** Returns the cached digest if every group still has the very list object that it was computed from. */
 function knownDigest({ groups, listsMemo }: NodeState): string | undefined {
   if (listsMemo === undefined || listsMemo.present.length !== groups.length) return undefined;
   for (let at = 0; at < groups.length; at++)
@@ -88,7 +97,10 @@ function knownDigest({ groups, listsMemo }: NodeState): string | undefined {
   return listsMemo.digest;
 }
 
-/** Named by haresources, not in force, and nothing known that speaks against it or against what stands before it. */
+/**
+ * Returns the resources that the group reserves: those that are configured but not active, up to the first one that is
+ * blocked.
+ */
 export function reservationsOf(context: ListContext, group: GroupState): ResourceConfiguration[] {
   const { wanted } = group;
   if (wanted === undefined || isListSettled(group)) return [];
@@ -102,7 +114,10 @@ export function reservationsOf(context: ListContext, group: GroupState): Resourc
   return firstBlocked < 0 ? missing : missing.slice(0, firstBlocked);
 }
 
-/** The peer has it in another group. Of two claims the group with the lower name goes first. */
+/**
+ * Returns whether the peer has the resource in another group. If both nodes only reserve it, the group with the lower
+ * name wins.
+ */
 export function isBlockedByPeer(state: NodeState, group: GroupState, resource: ResourceConfiguration): boolean {
   const place = otherGroupAtPeer(state, group, resource);
   if (place === undefined) return false;
@@ -114,7 +129,7 @@ export function otherGroupAtPeer(
   group: GroupState,
   resource: ResourceConfiguration,
 ): ReturnType<typeof firstPlaceAtPeer> {
-  // What may run on both nodes may be called otherwise on the other one as well.
+  // A resource that may run on both nodes is no conflict, even if the peer has it under another name.
   if (state.peer.presence !== 'up' || (traitsOf(state).renamesRunningResources && group.isShared)) return undefined;
   return firstPlaceAtPeer(state, group.configuration.key, resourceId(resource));
 }
@@ -123,10 +138,13 @@ export function isStillInOtherGroup(context: ListContext, group: GroupState, res
   return groupsReleasing(context, group, resource).length > 0;
 }
 
-/** It will not lose it before somebody comes: the rest of the new group does not wait for that. */
+/**
+ * Such a group keeps its resources until an administrator intervenes, so the rest of the new group does not wait for
+ * it.
+ */
 const cannotRelease = (group: GroupState): boolean => group.ownership === 'stopFailed' || group.unmanaged !== undefined;
 
-/** Other groups here that are about to lose it, and have not yet. */
+/** Returns the other groups on this node that still hold the resource but are about to lose it. */
 function groupsReleasing(
   { state, leaving }: ListContext,
   group: GroupState,
@@ -137,14 +155,18 @@ function groupsReleasing(
   return releasing.filter((other) => other !== group && !areIdenticalResources(state, id, group.key, other.key));
 }
 
-/** The peer has read what we claim, and its lists are known; or there is no peer that has any. */
+/**
+ * Returns whether the peer has acknowledged our reservations and its own lists are known, or there is no peer that
+ * could object.
+ */
 export function areReservationsAcknowledged(context: ListContext): boolean {
   context.isAcknowledged ??= peerHasAcknowledged(context.state);
   return context.isAcknowledged;
 }
 
 function peerHasAcknowledged(state: NodeState): boolean {
-  // S8: with fencing a peer that is gone may have it until it is proven to be off.
+  // S8 (only confirmed fencing counts): with fencing, an absent peer may hold the resource until it is confirmed to be
+  // off.
   const { presence } = state.peer;
   const isGone = presence === 'silent' || presence === 'never';
   if (isGone && needsProof(state) && state.fencing.proof === undefined && !guardianHasStoppedAll(state)) return false;
@@ -152,7 +174,7 @@ function peerHasAcknowledged(state: NodeState): boolean {
   if (peer.presence !== 'up') return true;
   if (!peer.fresh || peer.report === undefined) return peer.product === 'heartbeat';
   const { lists: peerDigest, ack, groups } = peer.report;
-  // A node that says nothing of its lists is none of ours, or an older one.
+  // A peer that reports no lists is not Pairbeat, or is an older release.
   if (peerDigest === undefined) return true;
   const { digest } = reportedLists(state);
   if (peerDigest === digest) return true;
@@ -160,7 +182,10 @@ function peerHasAcknowledged(state: NodeState): boolean {
   return known && digest === state.published.listsDigest && ack >= state.published.listsVersion;
 }
 
-/** Whether the peer has something by another name can be told: in crm mode, once it is known what its groups consist of. */
+/**
+ * Returns whether we know what the peer's groups consist of, which shows whether it holds a resource under another
+ * name. In a mode that does not rename running resources, this is always true.
+ */
 export function knowsPeerLists(state: NodeState): boolean {
   const { report } = state.peer;
   if (!traitsOf(state).renamesRunningResources || report?.lists === undefined) return true;

@@ -1,10 +1,9 @@
 /**
- * Which resources the groups of each node consist of, as the nodes tell each other. As long as both have the same lists,
- * a short digest says so; once they differ, or are not in force, the lists themselves go with the report, each resource as
- * a short word.
+ * Identifies resources independently of their group, so that the nodes can compare which resources each group consists
+ * of. While both nodes have the same lists, the report carries only a digest of them. While they differ, or some
+ * resource is not active yet, it carries the lists too, with each resource as a short ID.
  *
- * A resource that is only claimed (haresources names it, but it is not in force here yet) is told apart from one that is
- * in force: see reconfigure.ts for what that is good for.
+ * A list distinguishes active resources from reserved ones, which are configured but not active yet (reservations.ts).
  */
 
 import type { GroupConfiguration, ResourceConfiguration } from '../../config/configuration.ts';
@@ -14,7 +13,7 @@ import type { NodeState } from '../state.ts';
 import { isAddress } from './addresses.ts';
 import { findGroup } from './find-group.ts';
 
-/** Eight hexadecimal digits. What answers for one address is one thing, whatever its mask or device. */
+/** Returns the ID of a resource as eight hexadecimal digits. An address has the same ID whatever its mask or device. */
 export function resourceId(resource: ResourceConfiguration): string {
   const known = ids.get(resource);
   if (known !== undefined) return known;
@@ -33,20 +32,23 @@ export function resourceId(resource: ResourceConfiguration): string {
 export const isSameButForName = (left: ResourceConfiguration, right: ResourceConfiguration): boolean =>
   left.kind === right.kind && left.type === right.type && textOfCall(left) === textOfCall(right);
 
-/** Nothing but names differs, and there is something. */
+/** Returns whether two lists are not empty, and differ in nothing but the names of the resources. */
 export const isSameList = (left: readonly ResourceConfiguration[], right: readonly ResourceConfiguration[]): boolean =>
   left.length > 0 && left.length === right.length && left.every((first, at) => isSameButForName(first, right[at]!));
 
 const textOfCall = (resource: ResourceConfiguration): string =>
   JSON.stringify(resource.kind === 'call' ? argumentsWithoutName(resource) : resource.args);
 
-/** In crm mode one with another name and the same parameters is the same thing. */
+/**
+ * Returns the arguments of a crm resource without the part that depends on its name, so that a renamed resource keeps
+ * its ID.
+ */
 const argumentsWithoutName = ({ args: [call = '', ...others] }: ResourceConfiguration): string[] => [
   call.replace(/\..*$/, ''),
   ...others,
 ];
 
-/** What this node says of a group. */
+/** Returns a group's resource list as the report carries it. */
 export function toReportedResources(
   active: readonly ResourceConfiguration[],
   reservations: readonly ResourceConfiguration[],
@@ -57,7 +59,9 @@ export function toReportedResources(
   ];
 }
 
-/** Equal on two nodes that have the same groups of the same resources, claimed or in force. */
+/**
+ * Returns a digest that is equal on two nodes with the same groups of the same resources, whether reserved or active.
+ */
 export function digestOfLists(groups: readonly { key: string; resources: readonly ReportedResource[] }[]): string {
   const text = groups
     .map(
@@ -72,7 +76,10 @@ export function digestOfLists(groups: readonly { key: string; resources: readonl
   return fingerprint(text, 0x811c9dc5) + fingerprint(text, 0x01234567);
 }
 
-/** Where the peer has a resource, other than in the group of that name. */
+/**
+ * Returns the peer's groups other than `key` that contain the resource. Groups that our configuration also gives an
+ * identical resource are left out.
+ */
 export function placesAtPeer(state: NodeState, key: string, id: string): readonly Place[] {
   const { report } = state.peer;
   const places = report === undefined ? undefined : placesIn(report).get(id);
@@ -94,7 +101,10 @@ interface Place {
   readonly ownership: OwnershipState;
 }
 
-/** The groups of a report by what they consist of. Asked for each resource of each group. */
+/**
+ * Returns the groups of a report by resource ID. The result is cached, because it is needed for each resource of each
+ * group.
+ */
 function placesIn(report: Report): ReadonlyMap<string, readonly Place[]> {
   const known = placesOf.get(report);
   if (known !== undefined) return known;
@@ -113,8 +123,8 @@ function placesIn(report: Report): ReadonlyMap<string, readonly Place[]> {
 const placesOf = new WeakMap<Report, ReadonlyMap<string, readonly Place[]>>();
 
 /**
- * Notes which groups have the same resource by this configuration. If a later one changes it in one of them, it has not moved to the
- * other, although nothing but the name tells the two apart.
+ * Records which groups have identical resources in this configuration. If a later configuration changes the resource in
+ * one of them, it has not moved to the other, although only the group's name tells the two apart.
  */
 export function recordIdenticalResources(state: NodeState, configured: readonly GroupConfiguration[]): void {
   const holders = new Map<string, Set<string>>();
@@ -122,7 +132,8 @@ export function recordIdenticalResources(state: NodeState, configured: readonly 
     for (const id of resources.map(resourceId)) holders.set(id, (holders.get(id) ?? new Set()).add(key));
   for (const [id, { size }] of holders) if (size < 2) holders.delete(id);
   if (holders.size === 0) return;
-  // What is not managed goes on with former parameters through any number of commits that are about something else.
+  // A repeated entry is stored once, because an unmanaged resource keeps its former parameters through any number of
+  // unrelated commits.
   const others = (state.twins ?? []).filter((known) => textOfHolders(known) !== textOfHolders(holders));
   state.twins = [...others, holders].slice(-configurationsKept);
 }
@@ -137,18 +148,21 @@ export const areIdenticalResources = (
   other: string,
 ): boolean => history.some((holders) => holders.get(id)?.has(first) === true && holders.get(id)?.has(other) === true);
 
-/** Our haresources has it in that group too: two groups with the same service are the administrator's wish. */
+/**
+ * Returns whether our configuration has the resource in that group too. Two groups with the same service are then
+ * intended.
+ */
 function isConfiguredIn(state: NodeState, key: string, id: string): boolean {
   const group = findGroup(state, key);
   return group?.wanted?.resources.some((resource) => resourceId(resource) === id) === true;
 }
 
-/** Different ones. By then both nodes have gone on from an earlier one. */
+/** The number of different configurations that are remembered. By then both nodes have moved on from an earlier one. */
 const configurationsKept = 8;
 
 const ids = new WeakMap<ResourceConfiguration, string>();
 
-/** FNV-1a. Against accidents, not against an enemy: the report is signed. */
+/** Returns an FNV-1a hash. It guards against accidents only, which is enough because the report is signed. */
 function fingerprint(text: string, seed: number): string {
   let hash = seed;
   for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);

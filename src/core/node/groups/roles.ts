@@ -1,7 +1,8 @@
 /**
- * The Promoted role of an instance is a group beside that of the instance: started is promoted, stopped is demoted. So it has
- * letters, offers and evidence of its own, and there is never more than one. What the two have to do with each other is here:
- * the role is taken up while the instance runs, and given up before it stops.
+ * Links an instance of a promotable clone to its Promoted role. The role is a group of its own, whose `roleOf` names
+ * the instance: starting it promotes, and stopping it demotes. So the role has its own ownership state, offers and
+ * evidence, and the ownership gate ensures that only one node has it. The rules here ensure that a role starts only
+ * while its instance runs, and stops before the instance does.
  */
 
 import { isHeld } from '../ownership/ownership-state.ts';
@@ -20,8 +21,8 @@ export const findHeldRole = ({ groups }: NodeState, { key }: GroupState): GroupS
   );
 
 /**
- * For rules that come back as long as there is something to stop: first the role, and the instance once that is given up. One that
- * cannot be demoted is stopped as it is.
+ * Stops the group's role if it holds one, and otherwise the group. The caller must repeat this in later rounds until
+ * the instance has stopped. An instance whose demotion has failed is stopped as it is.
  */
 export function stopRoleFirst(state: NodeState, group: GroupState, after: AfterStop): void {
   const role = findHeldRole(state, group);
@@ -29,7 +30,10 @@ export function stopRoleFirst(state: NodeState, group: GroupState, after: AfterS
   else if (role.ownership === 'running') stopGroup(state, role, 'stopped');
 }
 
-/** Not a role, or the instance that is to have it runs, and nobody works on that by hand (S21). */
+/**
+ * Returns whether the group is not a role, or its instance runs and is not under `pairbeat unmanage` (S21, unmanaged
+ * means untouched).
+ */
 export function hasItsInstance({ groups }: NodeState, { configuration: { roleOf } }: GroupState): boolean {
   return (
     roleOf === undefined ||
@@ -37,13 +41,13 @@ export function hasItsInstance({ groups }: NodeState, { configuration: { roleOf 
   );
 }
 
-/** As it should be, or degraded. */
+/** The OCF exit codes for a running and for a promoted instance, each healthy or degraded. */
 const runningCodes: readonly (number | undefined)[] = [0, 190];
 const promotedCodes: readonly (number | undefined)[] = [8, 191];
 
 /**
- * What the status of an instance tells of its role. A managed one that was promoted by hand is demoted. Returns the role that it
- * should have and does not, where nobody asks for that by itself.
+ * Checks the role of an instance against the exit code of its monitor. A managed instance that was promoted manually is
+ * demoted. Returns the role if the instance has lost it and the role has no monitor of its own that would notice.
  */
 export function checkRoleFromExitCode(
   state: NodeState,
@@ -61,7 +65,10 @@ export function checkRoleFromExitCode(
   return role.ownership === 'running' && !isWatched ? role : undefined;
 }
 
-/** With the instance stopped nothing is promoted any more, whatever became of the demotion: the agent is asked once more. */
+/**
+ * Retries a failed demotion once the instance has stopped. Nothing is promoted any more by then, so the agent can
+ * confirm it.
+ */
 export function settleRole(state: NodeState, group: GroupState): void {
   const { roleOf } = group.configuration;
   if (roleOf === undefined || group.ownership !== 'stopFailed' || group.inFlight !== undefined || !state.hostReady)

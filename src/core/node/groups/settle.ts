@@ -1,4 +1,8 @@
-/** What becomes of each group, whoever manages it: what may run unasked for is stopped, what was taken on silence is agreed about. */
+/**
+ * The rules that apply to every group in both modes, which the node machine runs in each round of a step (step.ts). A
+ * group that may run without permission is stopped, probes and migrations advance, and the flag of an unfenced takeover
+ * is cleared once the peer agrees. The file also handles the peer's disappearance and return.
+ */
 
 import type { Manager } from '../manager.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
@@ -17,7 +21,7 @@ import { settleRole, stopRoleFirst } from './roles.ts';
 import { competingPeerStatement, peerHasAcknowledgedHold } from './split-brain.ts';
 import { stopDependents, waitingToStop } from './stop-order.ts';
 
-/** Called in every round of the rules. */
+/** Applies the shared rules, and then the manager's rule, to each group. */
 export function settleGroups(state: NodeState, manager: Manager): void {
   stopDependents(state);
   const waiting = waitingToStop(state);
@@ -43,7 +47,7 @@ export function settleGroups(state: NodeState, manager: Manager): void {
   }
 }
 
-/** Both nodes agree again that only we hold it, and the peer has read that we do: it is ours like any other from now on. */
+/** Clears `takenUnfenced` once the peer has acknowledged that we hold the group, and does not hold it itself. */
 function settleTakenUnfenced(state: NodeState, group: GroupState): void {
   const { peer } = state;
   if (peer.presence !== 'up' || !peer.fresh || peer.notReceivingSinceUs !== undefined) return;
@@ -53,7 +57,10 @@ function settleTakenUnfenced(state: NodeState, group: GroupState): void {
     group.takenUnfenced = false;
 }
 
-/** The peer is heard again. What was taken on silence is not announced: the other side may be its rightful keeper. */
+/**
+ * Announces our addresses when the peer is received again. Groups taken over without fencing are skipped, because the
+ * peer may be the one that keeps them.
+ */
 export function announceAfterReconnect(state: NodeState): void {
   announceAddresses(
     state,
@@ -61,11 +68,15 @@ export function announceAfterReconnect(state: NodeState): void {
   );
 }
 
-/** It has left or fallen silent. A node that failed to start a group tries once more when it is the only one left. */
+/**
+ * Called when the peer has left or fallen silent. A node that failed to start a group tries once more, now that it is
+ * the only one left.
+ */
 export function handlePeerGone(state: NodeState): void {
   const withRole = new Set(state.groups.map(({ configuration }) => configuration.roleOf));
   for (const group of state.groups) {
-    // The monitor of a database says whether it may take the place of the lost one: nobody waits for its next turn.
+    // The monitor of a promotable instance sets its promotion score, so it runs at once instead of at its next
+    // interval.
     if (withRole.has(group.configuration.key)) checkResourceNow(state, group, 0);
     group.disputedSinceUs = undefined;
     endBackOff(state, group, 'start');

@@ -1,11 +1,15 @@
 /**
- * Healing a split. Both nodes hear each other again, and both hold a group. They reach the same answer from the same
- * two reports: the one that took it on silence (marked) yields; where both or neither did, the one that reaches more
- * ping nodes keeps it, else the one with the lower uuid.
- * The keeper never stops; the other releases its addresses first, then stops the rest.
+ * Resolves a split brain: the nodes are in contact again, and both hold the same group. Each node applies the same
+ * rules to the same two reports, so exactly one yields:
  *
- * A peer that we hear but that does not hear us (one-way loss) cannot be told anything: after a grace time we yield,
- * whoever was first, because only we can end the double ownership.
+ * 1. The node that took the group over without fencing (`takenUnfenced`) yields.
+ * 2. If both or neither did, the node that reaches more ping nodes keeps the group.
+ * 3. Otherwise the node with the lower UUID keeps it.
+ *
+ * The keeper never stops. The other node releases its addresses first, and then stops the rest.
+ *
+ * If we receive the peer but it does not receive us (a one-way link), we yield after a grace period whoever was first,
+ * because only we can end the split brain.
  */
 
 import { compareText, usPerMs } from '../../base/types.ts';
@@ -16,8 +20,7 @@ import { unpublished } from '../ownership/ownership-record.ts';
 import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import type { GroupStatement } from '../ownership/report-state.ts';
 import { betterReach, freezeReach, thawReach } from '../ping/reach.ts';
-import type { NodeState } from '../state.ts';
-import { isHeartbeat3Peer } from '../state.ts';
+import { isHeartbeat3Peer, type NodeState } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import { announceAddresses, isAddress, releaseAddresses } from './addresses.ts';
 import { sendToGroup, stopGroup } from './group-driver.ts';
@@ -25,19 +28,23 @@ import type { GroupState } from './group-state.ts';
 import { isSameResourceAs, peerHoldOfSameResource } from './renaming/identity.ts';
 import { knowsPeerLists } from './reservations.ts';
 
-/** A group whose stop failed may still run there, so a node that took it over without fencing must stop it (S9). */
+/**
+ * The states of the peer that dispute a group. A group whose stop failed may still run there, so by S9 (a failed stop
+ * blocks every start) a node that took it over without fencing must stop it.
+ */
 const disputingStates: ReadonlySet<OwnershipState> = new Set(['starting', 'running', 'stopFailed']);
 
 /**
- * Called when a silent peer is heard again. Until the peer knows that it is heard, it may yield because the link seems one-way. So this
- * node states its claims again, and yields only to a report that acknowledges them: otherwise both nodes could yield.
+ * Called when a silent peer is received again. Until the peer knows that, it may yield because the link seems one-way.
+ * So this node publishes its holds again, and yields only to a report that acknowledges them: otherwise both nodes
+ * could yield.
  */
 export function republishHolds(state: NodeState): void {
   for (const group of state.groups)
     if (group.ownership === 'starting' || group.ownership === 'running') group.heldAtVersion = unpublished;
 }
 
-/** Called after every event: settles what both nodes claim. */
+/** Finds and resolves the groups that both nodes hold. This runs in every round of the rules. */
 export function settleDisputes(state: NodeState): void {
   const yielding: GroupState[] = [];
   for (const group of state.groups) {
@@ -51,7 +58,7 @@ export function settleDisputes(state: NodeState): void {
     const peerStatement = competingPeerStatement(state, group);
     const peerHolds = peerStatement !== undefined && disputingStates.has(peerStatement.ownership);
     if (isHeldBehindOneWayLink(state, group)) yielding.push(group);
-    // What is not known now settles nothing; a peer that falls silent ends the dispute elsewhere.
+    // Without a fresh report nothing is decided. If the peer falls silent, `handlePeerGone` ends the dispute.
     if (state.peer.presence !== 'up' || !state.peer.fresh) continue;
     const disputed = peerHolds && (ownState === 'starting' || ownState === 'running');
     if (!disputed) {
@@ -66,7 +73,10 @@ export function settleDisputes(state: NodeState): void {
   if (yielding.length > 0) yieldGroups(state, yielding);
 }
 
-/** What the peer says of it by either name, or of another one that it has and that rules this one out (core/node/crm/exclusive-roles.ts). */
+/**
+ * Returns the peer's statement that competes with this group: about the group itself, about a role that excludes it
+ * (crm/exclusive-roles.ts), or about the same resource under another name.
+ */
 export function competingPeerStatement(state: NodeState, group: GroupState): GroupStatement | undefined {
   const own = peerStatementOf(state, group);
   if (isHeld(own?.ownership ?? 'stopped')) return own;
@@ -89,18 +99,23 @@ function splitBrainOfSameResource(state: NodeState, group: GroupState): GroupSta
 export const peerHasAcknowledgedHold = ({ peer }: NodeState, { heldAtVersion }: GroupState): boolean =>
   (peer.report?.ack ?? 0) >= heldAtVersion;
 
-/** In crm mode only the configuration says what is a clone: until it is known, only what was taken on silence is in dispute. */
+/**
+ * Returns whether the group may run on both nodes. In crm mode only the configuration shows what is a clone, so until
+ * it is known only groups taken over without fencing are disputed.
+ */
 function mayBeOnBoth({ options }: NodeState, { isShared, takenUnfenced }: GroupState): boolean {
   return isShared || (options.awaitsCib === true && !takenUnfenced);
 }
 
 function mustYield(state: NodeState, group: GroupState, peerStatement: GroupStatement): boolean {
   if (isHeartbeat3Peer(state)) return mustYieldToHeartbeat(state);
-  // What is only being started is not started any further; what runs goes on where both took it on silence.
+  // The peer's stop failed. An unfenced start is abandoned, but a running group stays if both nodes took it over
+  // without fencing.
   if (peerStatement.ownership === 'stopFailed')
     return group.takenUnfenced && (!peerStatement.takenUnfenced || group.ownership === 'starting');
   if (state.peer.notReceivingSinceUs !== undefined) return isLinkOneWay(state);
-  // Until it has read our claim, what it says may be older than that, and the two of us would answer different questions.
+  // Until the peer has acknowledged our hold, its report may predate it, and the two nodes would decide on different
+  // facts.
   if (!peerHasAcknowledgedHold(state, group)) return false;
   if (group.takenUnfenced !== peerStatement.takenUnfenced) return group.takenUnfenced;
   const better = betterReach(state);
@@ -109,8 +124,9 @@ function mustYield(state: NodeState, group: GroupState, peerStatement: GroupStat
 }
 
 /**
- * A peer behind a one-way link that was restarted, or holds us for off, says nothing to us; but it says it aloud, and all
- * that it can learn of our giving way is that nobody else answers any more.
+ * Returns whether a peer behind a one-way link runs the group too. A peer that was restarted, or believes us to be off,
+ * sends no reports addressed to us, but we still receive them (`overheard`). It can notice that we yielded only because
+ * no other machine answers for the address any more.
  */
 function isHeldBehindOneWayLink(state: NodeState, group: GroupState): boolean {
   const { peer } = state;
@@ -133,7 +149,7 @@ function yieldGroups(state: NodeState, groups: readonly GroupState[]): void {
     const fields = { group: group.configuration.key, peer: state.options.peer };
     state.effects.push({ type: 'log', level: 'critical', message: { code: 'split-yielded', fields } });
     if (!traitsOf(state).yieldsInStopOrder) stopGroup(state, group, 'stopped');
-    // One after the other, together with what rests on them (stop-order.ts).
+    // The groups then stop one after the other, together with their dependents (stop-order.ts).
     else sendToGroup(state, group, { type: 'suspect' });
   }
 }
@@ -160,16 +176,19 @@ function beginDispute(state: NodeState, group: GroupState): void {
   state.effects.push({ type: 'persist', recordId, name: 'split.json', content: JSON.stringify({ groups }) });
 }
 
-/** Since when the two went separate ways; a peer that only did not hear us was never silent here. */
+/** Returns the time at which contact was lost. A peer that only failed to receive us was never silent here. */
 function contactLostUs({ peer, nowUs }: NodeState): number {
   return peer.silentSinceUs > 0 ? Math.min(peer.silentSinceUs, nowUs) : (peer.notReceivingSinceUs ?? nowUs);
 }
 
-/** The keeper's last act: everybody who learned the other node's hardware address learns ours. */
+/**
+ * Ends the dispute once the peer no longer holds the group. The keeper announces its addresses, because neighbours may
+ * have learned the peer's hardware address.
+ */
 function endDispute(state: NodeState, group: GroupState, stillHeldByPeer: boolean): void {
   if (stillHeldByPeer) return;
   group.disputedSinceUs = undefined;
-  // A peer that has not read our claim has not given way to it: it may start the group again at any time.
+  // A peer that has not acknowledged our hold has not yielded to it, and may start the group again at any time.
   const isActiveHere = group.ownership === 'starting' || group.ownership === 'running';
   if (!isActiveHere || isHeartbeat3Peer(state) || peerHasAcknowledgedHold(state, group)) group.takenUnfenced = false;
   const fields = {
@@ -180,7 +199,10 @@ function endDispute(state: NodeState, group: GroupState, stillHeldByPeer: boolea
   announceAddresses(state, [group]);
 }
 
-/** Both claim a group, and the peer has not said that it took us for dead. It will not yield, so we do. */
+/**
+ * Returns whether to yield to a Heartbeat 3 peer. Unless it announces within the grace period that it had declared us
+ * dead, it will not yield, so we do.
+ */
 export function mustYieldToHeartbeat({ peer, nowUs }: NodeState): boolean {
   return peer.returnedUs === undefined || nowUs - peer.returnedUs >= declarationGraceMs * usPerMs;
 }

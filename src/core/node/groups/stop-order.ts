@@ -1,6 +1,8 @@
 /**
- * What may run here against everybody's will is stopped without a plan: after a pause of this node, or because it was found running.
- * The order is that of the guardian: from the end of each chain, and a role before its instance (S10).
+ * Orders the stops that happen without a plan of the scheduler in crm mode: after a stall, a split brain or a probe,
+ * and for removed resources. The order is the same as the guardian's, by S10 (order): dependents stop before the
+ * resources that they depend on, and a role before its instance. It comes from the table `lettingGo` of the
+ * configuration. In haresources mode groups are independent, and nothing here applies.
  */
 
 import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
@@ -11,7 +13,7 @@ import { sendToGroup } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
 import { isUnmanaged } from './maintenance.ts';
 
-/** What rests on something that is about to be stopped ends as well, and before it. */
+/** Marks for stopping every running resource that depends on one which is about to be stopped. */
 export function stopDependents(state: NodeState): void {
   const { groups, options } = state;
   if (!traitsOf(state).hasStopOrder(state)) return;
@@ -28,8 +30,9 @@ export function stopDependents(state: NodeState): void {
 }
 
 /**
- * What a group that was found rests on, on this node: `open` while that is being decided, or started. Where two rest on each other
- * somebody has to begin.
+ * Returns the state of the resources that a probed group depends on: `there` if they all run on this node, `open` while
+ * one is being probed or started, or else the first missing one. Of two resources that depend on each other, neither
+ * waits.
  */
 export function dependencyStatus(
   state: NodeState,
@@ -54,7 +57,10 @@ export function dependencyStatus(
 
 const noGroups: ReadonlySet<string> = new Set();
 
-/** The groups that something else has to stop before. What runs, or could not be stopped, is not waited for. */
+/**
+ * Returns the keys of the groups that must wait for another group to stop. A running group, or one whose stop failed,
+ * is not waited for.
+ */
 export function waitingToStop(state: NodeState): ReadonlySet<string> {
   if (!traitsOf(state).hasStopOrder(state)) return noGroups;
   const isAboutToStop = ({ ownership, probe }: GroupState): boolean =>
@@ -62,7 +68,7 @@ export function waitingToStop(state: NodeState): ReadonlySet<string> {
   return waitingAmong(state, state.groups.filter(isAboutToStop));
 }
 
-/** Of these, whoever has to stop later than another one of them, or than what is `elsewhere`. */
+/** Returns the keys of those in `stopping` that must wait for another of them, or for one in `stoppingAtPeer`. */
 export function waitingAmong(
   state: NodeState,
   stopping: readonly GroupState[],
@@ -74,11 +80,11 @@ export function waitingAmong(
     roleOf === undefined && (lettingGo?.[key]?.after.length ?? 0) === 0;
   if (stopping.every(isUnordered)) return noGroups;
   const waiting = new Set<string>(stopping.flatMap(({ configuration: { roleOf } }) => roleOf ?? []));
-  // Both nodes find the same one to begin with where the orders are a circle.
+  // The keys are sorted so that both nodes begin with the same one if the orders form a cycle.
   const keys = new Set<string>([...stopping.map(({ key }) => key), ...stoppingAtPeer].sort());
   const earlier = new Set<string>();
   for (const key of inStopOrder(keys, lettingGo)) {
-    // In a circle the first one waits for nobody.
+    // In a cycle the first one waits for nothing.
     if (heldStoppingBefore(key, keys, lettingGo).some((dependent) => earlier.has(dependent))) waiting.add(key);
     earlier.add(key);
   }

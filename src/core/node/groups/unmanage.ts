@@ -1,8 +1,11 @@
 /**
- * Hands off a group for as long as somebody works on its services (`pairbeat unmanage`, S21). It is the node that runs
- * the group that takes its hands off: no monitoring, no restart, no handover, no failback. The state ends when the group
- * does not run here any more, whatever the reason: this node has died, stopped, paused or had to yield, and the peer may
- * start the group as always. So no start ever has to ask whether something is unmanaged (docs/configure/resource-monitoring.md has the table).
+ * Implements `pairbeat unmanage` and `pairbeat manage` on the node that runs a group, so that an administrator can work
+ * on its services (S21, unmanaged means untouched). An unmanaged group is not monitored, restarted, handed over or
+ * failed back. Resources that the CIB leaves unmanaged are a separate mechanism (maintenance.ts).
+ *
+ * The flag ends when the group no longer runs here, for example because this node died, stopped, stalled or yielded.
+ * The peer may then start the group as usual, so no start has to check the flag. docs/configure/resource-monitoring.md
+ * has the details.
  */
 
 import type { Problem } from '../../base/result.ts';
@@ -16,7 +19,7 @@ import { isHandingOver, isInHandover } from './handover-phase.ts';
 import { checkAllNow } from './monitor.ts';
 import { noSuchGroup } from './no-such-group.ts';
 
-/** The problem that the request ends with, if any. */
+/** Makes a running group unmanaged. Returns the problem if that is not possible. */
 export function unmanage(state: NodeState, key: string, by: Unmanaged): Problem | undefined {
   const group = findGroup(state, key);
   if (group === undefined) return noSuchGroup(state, key);
@@ -27,7 +30,7 @@ export function unmanage(state: NodeState, key: string, by: Unmanaged): Problem 
     const isAtPeer = isHeld(peerStatementOf(state, group)?.ownership ?? 'stopped');
     return { code: isAtPeer ? 'unmanage-at-peer' : 'unmanage-not-running', fields };
   }
-  // The peer has been asked to take it, and may agree at any moment.
+  // The peer has been asked to take the group, and may agree at any moment.
   if (isHandingOver(state) && isInHandover(state, key)) return { code: 'transition-in-progress', fields };
   const service = serviceOf(state, group);
   if (service.some((part) => part.ownership !== 'running')) return { code: 'transition-in-progress', fields };
@@ -52,7 +55,7 @@ export function manage(state: NodeState, key: string, who: string): Problem | un
   return undefined;
 }
 
-/** An instance and its Promoted role are one service to whoever works on it. */
+/** Returns the held groups that form one service with this one: an instance and its Promoted role. */
 function serviceOf({ groups }: NodeState, group: GroupState): GroupState[] {
   const instance = group.configuration.roleOf ?? group.key;
   return groups.filter(
@@ -60,7 +63,10 @@ function serviceOf({ groups }: NodeState, group: GroupState): GroupState[] {
   );
 }
 
-/** After a restart of the daemon: only what it has adopted is still what somebody took its hands off, whatever it is called now. */
+/**
+ * Restores the flags at boot, but only for groups that were adopted as running. `resolveName` gives the current key of
+ * a recorded one.
+ */
 export function adoptUnmanaged(
   state: NodeState,
   entries: readonly UnmanagedGroup[],
@@ -74,7 +80,7 @@ export function adoptUnmanaged(
   state.persisted.unmanaged = recordOf(entries);
 }
 
-/** Called after every event. */
+/** Ends the flag of each group that no longer runs here. This runs in every round of the rules. */
 export function settleUnmanaged(state: NodeState): void {
   for (const group of state.groups) {
     if (group.unmanaged === undefined || group.ownership === 'running') continue;
@@ -83,7 +89,7 @@ export function settleUnmanaged(state: NodeState): void {
   }
 }
 
-/** The last part of a step; nothing waits for the disk. */
+/** Writes unmanaged.json if its content has changed. This runs at the end of a step, and nothing waits for the disk. */
 export function recordUnmanaged(state: NodeState): void {
   const content = state.groups.some(({ unmanaged }) => unmanaged !== undefined)
     ? recordOf(

@@ -1,6 +1,14 @@
 /**
- * `pbcrm` in every report: coordinator, fitness, configuration, stops; `pbcrs`: starts; `pbcrg`: moves; `pbcrf`: failures; `pbcro`: what runs
- * with former parameters; `pbcrq`: what is left alone; `pbcrk`: former names that agents hear; `pbcre`: fence me.
+ * Encodes and decodes the crm part of a node's report (`CrmReport` in report-state.ts), for report.ts. Each field is a
+ * list separated by spaces, and all but the first are omitted when empty:
+ *
+ *   pbcrm   the coordinator, whether the sender can coordinate (y or n), its configuration digest, then the stops it orders
+ *   pbcrs   starts that it orders              pbcrg   migrations that it orders
+ *   pbcrf   its failures                       pbcro   resources that run with outdated parameters
+ *   pbcrq   monitors to suspend                pbcrk   former names that agents receive, as CURRENT/FORMER
+ *   pbcre   a request to be fenced
+ *
+ * notification-fields.ts adds the fields for clone notifications.
  */
 
 import { nodeName } from '../../base/types.ts';
@@ -10,12 +18,12 @@ import type { CrmFailure } from '../crm-plan.ts';
 import { decodeNotifications, encodeNotifications } from './notification-fields.ts';
 import type { CrmReport } from './report-state.ts';
 
-/** More would make keepalives long; the oldest matter least. */
+/** The most failures that a node keeps and reports. More would make keepalives long, and the oldest matter least. */
 export const failuresMax = 64;
 export const digestDigits = 16;
 const tasks = ['start', 'stop', 'monitor'] as const;
 
-/** Names of resources are XML ids: no blanks, no slashes. */
+/** Resource names are XML IDs, so they contain no spaces or slashes and need no escaping. */
 export function encodeCrmReport(report: CrmReport): Field[] {
   const {
     coordinator,
@@ -42,7 +50,7 @@ export function encodeCrmReport(report: CrmReport): Field[] {
   return [...fields, ...encodeNotifications(report)];
 }
 
-/** `undefined`: none, or one that makes no sense. */
+/** Returns `undefined` if the message has no crm report, or a malformed one. */
 export function decodeCrmReport(message: Message): CrmReport | undefined {
   const [coordinator, coordinateFlag, configuration, ...stops] = (textOf(message, 'pbcrm') ?? '').split(' ');
   if (!coordinator || (coordinateFlag !== 'y' && coordinateFlag !== 'n') || configuration === undefined)
@@ -82,7 +90,7 @@ export function isSameCrmReport(left: CrmReport | undefined, right: CrmReport | 
   return left === undefined || right === undefined ? left === right : textOfReport(left) === textOfReport(right);
 }
 
-/** One of the two is what was last said, and asked about in every step. */
+/** Caches the encoded text, because every step compares a new report with the last published one. */
 const texts = new WeakMap<CrmReport, string>();
 
 function textOfReport(report: CrmReport): string {

@@ -1,4 +1,8 @@
-/** Lays out for the ownership gate what is known about one group. Derived anew for every question, never kept. */
+/**
+ * Collects from the node's state the facts that the ownership gate (gate.ts) needs to decide on one group, and looks up
+ * what the peer has reported about a group. The facts are derived again for every decision and never stored, so they
+ * cannot be stale.
+ */
 
 import { byKey, derived } from '../../base/derived.ts';
 import { createHeartbeat3Peer } from '../heartbeat3-state.ts';
@@ -11,7 +15,7 @@ import { forgetGuardian, guardianVerdict } from './peer-guardian.ts';
 import type { GroupStatement } from './report-state.ts';
 import { mayRunUnmanagedAtPeer } from './unmanaged-at-peer.ts';
 
-/** `isPromised`: on its way to the peer, which may start it on our word alone. */
+/** `isPromised` means that the group is being handed to the peer, which may start it on our message alone. */
 export function factsFor(state: NodeState, record: OwnershipRecord, isPromised = false): OwnershipFacts {
   const { peer, options } = state;
   return {
@@ -46,15 +50,16 @@ export function factsFor(state: NodeState, record: OwnershipRecord, isPromised =
 }
 
 /**
- * By the peer's last word it runs there, or may run: after a stop that failed, or both claim it. Nothing of it is started
- * any further here, not even a part of what runs (S9). What may run on both nodes is nobody's reason to wait.
+ * Returns whether the group runs or may run on the peer, according to its last report or a remembered failed stop.
+ * Nothing more of the group is then started here, not even part of a running one (S9, a failed stop blocks every
+ * start). This never applies to a group that may run on both nodes.
  */
 export function mayRunAtPeer(state: NodeState, record: OwnershipRecord): boolean {
   if (record.isShared) return false;
   return record.stopFailedAtPeer || isHeld(peerStatementOf(state, record)?.ownership ?? 'stopped');
 }
 
-/** What the peer last said of it, in its present generation. */
+/** Returns what the peer's current incarnation last reported about the group. */
 export function peerStatementOf(
   { peer }: NodeState,
   { key }: Pick<OwnershipRecord, 'key'>,
@@ -62,15 +67,18 @@ export function peerStatementOf(
   return peer.report === undefined ? undefined : statementsIn(peer.report.groups).get(key);
 }
 
-/** What a report says never changes, and is asked for each holding in every round. */
+/**
+ * Indexes a report's statements by key. The result is cached, because a report never changes and is read for each group
+ * in every round.
+ */
 const statementsIn = derived(byKey<GroupStatement>);
 
-/** Somebody who is refused has shown that he lives, or we are refused by a peer that does. */
+/** Returns whether the peer is known to be alive although one node rejects the other's generation as outdated. */
 export function livesUnbelieved({ peer, nowUs }: NodeState): boolean {
   return peer.refusedUntilUs !== undefined && nowUs < peer.refusedUntilUs;
 }
 
-/** After a pause or a rejoin: what the peer said before was said to somebody else. */
+/** Discards the peer's reports after a stall or a rejoin, because they were addressed to our previous incarnation. */
 export function forgetPeerReports(state: NodeState): void {
   const { peer } = state;
   peer.report = undefined;

@@ -1,16 +1,17 @@
 /**
- * The ownership gate. Nothing in Pairbeat can start a resource except through `authorizeStart`, and that demands
- * evidence that the other node does not run it, freshly derived here from facts, not from what a manager believes
- * (S2). The safety argument, step by step, is docs/internals/safety.md.
+ * The ownership gate, which keeps a resource from running on both nodes. Every start passes `authorizeStart`, which
+ * demands evidence that the peer does not run the resource (S2, evidence). The evidence is derived here from current
+ * facts (facts.ts), whatever a manager has planned. docs/internals/safety.md has the full argument.
  *
- * With the other node in contact, the evidence rests on three rules:
- * 1. The owner may start a group that the peer's report does not hold; the other node only one that the peer offers.
- * 2. A report counts only if the peer wrote it knowing our present incarnation (`fresh`).
- * 3. After an offer of our own was withdrawn, only a report that acknowledges the withdrawal counts: until then the
- *    peer may be starting on the strength of the offer.
+ * While the peer is in contact, the evidence depends on three rules:
+ * 1. The owner of a group may start it if the peer's report does not hold it. The other node may start it only if the
+ *    peer offers it.
+ * 2. A report counts only if the peer wrote it knowing our current incarnation (`fresh`).
+ * 3. After we withdraw an offer, only a report that acknowledges the withdrawal counts. Until then the peer may be
+ *    starting the group because of the offer.
  *
- * What may run on both nodes at once (an instance of a clone) needs none of this where both go by the configuration that says
- * so. Whoever goes by another one has taken that back, which rule 3 covers like an offer.
+ * A group that may run on both nodes, such as a clone instance, needs none of this while both nodes have the same
+ * configuration. If a new configuration ends the sharing, rule 3 covers that like a withdrawn offer.
  */
 
 import { assert } from '../../base/assert.ts';
@@ -23,18 +24,21 @@ import type { GuardianVerdict } from '../peer-state.ts';
 import { isHeld, isOffered, type OwnershipState } from './ownership-state.ts';
 import { encodeOwnership } from './state-letters.ts';
 
-/** What the gate looks at for one group. Filled by node.ts from membership and reports. */
+/** The facts from which the gate decides on one group. `factsFor` (facts.ts) collects them. */
 export interface OwnershipFacts {
   readonly mayAct: boolean;
   readonly ownState: OwnershipState;
-  /** Report version with which this node's last offer of the group was withdrawn; 0 when it never offered. */
+  /** The version of our report that withdrew the last offer of the group, or 0 if there was none. */
   readonly withdrawnAtVersion: number;
   readonly ownerByUs: NodeName;
   readonly self: NodeName;
-  /** By the configuration of this node it may run on both at once; the name of that configuration. */
+  /** If the group may run on both nodes, the digest of our configuration that says so. */
   readonly sharedBy?: string | undefined;
   readonly peer: PeerFacts;
-  /** Who has said that the peer does not run this group any more, although its last word was "stop failed". */
+  /**
+   * The administrator who confirmed that the group has stopped on the peer, although the peer last reported a failed
+   * stop.
+   */
   readonly confirmedStoppedBy: string | undefined;
 }
 
@@ -44,37 +48,37 @@ export interface PeerFacts {
   readonly fresh: boolean;
   readonly reportVersion: number;
   readonly ack: number;
-  /** The configuration of the cluster that it said last to this incarnation. */
+  /** The configuration digest that the peer last reported to this incarnation. */
   readonly configuration?: string | undefined;
-  /** `undefined`: the peer does not list the group. */
+  /** The peer's statement about the group, or `undefined` if it does not list the group. */
   readonly statement: { readonly ownership: OwnershipState; readonly owner: string } | undefined;
-  /** The last that any incarnation of the peer said of the group was that its stop had failed. */
+  /** Whether the last statement of any incarnation of the peer was that the group's stop had failed. */
   readonly failedStop: boolean;
-  /** The absent peer last held the group as an unmanaged resource, which outlives its daemon. */
+  /** Whether the absent peer last held the group as an unmanaged resource, which outlives its daemon. */
   readonly mayRunUnmanaged?: boolean;
-  /** By the word of the guardian of its dead daemon, if that still counts. */
+  /** What the guardian of the peer's dead daemon has reported about the group, if that is still valid. */
   readonly guardian: GuardianVerdict;
   readonly guardianIncarnation: string;
-  /** Somebody who is refused as old has shown that he is alive, or the peer refuses us: it is not dead. */
+  /** Whether the peer is known to be alive although one node rejects the other's generation as outdated. */
   readonly livesUnbelieved?: boolean;
   readonly silentSinceUs: Microseconds;
   readonly deadtimeMs: number;
   readonly linkViewVersion: number;
   readonly initdeadPassed: boolean;
-  /** The administrator has configured fencing: silence alone permits nothing. */
+  /** Whether fencing is configured, so that silence alone permits nothing. */
   readonly fencingRequired: boolean;
   readonly proof: FenceProof | undefined;
 }
 
-/** The only constructor of a start operation. */
+/** Returns the effect for a start. No other function creates one. */
 export function authorizeStart(operation: Operation, evidence: StartEvidence | undefined): NodeEffect {
-  assert(evidence !== undefined, `S2: start of ${operation.group} without evidence`);
+  assert(evidence !== undefined, `S2 (evidence): start of ${operation.group} without evidence`);
   const permitted = evidence.kind === 'migration' ? 'migrate_from' : 'start';
-  assert(operation.action === permitted, 'the ownership gate authorizes starts');
+  assert(operation.action === permitted, 'the ownership gate authorizes only starts and arrivals by migration');
   return { type: 'operation', operation, evidence };
 }
 
-/** Evidence for starting the group now, or why there is none. */
+/** Returns the evidence for starting the group now, or the reason why there is none. */
 export function evidenceFor(facts: OwnershipFacts): Result<StartEvidence> {
   if (!facts.mayAct) return failure('start-refused-not-member');
   if (facts.ownState !== 'stopped')
@@ -94,17 +98,20 @@ export function evidenceFor(facts: OwnershipFacts): Result<StartEvidence> {
   }
 }
 
-/** By the last that the peer said, also when it has fallen silent: it cannot begin to go by another one without being read. */
+/**
+ * This uses the peer's last report even if the peer has fallen silent, because it cannot act on another configuration
+ * without our acknowledgement.
+ */
 const isSharedByBoth = ({ sharedBy, peer }: OwnershipFacts): boolean =>
   sharedBy !== undefined && peer.fresh && peer.configuration === sharedBy;
 
 /**
- * Evidence for keeping a group that was found running here when the daemon started. Every report of this incarnation has held
- * it, so the peer cannot have started it on any of them; one that knows this incarnation and does not hold the group says that
- * nobody else runs it, whoever owns it. `ownsNothing`: the other node reads no reports, and goes by who owns what.
+ * Returns the evidence for keeping a group that a probe found running here. Every report of this incarnation has held
+ * the group, so none of them permitted the peer to start it. A fresh report of the peer that does not hold the group is
+ * therefore enough, whoever owns it. `readsReports` is false for a Heartbeat 3 peer, which goes by ownership alone.
  */
 export function evidenceForFound(facts: OwnershipFacts, readsReports: boolean): Result<StartEvidence> {
-  assert(facts.ownState === 'unknown', 'what was found is held until it is decided');
+  assert(facts.ownState === 'unknown', 'a probed group stays unknown until its fate is decided');
   const { self, peer } = facts;
   const { statement } = peer;
   const countsAsOwner = readsReports && statement !== undefined;
@@ -117,7 +124,7 @@ export function evidenceForFound(facts: OwnershipFacts, readsReports: boolean): 
   return success({ ...evidence.value, found: true });
 }
 
-/** For taking in what the peer has sent over while it runs. Nothing else is permitted by that letter. */
+/** Returns the evidence for `migrate_from`. The peer's state `migrated` permits that, and nothing else. */
 export function evidenceForArrival({ mayAct, ownState, peer }: OwnershipFacts): Result<StartEvidence> {
   if (!mayAct) return failure('start-refused-not-member');
   if (ownState !== 'stopped') return failure('start-refused-not-stopped-here', { letter: encodeOwnership(ownState) });
@@ -129,14 +136,16 @@ export function evidenceForArrival({ mayAct, ownState, peer }: OwnershipFacts): 
   return success({ kind: 'migration', peerGeneration: peer.generation, reportVersion: peer.reportVersion });
 }
 
-/** The peer is off: by its fence device, or by the operator who has been there. */
+/**
+ * Returns evidence if a fence device or an administrator has confirmed that the peer is off, and otherwise `undefined`.
+ */
 function fromProof({ peer }: OwnershipFacts): Result<StartEvidence> | undefined {
   const { proof } = peer;
   if (proof === undefined) return undefined;
-  // It speaks of one incarnation. Where none was heard by this process, it is the last one that was heard at all.
+  // A confirmation applies to one incarnation. If this process has never seen the peer, that is the last one on record.
   if (peer.presence === 'silent' && proof.peerGeneration !== peer.generation) return undefined;
   if (proof.by === 'operator') return success({ kind: 'operator', who: proof.name });
-  assert(proof.action !== 'word', 'S8: a device has acted');
+  assert(proof.action !== 'word', "S8 (only confirmed fencing counts): a device's confirmation names its action");
   const { action, verified, peerGeneration, requestedUs, confirmedUs } = proof;
   return success({
     kind: 'peerFenced',
@@ -149,7 +158,10 @@ function fromProof({ peer }: OwnershipFacts): Result<StartEvidence> | undefined 
   });
 }
 
-/** Its word is a proof like that of a peer that has left, and a reason to wait as long as it goes on being said. */
+/**
+ * A guardian's report that the group has stopped is evidence, like a clean leave. While it reports that it is still
+ * stopping, the start waits.
+ */
 function fromGuardian({ peer }: OwnershipFacts): Result<StartEvidence> | undefined {
   if (peer.guardian === 'stopping') return failure('start-refused-peer-still-stopping');
   if (peer.guardian !== 'stopped') return undefined;
@@ -160,7 +172,10 @@ function fromGuardian({ peer }: OwnershipFacts): Result<StartEvidence> | undefin
   });
 }
 
-/** S8: with fencing configured there is no other way than a proof, and a failed attempt is none. */
+/**
+ * Decides on a start when the peer is absent and nothing confirms its state. By S8 (only confirmed fencing counts),
+ * that is refused if fencing is configured.
+ */
 function withoutProof(facts: OwnershipFacts, peerSeen: boolean): Result<StartEvidence> {
   const { peer } = facts;
   if (!peerSeen && !peer.initdeadPassed) return failure('start-refused-peer-not-seen');
@@ -169,15 +184,15 @@ function withoutProof(facts: OwnershipFacts, peerSeen: boolean): Result<StartEvi
 }
 
 /**
- * Evidence for starting a part of a group that this node has not let go of. Since the first start every report of this
- * node has said so, and the peer may start nothing that a report of ours holds: what was true then is true now. That ends
- * with an incarnation (own pause, guardian), which makes the group `unknown` and is never seen here.
+ * Returns the evidence for starting part of a group that this node has held without a gap. Every report since the first
+ * start has held the group, so the peer cannot have started it, and the first evidence still applies. The end of an
+ * incarnation (a stall, or the guardian acting) makes the group `unknown`, so that case never gets here.
  */
 export function evidenceForPart(
   ownState: OwnershipState,
   held: { readonly sinceUs: Microseconds; readonly first: StartEvidence | undefined },
 ): StartEvidence {
-  assert(ownState === 'starting', 'a group that is changed in place has been held all along');
+  assert(ownState === 'starting', 'a group that is changed in place is held throughout');
   return { kind: 'heldHere', sinceUs: held.sinceUs, first: firstKind(held.first) };
 }
 
@@ -186,7 +201,10 @@ function firstKind(evidence: StartEvidence | undefined): FirstEvidence {
   return evidence.kind === 'heldHere' ? evidence.first : evidence.kind;
 }
 
-/** The owner of a group when the two haresources files disagree: the same answer on both sides. */
+/**
+ * Returns the owner of a group. If the two haresources files disagree, the lower name wins, so both nodes get the same
+ * answer.
+ */
 export function effectiveOwner(ownerByUs: string, ownerByPeer: string | undefined): string {
   return ownerByPeer === undefined || ownerByUs < ownerByPeer ? ownerByUs : ownerByPeer;
 }
@@ -195,7 +213,7 @@ function fromReport(facts: OwnershipFacts): Result<StartEvidence> {
   const { peer } = facts;
   if (!peer.fresh) return failure('start-refused-no-fresh-report');
   if (peer.ack < facts.withdrawnAtVersion) return failure('start-refused-withdrawal-not-seen');
-  // Its haresources has no such group: it may run the same address or service as part of another one.
+  // The peer's configuration has no such group, but it may run the same address or service in another one.
   if (peer.statement === undefined) return failure('start-refused-unknown-to-peer');
   const { ownership } = peer.statement;
   const letter = encodeOwnership(ownership);
@@ -210,7 +228,10 @@ function fromReport(facts: OwnershipFacts): Result<StartEvidence> {
   });
 }
 
-/** S9: the peer's last word was that it could not stop the group. Only an operator can say that it is off. */
+/**
+ * Applies S9 (a failed stop blocks every start) to an absent peer: only an administrator's confirmation permits the
+ * start. Returns `undefined` if no stop failed.
+ */
 function blockedByFailedStop(facts: OwnershipFacts): Result<StartEvidence> | undefined {
   if (!facts.peer.failedStop) return undefined;
   if (facts.confirmedStoppedBy !== undefined) return success({ kind: 'operator', who: facts.confirmedStoppedBy });

@@ -1,4 +1,11 @@
-/** Notifications in the report: `pbcrn` calls, `pbcra` which of them are over, `pbcrt` what agents are told. */
+/**
+ * Encodes and decodes the clone notifications in a crm report, for crm-report.ts. crm/notifications.ts explains how
+ * they are used. Each field is a list separated by spaces:
+ *
+ *   pbcrn   the calls that the coordinator orders, as ID/RESOURCE/TYPE/OPERATION
+ *   pbcra   the IDs of the calls that the sender has finished
+ *   pbcrt   for each clone, its key and the instance lists of `notificationKinds`, separated by |
+ */
 import type { Field, Message } from '../../transport/codec/message.ts';
 import { textOf } from '../../transport/codec/message.ts';
 import { type CrmNotification, notificationKinds } from '../crm-plan.ts';
@@ -6,7 +13,7 @@ import type { CrmReport, NotifyCall } from './report-state.ts';
 
 type NotificationFields = Pick<CrmReport, 'calls' | 'answered' | 'notices'>;
 
-/** More than a pair can have under way at a time. */
+/** The most items that are read from one field, which is more than a pair can have in progress. */
 const itemsMax = 512;
 
 export function encodeNotifications({ calls, answered, notices }: NotificationFields): Field[] {
@@ -22,7 +29,7 @@ export function encodeNotifications({ calls, answered, notices }: NotificationFi
   );
 }
 
-/** What makes no sense is left out: the coordinator names it again, or gives it up. */
+/** Malformed items are skipped. The coordinator repeats a call until it is answered or no longer needed. */
 export function decodeNotifications(message: Message): NotificationFields {
   const items = (name: string): string[] =>
     (textOf(message, name) ?? '')

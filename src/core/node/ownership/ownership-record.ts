@@ -1,6 +1,10 @@
 /**
- * What may run on one node at a time, whoever manages it: a group of haresources, a thing that crm mode starts on one node
- * only. Ownership asks for nothing else of it: the gate, offers, marks, splits and the report work on holdings.
+ * The ownership record of a resource group on this node: its state, its owner, and the report versions that the peer
+ * must acknowledge. The ownership gate, the report and split-brain resolution need nothing else of a group.
+ * `GroupState` (groups/group-state.ts) extends the record.
+ *
+ * Each change of our report has a version, and the peer acknowledges versions. A field named `...AtVersion` holds the
+ * version that first published a change, so the peer knows of the change once its acknowledgement reaches that number.
  */
 import type { Microseconds, NodeName } from '../../base/types.ts';
 import type { StartEvidence } from '../evidence.ts';
@@ -8,31 +12,45 @@ import { isMigrating, isOffered, type OwnershipState } from './ownership-state.t
 
 export interface OwnershipRecord {
   readonly key: string;
-  /** Who may start it while both nodes are in contact, by what this node goes by; the other one needs an offer. */
+  /**
+   * The node that may start the group while both are in contact, according to this node. The other node needs an offer.
+   */
   owner: NodeName;
-  /** It may run on both nodes at once: the peer needs no offer, and there is nothing to settle between the two. */
+  /** Whether the group may run on both nodes at once, so that there are no offers and no split brain. */
   isShared: boolean;
-  /** What this node says of it, with every keepalive. */
+  /** The state that this node reports in every keepalive. Change it only with `changeOwnership`. */
   ownership: OwnershipState;
-  /** What the present start rests on. */
+  /** The evidence on which the current start was permitted. */
   evidence: StartEvidence | undefined;
-  /** Taken on the peer's silence, and not yet agreed about. */
+  /**
+   * Whether the group was taken over without fencing, and the peer has not agreed yet. Such a holder yields after a
+   * split brain.
+   */
   takenUnfenced: boolean;
-  /** Report version that first told the peer of the present start and its mark. */
+  /** The report version that first showed the current start and `takenUnfenced`. */
   heldAtVersion: number;
   offeredAtVersion: number;
   withdrawnAtVersion: number;
-  /** Who has said that the peer does not run it any more, although its last word was "stop failed". */
+  /**
+   * The administrator who confirmed that the group has stopped on the peer, although the peer last reported a failed
+   * stop.
+   */
   confirmedStoppedBy: string | undefined;
-  /** The peer's last word on it was that its stop failed there: remembered when its report is forgotten (S9). */
+  /**
+   * Whether the peer last reported a failed stop. This outlasts the peer's report, for S9 (a failed stop blocks every
+   * start).
+   */
   stopFailedAtPeer: boolean;
-  /** It was sent to the peer while it ran, and the peer has not said since what became of it there: its guardian does not know. */
+  /**
+   * Whether the group was migrated to the peer, which has not reported the outcome yet. The peer's guardian may not
+   * know of it.
+   */
   isSentToPeer?: boolean | undefined;
-  /** A split with the peer over it is being settled since. */
+  /** The time at which a split brain over the group was found, until it is resolved. */
   disputedSinceUs: Microseconds | undefined;
 }
 
-/** Version of a change that has not been published yet: nothing can have acknowledged it. */
+/** The version of a change that has not been published yet. No acknowledgement can reach it. */
 export const unpublished = Number.MAX_SAFE_INTEGER;
 
 export function createOwnershipRecord(key: string, owner: NodeName): OwnershipRecord {
@@ -53,13 +71,17 @@ export function createOwnershipRecord(key: string, owner: NodeName): OwnershipRe
   };
 }
 
-/** Whoever changes the letter says it here, so that an offer and its withdrawal are never missed (rule 3 of the gate). */
+/**
+ * Sets the ownership state. Every change goes through here, so that no offer or withdrawal is missed (rule 3 in
+ * gate.ts).
+ */
 export function changeOwnership(record: OwnershipRecord, ownership: OwnershipState): void {
   const before = record.ownership;
   record.ownership = ownership;
   if (isOffered(ownership) && !isOffered(before)) record.offeredAtVersion = unpublished;
   if (isOffered(before) && !isOffered(ownership)) record.withdrawnAtVersion = unpublished;
-  // Nothing sets out before the peer has read it, and nothing is started here again before it knows that this is over.
+  // A migration begins only after the peer has acknowledged it, and the group starts here again only after the peer has
+  // acknowledged its end.
   if (isMigrating(ownership) && ownership !== before) record.offeredAtVersion = unpublished;
   if (isMigrating(before) && !isMigrating(ownership)) record.withdrawnAtVersion = unpublished;
 }

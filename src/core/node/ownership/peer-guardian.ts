@@ -1,7 +1,14 @@
 /**
- * What the guardian of the peer's dead daemon has said (core/transport/liveness/guardian-report.ts). While it is still stopping, this node
- * waits, however long; what it does not name any more is stopped there for good and may be started here at once; a stop that
- * failed there is as sticky as any (S9). A word that is not repeated within the deadtime is void: then silence is all there is.
+ * Handles the reports of the peer's guardian: the process that stops the peer's resources when its daemon has died or
+ * hangs, and sends the list of groups that it still holds. The ownership gate uses the verdict for each group.
+ *
+ * While the guardian is stopping a group, this node waits, however long that takes. A group that it no longer lists has
+ * stopped for good, and may start here at once. A failed stop counts like any other (S9, a failed stop blocks every
+ * start). A report that is not repeated within the deadtime no longer makes this node wait, and the rules for a silent
+ * peer apply.
+ *
+ * A report is `certain` if it provably comes from the peer incarnation that we know. An uncertain one can only make
+ * this node wait.
  */
 
 import { arm } from '../../base/timers.ts';
@@ -17,7 +24,7 @@ import { noteUnmanaged, unmanagedAtPeer } from './unmanaged-at-peer.ts';
 
 export function handleGuardianReport(state: NodeState, event: Extract<NodeEvent, { type: 'guardianSaid' }>): void {
   const { peer, nowUs } = state;
-  // Somebody who has said goodbye holds nothing, and a peer that is there speaks for itself.
+  // A peer that has left cleanly holds nothing, and a peer that is up sends its own reports.
   const isExpected = event.certain
     ? event.generation === peer.generation && peer.presence !== 'left'
     : peer.presence !== 'up';
@@ -32,22 +39,23 @@ export function handleGuardianReport(state: NodeState, event: Extract<NodeEvent,
   for (const group of certain ? state.groups : []) {
     const { key } = group.configuration;
     const ownership = holdStateIn(holds, key);
-    // Said again, it is no news to an operator who has seen to it meanwhile.
+    // A repeated report must not undo an administrator's cleanup.
     if (before?.certain !== true || holdStateIn(before.holds, key) !== ownership) updateFailedStop(group, ownership);
   }
   if (before === undefined || textOf(before.holds) !== textOf(holds)) logGuardianProgress(state, holds);
 }
 
-/** Called after every event: an alarm says what is waited for, as long as it is. */
+/** Ends the alarm when the guardian's report expires. This runs in every round of the rules. */
 export function settleGuardian(state: NodeState): void {
   const { guardian } = state.peer;
   if (guardian === undefined || state.nowUs < guardian.untilUs) return;
   endAlarm(state, 'peer-still-stopping');
-  // What it had let go of stays so: it was the last word of that incarnation. What it still held is left to the silence.
+  // Groups that it has certainly stopped stay stopped, so such a report is kept. For the rest, the rules for a silent
+  // peer apply.
   if (!guardian.certain || guardian.holds.some(({ key }) => key === anyGroup)) state.peer.guardian = undefined;
 }
 
-/** What follows from its word for one group, at this moment. */
+/** Returns what the guardian's report means for one group at this moment. */
 export function guardianVerdict({ peer, nowUs }: NodeState, { key, isSentToPeer }: OwnershipRecord): GuardianVerdict {
   const { guardian } = peer;
   if (guardian === undefined) return 'unknown';
@@ -55,13 +63,13 @@ export function guardianVerdict({ peer, nowUs }: NodeState, { key, isSentToPeer 
   if (!guardian.certain) return isCurrent ? 'stopping' : 'unknown';
   if (guardian.generation !== peer.generation) return 'unknown';
   const ownership = holdStateIn(guardian.holds, key);
-  // It stops what was started there, and may not know of what was sent there.
+  // The guardian stops what was started there, and may not know of a resource that was migrating there.
   if (ownership === undefined) return isSentToPeer === true ? 'unknown' : 'stopped';
   if (ownership === 'stopFailed') return 'stopFailed';
   return isCurrent ? 'stopping' : 'unknown';
 }
 
-/** No device need put an end to a daemon whose guardian is letting go of everything, or has. */
+/** Returns whether the guardian is stopping or has stopped every group, so that the peer need not be fenced. */
 export function isGuardianStoppingAll(state: NodeState): boolean {
   const { guardian } = state.peer;
   if (guardian === undefined) return false;
@@ -69,7 +77,7 @@ export function isGuardianStoppingAll(state: NodeState): boolean {
   return verdicts.every((ownership) => ownership === 'stopped' || ownership === 'stopping');
 }
 
-/** Nothing runs there any more, by the last word of the guardian, and nothing can start. */
+/** Returns whether the guardian has reported every group as stopped. Nothing can start there afterwards. */
 export function guardianHasStoppedAll(state: NodeState): boolean {
   return (
     state.peer.guardian !== undefined && state.groups.every((group) => guardianVerdict(state, group) === 'stopped')
@@ -86,7 +94,7 @@ function holdStateIn(holds: readonly GuardianHold[], key: string): HoldState | u
   return hold === undefined ? undefined : stateOfHold(hold);
 }
 
-/** While it is tried again, what was said of it before holds. */
+/** While the guardian retries a stop, the flag keeps its value. */
 function updateFailedStop(group: NodeState['groups'][number], ownership: HoldState | undefined): void {
   if (ownership === 'stopFailed') group.stopFailedAtPeer = true;
   else if (ownership === undefined) group.stopFailedAtPeer = false;

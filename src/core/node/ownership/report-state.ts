@@ -1,9 +1,16 @@
-/** What a node says of itself and its groups, decoded (report.ts). */
+/**
+ * The types of a decoded report. A report describes a node and the ownership state of each of its groups, and every
+ * keepalive carries it to the peer. report.ts has the wire format. In crm mode the report also carries the
+ * coordinator's orders (`CrmReport`).
+ */
 import type { NodeName } from '../../base/types.ts';
 import type { CrmFailure, CrmNotification, CrmNotify } from '../crm-plan.ts';
 import type { OwnershipState } from './ownership-state.ts';
 
-/** As said to the peer: still asking, the address is here, something else runs here, nothing does. */
+/**
+ * The result of a probe as the peer sees it: still in progress, the group's address runs here, only other resources run
+ * here, or nothing does.
+ */
 export type ProbeResult = 'probing' | 'address' | 'service' | 'nothing';
 
 export interface ReportedResource {
@@ -16,36 +23,48 @@ export type ReportStage = 'joining' | 'member' | 'leaving' | 'left' | 'paused';
 export interface GroupStatement {
   readonly key: string;
   readonly ownership: OwnershipState;
-  /** Started on silence alone since the last time both agreed: such a holder yields after a split. */
+  /**
+   * Whether the sender took the group over without fencing since both nodes last agreed. Such a holder yields after a
+   * split brain.
+   */
   readonly takenUnfenced: boolean;
-  /** Somebody works on it there: it is not given away. */
+  /** Whether the group is under `pairbeat unmanage` on the sender, so that it is not handed over. */
   readonly unmanaged?: boolean;
-  /** The configuration leaves it unmanaged there, so it keeps running when the sender's daemon ends. */
+  /**
+   * Whether the configuration leaves it unmanaged on the sender, so that it keeps running when the sender's daemon
+   * ends.
+   */
   readonly staysRunning?: boolean;
-  /** Whether clients could reach it there, by the carrier of its device; absent where nobody knows. */
+  /**
+   * Whether clients could reach the group's address on the sender, judging by the carrier of its device. It is absent
+   * if unknown.
+   */
   readonly served?: boolean;
-  /** Only while the sender does not know yet what becomes of what already ran there when its daemon started. */
+  /** Present while the sender is probing the group, or stopping it because of a probe. */
   readonly probeResult?: ProbeResult;
-  /** Who owns the group by the sender's haresources. */
+  /** The owner of the group according to the sender. */
   readonly owner: string;
-  /** What it consists of; only while the lists of the two nodes differ. */
+  /** The resources of the group. They are sent only when the digest `lists` is not enough (groups/reservations.ts). */
   readonly resources?: readonly ReportedResource[];
 }
 
 export interface Report {
   readonly version: number;
   readonly ack: number;
-  /** The incarnation of the peer whose versions `ack` counts; 0 when none was heard. */
+  /** The generation of the incarnation whose report version `ack` acknowledges, or 0 if the sender has seen none. */
   readonly ackGeneration: number;
   readonly stage: ReportStage;
   readonly groups: readonly GroupStatement[];
-  /** Only from a node whose ha.cf names ping nodes. */
+  /** Present only if the sender has ping nodes. */
   readonly pings?: PingReport;
-  /** The peer's incarnation that the sender has fenced: to be read by the one that it believes dead. */
+  /**
+   * The generation of the peer that the sender has fenced. A node that reads its own generation here knows that the
+   * fencing failed.
+   */
   readonly fenced?: number;
-  /** Digest of the resource lists of all groups; absent in what an older version says. */
+  /** The digest of the resource lists of all groups. An older release does not send it. */
   readonly lists?: string;
-  /** Only in crm mode. */
+  /** Present only in crm mode. */
   readonly crm?: CrmReport;
 }
 
@@ -57,46 +76,54 @@ export interface UnmanagedAtPeer {
   readonly others: readonly string[];
 }
 
-/** How many ping nodes answer the sender: now, and when it found the split that is being settled. */
+/** The number of ping nodes that answer the sender: now, and when it found the split brain that is being resolved. */
 export interface PingReport {
   readonly live: number;
   readonly disputed?: number;
 }
 
-/** A notification that the coordinator wants to have delivered. */
+/** A clone notification that the coordinator orders. */
 export interface NotifyCall extends CrmNotify {
-  /** Unique in its life. */
+  /** The ID, which is unique within the coordinator's incarnation. */
   readonly id: string;
   readonly resource: string;
 }
 
-/** What a node says of crm mode in each report. */
+/**
+ * The part of a report that exists only in crm mode. Orders are repeated in every report until they are carried out.
+ */
 export interface CrmReport {
   readonly coordinator: NodeName;
-  /** It can coordinate: it is no longer joining, does not leave, and has a configuration. */
+  /** Whether the sender can coordinate: it is a member, has a configuration, and its planner works. */
   readonly canCoordinate: boolean;
-  /** Beginning of the digest of its configuration. */
+  /** The beginning of the digest of the sender's configuration. */
   readonly configuration: string;
-  /** Groups that the coordinator wants the other node to stop. What it is to start is offered. */
+  /** The groups that the coordinator orders the receiver to stop. Starts are ordered by offers. */
   readonly stops: readonly string[];
-  /** Groups that may run on both nodes, and that the other one is to start: an offer would say that they do not run here. */
+  /**
+   * The shared groups that the receiver is to start. An offer cannot order that, because it would mean that they do not
+   * run on the sender.
+   */
   readonly starts: readonly string[];
-  /** Instances of the other node that a plan takes the role from, or stops: they are not asked how they are before that is over. */
+  /** The instances on the receiver that a plan demotes or stops, and whose monitors are suspended until then. */
   readonly suspendedMonitors?: readonly string[];
-  /** Groups that the other one is to send over here while they run. */
+  /** The groups that the receiver is to migrate to the sender. */
   readonly moves: readonly string[];
   readonly calls: readonly NotifyCall[];
-  /** Calls of the other node that are over here. */
+  /** The IDs of the receiver's notification calls that the sender has finished. */
   readonly answered: readonly string[];
-  /** What agents are told with all that is done to these clones at the other node. */
+  /** By instance, the notification variables for every operation on these clones on the receiver. */
   readonly notices: Readonly<Record<string, CrmNotification>>;
-  /** Without ages: these are counted from when it was heard. */
+  /** The sender's failures. They carry no ages, so the receiver counts from when it first saw each one. */
   readonly failures: readonly Omit<CrmFailure, 'ageMs'>[];
-  /** What runs with other parameters than the configuration has now. */
+  /** The resources that need a restart, usually because their parameters have changed. */
   readonly outdated?: readonly string[];
-  /** By thing: the former name by which its agent here is called. */
+  /** By resource, the former name that its agent on the sender still receives (groups/renaming/agent-names.ts). */
   readonly formerNames?: Readonly<Record<string, string>>;
-  /** A stop has failed here, and the plan of this node says that the other one is to fence it. */
+  /**
+   * Set if the sender coordinates, and its own plan says that the receiver is to fence it, for example after a failed
+   * stop.
+   */
   readonly requestsFencing?: true;
 }
 

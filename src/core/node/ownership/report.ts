@@ -1,7 +1,15 @@
 /**
- * The report: what a node says of itself and its groups, carried by every keepalive and every R1 message between two
- * Pairbeat nodes (a real Heartbeat ignores these fields). `version` grows with every change; `ack` is the peer's
- * version that this node has acted upon, which is what makes withdrawing an offer safe.
+ * Encodes and decodes the report (report-state.ts) as message fields. Every keepalive and every haresources message
+ * between two Pairbeat nodes carries it, and Heartbeat 3 ignores the fields. `version` grows with every change. `ack`
+ * is the peer's version that this node has acted on, which makes it safe to withdraw an offer.
+ *
+ *   pbrep   version, ack, stage letter, and the acknowledged generation in hexadecimal
+ *   pbgrp   for each group its state letter, flag sign, owner and key, as in `r.node1:web`
+ *   pbfnd   one character for each group: its probe result
+ *   pbunm   one character for each group: whether it stays running without its daemon
+ *   pbcar   one character for each group: whether its device has a carrier
+ *   pbcfg   the digest of the resource lists          pbres   the lists themselves
+ *   pbping  the number of live ping nodes             pbfen   the generation that the sender has fenced
  */
 
 import type { Unfinished } from '../../base/types.ts';
@@ -12,7 +20,7 @@ import type { OwnershipState } from './ownership-state.ts';
 import type { GroupStatement, PingReport, Report, ReportedResource, ReportStage } from './report-state.ts';
 import { decodeOwnership, decodeProbeResult, encodeOwnership, encodeProbeResult } from './state-letters.ts';
 
-/** More than any two-node pair has; a report beyond it is not believed. */
+/** The most groups in a report, which is more than any pair has. A longer report is rejected. */
 export const groupsMax = 512;
 const stageLetters: Readonly<Record<ReportStage, string>> = {
   joining: 'j',
@@ -22,7 +30,7 @@ const stageLetters: Readonly<Record<ReportStage, string>> = {
   paused: 'p',
 };
 
-/** The same report goes out with one acknowledgment after the other. */
+/** Caches the encoded body, because the same report is sent again with each new acknowledgement. */
 const bodies = new WeakMap<Report, readonly Field[]>();
 
 export function encodeReport(report: Report, { version, ack }: Pick<Report, 'version' | 'ack'> = report): Field[] {
@@ -33,7 +41,8 @@ export function encodeReport(report: Report, { version, ack }: Pick<Report, 'ver
 }
 
 function encodeBody(report: Report): Field[] {
-  // An older release takes a clean leave as proof that everything has stopped, except for the letter `f`.
+  // An older release takes a clean leave as proof that everything has stopped, unless a stop failed. So a resource that
+  // is left running is sent as `stopFailed`, and `decodeGroups` reverses that.
   const ownershipOf = ({ ownership, staysRunning }: GroupStatement): OwnershipState =>
     staysRunning === true && report.stage === 'left' ? 'stopFailed' : ownership;
   const groups = report.groups.map(
@@ -64,12 +73,12 @@ function encodeBody(report: Report): Field[] {
   return fields;
 }
 
-/** The text that decides whether a new version is due: all but version and ack. */
+/** Returns the report as text without version and acknowledgement. A new version is due when this text changes. */
 export function reportContent(report: Report): string {
   return textOfFields(encodeReport(report, { version: 0, ack: 0 }));
 }
 
-/** `undefined` when the message carries none, or one that makes no sense. */
+/** Returns `undefined` if the message has no report, or a malformed one. */
 export function decodeReport(message: Message): Report | undefined {
   const head = textOf(message, 'pbrep');
   const body = textOf(message, 'pbgrp');
@@ -95,11 +104,11 @@ export function decodeReport(message: Message): Report | undefined {
 }
 
 /**
- * Every second report acknowledges something and says of the groups what the one before said: there may be hundreds. The same text
- * gives the same array, by which others know it again.
+ * Caches decoded groups by their text. Every second report only acknowledges something, and repeats possibly hundreds
+ * of groups. The same text gives the same array, so that other caches recognize it.
  */
 const decoded = new Map<string, readonly GroupStatement[]>();
-/** One for each node that is heard, and what it said before. */
+/** Enough for the current and the previous report of each node. */
 const decodedMax = 4;
 
 function groupsIn(fields: readonly string[]): readonly GroupStatement[] | undefined {
@@ -148,7 +157,10 @@ function decodePings(message: Message): { readonly pings?: PingReport } {
   return { pings: match[2] === undefined ? { live } : { live, disputed: Number(match[2]) } };
 }
 
-/** One word for each group, in their order; none at all where the digest says everything. */
+/**
+ * Decodes `pbres`, which has one entry for each group, or none if the digest is enough. Returns `undefined` if it is
+ * malformed.
+ */
 function decodeLists(text: string | undefined, groups: number): readonly (readonly ReportedResource[])[] | undefined {
   if (text === undefined || text === '') return [];
   const lists = text.split(' ').map(decodeResources);
@@ -166,18 +178,18 @@ function decodeStatement(entry: string): Unfinished<GroupStatement> | undefined 
   return sign === '=' || sign === '#' ? { ...statement, unmanaged: true } : statement;
 }
 
-/** One sign behind the letter: `*` marked, `=` unmanaged, `#` both, `.` neither. */
+/** Returns the sign after the state letter: `*` taken over without fencing, `=` unmanaged, `#` both, `.` neither. */
 function flagSignOf({ takenUnfenced, unmanaged }: GroupStatement): string {
   if (unmanaged === true) return takenUnfenced ? '#' : '=';
   return takenUnfenced ? '*' : '.';
 }
 
-/** The word of one group in the field `pbres`. */
+/** Returns one group's entry in `pbres`: the resource IDs, with `?` before a reserved one, or `-` for an empty list. */
 export function encodeResources(reported: readonly ReportedResource[]): string {
   return reported.length === 0 ? '-' : reported.map(({ id, reserved }) => (reserved ? `?${id}` : id)).join(',');
 }
 
-/** `undefined` when it makes no sense. */
+/** Returns `undefined` if the entry is malformed. */
 export function decodeResources(entry: string): ReportedResource[] | undefined {
   if (entry === '-') return [];
   const reported = entry.split(',').map((part) => ({ id: part.replace('?', ''), reserved: part.startsWith('?') }));

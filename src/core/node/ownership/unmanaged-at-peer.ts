@@ -1,7 +1,8 @@
 /**
- * Remembers the unmanaged resources that the peer last held. They outlive the peer's daemon, so neither a clean leave, nor the
- * guardian's last message, nor silence shows that they have stopped (S2). The record is on disk and does not depend on the
- * configuration of this node. Only a newer statement of the peer, fencing, or the administrator's confirmation ends it.
+ * Remembers the unmanaged resources that the peer last held in crm mode, so that the ownership gate does not start them
+ * here. They outlive the peer's daemon, so neither a clean leave, nor the guardian's last report, nor silence is
+ * evidence that they have stopped (S2, evidence). The record is kept on disk, and does not depend on the configuration
+ * of this node. Only a newer report of the peer, fencing, or the administrator's confirmation ends it.
  */
 
 import { derived } from '../../base/derived.ts';
@@ -26,12 +27,12 @@ const keysIn = derived((groups: readonly GroupStatement[]) =>
   groups.filter(({ staysRunning }) => staysRunning === true).map(({ key }) => key),
 );
 
-/** Takes a report of the peer, or the lack of one in its `shutdone`. */
+/** Updates the record from a report of the peer. A `shutdone` message without a report clears it. */
 export function noteUnmanagedIn(state: NodeState, report: Report | undefined): void {
   noteUnmanaged(state, report === undefined ? none : keysIn(report.groups), report);
 }
 
-/** `groups` replaces what was known. */
+/** Replaces the record with `groups`. */
 export function noteUnmanaged(state: NodeState, groups: readonly string[], report = state.peer.report): void {
   const { options } = state;
   const store = storeOf(state);
@@ -44,7 +45,10 @@ export function noteUnmanaged(state: NodeState, groups: readonly string[], repor
 
 const setsOf = derived(({ groups, others }: UnmanagedAtPeer) => ({ held: new Set(groups), free: new Set(others) }));
 
-/** For the gate. A clone instance may run on both nodes, so the peer's instance does not block the one here. */
+/**
+ * Returns whether the absent peer may still run the group as an unmanaged resource. A clone instance may run on both
+ * nodes, so the peer's instance does not block the one here.
+ */
 export function mayRunUnmanagedAtPeer(state: NodeState, { key, isShared }: OwnershipRecord): boolean {
   const record = storeOf(state)?.unmanagedAtPeer;
   if (record === undefined || isShared || state.peer.presence === 'up') return false;
@@ -55,7 +59,7 @@ export function mayRunUnmanagedAtPeer(state: NodeState, { key, isShared }: Owner
   return !free.has(key) && record.groups.some((name) => findGroup(state, name)?.wanted === undefined);
 }
 
-/** By the configuration of this node, the cluster must leave this resource alone on the peer. */
+/** Returns whether the configuration of this node leaves the resource unmanaged on the peer. */
 export function isUnmanagedOnPeer({ options }: NodeState, key: string): boolean {
   const { crm: configuration, peer } = options;
   // Until a configuration arrives, nothing shows that the maintenance has ended.
@@ -65,11 +69,14 @@ export function isUnmanagedOnPeer({ options }: NodeState, key: string): boolean 
   return maintenance?.onlyHere?.includes(key) !== true && isUnmanagedIn(configuration, key);
 }
 
-/** Those of the peer's unmanaged resources that the cluster is to manage again. */
+/** Returns those of the peer's unmanaged resources that the cluster is to manage again. */
 export const managedAgainAtPeer = (state: NodeState): string[] =>
   unmanagedAtPeer(state).filter((key) => !isUnmanagedOnPeer(state, key));
 
-/** The record also holds for a peer with another name, because a renamed machine still runs what it left running. */
+/**
+ * Restores the record at boot. It also applies to a peer with another name, because a renamed machine still runs what
+ * it left running.
+ */
 export function adoptUnmanagedAtPeer(state: NodeState, record: UnmanagedAtPeer | undefined): void {
   const { options } = state;
   const store = storeOf(state);
@@ -80,7 +87,7 @@ export function adoptUnmanagedAtPeer(state: NodeState, record: UnmanagedAtPeer |
 
 const textOf = derived((record: UnmanagedAtPeer) => JSON.stringify(record));
 
-/** The last part of a step: updates the alarm and the file. */
+/** Updates the alarm and the file. This runs at the end of a step. */
 export function recordUnmanagedAtPeer(state: NodeState): void {
   const { options } = state;
   const store = storeOf(state);

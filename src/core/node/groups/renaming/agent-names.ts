@@ -1,7 +1,11 @@
 /**
- * By which name agents are called. What was renamed while it ran keeps the name with which it was started, since agents keep notes under
- * it. Those of a clone also look for one another's attributes by that name, and say by it who may be promoted: an instance that starts
- * beside one with a former name is called by that too, and a role is called like its instance.
+ * Decides which resource name an agent receives in crm mode. A resource that was renamed while it ran keeps the name
+ * with which it was started until it stops, because agents store state under that name. The name is the `written`
+ * property of the group's resource, and differs from the group's `key` after a rename.
+ *
+ * The instances of a clone also find each other's attributes and promotion scores by that name. So an instance that
+ * starts while the peer's instance has a former name gets that name too, and a Promoted role is named after its
+ * instance.
  */
 
 import { mapNonEmpty } from '../../../base/non-empty.ts';
@@ -15,13 +19,16 @@ import { setResources } from '../change.ts';
 import { findGroup } from '../find-group.ts';
 import type { GroupState } from '../group-state.ts';
 
-/** `undefined`: by its own. */
+/** Returns the former name that the group's agent still receives, or `undefined` if it receives the current one. */
 function formerNameOf({ key, configuration }: GroupState): string | undefined {
   const [resource] = configuration.resources;
   return resource.kind === 'call' && resource.written !== key ? resource.written : undefined;
 }
 
-/** Its agent would call it as it calls something else that runs here, and is told apart by nothing but that name. */
+/**
+ * Returns whether a renamed resource still runs here under this group's name. The group must not start then, because
+ * its agent could not tell the two apart.
+ */
 export function isAgentNameInUse(state: NodeState, { key }: GroupState): boolean {
   return (
     traitsOf(state).renamesRunningResources &&
@@ -29,7 +36,10 @@ export function isAgentNameInUse(state: NodeState, { key }: GroupState): boolean
   );
 }
 
-/** Something else has the name by now with which this was started: it has to be started anew. */
+/**
+ * Returns whether the name with which the group was started now belongs to another configured resource. The group then
+ * has to be restarted.
+ */
 export function hasAgentNameConflict(state: NodeState, group: GroupState): boolean {
   const former = formerNameOf(group);
   return former !== undefined && isConfigured(state, former);
@@ -37,7 +47,7 @@ export function hasAgentNameConflict(state: NodeState, group: GroupState): boole
 
 const isConfigured = (state: NodeState, name: string): boolean => findGroup(state, name)?.wanted !== undefined;
 
-/** Nothing of it runs here, and it is about to start. */
+/** Chooses the name that the agent receives from this start on. The group must be stopped and about to start. */
 export function chooseAgentName(state: NodeState, group: GroupState): void {
   if (traitsOf(state).renamesRunningResources) setAgentName(group, nameForStart(state, group));
 }
@@ -52,7 +62,10 @@ function nameForStart(state: NodeState, { key, configuration: { roleOf }, isShar
   return nameAtPeer === undefined || isConfigured(state, nameAtPeer) ? key : nameAtPeer;
 }
 
-/** By thing: the former names by which agents here are called. */
+/**
+ * Returns the former names that agents on this node still receive, by group key and without roles, or `undefined` if
+ * there are none.
+ */
 export function formerAgentNames({ groups }: NodeState): Readonly<Record<string, string>> | undefined {
   let formerNames: Record<string, string> | undefined;
   for (const group of groups) {

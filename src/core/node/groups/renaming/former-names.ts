@@ -1,9 +1,11 @@
 /**
- * The names that this node's configuration has given up: what was called so, and what that is called now. By this one table something
- * that runs here goes on under its new name (rename-group.ts), and what is said of a former name holds for the group that has it now.
+ * Keeps the table of group names that the configuration no longer uses (`state.formerGroups`), and uses it to resolve
+ * the names that the peer and its guardian report. A statement about a former name also applies to the group that has
+ * those resources now. rename-group.ts uses the same table to rename running groups.
  *
- * For a resource that is renamed while the peer cannot stop it, or is still stopping it, is there under its former name. A peer that died
- * before it could read of the new one has never said what the former one consists of.
+ * This matters for safety: if a resource is renamed while the peer is stopping it, or after its stop failed there, the
+ * peer still holds it under the former name. A peer that died before it read the new configuration has never reported
+ * what that name consists of, so only this table shows the connection.
  */
 
 import type { GroupConfiguration } from '../../../config/configuration.ts';
@@ -40,7 +42,7 @@ export function resolveName({ formerGroups }: NodeState, key: string): string {
   return formerGroups?.find((former) => former.key === key)?.name ?? key;
 }
 
-/** Before the groups are those of `next`. */
+/** Updates the table for the configuration `next`. This must run before `state.groups` is updated. */
 function recordFormerNames(
   state: NodeState,
   before: readonly GroupConfiguration[],
@@ -55,7 +57,7 @@ function recordFormerNames(
   const named = gone.map(({ key, resources }) => withName({ key, ids: resources.map(resourceId) }, names.get(key)));
   const updated = earlier.map((former): FormerGroup => {
     if (former.name === undefined || present.has(former.name)) return former;
-    // It may not have come to the last change of its name.
+    // If the group never took its previous new name, the entry follows that name to the next one.
     const isRenameDone = findGroup(state, former.name)?.isNew !== true;
     return withName(former, isRenameDone ? undefined : names.get(former.name));
   });
@@ -66,8 +68,9 @@ const withName = ({ key, ids }: FormerGroup, name: string | undefined): FormerGr
   name === undefined ? { key, ids } : { key, ids, name };
 
 /**
- * Which new name stands for which former one. Both nodes read that from the same two configurations: of several of one kind each could
- * else take the same name, without having heard that the other one did.
+ * Returns the new name for each removed group that has an identical successor. Both nodes derive this from the same two
+ * configurations, in order. Otherwise, among several identical resources, each node could give the same new name to a
+ * different one.
  */
 function matchNames(
   before: readonly GroupConfiguration[],
@@ -88,7 +91,10 @@ const noNames: ReadonlyMap<string, string> = new Map();
 
 const keysOf = (groups: readonly GroupConfiguration[]): ReadonlySet<string> => new Set(groups.map(({ key }) => key));
 
-/** The groups are those of a new configuration: what was known of the former names holds for them, before any of them can start. */
+/**
+ * Applies what the peer and its guardian reported under former names to the groups of the new configuration, before any
+ * of them can start.
+ */
 function applyFormerNames(state: NodeState, before: readonly GroupConfiguration[]): void {
   const { guardian } = state.peer;
   if (guardian !== undefined) state.peer.guardian = { ...guardian, holds: resolveGuardianHolds(state, guardian.holds) };
@@ -105,7 +111,10 @@ function applyFormerNames(state: NodeState, before: readonly GroupConfiguration[
   }
 }
 
-/** The names under which the peer has resources of this group, by what it said last or by a configuration that both had. */
+/**
+ * Returns the other names under which the peer may have resources of this group, according to its last report or to an
+ * earlier configuration.
+ */
 function namesAtPeer(state: NodeState, group: GroupState): readonly string[] {
   const { key, wanted } = group;
   const ids = new Set([...activeResources(group), ...(wanted?.resources ?? [])].map(resourceId));
@@ -132,8 +141,9 @@ export function resolveGuardianHolds(state: NodeState, holds: readonly GuardianH
 }
 
 /**
- * By a configuration that only the peer had, and did not live to speak of: it may be anything that it held. In haresources mode nothing
- * that runs gets another name before the other node has read of it.
+ * Returns whether the guardian uses a name from a configuration that only the peer had and never reported. The name may
+ * then stand for any resource that the peer held. In haresources mode this cannot happen, because a running group keeps
+ * its name until both nodes know the new one.
  */
 function isUnknownName(state: NodeState, key: string): boolean {
   if (!traitsOf(state).renamesRunningResources || key === anyGroup || findGroup(state, key) !== undefined) return false;
@@ -141,7 +151,10 @@ function isUnknownName(state: NodeState, key: string): boolean {
   return state.peer.report?.groups.some((statement) => statement.key === key) !== true;
 }
 
-/** After each report: a failed stop under a former name keeps the group from starting here as well (S9). */
+/**
+ * Called after each report of the peer. S9 (a failed stop blocks every start) also applies if the stop failed under
+ * another name.
+ */
 export function resolveFailedStops(state: NodeState): void {
   const stopFailed = state.peer.report?.groups.filter(({ ownership }) => ownership === 'stopFailed') ?? [];
   if (stopFailed.length === 0) return;
@@ -152,7 +165,10 @@ export function resolveFailedStops(state: NodeState): void {
   }
 }
 
-/** Crm mode: the other node holds it by another name, since only one of the two has read the configuration that says so. */
+/**
+ * In crm mode, returns the peer's statement if it holds this group's resource under another name. That happens while
+ * only one node has applied the rename.
+ */
 export function peerHoldOfSameResource(state: NodeState, group: GroupState): GroupStatement | undefined {
   const [resource] = activeResources(group);
   if (!traitsOf(state).renamesRunningResources || group.isShared || resource === undefined) return undefined;
@@ -161,7 +177,11 @@ export function peerHoldOfSameResource(state: NodeState, group: GroupState): Gro
   return place === undefined ? undefined : peerStatementOf(state, place);
 }
 
-/** The same for what a peer says that does not hear us: by a name that this node has given up, or by one that it has never read of. */
+/**
+ * Returns whether a statement of a peer that does not receive our packets is about this group's resource, under a name
+ * that is not configured here. As in any split brain over a renamed resource, one of the nodes must have taken it over
+ * without fencing.
+ */
 export function isSameResourceAs(state: NodeState, group: GroupState, peerStatement: GroupStatement): boolean {
   const [resource] = activeResources(group);
   if (

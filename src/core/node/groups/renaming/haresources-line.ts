@@ -1,7 +1,7 @@
 /**
- * In haresources mode the first word of a line is the name of its group: a line with another one is another group, which nobody starts
- * before both nodes know it. What runs goes on under its old name until the peer has read of the new one, so that a typing error in the
- * file of one node stops nothing.
+ * Handles a line of haresources whose first resource changes. The first resource names the group, so the line becomes a
+ * new group, and neither node starts that before both know it. The old group keeps running under its name until the
+ * peer has reloaded too. So a typing error in the file of one node stops nothing.
  */
 
 import type { GroupConfiguration } from '../../../config/configuration.ts';
@@ -14,7 +14,10 @@ import { traitsOf } from '../../traits.ts';
 import type { GroupState } from '../group-state.ts';
 import { firstPlaceAtPeer, resourceId } from '../resource-lists.ts';
 
-/** @param configured - what this node has read, or is to read. */
+/**
+ * Returns whether a group that is no longer configured keeps running for now. `configured` is the configuration that
+ * this node has applied, or is about to apply.
+ */
 export function runsUntilPeerReloads(
   state: NodeState,
   group: GroupState,
@@ -33,15 +36,18 @@ export function runsUntilPeerReloads(
     case 'up':
       return peer.report === undefined || isUnknownToPeer(peer.report, successors);
     case 'never':
-      // This daemon has just begun.
+      // This daemon has just started. The old group runs until the gate permits a successor to start.
       return !successors.some(({ key, owner }) => evidenceFor(factsFor(state, createOwnershipRecord(key, owner))).ok);
     default:
-      // It may come back with its old file, and nothing is interrupted because the other node has gone.
+      // The peer may return with its old file, and its absence alone is no reason to interrupt a service.
       return group.awaitsPeerReload === true;
   }
 }
 
-/** A node that says nothing of its lists goes by its own rules. */
+/**
+ * Returns whether the peer does not list one of the successors. A peer that reports no resource lists follows other
+ * rules, and is not waited for.
+ */
 function isUnknownToPeer({ lists, groups }: Report, successors: readonly GroupConfiguration[]): boolean {
   const known = new Set<string>(groups.map(({ key }) => key));
   return lists !== undefined && successors.some(({ key }) => !known.has(key));
@@ -52,7 +58,7 @@ function sharesResource({ configuration }: GroupState, resources: GroupConfigura
   return resources.some((resource) => own.has(resourceId(resource)));
 }
 
-/** The name under which a group serves meanwhile, on either node. */
+/** Returns the name of the old group in which resources of this stopped group still run, on either node. */
 export function runningUnderName(state: NodeState, { key, ownership, wanted }: GroupState): string | undefined {
   if (!traitsOf(state).regroupsResources || ownership !== 'stopped' || wanted === undefined) return undefined;
   const here = state.groups.find(

@@ -1,10 +1,10 @@
 /**
- * What has another name in the configuration, and is otherwise the same, goes on under it: nothing is stopped or started. The group that
- * runs takes the place of the one that the configuration has brought, so that its letter is said of the new name in the very report in
- * which it ceases to be said of the former one. An instance takes its role with it.
+ * Renames a running group in crm mode, if the configuration changes the name of its resource and nothing else. Nothing
+ * is stopped or started: the running group replaces the stopped one that the configuration added. So a single report
+ * both drops the former name and shows the new one as held. A promoted instance takes its role along.
  *
- * Agents keep notes under the name with which they started something. They go on hearing that one (`written`) until it stops; the names
- * that clones are called by are in agent-names.ts.
+ * The agent keeps receiving the former name until the resource stops (agent-names.ts). At boot, this file also renames
+ * entries in the agent host's inventory.
  */
 
 import { mapNonEmpty } from '../../../base/non-empty.ts';
@@ -20,13 +20,13 @@ import { findGroup } from '../find-group.ts';
 import type { GroupState } from '../group-state.ts';
 import { isSameButForName, isSameList } from '../resource-lists.ts';
 
-/** Called before anything is stopped because nothing names it any more. */
+/** Renames every group that is ready for it. This runs before groups that are no longer configured are stopped. */
 export function applyRenames(state: NodeState): void {
   if (!traitsOf(state).renamesRunningResources || !state.hostReady) return;
   for (const former of state.groups) {
     if (former.wanted !== undefined || former.configuration.roleOf !== undefined) continue;
     const renames = renamesOf(state, former);
-    // What is being started or promoted is waited for, and what the other node lets go of by either name.
+    // A start or promotion in progress is awaited, and so is a stop on the peer under either name.
     const isDue = renames.every(
       ([group, successor]) =>
         isBeingProbed(group) ||
@@ -38,7 +38,9 @@ export function applyRenames(state: NodeState): void {
 
 type Rename = readonly [former: GroupState, successor: GroupState];
 
-/** Something that runs or is being started goes on, or will, as what the configuration has instead. */
+/**
+ * Returns whether a group that is no longer configured will continue under a new name, so that it must not be stopped.
+ */
 export function isBeingRenamed(state: NodeState, group: GroupState): boolean {
   const { roleOf } = group.configuration;
   const instance = roleOf === undefined ? group : findGroup(state, roleOf);
@@ -47,7 +49,10 @@ export function isBeingRenamed(state: NodeState, group: GroupState): boolean {
 
 const noRenames: readonly Rename[] = [];
 
-/** An instance, and its role where it has that. */
+/**
+ * Returns the renames that apply to an instance: its own, and that of its Promoted role if it holds one. Both happen or
+ * neither.
+ */
 function renamesOf(state: NodeState, former: GroupState): readonly Rename[] {
   if (
     !traitsOf(state).renamesRunningResources ||
@@ -66,13 +71,16 @@ function renamesOf(state: NodeState, former: GroupState): readonly Rename[] {
   ];
 }
 
-/** It was found running: what becomes of it is decided by what the other node says of its present name. */
+/**
+ * A group that is being probed is renamed at once, because its fate depends on what the peer reports under the new
+ * name.
+ */
 const isBeingProbed = ({ probe }: GroupState): boolean => probe !== undefined && probe.followsFailedStop !== true;
 
 const roleIn = ({ groups }: NodeState, { key }: GroupState): GroupState | undefined =>
   groups.find(({ configuration }) => configuration.roleOf === key);
 
-/** The successor is new to the configuration, and not yet looked for. */
+/** The successor must have the same definition, be new in the configuration, and not have been probed yet. */
 function canRename(state: NodeState, former: GroupState, successor: GroupState): boolean {
   return (
     successor.isNew === true &&
@@ -84,8 +92,8 @@ function canRename(state: NodeState, former: GroupState, successor: GroupState):
 }
 
 /**
- * The other node runs something of that name. Where one of the two was taken on silence it is the same thing, and settled like any other
- * split; else it is another one of the same kind.
+ * Returns whether the peer runs a different, identical resource under this group's name. If either node took it over
+ * without fencing, it is the same resource instead, and is resolved like any other split brain.
  */
 function isOtherResourceAtPeer(state: NodeState, { takenUnfenced }: GroupState, group: GroupState): boolean {
   const peerStatement = currentPeerStatement(state, group);
@@ -142,8 +150,8 @@ function renameGroup(state: NodeState, former: GroupState, { key, wanted, owner 
 }
 
 /**
- * The host may know something by a name that has gone since: one of the two has ended in the middle of a change. Only where no other
- * resource can be meant, on either side.
+ * Finds inventory entries whose name is no longer configured, because the daemon or the agent host ended in the middle
+ * of a rename. An entry is matched only if it and exactly one configured resource are identical, and no other entry is.
  */
 function findInventoryRenames(state: NodeState, inventory: readonly InventoryEntry[]): GroupRenamed[] {
   const { groups } = state;
@@ -168,13 +176,13 @@ interface ResolvedInventory {
   readonly inventory: readonly InventoryEntry[];
   readonly resolveName: (key: string) => string;
   /**
-   * These have another name by now, or so it seems: another resource of the same kind, which runs on the other node, is called so as well
-   * when what runs here was removed. Only that node can tell.
+   * The new keys of the groups that appear to have been renamed. The match may be wrong: the resource here may have
+   * been removed, and an identical one with that key may run on the peer. Only the peer's report can show that.
    */
   readonly renamed: ReadonlySet<string>;
 }
 
-/** The inventory as it is from now on; the host is told. */
+/** Returns the inventory under the current names, and sends each rename to the agent host. */
 export function resolveInventory(state: NodeState, inventory: readonly InventoryEntry[]): ResolvedInventory {
   const renamed = new Map<string, GroupRenamed>(
     findInventoryRenames(state, inventory).map((candidate) => [candidate.from, candidate]),
