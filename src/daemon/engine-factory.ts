@@ -1,8 +1,10 @@
 /** From a checked configuration and this node's identity to the pure core that runs it. */
+
 import { isDeepStrictEqual } from 'node:util';
 import { failure, type Result, success } from '../core/base/result.ts';
 import type { Configuration } from '../core/config/configuration.ts';
 import type { FenceDevice } from '../core/config/fencing/fence-device.ts';
+import { tuningFor } from '../core/config/tuning.ts';
 import type { Engine } from '../core/engine.ts';
 import type { FencingSettings } from '../core/node/fencing/settings.ts';
 import { configurationCapability } from '../core/node/membership/configuration-difference.ts';
@@ -86,12 +88,7 @@ export function nodeSettings(configuration: Configuration, before?: readonly Fen
     configurationDigest: configuration.digest,
     configurationMeaning: configuration.digestLines,
     clients: configuration.builtInPrograms.map(({ kind }) => kind),
-    startTimeoutMs: tuning.startTimeoutMs,
-    stopTimeoutMs: tuning.stopTimeoutMs,
-    statusTimeoutMs: tuning.statusTimeoutMs,
-    stopRetryDelayMs: tuning.stopRetryDelayMs,
-    stopRetryMax: tuning.stopRetryMax,
-    announceIntervalMs: tuning.announceIntervalMs,
+    ...tuningFor('node', tuning),
     monitoring: tuning.monitoring,
     reach: reachOptions(configuration),
     fencing: fencingSettings(configuration, before),
@@ -118,7 +115,7 @@ function fencingSettings(
     timeoutMs: tuning.fenceTimeoutMs,
     delayMs: tuning.fenceDelayMs,
     ...(tuning.fenceFixedDelayMs === undefined ? {} : { fixedDelayMs: tuning.fenceFixedDelayMs }),
-    waitForAll: tuning.waitForAll,
+    ...tuningFor('fencing', tuning),
     probeIntervalMs: tuning.fenceProbeIntervalMs,
   };
 }

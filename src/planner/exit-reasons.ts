@@ -2,6 +2,7 @@
  * Why an agent has failed, for tools on the other node. Keepalives carry exit codes alone: what an agent says is long, and may hold what
  * nobody on the network is to read. So it is asked for when somebody reads the status, over the encrypted way between the planners.
  */
+import { type JsonValidator, jsonParser, jsonValidator } from '../core/base/json.ts';
 import { sanitizeText } from '../core/cib/store/version-file.ts';
 import type { CrmFailure, CrmQuestion } from '../core/node/crm-plan.ts';
 import { type Message, messageOf, textOf } from '../core/transport/codec/message.ts';
@@ -94,18 +95,21 @@ export class ExitReasonExchange {
 const failureKey = ({ resource, task, intervalMs, exitCode, count }: CrmFailure): string =>
   [resource, task, intervalMs, exitCode, count].join('/');
 
+const parseArray = jsonParser({ type: 'array' });
+const validatePair: JsonValidator<readonly [string, string]> = jsonValidator({
+  type: 'array',
+  items: { type: 'string' },
+  minItems: 2,
+  maxItems: 2,
+});
+
+/** Returns the stored pairs of failure key and reason. Malformed entries are skipped. */
 function parseReasons(text: string): (readonly [string, string])[] {
-  let pairs: unknown;
-  try {
-    pairs = JSON.parse(text);
-  } catch {
-    return [];
-  }
-  const isPair = (pair: unknown): pair is readonly [string, string] =>
-    Array.isArray(pair) && pair.length === 2 && pair.every((part) => typeof part === 'string');
-  if (!Array.isArray(pairs)) return [];
-  return pairs
-    .filter(isPair)
+  const entries = parseArray(text);
+  if (!entries.ok) return [];
+  return entries.value
+    .map(validatePair)
+    .flatMap((pair) => (pair.ok ? [pair.value] : []))
     .slice(0, reasonsMax)
     .map(([key, reason]) => [key, sanitizeText(reason, reasonLengthMax)]);
 }

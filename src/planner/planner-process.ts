@@ -14,6 +14,7 @@ import { lockDirectory } from '../io/files/directory-lock.ts';
 import { createPlainFiles } from '../io/files/plain-files.ts';
 import { preparePrivateDirectory } from '../io/files/private-directory.ts';
 import { saveLastConfigured } from '../io/planner/last-configured.ts';
+import { parseToPlanner } from '../io/planner/message-schemas.ts';
 import type { FromPlanner, ToPlanner } from '../io/planner/messages.ts';
 import { shrinkWhenIdle } from '../io/system/heap.ts';
 import type { PlainFiles } from '../ports/plain-files.ts';
@@ -224,8 +225,11 @@ export async function runPlanner(directory: string, names: NodeNames, answerComm
   const planner = new PlannerProcess(createPlainFiles(directory), names, send, answerCommand);
   await planner.open();
   for (const problem of prepared.value) send({ type: 'problem', problem });
-  for (let line = await lines.next(); line.done !== true; line = await lines.next())
-    void planner.handle(JSON.parse(line.value) as ToPlanner);
+  for (let line = await lines.next(); line.done !== true; line = await lines.next()) {
+    const message = parseToPlanner(line.value);
+    if (!message.ok) throw new Error(`invalid message from the daemon: ${message.problem.reason}`);
+    void planner.handle(message.value);
+  }
   // The socket goes with the daemon: tools must not take this for a running cluster.
   process.exit(0);
 }

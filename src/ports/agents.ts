@@ -17,6 +17,7 @@ import type {
 import type { FenceDevice } from '../core/config/fencing/fence-device.ts';
 import type { StopOrderTable } from '../core/config/resources/stop-order.ts';
 import type { WatchdogView } from '../core/config/runtime/watchdog.ts';
+import type { TuningFor } from '../core/config/tuning.ts';
 import type {
   AddressConflict,
   GroupRenamed,
@@ -61,12 +62,11 @@ export interface GuardianCredentials extends GuardianIdentity {
 }
 
 /** The settings of a running agent host that a reload can change. */
-export interface HostChanges {
+export interface HostChanges extends Partial<TuningFor<'agentHost'>> {
   readonly guardianSettings?: GuardianSettings;
   /** The complete set of variables for agents. */
   readonly environment?: Readonly<Record<string, string>>;
-  readonly conflictCheck?: boolean;
-  readonly stopTimeoutMs?: number;
+
   /** The complete list of devices, with their parameters. */
   readonly fenceDevices?: readonly FenceDevice[];
   /** Crm mode: the agent and parameters of each resource, by call name. */

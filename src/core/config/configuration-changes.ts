@@ -2,7 +2,10 @@
  * What a reload changes, as lines of text in one spelling, and whether a running daemon can take each of them up. Lines
  * that both configurations have in another order are no change.
  */
+
 import type { BuiltInProgramConfiguration, ClientRule, Configuration, LinkConfiguration } from './configuration.ts';
+import { directives } from './directives.ts';
+import { restartOnlySettings, settingDirectives } from './tuning.ts';
 
 /** `restart`: `heartbeat -R` takes it up, and keeps the resources. */
 export type ChangeEffect = 'now' | 'restart';
@@ -45,7 +48,7 @@ export function reloadableConfiguration(before: Configuration, after: Configurat
     builtInPrograms: helpers,
     tuning,
   } = before;
-  const { journalMaxBytes, journalSegments, detour } = tuning;
+
   const { watchdog: _watchdog, compression: _compression, ...rest } = after;
   return {
     ...rest,
@@ -62,7 +65,7 @@ export function reloadableConfiguration(before: Configuration, after: Configurat
     ...(before.watchdog === undefined ? {} : { watchdog: before.watchdog }),
     ...(before.compression === undefined ? {} : { compression: before.compression }),
     links: [...after.links.filter((link) => link.kind !== 'serial'), ...serialLinks(before)],
-    tuning: { ...after.tuning, journalMaxBytes, journalSegments, detour },
+    tuning: { ...after.tuning, ...restartOnlySettings(tuning) },
   };
 }
 
@@ -94,17 +97,20 @@ function linesOf(configuration: Configuration): string[] {
     ...(watchdog === undefined ? [] : [`watchdog ${watchdog}`]),
     ...services.map(({ kind, user, file, args }) => [kind, user, file, ...args].join(' ')),
     ...clients.map(clientLine),
-    ...Object.entries(tuning).map(([name, value]) => `${snakeCase(name)} ${textOf(value)}`),
+    ...Object.entries(tuning)
+      .map(([setting, value]) => `${directiveNameOf(setting)} ${textOf(value)}`)
+      .filter((line) => !named.has(nameOf(line))),
   ];
 }
 
-const restartNames: ReadonlySet<string> = new Set([
-  ...['node', 'uuidfrom', 'hbgenmethod', 'realtime', 'rtprio', 'watchdog', 'crm', 'pacemaker', 'respawn', 'apiauth'],
-  ...['compression', 'compression_threshold', 'traditional_compression', 'serial', 'baud'],
-  ...['journal_max_bytes', 'journal_segments', 'failfast', 'detour'],
-]);
+const restartNames: ReadonlySet<string> = new Set(
+  directives.filter(({ needsRestart }) => needsRestart).map(({ name }) => name),
+);
 
 const effectOf = (line: string): ChangeEffect => (restartNames.has(nameOf(line)) ? 'restart' : 'now');
+
+const directiveNameOf = (setting: string): string =>
+  settingDirectives.find((directive) => directive.setting === setting)?.name ?? snakeCase(setting);
 
 const nameOf = (line: string): string => line.split(' ', 1)[0] ?? '';
 

@@ -7,7 +7,7 @@ import type { NonEmpty } from '../base/non-empty.ts';
 import type { GroupKey, LinkId, NodeName } from '../base/types.ts';
 import type { CrmConfiguration } from './crm-configuration.ts';
 import type { FencingConfiguration } from './fencing/fence-device.ts';
-import type { MonitoringOptions } from './resources/monitoring.ts';
+import type { Tuning } from './tuning.ts';
 
 export interface Configuration {
   /** The directory the files came from, for messages. */
@@ -267,39 +267,4 @@ export interface LoggingConfiguration {
   readonly json?: true;
   /** Say of packets that do not verify that they were refused. They are counted either way. */
   readonly badPackets: boolean;
-}
-
-/** pairbeat.conf: what Heartbeat does not know. Defaults in directives.ts. */
-export interface Tuning {
-  /** How often held addresses are announced again while nothing happens; 0 turns it off. */
-  readonly announceIntervalMs: number;
-  readonly startTimeoutMs: number;
-  readonly stopTimeoutMs: number;
-  readonly statusTimeoutMs: number;
-  /** Pause between two attempts to stop a resource whose stop failed, and how many attempts are made. */
-  readonly stopRetryDelayMs: number;
-  readonly stopRetryMax: number;
-  /** The guardian acts this long before the peer's deadtime for us runs out; 0 means computed from deadtime. */
-  readonly guardianMarginMs: number;
-  readonly journalMaxBytes: number;
-  readonly journalSegments: number;
-  readonly fenceAction: 'reset' | 'off';
-  readonly fenceTimeoutMs: number;
-  /** How long the node that held less waits before its first attempt. */
-  readonly fenceDelayMs: number;
-  /** A node that starts alone waits for the other, or an operator. Without a fence device it says nothing. */
-  readonly waitForAll: boolean;
-  /** Crm mode: one node of two goes on alone. */
-  readonly twoNode: boolean;
-  /** 0: never. */
-  readonly fenceProbeIntervalMs: number;
-  /** Crm mode: this node waits so long before it strikes, whoever has more to lose. */
-  readonly fenceFixedDelayMs?: number | undefined;
-  /** `conflict_check on|off`: ask the network whether an address is in use before it is configured. */
-  readonly conflictCheck: boolean;
-  /** While no heartbeat link carries, look for the peer by unicast at all of its own addresses. */
-  readonly detour: boolean;
-  /** `zero`: `pairbeat status` exits with 0 whenever the daemon answers. Absent: it exits by the condition of the pair. */
-  readonly statusExitCode?: 'zero';
-  readonly monitoring: MonitoringOptions;
 }

@@ -2,9 +2,12 @@
  * What must be equal on both nodes, as lines of text in one spelling: comments, order of ha.cf lines, devices and log
  * files make no difference. The sha256 of it travels in the keepalive; the lines themselves show what differs.
  */
+
 import { compareText } from '../base/types.ts';
 import type { Configuration } from './configuration.ts';
+import { defaultValueOf } from './parse/directive-value.ts';
 import { printTime } from './syntax/values.ts';
+import { settingDirectives, settingLine, type Tuning } from './tuning.ts';
 
 export function digestLinesOf(configuration: Omit<Configuration, 'digest' | 'digestLines'>): string[] {
   const { timing } = configuration;
@@ -27,8 +30,19 @@ export function digestLinesOf(configuration: Omit<Configuration, 'digest' | 'dig
       .sort(compareText),
     ...(configuration.fencing?.lines ?? []),
     ...(configuration.resourceManager === 'crm' ? ['crm on'] : []),
+    ...sharedSettingLines(configuration.tuning),
     ...configuration.groups.map(
       (group) => `group ${group.owner} ${group.resources.map((resource) => resource.written).join(' ')}`,
     ),
   ];
+}
+
+/**
+ * Returns a line for each setting of pairbeat.conf that both nodes must agree on. A setting at its default is left out, so that a
+ * node of an older release, which does not know the directive, still computes the same digest.
+ */
+function sharedSettingLines(tuning: Tuning): string[] {
+  return settingDirectives
+    .filter((directive) => !directive.nodeLocal && tuning[directive.setting] !== defaultValueOf(directive))
+    .map((directive) => settingLine(directive, tuning[directive.setting]));
 }

@@ -6,7 +6,6 @@ import { agentDirectives } from './directives/agents.ts';
 import { alertDirectives } from './directives/alerts.ts';
 import { clusterManagerDirectives } from './directives/cluster-manager.ts';
 import { daemonDirectives } from './directives/daemon.ts';
-import { fencingDirectives } from './directives/fencing.ts';
 import { linkDirectives } from './directives/links.ts';
 import { membershipDirectives } from './directives/membership.ts';
 import { tuningDirectives } from './directives/tuning.ts';
@@ -32,6 +31,9 @@ export type Shape =
  */
 export type DirectiveStatus = 'active' | 'refused' | 'no-effect';
 
+/** A receiver of settings: the node machine (`NodeSettings`), its fencing rules (`FencingSettings`) or the agent host (`HostSettings`). */
+export type SettingUser = 'node' | 'fencing' | 'agentHost';
+
 export interface Directive {
   readonly name: string;
   readonly file: 'ha.cf' | 'pairbeat.conf';
@@ -44,6 +46,12 @@ export interface Directive {
   readonly status: DirectiveStatus;
   /** Differs between healthy nodes (devices, log files), so the digest leaves it out. */
   readonly nodeLocal: boolean;
+  /** A reload cannot apply a change of this directive; `heartbeat -R` does. */
+  readonly needsRestart?: boolean;
+  /** The property of `Configuration.tuning` that receives the value. Only for directives of pairbeat.conf with one value (`tuning.ts`). */
+  readonly setting?: string;
+  /** The parts of Pairbeat that receive `setting` in their own settings. The daemon itself can read every setting. */
+  readonly passedTo?: readonly SettingUser[];
   readonly summary: string;
   /** For all but `active`: why, and what to do. */
   readonly reason?: string;
@@ -62,7 +70,6 @@ export const directives: readonly Directive[] = [
   ...daemonDirectives,
   ...clusterManagerDirectives,
   ...tuningDirectives,
-  ...fencingDirectives,
   ...alertDirectives,
 ];
 

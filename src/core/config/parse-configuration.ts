@@ -2,9 +2,11 @@
  * The entry point: texts of the four files in, findings out, and a configuration if none of them is an error. Pure and
  * deterministic: the same texts and facts give the same findings in the same order on every machine.
  */
+
 import type { NodeName } from '../base/types.ts';
 import { nodeName } from '../base/types.ts';
-import { buildConfiguration, checkDirectives } from './build-configuration.ts';
+import { buildConfiguration } from './build-configuration.ts';
+import { checkDirectives } from './check/directives.ts';
 import { resourceManagerOf } from './check/resource-manager.ts';
 import { checkSerial } from './check/serial-speed.ts';
 import { checkServiceAddresses } from './check/service-addresses.ts';

@@ -5,13 +5,15 @@
  * be said, or means something else there, becomes a remark. Nothing is said about `stonith-enabled`: whoever wants takeover on
  * silence has to write so.
  */
+
 import { completeIds, newId } from '../cib/ids.ts';
 import type { Cib, LocationConstraint, Operation, Primitive, ResourceDefinition } from '../cib/model.ts';
-import type { GroupConfiguration, ResourceConfiguration, Tuning } from '../config/configuration.ts';
+import type { GroupConfiguration, ResourceConfiguration } from '../config/configuration.ts';
 import { noProofReason } from '../config/fencing/no-proof.ts';
 import type { FenceLine } from '../config/parse/fence-line.ts';
 import { addressTypes } from '../config/parse/resource.ts';
 import { clusterAddressType } from '../config/resources/cluster-address.ts';
+import type { Tuning } from '../config/tuning.ts';
 import { intervalOf } from '../node/groups/monitor-state.ts';
 import { emptyAttributeSets, toNvSets } from './attribute-sets.ts';
 import { importFenceLines } from './fence-devices.ts';

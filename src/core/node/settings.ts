@@ -4,6 +4,7 @@ import type { NodeName } from '../base/types.ts';
 import type { GroupConfiguration } from '../config/configuration.ts';
 import type { CrmConfiguration } from '../config/crm-configuration.ts';
 import type { MonitoringOptions } from '../config/resources/monitoring.ts';
+import type { TuningFor } from '../config/tuning.ts';
 import type { FencingSettings } from './fencing/settings.ts';
 import type { ReachOptions } from './ping/reach-state.ts';
 
@@ -14,7 +15,7 @@ export interface NodeOptions extends NodeSettings {
 }
 
 /** What a reload may change while the node runs. */
-export interface NodeSettings {
+export interface NodeSettings extends Partial<TuningFor<'node'>> {
   readonly groups: readonly GroupConfiguration[];
   readonly deadtimeMs: number;
   readonly keepaliveMs: number;

@@ -95,8 +95,9 @@ export class AlertWatcher {
   /** On its way up a node is `up` first, then `active`: that is told once. */
   #onPeerStatus(status: string): void {
     const { peer } = this.#engine.node.options;
-    const now = status === 'dead' ? 'lost' : status === 'active' ? 'member' : '';
-    if (now === '' || now === this.#lastPeerState) return;
+    if (status !== 'dead' && status !== 'active') return;
+    const now = status === 'dead' ? 'lost' : 'member';
+    if (now === this.#lastPeerState) return;
     this.#lastPeerState = now;
     this.#send({
       kind: 'node',

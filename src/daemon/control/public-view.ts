@@ -52,7 +52,8 @@ export function timelineFor({ isOperator }: Reader, report: TimelineReport): Tim
 function withoutArguments(resource: string): string {
   const [type = '', ...rest] = resource.split('::');
   const isOpen = rest.length === 0 || /^(?:IPaddr2?|IPv6addr|IPsrcaddr|systemd)$/.test(type);
-  return isOpen ? resource : type === 'OCF' ? `OCF::${rest[0]}::...` : `${type}::...`;
+  if (isOpen) return resource;
+  return type === 'OCF' ? `OCF::${rest[0]}::...` : `${type}::...`;
 }
 
 /** What happened; behind a colon follow the words of a program. */

@@ -104,9 +104,11 @@ export function createScriptMessages(options: ScriptMessagesOptions): ScriptMess
   async function execute(request: Command, receipt: string | undefined): Promise<void> {
     const problem = await problemOf(request);
     if (problem === undefined) return receipt === undefined ? undefined : options.received(receipt);
-    const verb =
-      request.kind === 'command' ? request.command.verb : request.kind === 'nodes' ? request.verb : 'setNode';
-    log.write('warning', { code: 'fifo-command-refused', fields: { verb, reason: describeLine(problem) } });
+
+    log.write('warning', {
+      code: 'fifo-command-refused',
+      fields: { verb: verbOf(request), reason: describeLine(problem) },
+    });
   }
 
   function problemOf(request: Command): Promise<Problem | undefined> {
@@ -144,3 +146,8 @@ export function createScriptMessages(options: ScriptMessagesOptions): ScriptMess
 const isAttribute = (type: string | undefined): boolean => type === 'pbattribute' || type === 'pbpermanent';
 
 const failed = (result: Result<void>): Problem | undefined => (result.ok ? undefined : result.problem);
+
+function verbOf(request: Command): string {
+  if (request.kind === 'command') return request.command.verb;
+  return request.kind === 'nodes' ? request.verb : 'setNode';
+}

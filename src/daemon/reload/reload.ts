@@ -9,6 +9,7 @@ import type { Configuration } from '../../core/config/configuration.ts';
 import { configurationChanges, keepsALink, reloadableConfiguration } from '../../core/config/configuration-changes.ts';
 import { hasErrors } from '../../core/config/findings.ts';
 import { renderFinding } from '../../core/config/messages/render-finding.ts';
+import { tuningFor } from '../../core/config/tuning.ts';
 import type { Engine } from '../../core/engine.ts';
 import type { Logger } from '../../io/log/logger.ts';
 import type { AgentHost } from '../../ports/agents.ts';
@@ -110,8 +111,7 @@ function apply(parts: ReloadParts, before: Configuration, after: Configuration):
   // Before the core asks for devices that are new.
   host.reconfigure({
     environment: parts.environmentOf(after),
-    conflictCheck: after.tuning.conflictCheck,
-    stopTimeoutMs: after.tuning.stopTimeoutMs,
+    ...tuningFor('agentHost', after.tuning),
     fenceDevices: after.fencing?.devices ?? [],
   });
   driver.feed({

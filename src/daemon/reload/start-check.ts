@@ -1,5 +1,3 @@
-/** Why a resource could not start on this machine, as far as that can be known without starting it. */
-import { execFile } from 'node:child_process';
 import { networkInterfaces } from 'node:os';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import { addressFault, addressTypes, builtInAgentTypes } from '../../core/config/parse/resource.ts';
@@ -52,13 +50,12 @@ function whyNoScript({ file }: AgentFile): string | undefined {
   return missing === undefined ? undefined : `${file} needs ${missing}, which this machine does not have`;
 }
 
-function whyNoUnit({ file }: AgentFile): Promise<string | undefined> {
-  return new Promise((resolve) => {
-    execFile('systemctl', loadStateArguments(file), { timeout: systemctlTimeoutMs }, (_error, stdout) => {
-      const state = refusedLoadState(String(stdout));
-      resolve(state === undefined ? undefined : `systemd says of ${file}: ${state}`);
-    });
-  });
+async function whyNoUnit({ file }: AgentFile): Promise<string | undefined> {
+  // execa is loaded only here, so that it does not delay the start of the daemon.
+  const { execa } = await import('execa');
+  const { stdout } = await execa('systemctl', loadStateArguments(file), { timeout: systemctlTimeoutMs, reject: false });
+  const state = refusedLoadState(stdout ?? '');
+  return state === undefined ? undefined : `systemd reports the load state ${state} for ${file}`;
 }
 
 function spellingHint({ kind, type }: ResourceConfiguration, haDir: string): string {

@@ -3,6 +3,7 @@
  * which each needs the one before. The first packet leaves only after the new generation is on disk and the host has
  * said what already runs here.
  */
+
 import { randomBytes } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,6 +11,7 @@ import { type Problem, type Result, success } from '../../core/base/result.ts';
 import { usPerSecond } from '../../core/base/types.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import { type WatchdogSettings, watchdogTimeoutSeconds } from '../../core/config/runtime/watchdog.ts';
+import { tuningFor } from '../../core/config/tuning.ts';
 import { packetStarts } from '../../core/transport/auth/packet.ts';
 import { testAuthentication } from '../../core/transport/auth/self-test.ts';
 import { createAgentHost } from '../../io/agent-host/host-client.ts';
@@ -106,8 +108,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     stateDir: directories.stateDir,
     environment: agentEnvironment(configuration, directories),
     log,
-    conflictCheck: configuration.tuning.conflictCheck,
-    stopTimeoutMs: configuration.tuning.stopTimeoutMs,
+    ...tuningFor('agentHost', configuration.tuning),
     fenceDevices: configuration.fencing?.devices ?? [],
     ...(crm === undefined ? {} : { calls: crm.calls }),
     ...(configuration.crm?.lettingGo === undefined ? {} : { lettingGo: configuration.crm.lettingGo }),

@@ -159,14 +159,6 @@ function nonDefaultWeightAndSite({ weight, site }: WeightAndSite): Partial<Weigh
 }
 
 function groupReport(node: NodeState, group: GroupState, nowUs: number): GroupReport {
-  const statement = peerStatementOf(node, group);
-  const current = node.peer.presence === 'up' && node.peer.fresh;
-  const theirs =
-    node.peer.presence === 'left' && !unmanagedAtPeer(node).includes(group.key)
-      ? 'stopped'
-      : current && statement !== undefined
-        ? statusNameOf(statement.ownership)
-        : 'unknown';
   const { evidence } = group;
   const because =
     evidence === undefined
@@ -185,7 +177,7 @@ function groupReport(node: NodeState, group: GroupState, nowUs: number): GroupRe
     ...(group.configuration.roleOf === undefined ? {} : { roleOf: group.configuration.roleOf }),
     holdings: {
       [node.options.self]: statusNameOf(runsUnconfirmed(node, group) ? 'running' : group.ownership),
-      [node.options.peer]: theirs,
+      [node.options.peer]: peerGroupStatus(node, group),
     },
     ...(node.peer.reportUs === 0 ? {} : { peerStatementMs: ms(nowUs - node.peer.reportUs) }),
     ...because,
@@ -194,6 +186,15 @@ function groupReport(node: NodeState, group: GroupState, nowUs: number): GroupRe
     ...unmanagedReport(node, group),
     ...monitoringReport(node, group, nowUs),
   };
+}
+
+/** Returns the state of a group on the peer, or `unknown` if there is no current report from the peer. */
+function peerGroupStatus(node: NodeState, group: GroupState): GroupReport['holdings'][string] {
+  // A peer that has left cleanly has stopped all its groups, except the unmanaged ones.
+  if (node.peer.presence === 'left' && !unmanagedAtPeer(node).includes(group.key)) return 'stopped';
+  const statement = peerStatementOf(node, group);
+  const isCurrent = node.peer.presence === 'up' && node.peer.fresh;
+  return isCurrent && statement !== undefined ? statusNameOf(statement.ownership) : 'unknown';
 }
 
 /** Only the node that asks the planner knows. */

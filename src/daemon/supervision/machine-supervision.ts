@@ -91,14 +91,13 @@ export function createMachineSupervision(parts: MachineSupervisionParts): Machin
 
 function statusLine({ node }: Engine): string {
   const { self, peer } = node.options;
+
+  const line = `${self} is ${ownStatus(node)}, ${peer} is ${peerStatus(node)}; ${activityText(node)}; ${protectionOf(node).state}`;
+  return line.slice(0, 500);
+}
+
+function activityText(node: Engine['node']): string {
+  if (node.options.awaitsCib) return 'crm mode, manages no resources';
   const running = node.groups.filter((group) => group.ownership === 'running').map((group) => group.configuration.key);
-  const runs = node.options.awaitsCib
-    ? 'crm mode, manages no resources'
-    : running.length === 0
-      ? 'runs no group'
-      : `runs ${running.join(' ')}`;
-  return `${self} is ${ownStatus(node)}, ${peer} is ${peerStatus(node)}; ${runs}; ${protectionOf(node).state}`.slice(
-    0,
-    500,
-  );
+  return running.length === 0 ? 'runs no group' : `runs ${running.join(' ')}`;
 }

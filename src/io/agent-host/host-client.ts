@@ -4,6 +4,7 @@
  * hangs. Two things must work even without a host, so the client can do them in the daemon's own process: releasing
  * addresses and fencing.
  */
+
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -14,6 +15,7 @@ import type { FenceDevice } from '../../core/config/fencing/fence-device.ts';
 import { clusterAddressType } from '../../core/config/resources/cluster-address.ts';
 import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
 import type { WatchdogSettings } from '../../core/config/runtime/watchdog.ts';
+import { type TuningFor, tuningFor } from '../../core/config/tuning.ts';
 import type {
   AgentHost,
   AgentHostHandlers,
@@ -38,17 +40,17 @@ import { hostFiles } from './host-files.ts';
 import { builtHostEntry, killHost, recordedHost } from './host-launch.ts';
 import { createPendingOperations } from './pending-operations.ts';
 
-export interface AgentHostOptions {
+export interface AgentHostOptions extends Partial<TuningFor<'agentHost'>> {
   readonly runDir: string;
   readonly haDir: string;
   readonly stateDir: string;
   /** Environment variables for agents, under the names that the agents see (`HA_LOGFILE` and so on). */
   readonly environment: Readonly<Record<string, string>>;
   readonly log: Log;
-  readonly conflictCheck?: boolean;
+
   readonly initDir?: string;
   readonly ocfRoot?: string;
-  readonly stopTimeoutMs?: number;
+
   readonly watchdog?: WatchdogSettings;
   readonly fenceDevices?: readonly FenceDevice[];
   /** Crm mode: the agent and parameters of each resource, by call name. */
@@ -374,8 +376,9 @@ function hostSettingsOf(options: AgentHostOptions): HostSettings {
     ocfRoot: options.ocfRoot ?? '/usr/lib/ocf',
     agentStateDir: `${options.runDir}/agents`,
     environment: options.environment,
-    conflictCheck: options.conflictCheck ?? true,
-    stopTimeoutMs: options.stopTimeoutMs ?? 30_000,
+    conflictCheck: true,
+    stopTimeoutMs: 30_000,
+    ...tuningFor('agentHost', options),
     ...(options.watchdog === undefined ? {} : { watchdog: options.watchdog }),
     fenceDevices: options.fenceDevices ?? [],
     ...(options.calls === undefined ? {} : { calls: options.calls }),

@@ -1,10 +1,11 @@
 import type { FenceDevice } from '../../core/config/fencing/fence-device.ts';
 import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
 import type { WatchdogSettings } from '../../core/config/runtime/watchdog.ts';
+import type { TuningFor } from '../../core/config/tuning.ts';
 import type { AgentCall } from '../../ports/planner.ts';
 
 /** A restarted daemon may send different values. */
-export interface HostSettings {
+export interface HostSettings extends Partial<TuningFor<'agentHost'>> {
   readonly haDir: string;
   readonly initDir: string;
   readonly ocfRoot: string;

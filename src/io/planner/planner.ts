@@ -2,6 +2,7 @@
  * The planner as a child process. It is started again when it ends or hangs, and waited for while it is only slow (hang-watch.ts).
  * Restarts back off: a configuration on which it breaks must not cost the machine its processor.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import type { ClientAccess } from '../../core/config/runtime/client-access.ts';
 import type { CrmQuestion } from '../../core/node/crm-plan.ts';
@@ -10,6 +11,7 @@ import { createBackoff } from '../system/backoff.ts';
 import { type HangWatch, hangLimits, samplerOf, watchForHang } from '../system/hang-watch.ts';
 import { productFile } from '../system/product-files.ts';
 import { raiseStartPriority } from '../system/start-priority.ts';
+import { parseFromPlanner } from './message-schemas.ts';
 import type { FromPlanner, ToPlanner } from './messages.ts';
 
 export interface PlannerOptions {
@@ -120,13 +122,9 @@ export function createPlanner(options: PlannerOptions): Planner {
   };
 
   const parseLine = (line: string, from: ChildProcess): void => {
-    let message: { readonly type?: unknown };
-    try {
-      message = JSON.parse(line) as typeof message;
-    } catch {
-      return killChild(from, 'it answered what is no answer');
-    }
-    dispatch(message as FromPlanner);
+    const message = parseFromPlanner(line);
+    if (message.ok) dispatch(message.value);
+    else killChild(from, `it sent an invalid message: ${message.problem.reason}`);
   };
 
   const dispatch = (message: FromPlanner): void => {

@@ -1,16 +1,12 @@
 /** What a valid configuration would run, in the words that `status` uses while it runs. */
 
-import type {
-  Configuration,
-  GroupConfiguration,
-  LinkConfiguration,
-  Tuning,
-} from '../../../core/config/configuration.ts';
+import type { Configuration, GroupConfiguration, LinkConfiguration } from '../../../core/config/configuration.ts';
 import type { FencingConfiguration } from '../../../core/config/fencing/fence-device.ts';
 import type { ConfiguredProtection } from '../../../core/config/messages/protection.ts';
 import { clusterAddressPartOf } from '../../../core/config/resources/cluster-address.ts';
 import { guardianMarginMs } from '../../../core/config/runtime/guardian-margin.ts';
 import { watchdogTimeoutSeconds } from '../../../core/config/runtime/watchdog.ts';
+import type { Tuning } from '../../../core/config/tuning.ts';
 import { isEncryptionMethod } from '../../../core/transport/auth/mac.ts';
 
 export function summarize(configuration: Configuration, protection: ConfiguredProtection): string {

@@ -1,4 +1,5 @@
 /** What ha.cf and pairbeat.conf say about fencing taken together: the devices of this node, and what they lack. */
+
 import { compareText, type NodeName, nodeName } from '../../base/types.ts';
 import { deviceTimes } from '../fencing/device-times.ts';
 import {
@@ -11,6 +12,7 @@ import {
 import { noProofReason, noProofTexts } from '../fencing/no-proof.ts';
 import { type Place, type Reporter, wholeFile } from '../findings.ts';
 import type { HostFacts } from '../host-facts.ts';
+import { numberValue } from '../parse/directive-value.ts';
 import type { FenceLine } from '../parse/fence-line.ts';
 import type { ParsedDirectives } from '../parse/parsed-directives.ts';
 import { nearestWord } from '../syntax/nearest.ts';
@@ -72,7 +74,7 @@ export function checkFencing(
   checkHosts(haCf, host, reporter);
   checkDevices(haCf, tuning, host, reporter);
   checkSecrets(haCf, host, reporter);
-  checkTimes(haCf, tuning, reporter, first.place);
+  checkRiskyOptions(tuning, reporter);
 }
 
 function checkHosts({ fenceLines, nodes }: ParsedDirectives, host: HostFacts, reporter: Reporter): void {
@@ -119,21 +121,17 @@ function checkDeviceTimes({ type, parameters, place }: FenceLine, tuning: Parsed
   const times = deviceTimes(type, parameters);
   if (times === undefined) return;
   const written = (name: string): Place => tuning.scalars.get(name)?.place ?? place;
-  const timeoutMs = Number(tuning.scalars.get('fence_timeout')?.value ?? defaultFenceTimeoutMs);
+  const timeoutMs = numberValue(tuning, 'fence_timeout');
   if (times.longestSeconds * 1000 >= timeoutMs) {
     const fields = { timeout: printTime(timeoutMs), type, needed: times.longestSeconds };
     reporter.report('fence-timeout-short', written('fence_timeout'), fields);
   }
-  const delayMs = Number(tuning.scalars.get('fence_delay')?.value ?? defaultFenceDelayMs);
+  const delayMs = numberValue(tuning, 'fence_delay');
   if (delayMs > 0 && times.usualSeconds * 1000 >= delayMs) {
     const fields = { delay: printTime(delayMs), type, needed: times.usualSeconds, by: times.usualBy };
     reporter.report('fence-delay-short', written('fence_delay'), fields);
   }
 }
-
-export const defaultFenceTimeoutMs = 60_000;
-export const defaultFenceDelayMs = 2000;
-export const defaultFenceProbeIntervalMs = 3_600_000;
 
 /** ha.cf is usually readable by everybody. */
 function checkSecrets({ fenceLines }: ParsedDirectives, host: HostFacts, reporter: Reporter): void {
@@ -162,10 +160,10 @@ function hasSecret({ type, parameters }: FenceLine): boolean {
   return parameters.text.split(/\s+/).length > 1;
 }
 
-function checkTimes(_haCf: ParsedDirectives, tuning: ParsedDirectives, reporter: Reporter, first: Place): void {
+function checkRiskyOptions(tuning: ParsedDirectives, reporter: Reporter): void {
   const delay = tuning.scalars.get('fence_delay');
-  if (Number(delay?.value ?? defaultFenceDelayMs) === 0)
+  if (numberValue(tuning, 'fence_delay') === 0)
     reporter.report('fence-no-delay', delay?.place ?? wholeFile('pairbeat.conf'));
   const wait = tuning.scalars.get('wait_for_all');
-  if (wait?.value === false) reporter.report('fence-boot-loop', wait.place ?? first);
+  if (wait?.value === false) reporter.report('fence-boot-loop', wait.place);
 }

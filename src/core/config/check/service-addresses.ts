@@ -1,9 +1,10 @@
 /** An address that moves between the nodes says nothing about either of them, and is no way to the other one. */
+
 import type { GroupConfiguration } from '../configuration.ts';
 import type { Reporter } from '../findings.ts';
 import type { ParsedDirectives } from '../parse/parsed-directives.ts';
 import { addressTypes } from '../parse/resource.ts';
-import { printIPv6, readIPv6 } from '../syntax/ipv6.ts';
+import { addressInArguments } from '../parse/resource-address.ts';
 
 export function checkServiceAddresses(
   haCf: ParsedDirectives,
@@ -24,7 +25,5 @@ export function checkServiceAddresses(
 
 function addressOf({ kind, type, args }: GroupConfiguration['resources'][number]): string[] {
   if (kind !== 'script' || !addressTypes.includes(type)) return [];
-  const text = args.join('::').split('/')[0] ?? '';
-  const groups = text.includes(':') ? readIPv6(text) : undefined;
-  return [groups === undefined ? text : printIPv6(groups)];
+  return [addressInArguments(args)];
 }

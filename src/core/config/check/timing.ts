@@ -3,6 +3,7 @@
 import type { Timing } from '../configuration.ts';
 import type { Place, Reporter } from '../findings.ts';
 import { wholeFile } from '../findings.ts';
+import { booleanValue, numberValue } from '../parse/directive-value.ts';
 import type { ParsedDirectives } from '../parse/parsed-directives.ts';
 import { guardianMarginMs } from '../runtime/guardian-margin.ts';
 import { printTime } from '../syntax/values.ts';
@@ -18,8 +19,8 @@ const timeDirectives = ['keepalive', 'deadtime', 'warntime', 'initdead', 'deadpi
 
 export function effectiveTiming({ scalars }: ParsedDirectives): Timing {
   const time = (name: string, fallback: number): number => Number(scalars.get(name)?.value ?? fallback);
-  const keepaliveMs = time('keepalive', 1000);
-  const deadtimeMs = time('deadtime', 30_000);
+  const keepaliveMs = numberValue({ scalars }, 'keepalive');
+  const deadtimeMs = numberValue({ scalars }, 'deadtime');
   return {
     keepaliveMs,
     deadtimeMs,
@@ -66,7 +67,7 @@ export function checkTiming(haCf: ParsedDirectives, tuning: ParsedDirectives, re
 
 /** With fence devices a node that starts alone starts nothing, however early it gives up waiting. */
 const waitsForPeer = ({ fenceLines }: ParsedDirectives, tuning: ParsedDirectives): boolean =>
-  fenceLines.length > 0 && tuning.scalars.get('wait_for_all')?.value !== false;
+  fenceLines.length > 0 && booleanValue(tuning, 'wait_for_all');
 
 /** Addresses go in no time; a script needs its time to stop, and the guardian has only the margin for it. */
 export function checkGuardianStopTime(
@@ -80,7 +81,7 @@ export function checkGuardianStopTime(
   // With fence devices the peer starts nothing before this machine is off.
   if (first === undefined || unknown || haCf.fenceLines.length > 0) return;
   const { deadtimeMs } = effectiveTiming(haCf);
-  const marginMs = Number(tuning.scalars.get('guardian_margin')?.value ?? 0) || guardianMarginMs(deadtimeMs);
+  const marginMs = numberValue(tuning, 'guardian_margin') || guardianMarginMs(deadtimeMs);
   if (marginMs >= shortReleaseMs) return;
   const resource = first.source.slice(first.column - 1, first.column - 1 + first.length);
   reporter.report('guardian-scripts', first, { resource, margin: `${marginMs} ms`, deadtime: printTime(deadtimeMs) });
@@ -95,7 +96,7 @@ function checkGuardian(
   reporter: Reporter,
 ): void {
   const written = tuning.scalars.get('guardian_margin');
-  const marginMs = Number(written?.value ?? 0) || guardianMarginMs(deadtimeMs);
+  const marginMs = numberValue(tuning, 'guardian_margin') || guardianMarginMs(deadtimeMs);
   const restartWindowMs = deadtimeMs - marginMs;
   if (written !== undefined && restartWindowMs <= keepaliveMs) {
     reporter.report('guardian-no-room', written.place, {

@@ -43,6 +43,7 @@ export const agentDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'watchdog',
+    needsRestart: true,
     shape: { kind: 'line' },
     usage: 'device',
     status: 'active',
@@ -54,6 +55,7 @@ export const agentDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'failfast',
+    needsRestart: true,
     shape: { kind: 'line' },
     usage: 'user /path/program arguments ...',
     status: 'active',
@@ -64,6 +66,7 @@ export const agentDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'respawn',
+    needsRestart: true,
     shape: { kind: 'line' },
     usage: 'user /path/program arguments ...',
     status: 'active',
@@ -74,6 +77,7 @@ export const agentDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'apiauth',
+    needsRestart: true,
     shape: { kind: 'line' },
     usage: 'client [uid=a,b] [gid=c,d]',
     status: 'active',

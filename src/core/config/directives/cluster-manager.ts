@@ -25,6 +25,7 @@ export const clusterManagerDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'crm',
+    needsRestart: true,
     shape: { kind: 'choice', choices: modes, ignoreCase: true },
     usage: 'off|on|respawn|manual',
     default: 'off',
@@ -36,6 +37,7 @@ export const clusterManagerDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'pacemaker',
+    needsRestart: true,
     shape: { kind: 'choice', choices: modes, ignoreCase: true },
     usage: 'off|on|respawn|manual',
     default: 'off',

@@ -32,6 +32,7 @@ export const daemonDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'realtime',
+    needsRestart: true,
     shape: { kind: 'boolean' },
     usage: 'on|off',
     default: 'on',
@@ -42,6 +43,7 @@ export const daemonDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'rtprio',
+    needsRestart: true,
     shape: { kind: 'integer', minimum: 1, maximum: 99 },
     usage: 'priority',
     default: '1',
@@ -164,6 +166,7 @@ export const daemonDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'compression',
+    needsRestart: true,
     nodeLocal: false,
     shape: { kind: 'choice', choices: ['zlib', 'bz2'], ignoreCase: false },
     usage: 'zlib|bz2',
@@ -174,6 +177,7 @@ export const daemonDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'compression_threshold',
+    needsRestart: true,
     nodeLocal: false,
     shape: { kind: 'integer', minimum: 1, maximum: 2_147_483_647 },
     usage: 'kilobytes',
@@ -184,6 +188,7 @@ export const daemonDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'traditional_compression',
+    needsRestart: true,
     nodeLocal: false,
     shape: { kind: 'boolean' },
     usage: 'on|off',

@@ -3,10 +3,11 @@ import type { Directive } from '../directives.ts';
 
 const common = { file: 'pairbeat.conf', chapter: 'pairbeat.conf', status: 'active', nodeLocal: true } as const;
 
-export const fencingDirectives: readonly Directive[] = [
+export const fencingDirectives = [
   {
     ...common,
     name: 'fence_action',
+    setting: 'fenceAction',
     shape: { kind: 'choice', choices: ['reset', 'off'], ignoreCase: true },
     usage: 'reset|off',
     default: 'reset',
@@ -16,6 +17,7 @@ export const fencingDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'fence_timeout',
+    setting: 'fenceTimeoutMs',
     shape: { kind: 'time', minimumMs: 100 },
     usage: 'time',
     default: '60',
@@ -25,6 +27,7 @@ export const fencingDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'fence_delay',
+    setting: 'fenceDelayMs',
     shape: { kind: 'time', minimumMs: 0 },
     usage: 'time',
     default: '2',
@@ -34,6 +37,8 @@ export const fencingDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'wait_for_all',
+    setting: 'waitForAll',
+    passedTo: ['fencing'],
     shape: { kind: 'boolean' },
     usage: 'on|off',
     default: 'on',
@@ -43,6 +48,7 @@ export const fencingDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'two_node',
+    setting: 'twoNode',
     shape: { kind: 'boolean' },
     usage: 'on|off',
     default: 'on',
@@ -52,9 +58,10 @@ export const fencingDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'fence_probe_interval',
+    setting: 'fenceProbeIntervalMs',
     shape: { kind: 'time', minimumMs: 0 },
     usage: 'time',
     default: '3600',
     summary: 'How often each fence device is asked whether it could act. 0: only at the start, and when it is new.',
   },
-];
+] as const satisfies readonly Directive[];

@@ -52,6 +52,7 @@ export const linkDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'serial',
+    needsRestart: true,
     shape: { kind: 'list' },
     usage: 'tty ...',
     status: 'active',
@@ -108,6 +109,7 @@ export const linkDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'baud',
+    needsRestart: true,
     shape: { kind: 'integer', minimum: 0, maximum: 460_800 },
     usage: '9600|19200|38400|57600|115200|230400|460800',
     default: '19200',
@@ -162,8 +164,6 @@ export const unsupportedMedia: readonly string[] = ['tipc', 'rds', 'openais'];
 
 /** The speeds that Heartbeat's serial medium knows. */
 export const baudRates: readonly number[] = [9600, 19_200, 38_400, 57_600, 115_200, 230_400, 460_800];
-
-export const defaultBaud = 19_200;
 
 /** As Heartbeat: it refuses a fifth. */
 export const maxSerialLines = 4;

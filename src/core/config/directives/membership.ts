@@ -7,6 +7,7 @@ export const membershipDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'node',
+    needsRestart: true,
     shape: { kind: 'list' },
     usage: 'name ...',
     summary:
@@ -114,6 +115,7 @@ export const membershipDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'hbgenmethod',
+    needsRestart: true,
     shape: { kind: 'choice', choices: ['file', 'time'], ignoreCase: false },
     usage: 'file|time',
     default: 'file',
@@ -124,6 +126,7 @@ export const membershipDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'uuidfrom',
+    needsRestart: true,
     shape: { kind: 'choice', choices: ['file', 'nodename'], ignoreCase: false },
     usage: 'file|nodename',
     default: 'file',

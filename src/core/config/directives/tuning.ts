@@ -1,12 +1,18 @@
 /** pairbeat.conf: what Heartbeat does not know. It never reads that file, so the way back to it stays open. */
+
 import type { Directive } from '../directives.ts';
+import { defaultOperationTimeoutMs } from '../resources/default-timeout.ts';
+import { printTime } from '../syntax/values.ts';
+import { fencingDirectives } from './fencing.ts';
 
 const common = { file: 'pairbeat.conf', chapter: 'pairbeat.conf', status: 'active', nodeLocal: true } as const;
 
-export const tuningDirectives: readonly Directive[] = [
+export const tuningDirectives = [
   {
     ...common,
     name: 'announce_interval',
+    setting: 'announceIntervalMs',
+    passedTo: ['node'],
     shape: { kind: 'time', minimumMs: 0 },
     usage: 'time',
     default: '60',
@@ -16,24 +22,30 @@ export const tuningDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'start_timeout',
+    setting: 'startTimeoutMs',
+    passedTo: ['node'],
     shape: { kind: 'time', minimumMs: 1 },
     usage: 'time',
-    default: '3600',
+    default: printTime(defaultOperationTimeoutMs),
     summary:
       'A start that takes longer is killed and counts as failed. After a minute `pairbeat status` says what is waited for, and how to end it.',
   },
   {
     ...common,
     name: 'stop_timeout',
+    setting: 'stopTimeoutMs',
+    passedTo: ['node', 'agentHost'],
     shape: { kind: 'time', minimumMs: 1 },
     usage: 'time',
-    default: '3600',
+    default: printTime(defaultOperationTimeoutMs),
     summary:
       'A stop that takes longer is killed and counts as failed: the resource may still run, so the peer is not given it. After a minute `pairbeat status` says what is waited for, and how to end it.',
   },
   {
     ...common,
     name: 'status_timeout',
+    setting: 'statusTimeoutMs',
+    passedTo: ['node'],
     shape: { kind: 'time', minimumMs: 1 },
     usage: 'time',
     default: '60',
@@ -42,6 +54,8 @@ export const tuningDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'stop_retry_delay',
+    setting: 'stopRetryDelayMs',
+    passedTo: ['node'],
     shape: { kind: 'time', minimumMs: 0 },
     usage: 'time',
     default: '1',
@@ -50,6 +64,8 @@ export const tuningDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'stop_retry_max',
+    setting: 'stopRetryMax',
+    passedTo: ['node'],
     shape: { kind: 'integer', minimum: 1, maximum: 1000 },
     usage: 'number',
     default: '10',
@@ -58,6 +74,7 @@ export const tuningDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'guardian_margin',
+    setting: 'guardianMarginMs',
     shape: { kind: 'time', minimumMs: 1, auto: true },
     usage: 'time|auto',
     default: 'auto',
@@ -85,6 +102,8 @@ export const tuningDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'journal_max_bytes',
+    setting: 'journalMaxBytes',
+    needsRestart: true,
     shape: { kind: 'integer', minimum: 65_536, maximum: 1_073_741_824 },
     usage: 'bytes',
     default: '8388608',
@@ -93,14 +112,19 @@ export const tuningDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'journal_segments',
+    setting: 'journalSegments',
+    needsRestart: true,
     shape: { kind: 'integer', minimum: 2, maximum: 1000 },
     usage: 'number',
     default: '8',
     summary: 'How many segments of the journal are kept.',
   },
+  ...fencingDirectives,
   {
     ...common,
     name: 'detour',
+    setting: 'detour',
+    needsRestart: true,
     shape: { kind: 'boolean' },
     usage: 'on|off',
     default: 'on',
@@ -110,6 +134,8 @@ export const tuningDirectives: readonly Directive[] = [
   {
     ...common,
     name: 'conflict_check',
+    setting: 'conflictCheck',
+    passedTo: ['agentHost'],
     shape: { kind: 'boolean' },
     usage: 'on|off',
     default: 'on',
@@ -149,4 +175,4 @@ export const tuningDirectives: readonly Directive[] = [
     default: '600',
     summary: 'Failures longer ago than this are forgotten.',
   },
-];
+] as const satisfies readonly Directive[];

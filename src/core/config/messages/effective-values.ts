@@ -1,8 +1,10 @@
 /** `heartbeat -v`: what holds now. It can be read as ha.cf, and its last part as pairbeat.conf. */
+
 import type { AlertTarget, Configuration, LinkConfiguration } from '../configuration.ts';
 import type { Directive } from '../directives.ts';
 import { directives, isScalar } from '../directives.ts';
 import { printTime } from '../syntax/values.ts';
+import { settingDirectives, settingLine } from '../tuning.ts';
 
 const indent = 30;
 
@@ -90,25 +92,8 @@ export function describeLink(link: LinkConfiguration): string {
 }
 
 function tuningLines({ tuning, alerting }: Configuration): string[] {
-  const automatic = (milliseconds: number): string => (milliseconds === 0 ? 'auto' : printTime(milliseconds));
   return [
-    `announce_interval ${printTime(tuning.announceIntervalMs)}`,
-    `start_timeout ${printTime(tuning.startTimeoutMs)}`,
-    `stop_timeout ${printTime(tuning.stopTimeoutMs)}`,
-    `status_timeout ${printTime(tuning.statusTimeoutMs)}`,
-    `stop_retry_delay ${printTime(tuning.stopRetryDelayMs)}`,
-    `stop_retry_max ${tuning.stopRetryMax}`,
-    `guardian_margin ${automatic(tuning.guardianMarginMs)}`,
-    `journal_max_bytes ${tuning.journalMaxBytes}`,
-    `journal_segments ${tuning.journalSegments}`,
-    `fence_action ${tuning.fenceAction}`,
-    `fence_timeout ${printTime(tuning.fenceTimeoutMs)}`,
-    `fence_delay ${printTime(tuning.fenceDelayMs)}`,
-    `wait_for_all ${tuning.waitForAll ? 'on' : 'off'}`,
-    `two_node ${tuning.twoNode ? 'on' : 'off'}`,
-    `fence_probe_interval ${printTime(tuning.fenceProbeIntervalMs)}`,
-    `detour ${tuning.detour ? 'on' : 'off'}`,
-    `conflict_check ${tuning.conflictCheck ? 'on' : 'off'}`,
+    ...settingDirectives.map((directive) => settingLine(directive, tuning[directive.setting])),
     `status_exit_code ${tuning.statusExitCode ?? 'condition'}`,
     `monitor_interval ${printTime(tuning.monitoring.intervalMs)}`,
     ...Object.entries(tuning.monitoring.intervalsMs).map(([of, ms]) => `monitor_interval_of ${of} ${printTime(ms)}`),

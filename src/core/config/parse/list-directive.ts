@@ -1,10 +1,12 @@
 /** Directives that collect: node, bcast, serial, env, ping. */
+
 import { linkId, nodeName } from '../../base/types.ts';
 import type { LinkConfiguration } from '../configuration.ts';
-import { defaultBaud, maxSerialLines } from '../directives/links.ts';
+import { maxSerialLines } from '../directives/links.ts';
 import type { Directive } from '../directives.ts';
 import type { Word } from '../syntax/lexer.ts';
 import { nearestWord } from '../syntax/nearest.ts';
+import { numberValue } from './directive-value.ts';
 import type { ParserContext } from './parsed-directives.ts';
 import { parsePing } from './ping-line.ts';
 
@@ -109,7 +111,7 @@ function parseSerial(context: ParserContext, word: Word): void {
     reporter.report('serial-too-many', word, { limit: maxSerialLines });
     return;
   }
-  const baud = Number(result.scalars.get('baud')?.value ?? defaultBaud);
+  const baud = numberValue(result, 'baud');
   addLink(context, { id: linkId(`serial${device}`), kind: 'serial', device, baud }, word);
 }
 

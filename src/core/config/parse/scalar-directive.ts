@@ -73,10 +73,11 @@ function readValue(context: ParserContext, directive: Directive, word: Word): Sc
     case 'failback': {
       if (word.text.toLowerCase() === 'legacy') return 'legacy';
       const value = readBoolean(word.text);
+      if (value !== undefined) return value ? 'on' : 'off';
       const choices = ['on', 'off', 'legacy'];
       const nearest = nearestWord(word.text, choices) ?? '';
-      if (value === undefined) report('value-choice', word, { ...fields, choices: choices.join(', '), nearest });
-      return value === undefined ? undefined : value ? 'on' : 'off';
+      report('value-choice', word, { ...fields, choices: choices.join(', '), nearest });
+      return undefined;
     }
     case 'choice': {
       const value = shape.ignoreCase ? word.text.toLowerCase() : word.text;
@@ -120,8 +121,13 @@ function suggestTime(text: string): string {
   const match = /^(\d{1,6}(?:\.\d{1,3})?)(s|sec|secs|seconds?|m|min|mins|minutes?|h|hours?|milliseconds?)$/i.exec(text);
   if (match === null) return '';
   const unit = match[2]!.toLowerCase();
-  const factor = unit.startsWith('s') ? 1000 : unit.startsWith('milli') ? 1 : unit.startsWith('m') ? 60_000 : 3_600_000;
-  return printTime(Math.round(Number(match[1]) * factor));
+  return printTime(Math.round(Number(match[1]) * millisecondsPerUnit(unit)));
+}
+
+function millisecondsPerUnit(unit: string): number {
+  if (unit.startsWith('s')) return 1000;
+  if (unit.startsWith('milli')) return 1;
+  return unit.startsWith('m') ? 60_000 : 3_600_000;
 }
 
 function readIntegerValue(context: ParserContext, directive: Directive, word: Word): number | undefined {

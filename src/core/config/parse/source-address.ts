@@ -1,9 +1,10 @@
 /** `IPsrcaddr::ADDRESS`: connections can leave only from an address that the line has brought here before. */
+
 import type { ResourceConfiguration } from '../configuration.ts';
 import type { Reporter } from '../findings.ts';
-import { printIPv6, readIPv6 } from '../syntax/ipv6.ts';
 import type { Word } from '../syntax/lexer.ts';
 import { addressFault, addressTypes } from './resource.ts';
+import { addressInArguments } from './resource-address.ts';
 
 export function checkSourceAddresses(
   words: readonly Word[],
@@ -18,22 +19,17 @@ export function checkSourceAddresses(
       reporter.report('source-address-invalid', word, { address: word.text.slice(0, 120), reason });
       continue;
     }
-    const address = addressOf(args);
+    const address = addressInArguments(args);
     const before = resources.slice(0, index);
     // What an agent of somebody else configures is not known here.
     if (
       before.some(
         (earlier) =>
-          earlier.kind === 'ocf' || (addressTypes.includes(earlier.type) && addressOf(earlier.args) === address),
+          earlier.kind === 'ocf' ||
+          (addressTypes.includes(earlier.type) && addressInArguments(earlier.args) === address),
       )
     )
       continue;
     reporter.report('source-address-before', word, { address });
   }
-}
-
-function addressOf(args: readonly string[]): string {
-  const text = args.join('::').split('/')[0] ?? '';
-  const groups = text.includes(':') ? readIPv6(text) : undefined;
-  return groups === undefined ? text : printIPv6(groups);
 }

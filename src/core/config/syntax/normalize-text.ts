@@ -69,6 +69,7 @@ function firstUnusualCharacter(content: string): UnusualCharacter | undefined {
 
 /** In authkeys a # begins a comment only at the beginning: behind it may be a key. */
 function splitOffComment(file: ConfigurationFile, line: string): [content: string, comment: string] {
-  const at = file === 'authkeys' ? (/^[ \t\ufeff]*#/.test(line) ? 0 : -1) : line.indexOf('#');
+  if (file === 'authkeys') return /^[ \t\ufeff]*#/.test(line) ? ['', line] : [line, ''];
+  const at = line.indexOf('#');
   return at < 0 ? [line, ''] : [line.slice(0, at), line.slice(at)];
 }

@@ -19,7 +19,7 @@ export function readTime(text: string): Reading<number> {
   if (match === null) return { ok: false, reason: 'syntax' };
   const digits = match[1]!;
   const unit = match[2]!.toLowerCase();
-  const factor = unit === '' ? 1000 : unit.startsWith('ms') ? 1 : unit.startsWith('us') ? 0.001 : undefined;
+  const factor = millisecondsPerUnit(unit);
   if (factor === undefined) return { ok: false, reason: 'syntax' };
   // The second dot ends the number, as it does for C's atof.
   const number = /^(\d*)(?:\.(\d*))?/.exec(digits)!;
@@ -28,6 +28,12 @@ export function readTime(text: string): Reading<number> {
   if (!(milliseconds <= maxTimeMs)) return { ok: false, reason: 'range' };
   const wellFormed = /^\d+(\.\d+)?$/.test(digits) && ['', 'ms', 'msec', 'us', 'usec'].includes(unit);
   return { ok: true, value: milliseconds, isIrregular: !wellFormed };
+}
+
+function millisecondsPerUnit(unit: string): number | undefined {
+  if (unit === '') return 1000;
+  if (unit.startsWith('ms')) return 1;
+  return unit.startsWith('us') ? 0.001 : undefined;
 }
 
 /** The shortest spelling that reads back as the same number of milliseconds. */
@@ -41,7 +47,8 @@ export const booleanWords: readonly string[] = ['on', 'off', 'yes', 'no', 'true'
 
 export function readBoolean(text: string): boolean | undefined {
   const word = text.toLowerCase();
-  return trueWords.includes(word) ? true : falseWords.includes(word) ? false : undefined;
+  if (trueWords.includes(word)) return true;
+  return falseWords.includes(word) ? false : undefined;
 }
 
 /**

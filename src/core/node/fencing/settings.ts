@@ -1,8 +1,10 @@
+import type { TuningFor } from '../../config/tuning.ts';
+
 /**
  * What the core knows of fencing: which devices this node may use against the other one, and how patient to be. What a
  * device needs to be reached (addresses, passwords) stays with the agent host; here it is only a name.
  */
-export interface FencingSettings {
+export interface FencingSettings extends Partial<TuningFor<'fencing'>> {
   /** In the order of ha.cf; none: fencing is configured, but this node has no device against its peer. */
   readonly devices: readonly FenceDeviceSettings[];
   readonly action: FenceAction;
