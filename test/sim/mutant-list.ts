@@ -1,69 +1,72 @@
 /**
- * Wrong versions of the product, one change each. A checker that no mutant can trigger proves nothing: each of these must
- * be caught within a bounded number of seeds, or by the scenario or test that it names, where the world of the simulator
- * has no place for the mistake. The text must occur exactly once in its file.
+ * Hand-written mutants: wrong versions of the product, with one change each. They test the tests, because a checker
+ * that no mutant triggers proves nothing. `npm run sim:mutants` requires that a simulator seed catches each mutant, or
+ * else the scenario or test that the mutant names.
+ *
+ * `find` must occur exactly once in its file. It is matched by tokens, so formatting, comments and most renames do not
+ * affect it (mutation/code-pattern.ts).
  */
 import { mutantsOfClones } from './mutants-of-clones.ts';
 
 export interface Mutant {
   readonly name: string;
-  /** Below the root, the source. */
+  /** The source file, relative to the project root. */
   readonly file: string;
   readonly find: string;
   readonly replace: string;
-  /** A checker that must be the one to object, where another would only see the consequences. */
+  /** The checker that must report the violation, if others would see only its consequences. */
   readonly by?: string;
-  /** In test/scenarios, without `.txt`: must not come out as written. */
+  /** The name of a scenario in test/scenarios whose trace must change. */
   readonly scenario?: string;
-  /** Path of a unit or contract test that must fail. */
+  /** The path of a unit or contract test that must fail. */
   readonly test?: string;
 }
 
 export const mutants: readonly Mutant[] = [
   {
-    name: 'a resource of the CIB starts beside itself under its former name',
+    name: 'a renamed resource starts while it still runs here under its old name',
     file: 'src/core/node/groups/resource-lists.ts',
     find: "call.replace(/\\..*$/, '')",
     replace: 'call',
     test: 'test/core/node/crm/pair.test.ts',
   },
   {
-    name: 'a resource starts here while the guardian there stops it under its former name',
+    name: "a renamed resource starts while the peer's guardian is stopping it under its old name",
     file: 'src/core/node/groups/renaming/former-names.ts',
     find: '...(state.formerGroups ?? []).filter(isFormer).map((former) => former.key),',
     replace: '',
     test: 'test/core/node/groups/renaming/rename-group.test.ts',
   },
   {
-    name: 'other parameters restart a resource of the CIB under what stands on it',
+    name: 'a parameter change restarts a resource without stopping its dependents',
     file: 'src/core/node/groups/reconfigure.ts',
     find: 'mayRunHere(group) && isOutdated(group)) {',
     replace: 'mayRunHere(group) && isOutdated(group) && state.nowUs < 0) {',
     test: 'test/core/node/crm/pair.test.ts',
   },
   {
-    name: 'who keeps what both run by different names hangs on the names',
+    name: 'the winner of a split brain depends on the names of a renamed resource',
     file: 'src/core/node/groups/split-brain.ts',
     find: 'return exclusive ?? splitBrainOfSameResource(state, group) ?? own;',
     replace: 'return exclusive ?? own;',
     test: 'test/core/node/groups/renaming/late-commit.test.ts',
   },
   {
-    name: 'a node that lives is fenced because of a plan alone',
+    name: 'a live node is fenced only because a plan asks for it',
     file: 'src/core/node/crm/fence-live-peer.ts',
     find: 'if (!reportsFailure(state.peer.report)) return false;',
     replace: '',
     test: 'test/core/node/crm/fence-live-peer.test.ts',
   },
   {
-    name: 'the guardian stops a disk under the database that stands on it',
+    name: 'the guardian stops a disk before the database that depends on it',
     file: 'src/agent-host/guardian/guardian-stop-order.ts',
     find: 'if (!before.every((earlier) => finished.has(earlier))) continue;',
     replace: '',
     test: 'test/agent-host/guardian/guardian.test.ts',
   },
   {
-    name: 'an answer that was foreseen for another situation is used',
+    name: 'a cached failover plan is used in a different situation',
     file: 'src/daemon/crm/failover-plan-cache.ts',
     find: ' && withoutId(question) === this.#basis',
     replace: '',
@@ -77,7 +80,7 @@ export const mutants: readonly Mutant[] = [
     test: 'test/core/node/crm/quorum.test.ts',
   },
   {
-    name: 'a group is started while the guardian of the dead daemon is still stopping it',
+    name: "a group starts while the dead daemon's guardian is still stopping it",
     file: 'src/core/node/ownership/gate.ts',
     find: "if (peer.guardian === 'stopping') return failure('start-refused-peer-still-stopping');",
     replace: '',
@@ -91,21 +94,21 @@ export const mutants: readonly Mutant[] = [
     test: 'test/sim/failed-start.test.ts',
   },
   {
-    name: 'the guardian has no listener after a daemon that crashed before it heard the peer',
+    name: 'the guardian has no recipient after a daemon that crashed before it saw the peer',
     file: 'src/agent-host/guardian/guardian-sender.ts',
     find: '{ ...next, ...formerPeer }',
     replace: 'next',
     test: 'test/sim/failed-start.test.ts',
   },
   {
-    name: 'the guardian leaves out what is still being stopped',
+    name: "the guardian's report omits a group that is still being stopped",
     file: 'src/agent-host/guardian/guardian-sender.ts',
     find: '[...new Set([...groups, ...busy])].map(',
     replace: '[...new Set([...groups, ...busy])].slice(1).map(',
     by: 'S2',
   },
   {
-    name: 'a word of the guardian that was meant for an earlier life permits a start',
+    name: 'a guardian report for an earlier incarnation permits a start',
     file: 'src/core/transport/liveness/guardian-report.ts',
     find: 'if (!isPresent || !isForUs || !isIncarnation) return receiveUnconfirmed(context, peer, packet, report);',
     replace: 'if (!isPresent || !isIncarnation) return receiveUnconfirmed(context, peer, packet, report);',
@@ -119,7 +122,7 @@ export const mutants: readonly Mutant[] = [
     test: 'test/agent-host/guardian/guardian-sender.test.ts',
   },
   {
-    name: 'what the boot has started is kept beside a peer that holds it',
+    name: 'a resource found running at boot is kept although the peer runs it',
     file: 'src/core/node/groups/probe.ts',
     find: "return isHeld(peerStatement.ownership) ? 'release' : 'keep';",
     replace: "return 'keep';",
@@ -132,27 +135,27 @@ export const mutants: readonly Mutant[] = [
     replace: 'if (false)',
   },
   {
-    name: 'what a reload adds is started beside a silent peer that is not yet fenced',
+    name: 'a resource added by a reload starts while the silent peer is not yet fenced',
     file: 'src/core/node/groups/reservations.ts',
     find: 'if (isGone && needsProof(state) && state.fencing.proof === undefined && !guardianHasStoppedAll(state)) return false;',
     replace: '',
     test: 'test/core/node/groups/reconfigure.test.ts',
   },
   {
-    name: 'another owner of a group needs no answer of the peer',
+    name: "a change of a group's owner needs no acknowledgement from the peer",
     file: 'src/core/node/groups/group-state.ts',
     find: '  group.withdrawnAtVersion = unpublished;',
     replace: '',
     test: 'test/core/node/groups/reconfigure.test.ts',
   },
   {
-    name: 'going back on an offer does not count as withdrawing it',
+    name: 'taking back an offer does not count as a withdrawal',
     file: 'src/core/node/ownership/ownership-record.ts',
     find: 'if (isOffered(before) && !isOffered(ownership))',
     replace: 'if (false)',
   },
   {
-    name: 'a report that another incarnation of ours was meant to read counts as fresh',
+    name: 'a report addressed to another incarnation counts as fresh',
     file: 'src/core/node/membership/membership.ts',
     find: 'if (!knowsUs || report.ackGeneration !== state.generation || report.ack < (last?.ack ?? 0))',
     replace: 'if (report.ack < (last?.ack ?? 0))',
@@ -165,7 +168,7 @@ export const mutants: readonly Mutant[] = [
     test: 'test/core/node/membership/membership.test.ts',
   },
   {
-    name: 'the other node starts what its owner has merely not started',
+    name: 'the peer starts a group only because its owner has not started it yet',
     file: 'src/core/node/ownership/gate.ts',
     find: 'if (!isOwner && !isOffered(ownership))',
     replace: 'if (false)',
@@ -189,161 +192,161 @@ export const mutants: readonly Mutant[] = [
     replace: "target: 'retrying', actions: [countAttempt, 'armRetry'] },\n          { target: 'finishing' }",
   },
   {
-    name: 'a failed stop of the peer does not outlive its contact',
+    name: 'a failed stop on the peer is forgotten when contact is lost',
     file: 'src/core/node/ownership/gate.ts',
     find: 'if (!facts.peer.failedStop)',
     replace: 'if (true)',
     by: 'S9',
   },
   {
-    name: 'silence is believed without reading the sockets empty',
+    name: 'the peer is declared dead without draining the sockets',
     file: 'src/core/transport/liveness/silence.ts',
     find: "context.effects.push({ type: 'drainSockets', token: state.drain.token });",
     replace: 'judgeAfterDrain(context, state.drain.token);',
     by: 'S2',
   },
   {
-    name: 'an own pause goes unnoticed',
+    name: 'a stall is not detected',
     file: 'src/core/transport/machine.ts',
     find: 'return nowUs - state.lastKeepaliveUs >',
     replace: 'return false && nowUs - state.lastKeepaliveUs >',
     by: 'F2',
   },
   {
-    name: 'after an own pause the addresses wait their turn',
+    name: 'after a stall the addresses are released only in stop order',
     file: 'src/core/node/host-events.ts',
     find: 'releaseAddresses(state, toStop);',
     replace: '',
     by: 'F2',
   },
   {
-    name: 'both nodes yield after a split',
+    name: 'both nodes yield after a split brain',
     file: 'src/core/node/groups/split-brain.ts',
     find: 'if (group.takenUnfenced !== peerStatement.takenUnfenced)',
     replace: 'if (true) return true;\n    if (group.takenUnfenced !== peerStatement.takenUnfenced)',
   },
   {
-    name: 'who took a group on silence does not say so',
+    name: 'an unfenced takeover is not reported to the peer',
     file: 'src/core/node/groups/group-driver.ts',
     find: "group.takenUnfenced = evidence.kind === 'unprotected' || isBasedOnManualConfirmation(state, evidence);",
     replace: 'group.takenUnfenced = false;',
     by: 'split',
   },
   {
-    name: 'nobody yields after a split',
+    name: 'neither node yields after a split brain',
     file: 'src/core/node/groups/split-brain.ts',
     find: 'if (mustYield(state, group, peerStatement))',
     replace: 'if (false)',
   },
   {
-    name: 'a node that is stopping says goodbye while it still holds something',
+    name: 'a node announces its shutdown while it still runs a resource',
     file: 'src/core/node/leave.ts',
     find: 'if (held.length > 0)',
     replace: 'if (false)',
   },
   {
-    name: 'an older incarnation of the peer is believed after a newer one',
+    name: 'an older incarnation of the peer is accepted after a newer one',
     file: 'src/core/transport/liveness/generation.ts',
     find: 'generation <= (state.persistedGenerations.get(uuid) ?? 0)',
     replace: 'generation < (state.persistedGenerations.get(uuid) ?? 0) - 1',
     by: 'S16',
   },
   {
-    name: 'two nodes that pause at once insist on each other as they were',
+    name: "two nodes that stall at once wait for each other's old incarnation",
     file: 'src/core/transport/machine.ts',
     find: 'peer.accepted = false;',
     replace: '',
     by: 'L1',
   },
   {
-    name: 'a handover that the giver gave up is waited for',
+    name: 'the taker waits for a handover that the giver has abandoned',
     file: 'src/core/node/haresources/handover.ts',
     find: 'if (handover.moving && !underWay)',
     replace: 'if (false)',
   },
   {
-    name: 'a peer that does not hear us is left alone',
+    name: 'a one-way link is ignored',
     file: 'src/core/node/groups/split-brain.ts',
     find: 'return isLinkOneWay(state);',
     replace: 'return false;',
   },
   {
-    name: 'a dispute counts as settled when the peer is not known to hold the group any more',
+    name: "a split brain counts as resolved when the peer's state is unknown",
     file: 'src/core/node/groups/split-brain.ts',
     find: "if (state.peer.presence !== 'up' || !state.peer.fresh)",
     replace: 'if (false)',
     scenario: 'crash-and-return',
   },
   {
-    name: 'marks end with the daemon',
+    name: 'the unfenced flag is lost with the daemon',
     file: 'src/core/node/groups/persisted-flags.ts',
     find: "group.ownership === 'running' && keys.includes(group.configuration.key)",
     replace: 'false',
     scenario: 'daemon-restart-in-a-split',
   },
   {
-    name: 'the write of a generation that failed is not tried again',
+    name: 'a failed write of a generation is not retried',
     file: 'src/core/transport/liveness/generation.ts',
     find: 'retryPersist(context, peer, pending);',
     replace: '',
     by: 'L1',
   },
   {
-    name: 'an unmanaged group is monitored all the same',
+    name: 'an unmanaged group is still monitored',
     file: 'src/core/node/groups/monitor.ts',
     find: "if (ownership !== 'running' || group.unmanaged !== undefined)",
     replace: "if (ownership !== 'running')",
     by: 'S21',
   },
   {
-    name: 'an unmanaged group is given away',
+    name: 'an unmanaged group is handed over',
     file: 'src/core/node/haresources/handover.ts',
     find: "group.ownership === 'running' && group.unmanaged === undefined &&",
     replace: "group.ownership === 'running' &&",
     by: 'S21',
   },
   {
-    name: 'a restart in place lets go of the group',
+    name: 'a restart in place releases the group',
     file: 'src/core/node/groups/group-machine.ts',
     find: "trimming: 'starting',",
     replace: "trimming: 'stopped',",
   },
   {
-    name: 'what this node slept counts against its ping nodes',
+    name: "a stall counts against this node's ping nodes",
     file: 'src/core/node/ping/ping-nodes.ts',
     find: 'if (lateUs > intervalUs) node.heardUs',
     replace: 'if (false) node.heardUs',
     by: 'outside',
   },
   {
-    name: 'ipfail gives to a node that reaches no more',
+    name: 'ipfail hands over to a node that reaches no more ping nodes',
     file: 'src/core/node/haresources/ipfail.ts',
     find: 'known && ours < theirs',
     replace: 'known && ours <= theirs',
     by: 'outside',
   },
   {
-    name: 'what the peer runs in another group is started here as well',
+    name: 'a resource that the peer runs in another group is started here too',
     file: 'src/core/node/groups/reconfigure.ts',
     find: 'if (isAgentNameInUse(context.state, group)) return false;',
     replace: 'return !isAgentNameInUse(context.state, group);',
   },
   {
-    name: 'a reload does not stop what is taken out',
+    name: 'a reload does not stop a removed resource',
     file: 'src/core/node/groups/change-plan.ts',
     find: 'isRemoved(merged[index]!) || (!isAdded(',
     replace: '(!isAdded(',
   },
   {
-    name: 'a longer deadtime counts before the peer has heard of it',
+    name: 'a longer deadtime applies before the peer has acknowledged it',
     file: 'src/core/transport/liveness/own-deadtime.ts',
     find: 'deadtimeMs <= ownDeadtime.deadtimeMs || !state.started',
     replace: 'true',
     test: 'test/core/transport/liveness/own-deadtime.test.ts',
   },
-  // What counts as said by the peer.
+  // Authentication and replay protection.
   {
-    name: 'what was acted on is acted on again when it comes again',
+    name: 'a repeated message takes effect again',
     file: 'src/core/transport/reliability/sequence-window.ts',
     find: "if (!window.missing.delete(sequence)) return 'duplicate';",
     replace: "if (!window.missing.delete(sequence)) return 'filled';",
@@ -357,21 +360,21 @@ export const mutants: readonly Mutant[] = [
     test: 'test/core/transport/auth/impostor.test.ts',
   },
   {
-    name: "the peer's generation is believed without being written down",
+    name: "the peer's generation is accepted before it is on disk",
     file: 'src/core/transport/liveness/generation.ts',
     find: '{ unwritten: true } : {}),\n  });\n}\n',
     replace: '{ unwritten: true } : {}),\n  });\n  acceptPersistedGeneration(context, peer, requestId);\n}\n',
     test: 'test/core/transport/auth/identity.test.ts',
   },
   {
-    name: 'a packet passes whatever its MAC is',
+    name: 'a packet is accepted whatever its MAC is',
     file: 'src/core/transport/auth/packet.ts',
     find: "if (!macMatches(key, hashes, bytes.subarray(0, coveredEnd), mac)) return failure('bad-mac');",
     replace: '',
     test: 'test/core/transport/hostile-input.test.ts',
   },
   {
-    name: 'a farewell needs no MAC',
+    name: 'a shutdown announcement needs no MAC',
     file: 'src/core/transport/auth/packet.ts',
     find: 'if (!macMatches(key, hashes, bytes.subarray(0, coveredEnd), mac))',
     replace:
@@ -386,28 +389,28 @@ export const mutants: readonly Mutant[] = [
     test: 'test/core/transport/auth/impostor.test.ts',
   },
   {
-    name: 'own packets that come back count as those of the peer',
+    name: "this node's reflected packets count as the peer's",
     file: 'src/core/transport/auth/identity.ts',
     find: '    noteOwnName(context, packet);\n    return undefined;',
     replace: '    noteOwnName(context, packet);\n    return peer;',
     test: 'test/core/transport/auth/identity.test.ts',
   },
   {
-    name: 'what was meant for an earlier life of this node is acted on',
+    name: 'a message for an earlier incarnation of this node takes effect',
     file: 'src/core/transport/liveness/freshness.ts',
     find: 'if (acceptedGeneration === undefined || acceptedGeneration === 0) return true;',
     replace: 'if (acceptedGeneration === undefined || acceptedGeneration <= context.state.generation) return true;',
     test: 'test/core/transport/auth/identity.test.ts',
   },
-  // Own pauses, and what the guardian is for.
+  // Stalls and the guardian.
   {
-    name: 'after an own pause the node acts before the pause is noticed',
+    name: 'after a stall the node acts before it detects the stall',
     file: 'src/core/engine.ts',
     find: "if (first.to === 'node' && hasStalled(engine.transport, nowUs))",
     replace: 'if (false)',
   },
   {
-    name: 'the clock stands still while the machine is suspended',
+    name: 'the clock stops while the machine is suspended',
     file: 'src/io/system/clock.ts',
     find: 'native.clockGettime(linux.CLOCK_BOOTTIME, timespec) !== 0',
     replace: 'native.longBytes > 0',
@@ -428,21 +431,21 @@ export const mutants: readonly Mutant[] = [
     by: 'S1',
   },
   {
-    name: 'the guardian counts from when it was told, not from when the keepalive left',
+    name: 'the guardian counts from the notification and not from the keepalive',
     file: 'src/agent-host/guardian/guardian-timing.ts',
     find: 'lastKeepaliveUs: Math.min(sentUs, nowUs) };',
     replace: 'lastKeepaliveUs: nowUs };',
     test: 'test/agent-host/guardian/guardian-timing.test.ts',
   },
   {
-    name: 'what nobody watched over is adopted',
+    name: 'resources that no guardian watched are adopted',
     file: 'src/core/node/host-events.ts',
     find: 'return !hello.guardianActed && hello.lastBeatUs > 0 && nowUs - hello.lastBeatUs <= options.deadtimeMs * usPerMs;',
     replace: 'return nowUs + options.deadtimeMs > 0;',
     test: 'test/core/node/host-events.test.ts',
   },
   {
-    name: 'a lost host means that nothing runs',
+    name: 'a lost agent host means that nothing runs',
     file: 'src/core/node/host-events.ts',
     find: "if (!agrees) sendToGroup(state, group, { type: 'suspect' });",
     replace: '',
@@ -455,23 +458,23 @@ export const mutants: readonly Mutant[] = [
     replace:
       "if (result.outcome === 'done' || (operation.action === 'stop' && result.outcome === 'unknown')) sendToGroup(",
   },
-  // What must outlive a daemon.
+  // State that must survive a restart of the daemon.
   {
-    name: 'a failed stop ends with the daemon',
+    name: 'a failed stop is forgotten with the daemon',
     file: 'src/core/node/groups/group-driver.ts',
     find: "persist', recordId, name: 'failed-stops.json', content: JSON.stringify({ groups }) });",
     replace: "persist', recordId, name: 'failed-stops.json', content: JSON.stringify({ groups: [] }) });",
     test: 'test/core/node/commands.test.ts',
   },
   {
-    name: 'a failed stop of the peer is forgotten with the daemon',
+    name: 'a failed stop on the peer is forgotten with the daemon',
     file: 'src/core/node/groups/persisted-flags.ts',
     find: 'for (const group of state.groups) group.stopFailedAtPeer = keys.includes(group.configuration.key);',
     replace: '',
     by: 'S9',
   },
   {
-    name: 'the word of an operator about a silent peer outlives what the peer says itself',
+    name: "an operator's confirmation overrides a later report of the peer",
     file: 'src/core/node/membership/membership.ts',
     find: 'group.confirmedStoppedBy = undefined;',
     replace: '',
@@ -498,16 +501,16 @@ export const mutants: readonly Mutant[] = [
     replace: 'return success(identity);',
     test: 'test/io/files/node-identity.test.ts',
   },
-  // Order, membership, what is said.
+  // Order and membership.
   {
-    name: 'a group is stopped from its first resource on',
+    name: 'a group is stopped in start order',
     file: 'src/core/node/groups/group-machine.ts',
     find: 'at: ({ context }) => context.at - 1,',
     replace: 'at: ({ context }) => Math.max(0, context.at - 2),',
     test: 'test/core/node/groups/group-machine.test.ts',
   },
   {
-    name: 'what restarts in place is started from the right',
+    name: 'a restart in place starts the resources in reverse order',
     file: 'src/core/node/groups/change-plan.ts',
     find: 'starts: indexes.filter((index) => isAdded(merged[index]!) || (!isRemoved(merged[index]!) && restarts(index))),',
     replace:
@@ -515,14 +518,14 @@ export const mutants: readonly Mutant[] = [
     test: 'test/core/node/groups/reconfigure.test.ts',
   },
   {
-    name: 'a node that boots does not wait for the other',
+    name: 'a booting node does not wait for its peer',
     file: 'src/core/node/ownership/gate.ts',
     find: 'if (!peerSeen && !peer.initdeadPassed)',
     replace: 'if (false)',
     test: 'test/core/node/ownership/gate.test.ts',
   },
   {
-    name: 'a silence that was over before it was told of counts',
+    name: 'an outdated silence event takes effect',
     file: 'src/core/node/membership/membership.ts',
     find: 'if (event.linkViewVersion < peer.linkViewVersion) return false;',
     replace: '',
@@ -530,7 +533,7 @@ export const mutants: readonly Mutant[] = [
   },
   // Fencing.
   {
-    name: 'a peer that could not be fenced is taken over from when its time is up',
+    name: 'a node takes over when fencing times out',
     file: 'src/core/node/ownership/gate.ts',
     find: "if (peer.fencingRequired) return failure('start-refused-peer-not-fenced');",
     replace: '',
@@ -551,28 +554,28 @@ export const mutants: readonly Mutant[] = [
     test: 'test/core/node/fencing/workflow.test.ts',
   },
   {
-    name: 'what a device says of an attempt for an earlier silence counts',
+    name: 'the result of an attempt for an earlier silence counts',
     file: 'src/core/node/fencing/workflow.ts',
     find: "const isCurrent = attempt.requestId === state.fencing.requestId && fencePhaseOf(state.fencing) === 'attempting';",
     replace: 'const isCurrent = attempt.requestId > 0;',
     test: 'test/core/node/fencing/workflow-edges.test.ts',
   },
   {
-    name: 'the end of an older incarnation proves the end of the present one',
+    name: 'fencing an older incarnation counts for the present one',
     file: 'src/core/node/ownership/gate.ts',
     find: "if (peer.presence === 'silent' && proof.peerGeneration !== peer.generation) return undefined;",
     replace: '',
     test: 'test/core/node/ownership/gate.test.ts',
   },
   {
-    name: 'a proof outlives the return of the peer',
+    name: 'a fencing confirmation outlives the return of the peer',
     file: 'src/core/node/fencing/workflow.ts',
     find: '  fencing.proof = undefined;\n',
     replace: '',
     test: 'test/core/node/fencing/workflow.test.ts',
   },
   {
-    name: 'a peer that is there is fenced',
+    name: 'a peer that is online is fenced',
     file: 'src/core/node/fencing/workflow.ts',
     find: "(state.peer.presence === 'silent' || state.peer.presence === 'never')",
     replace: "state.peer.presence !== 'left'",
@@ -621,176 +624,176 @@ export const mutants: readonly Mutant[] = [
     test: 'test/core/node/fencing/workflow.test.ts',
   },
   {
-    name: 'both nodes strike at once',
+    name: 'both nodes fence without a delay',
     file: 'src/core/node/fencing/precedence.ts',
     find: 'return first ? 0 : delayMs;',
     replace: 'return first ? 0 : 0;',
     test: 'test/core/node/fencing/workflow.test.ts',
   },
   {
-    name: 'a node that reads that it was fenced goes on',
+    name: 'a node that learns that it was fenced keeps running',
     file: 'src/core/node/fencing/proof.ts',
     find: 'Number.parseInt(fencedText, 16) === state.generation;',
     replace: 'Number.parseInt(fencedText, 16) === -1;',
     test: 'test/core/node/fencing/workflow.test.ts',
   },
   {
-    name: 'a node without fence devices goes by silence although its peer has some',
+    name: 'a node without fence devices takes over unfenced although its peer has some',
     file: 'src/core/node/state.ts',
     find: 'return options.fencing !== undefined || fencing.pairNeedsProof;',
     replace: 'return options.fencing !== undefined;',
     test: 'test/core/node/fencing/pair-rule.test.ts',
   },
   {
-    name: 'a reload that takes the fence devices away makes silence enough, in the middle of one',
+    name: 'a reload that removes the fence devices permits an unfenced takeover during a silence',
     file: 'src/core/node/fencing/pair-rule.ts',
     find: 'else if (options.fencing !== undefined) fencing.pairNeedsProof = true;',
     replace: 'else fencing.pairNeedsProof = false;',
     test: 'test/core/node/fencing/pair-rule.test.ts',
   },
   {
-    name: 'a pair is PROTECTED although the other node cannot fence',
+    name: 'a pair is PROTECTED although the peer cannot fence',
     file: 'src/core/node/status/protection.ts',
     find: "(theirs.ability === 'untold' ? undefined : fencingWeakness(theirs, peer, self))",
     replace: 'undefined',
     test: 'test/core/node/fencing/pair-rule.test.ts',
   },
   {
-    name: 'a device with other parameters still counts as asked',
+    name: 'a device with changed parameters still counts as tested',
     file: 'src/core/node/fencing/devices.ts',
     find: '.filter(({ isNew }) => isNew !== true)',
     replace: '',
     test: 'test/core/node/fencing/pair-rule.test.ts',
   },
   {
-    name: 'an attempt to fence goes on when its target is heard again',
+    name: 'an attempt to fence continues when its target sends keepalives again',
     file: 'src/core/node/fencing/workflow.ts',
     find: "if (phase === 'attempting') cancelAttempt(state);",
     replace: '',
     test: 'test/core/node/fencing/manual-confirmation.test.ts',
   },
   {
-    name: 'an operator is believed against a device that says ON',
+    name: "an operator's confirmation overrides a device that reports ON",
     file: 'src/core/node/fencing/manual-confirmation.ts',
     find: 'if (off !== undefined || on === undefined) {',
     replace: 'if (on !== null) {',
     test: 'test/core/node/fencing/manual-confirmation.test.ts',
   },
   {
-    name: 'after both were switched off nobody serves before somebody comes',
+    name: 'after both nodes were powered off, neither serves without an operator',
     file: 'src/core/node/fencing/workflow.ts',
     find: "if (off?.is === 'off') return foundOff(state, off);",
     replace: '',
     test: 'test/core/node/fencing/manual-confirmation.test.ts',
   },
   {
-    name: 'what an earlier daemon has proven lets a node that starts alone fence',
+    name: "an earlier daemon's confirmation lets a node that starts alone fence",
     file: 'src/core/node/fencing/proof.ts',
     find: '  if (!withoutGap) return;\n  fencing.peerSeen = true;',
     replace: '  fencing.peerSeen = true;\n  if (!withoutGap) return;',
     test: 'test/core/node/fencing/manual-confirmation.test.ts',
   },
   {
-    name: 'a device that was proven to lie is used again',
+    name: 'a device that reported a false result is used again',
     file: 'src/core/node/fencing/power.ts',
     find: ".filter((name) => healthOf(state.fencing, name).state !== 'lied')",
     replace: '',
     test: 'test/core/node/fencing/manual-confirmation.test.ts',
   },
-  // Mistakes of the past that nothing else here would bring back.
+  // Earlier bugs that no other mutant covers.
   {
-    name: 'a handover that a real Heartbeat gave up has no end',
+    name: 'a handover that Heartbeat 3 abandoned never ends',
     file: 'src/core/node/haresources/handover.ts',
     find: 'if (isHeartbeat3Peer(state)) return settleHeartbeat3Taking(state, handover, groups);',
     replace: '',
     test: 'test/core/node/haresources/heartbeat3/given-up.test.ts',
   },
   {
-    name: 'a part of a group is started although the group may run on the other node',
+    name: 'a part of a group starts although the group may run on the peer',
     file: 'src/core/node/groups/group-driver.ts',
     find: "if (group.snapshot.value === 'filling' && mayRunAtPeer(state, group))",
     replace: 'if (false)',
     test: 'test/core/node/groups/monitor.test.ts',
   },
   {
-    name: 'told twice of a pause, a node stops twice what it is stopping',
+    name: 'a second stall event stops a stopping group again',
     file: 'src/core/node/host-events.ts',
     find: "const toStop = others.filter((group) => !again || group.ownership !== 'stopping');",
     replace: 'const toStop = again ? others : [...others];',
     scenario: 'guardian-acted-daemon-stopped',
   },
   {
-    name: 'an attempt to fence outlives the daemon that wanted it',
+    name: 'an attempt to fence outlives the daemon that requested it',
     file: 'src/io/fencing/fencer.ts',
     find: 'for (const run of activeRuns) run.end();',
     replace: '',
     test: 'test/io/fencing/fencer.test.ts',
   },
   {
-    name: 'a device that proves nothing counts as one',
+    name: 'a device that cannot prove power-off counts as a fence device',
     file: 'src/core/config/check/fencing.ts',
     find: 'if (noProofReason(type) !== undefined) return false;',
     replace: '',
     test: 'test/core/config/check/fencing.test.ts',
   },
   {
-    name: 'a torn uuid goes before the copy that verifies',
+    name: 'a torn UUID is preferred to the copy with a valid checksum',
     file: 'src/io/files/node-identity.ts',
     find: 'uuid: sideCopy.value.uuid ?? uuid.value,',
     replace: 'uuid: uuid.value ?? sideCopy.value.uuid,',
     test: 'test/io/files/node-identity.test.ts',
   },
   {
-    name: 'where a uuid was and cannot be read, a new one is made up',
+    name: 'an unreadable UUID is replaced by a new one',
     file: 'src/io/files/node-identity.ts',
     find: 'if (known.value.uuid === undefined && damage.length > 0)',
     replace: 'if (false)',
     test: 'test/io/files/node-identity.test.ts',
   },
   {
-    name: 'a cut heartbeat cable counts as a death',
+    name: 'a cut heartbeat cable counts as the death of the peer',
     file: 'src/core/transport/liveness/detour.ts',
     find: 'return detour.active && options.detour === true && peer !== undefined ? peer.addresses : [];',
     replace: 'return [];',
     test: 'test/core/transport/liveness/detour.test.ts',
   },
   {
-    name: 'a question on the detour gets an answer of any size',
+    name: 'a query on the detour gets an answer of any size',
     file: 'src/core/transport/send.ts',
     find: 'if (packet === undefined || packet.length > maxBytes) continue;',
     replace: 'if (packet === undefined) continue;',
     test: 'test/core/transport/liveness/detour.test.ts',
   },
   {
-    name: 'an address of a service is told as one of the node',
+    name: "a service address is reported as one of the node's own",
     file: 'src/core/node/own-addresses.ts',
     find: '.filter((address) => !served.has(address))',
     replace: '',
     test: 'test/core/node/own-addresses.test.ts',
   },
   {
-    name: 'a living node that is refused as old is taken over from',
+    name: 'a node takes over from a live peer with an outdated generation',
     file: 'src/core/node/ownership/facts.ts',
     find: 'return peer.refusedUntilUs !== undefined && nowUs < peer.refusedUntilUs;',
     replace: 'return false && peer.refusedUntilUs !== undefined && nowUs < peer.refusedUntilUs;',
     test: 'test/core/node/membership/stale-incarnation.test.ts',
   },
   {
-    name: 'a recording of a refused life is a sign of life',
+    name: 'a replayed packet of a stale incarnation proves that it is alive',
     file: 'src/core/transport/liveness/stale-incarnation.ts',
     find: 'if (readSequence <= refused.sequenceBeforeChallenge || readSequence > state.sequence) return;',
     replace: '',
     test: 'test/core/transport/liveness/stale-incarnation.test.ts',
   },
   {
-    name: 'a generation that is used a second time is believed',
+    name: 'a generation that is used a second time is accepted',
     file: 'src/core/transport/liveness/generation.ts',
     find: 'return peer.incarnationId === undefined || forPairbeat?.incarnationId === undefined || forPairbeat.incarnationId === peer.incarnationId;',
     replace: 'return true || forPairbeat?.incarnationId === peer.incarnationId;',
     test: 'test/core/transport/liveness/stale-incarnation.test.ts',
   },
   {
-    name: 'a copy of the machine is believed while the original talks',
+    name: 'a cloned machine is accepted while the original is in contact',
     file: 'src/core/transport/liveness/generation.ts',
     find: 'return peer.lastStatusUs + 2 * options.timing.keepaliveMs * usPerMs;',
     replace: 'return 0 * options.timing.keepaliveMs * usPerMs;',

@@ -1,9 +1,12 @@
-/** Wrong versions of what clones, roles, migrations and maintenance rest on: the simulator's usual pairs have none of these. */
+/**
+ * Hand-written mutants for clones, roles, migration and maintenance. The simulator's usual pairs have none of these
+ * features, so each mutant names the test that must catch it.
+ */
 import type { Mutant } from './mutant-list.ts';
 
 export const mutantsOfClones: readonly Mutant[] = [
   {
-    name: 'what only one node takes for a clone runs on both',
+    name: 'a resource that only one node knows as a clone runs on both',
     file: 'src/core/node/ownership/gate.ts',
     find: 'sharedBy !== undefined && peer.fresh && peer.configuration === sharedBy;',
     replace: 'sharedBy !== undefined && peer.fresh;',
@@ -17,42 +20,42 @@ export const mutantsOfClones: readonly Mutant[] = [
     test: 'test/core/node/crm/changed-clones.test.ts',
   },
   {
-    name: 'a resource sets out for a node that does not know of it',
+    name: 'a migration begins before the target node has acknowledged it',
     file: 'src/core/node/groups/migration.ts',
     find: 'else if (peerHasAcknowledged) {',
     replace: 'else {',
     test: 'test/core/node/crm/migration.test.ts',
   },
   {
-    name: 'what was about to come, and may have, is not looked for',
+    name: 'a resource that may have arrived by migration is not probed',
     file: 'src/core/node/groups/migration.ts',
     find: "if (wasArriving && !isArriving && group.ownership === 'stopped')",
     replace: "if (wasArriving && !isArriving && group.ownership === 'offered')",
     test: 'test/core/node/crm/migration.test.ts',
   },
   {
-    name: 'nobody is told of a promotion whose plan was given up',
+    name: 'no notification follows a promotion whose plan was aborted',
     file: 'src/core/node/crm/manager.ts',
     find: '  notifyForAbortedPlan(state, crm);',
     replace: '',
     test: 'test/core/node/crm/clones.test.ts',
   },
   {
-    name: 'a database that ended with its demotion has failed',
+    name: 'a database that exits on demotion counts as failed',
     file: 'src/core/node/groups/monitor-schedule.ts',
     find: ' && group.isMonitorSuspended !== true',
     replace: '',
     test: 'test/core/node/crm/clones.test.ts',
   },
   {
-    name: 'what ran on a node that is shut down does not wait for it',
+    name: 'shutdown-lock does not keep a resource on its node',
     file: 'src/core/node/crm/manager.ts',
     find: '  settleShutdownLocks(state, crm);',
     replace: '',
     test: 'test/core/node/crm/shutdown-lock.test.ts',
   },
   {
-    name: 'a node that leaves stops all that no plan manages at once',
+    name: 'a leaving node stops all unplanned resources at once',
     file: 'src/core/node/crm/leave.ts',
     find: "ownership === 'running' && isNext(key)",
     replace: "ownership === 'running'",
@@ -80,7 +83,7 @@ export const mutantsOfClones: readonly Mutant[] = [
     test: 'test/sim/maintenance.test.ts',
   },
   {
-    name: 'what was found goes on beside a peer that runs it by another name',
+    name: 'a probed resource keeps running although the peer runs it under another name',
     file: 'src/core/node/groups/probe.ts',
     find: ' ?? peerHoldOfSameResource(state, group)',
     replace: '',

@@ -1,10 +1,14 @@
 /**
- * `npm run sim:mutants [-- NAME-PART]`: wrong versions of the product, made by hand (mutant-list.ts); each must be caught.
- * Tried first is the seed that caught it when that was last measured; `--measure` begins with seed 1 and writes them down.
- * `npm run sim:mutants -- --generated [--file PART] [--only PART] [--budget-seconds B] [--seeds N] [--turns LIST]`:
- * every guard of the central files negated or removed, one at a time; a survivor needs a judgement (mutation/survivors.ts).
- * `--continue OUTPUT`: what an earlier output of the same sources calls killed is not tried again.
- * `--json`: the last line is the result as JSON. Ends with status 1 when one survives that may not.
+ * The entry point of `npm run sim:mutants`, which checks that the tests catch wrong versions of the product.
+ *
+ * - `[NAME-PART]` runs the hand-written mutants (`mutant-list.ts`). Each is first tried with the seed that caught it
+ *   last time. `--measure` starts at seed 1 and stores the results.
+ * - `--generated [--file PART] [--only PART] [--budget-seconds B] [--seeds N] [--turns LIST]` mutates every condition
+ *   of the safety-critical files, one at a time. A survivor needs a judgement in `mutation/survivors.ts`.
+ * - `--continue OUTPUT` skips the mutants that an earlier output for the same sources lists as killed.
+ * - `--json` prints the result as JSON on the last line.
+ *
+ * The exit code is 1 if a mutant survives that must not.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -2,12 +2,12 @@
  * Wrong versions of the configuration store, one change each. A checker that they do not trigger proves nothing: each must be caught
  * within a bounded number of rounds. The text must occur exactly once in its file.
  */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { bundleWorker } from '../sim/mutation/bundle.ts';
-import { root } from '../sim/mutation/root.ts';
+import { changedSource } from '../sim/mutation/hand-made.ts';
 import type { RoundResult } from './round.ts';
 import type { everyStep } from './steps.ts';
 
@@ -246,8 +246,6 @@ function objectionsOf(runRound: (seed: number) => RoundResult, seed: number): re
   }
 }
 
-export function changedBy({ name, file, find, replace }: StoreMutant): ReadonlyMap<string, string> {
-  const text = readFileSync(join(root, file), 'utf8');
-  if (text.split(find).length !== 2) throw new Error(`${name}: the text is not there exactly once`);
-  return new Map([[file, text.replace(find, () => replace)]]);
+export function changedBy(mutant: StoreMutant): ReadonlyMap<string, string> {
+  return new Map([[mutant.file, changedSource(mutant)]]);
 }

@@ -1,14 +1,17 @@
-/** What unit-batch.ts and mutant-runner.ts write for each other, in a directory that the environment names. */
+/**
+ * Defines the files through which `unit-batch.ts` and `mutant-runner.ts` communicate. They are in a directory that an
+ * environment variable names.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export const batchVariable = 'PAIRBEAT_MUTANT_BATCH';
-/** Followed by the number of a process: a file that is there while a mutant is awake in it. */
+/** The prefix of a marker file, followed by a process ID. The file exists while a mutant is active in that process. */
 export const beganPrefix = 'began-';
 
 export interface BatchPlan {
   readonly mutants: readonly { readonly id: number; readonly site: number }[];
-  /** A test that takes less processor time than the first is left out, and one that takes more than the second. */
+  /** Only tests whose CPU time is between `fromMs` and `toMs` are run against mutants. */
   readonly fromMs: number;
   readonly toMs: number;
 }
@@ -16,10 +19,10 @@ export interface BatchPlan {
 /** One line of `found.jsonl`. */
 export type BatchLine =
   | { readonly what: 'killed'; readonly id: number; readonly test: string; readonly file: string }
-  /** It failed, but so does the right version after it: the test keeps something from one run to the next. */
+  /** The test failed with the mutant but also without it afterwards, so it keeps state between runs. */
   | { readonly what: 'suspect'; readonly id: number; readonly file: string }
   | { readonly what: 'reached'; readonly sites: readonly number[] }
-  /** Fails, or cannot be run twice, without any mutant. */
+  /** The test fails, or cannot be run twice, without any mutant. */
   | { readonly what: 'unsound'; readonly test: string; readonly words: string };
 
 export function readLines(directory: string): readonly BatchLine[] {

@@ -1,10 +1,10 @@
-/** Makes one file of a simulator and the core under it, with some of the sources changed on the way. */
+/** Bundles a simulator and the core into one file, with some source files replaced by mutated versions. */
 import { readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { build } from 'esbuild';
 import { root } from './root.ts';
 
-/** From a path below the root to what is compiled instead of it. */
+/** The replacement text of each changed file, by its path from the project root. */
 export type ChangedSources = ReadonlyMap<string, string>;
 
 export async function bundleWorker(
@@ -20,7 +20,7 @@ export async function bundleWorker(
     platform: 'node',
     target: 'node20',
     format: 'esm',
-    // Packages that are not modules ask for `require` of what Node.js brings.
+    // CommonJS packages need `require` for Node.js's built-in modules.
     banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
     logLevel: 'error',
     plugins: [
@@ -38,5 +38,5 @@ export async function bundleWorker(
     ],
   });
   const unused = [...changed.keys()].filter((name) => !used.has(name));
-  if (unused.length > 0) throw new Error(`no part of the simulator: ${unused.join(' ')}`);
+  if (unused.length > 0) throw new Error(`not part of the simulator: ${unused.join(' ')}`);
 }

@@ -1,6 +1,6 @@
 /**
- * Tries the generated mutants in turns, each turn with those that are still alive: the scenarios that reach their places,
- * quick unit tests, seeds, slow unit tests. Nothing is run that does not reach the place of a mutant: it could not tell.
+ * Runs the generated mutants through four stages, each with the mutants that are still alive: scenarios, quick unit
+ * tests, simulator seeds and slow unit tests. A test that does not reach a mutant's code is skipped for that mutant.
  */
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -17,33 +17,33 @@ export const everyTurn = ['scenarios', 'quick', 'seeds', 'slow'] as const;
 export type Turn = (typeof everyTurn)[number];
 
 export interface GeneratedOptions {
-  /** Only files whose path contains it. */
+  /** Only files whose path contains this text are mutated. */
   readonly file: string;
-  /** Only mutants whose key contains it. */
+  /** Only mutants whose key contains this text are run. */
   readonly only: string;
-  /** No further turn or seed is begun after that. */
+  /** The time budget. No stage or seed begins after it. */
   readonly budgetS: number;
   readonly seedsMax: number;
-  /** Which turns are taken; `seeds` alone shows what the checkers see by themselves. */
+  /** The stages to run. `seeds` alone shows what the simulator's checkers catch by themselves. */
   readonly turns: readonly Turn[];
   readonly scratch: string;
-  /** What is known of some of them; they are not tried again. */
+  /** Returns the verdicts that are already known. Those mutants are not run again. */
   readonly known: (mutants: readonly GuardMutant[]) => readonly GeneratedVerdict[];
   readonly onVerdict: (verdict: GeneratedVerdict) => void;
-  /** How far it is, and what keeps a test or seed from judging. */
+  /** Reports progress, and tests or seeds that fail without a mutant. */
   readonly onWords: (words: string) => void;
 }
 
 export interface GeneratedVerdict {
   readonly mutant: GuardMutant;
-  /** `not run`: alive when the budget was used up. */
+  /** `not run` means that the mutant was still alive when the budget ran out. */
   readonly outcome: 'killed' | 'survived' | 'not run';
   readonly by?: 'scenario' | 'unit test' | 'seed';
-  /** The scenario, test or checker. */
+  /** The scenario, test or checker that caught the mutant. */
   readonly objector?: string;
-  /** The first seed that showed it, which is the number of seeds that it took. */
+  /** The first seed that caught it, which is also the number of seeds tried. */
   readonly seeds?: number;
-  /** False: neither a scenario, a seed nor a unit test gets to the place. */
+  /** False if no scenario, seed or unit test reaches the mutated code. */
   readonly reached: boolean;
 }
 
@@ -59,9 +59,9 @@ interface Bench {
 
 const width = 2;
 export const jobTimeoutMs = 120_000;
-/** Processor time of one run of a test. */
+/** The CPU time below which a test counts as quick. */
 const quickMs = 300;
-const cannotJudge = 'FAILS WITHOUT ANY MUTANT, so it judges none';
+const cannotJudge = 'FAILS WITHOUT ANY MUTANT, so it is not used';
 
 export async function tryGenerated(options: GeneratedOptions): Promise<readonly GeneratedVerdict[]> {
   const untilMs = performance.now() + options.budgetS * 1000;
@@ -170,7 +170,7 @@ async function trySeeds(bench: Bench): Promise<void> {
   }
 }
 
-/** The core's own, without the reading of configuration files. */
+/** Returns the unit tests of the core, except those of the configuration parsers. */
 function unitTestFiles(): string[] {
   return readdirSync(join(root, 'test/core'), { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.test.ts') && !name.startsWith('config/'))

@@ -1,4 +1,7 @@
-/** The files whose guards are tried one by one: ownership, fencing, membership, and who decides whether a node may act. */
+/**
+ * Lists the safety-critical files whose conditions are mutated one by one: ownership, fencing, membership and the start
+ * gate.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findGuards, type GuardMutant, type Site } from './guards.ts';
@@ -20,7 +23,7 @@ export interface GuardedFile {
   readonly instrumented: string;
 }
 
-/** `part`: only files whose path contains it. Ids are unique among the files returned. */
+/** Returns the instrumented files whose path contains `part`. Mutant IDs are unique among the returned files. */
 export function guardedFiles(part = ''): readonly GuardedFile[] {
   let firstId = 1;
   const guarded = listed()

@@ -1,25 +1,25 @@
 /**
- * Finds the guards of a TypeScript file and, for each, the wrong versions of it: a condition turned round or left out,
- * an operand of `&&` or `||` left out, a comparison that is off by one. Each is one change of one expression.
+ * Finds the conditions (guards) of a TypeScript file and generates their mutants: a condition that is negated or
+ * constant, an operand of `&&` or `||` removed, or a comparison that is off by one.
  *
- * A mutant is known by its `key`: file, function, what stood there, what stands there instead. Line numbers are not part
- * of it, so that a judgement about a mutant outlives changes elsewhere in the file.
+ * A mutant's `key` consists of its file, its function, the original code and the mutated code. It has no line number,
+ * so a judgement in `survivors.ts` stays valid when other parts of the file change.
  */
 import { parse } from '@babel/parser';
 
 export interface GuardMutant {
-  /** Number of the mutant in this run, from 1; 0 is the program as it is. */
+  /** The number of the mutant in this run, from 1. The number 0 means the unchanged program. */
   readonly id: number;
   readonly key: string;
   readonly file: string;
   readonly line: number;
-  /** Id of the first mutant of the same site. */
+  /** The ID of the first mutant of the same site. */
   readonly site: number;
-  /** What is put in the place of the site, as code. */
+  /** The code that replaces the site's expression. */
   readonly code: string;
 }
 
-/** An expression that has wrong versions. Sites may lie within each other. */
+/** An expression that has mutants. Sites may be nested. */
 export interface Site {
   readonly start: number;
   readonly end: number;
@@ -50,7 +50,7 @@ const turnedRound: Readonly<Record<string, string>> = {
 };
 const offByOne: Readonly<Record<string, string>> = { '<': '<=', '<=': '<', '>': '>=', '>=': '>' };
 
-/** In the order of the text; ids count on from `firstId`. */
+/** Returns the sites in source order, with mutant IDs that begin at `firstId`. */
 export function findGuards(file: string, text: string, firstId: number): readonly Site[] {
   const tree = parse(text, {
     sourceType: 'module',
@@ -89,7 +89,7 @@ function number(file: string, text: string, findings: readonly Finding[], firstI
   });
 }
 
-/** Pairs of an expression and what is put in its place. */
+/** Yields each expression of `node` that can be mutated, with its replacement. */
 function* wrongVersions(node: Node, text: string): Generator<[Node, string]> {
   const textOf = (part: Node): string => text.slice(part.start, part.end);
   switch (node.type) {
@@ -125,7 +125,7 @@ function isComparison(node: Node): boolean {
   return node.type === 'BinaryExpression' && turnedRound[String(node['operator'])] !== undefined;
 }
 
-/** Only what is in a function: the rest is over before a mutant can wake up. */
+/** Visits only code inside functions, because top-level code has run before a mutant can be activated. */
 function visit(node: Node, inside: string | undefined, seen: (node: Node, inside: string) => void): void {
   if (node.type.startsWith('TS') && !isTransparent(node)) return;
   const within = nameOf(node) ?? inside ?? (node.type.includes('Function') ? 'a function' : undefined);
@@ -136,7 +136,7 @@ function visit(node: Node, inside: string | undefined, seen: (node: Node, inside
   }
 }
 
-/** Types are no code; an expression with a type asserted is. */
+/** Returns whether a TypeScript node wraps an expression, as a type assertion does. Pure types are skipped. */
 function isTransparent({ type }: Node): boolean {
   return ['TSAsExpression', 'TSNonNullExpression', 'TSSatisfiesExpression'].includes(type);
 }

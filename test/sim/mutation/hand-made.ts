@@ -1,11 +1,12 @@
 /**
- * Tries the mutants made by hand. One that names a scenario or a test must be caught by that; every other by a seed, from
- * 1 on, until a checker objects.
+ * Runs the hand-written mutants of `../mutant-list.ts`. A mutant that names a scenario or a test must be caught by it.
+ * Every other mutant is run with simulator seeds until a checker reports a violation.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Mutant } from '../mutant-list.ts';
 import { bundleWorker } from './bundle.ts';
+import { replaceCode } from './code-pattern.ts';
 import { jobTimeoutMs } from './generated.ts';
 import { inParallel, Worker } from './pool.ts';
 import { root } from './root.ts';
@@ -14,9 +15,9 @@ import type { Job } from './worker.ts';
 
 export interface HandMadeVerdict {
   readonly mutant: Mutant;
-  /** The checker, or what the scenario or test says. */
+  /** The checker, scenario or test that caught the mutant. */
   readonly caughtBy: string | undefined;
-  /** How many seeds it took, where seeds caught it. */
+  /** The seed that caught the mutant, if a seed did. */
   readonly seeds?: number;
 }
 
@@ -26,11 +27,11 @@ const firstSeeds = JSON.parse(readFileSync(firstSeedsFile, 'utf8')) as Readonly<
 
 export interface HandMadeOptions {
   readonly seedsMax: number;
-  /** From 1 on, instead of the seed that caught it when that was last measured. */
+  /** Whether to try seeds from 1, instead of first trying the seed that caught the mutant last time. */
   readonly measure: boolean;
   readonly scratch: string;
   readonly onVerdict: (verdict: HandMadeVerdict) => void;
-  /** Something that keeps a test or seed from judging. */
+  /** Reports a test or seed that fails without a mutant. */
   readonly onProblem: (words: string) => void;
 }
 
@@ -54,13 +55,13 @@ export async function tryHandMade(
   return verdicts;
 }
 
-/** The product as it is. What it fails as well says nothing about a mutant. */
+/** Runs the unchanged product. A test or seed that fails here too proves nothing about a mutant. */
 class RightVersion {
   readonly #worker: Worker<Job>;
   readonly #unitTests: UnitTests;
   readonly #passed = new Map<string, Promise<boolean>>();
   readonly #onProblem: (words: string) => void;
-  /** One job at a time. */
+  /** The last queued job. Jobs run one at a time. */
   #last: Promise<boolean> = Promise.resolve(true);
 
   static async build(directory: string, onProblem: (words: string) => void): Promise<RightVersion> {
@@ -93,7 +94,7 @@ class RightVersion {
   #inTurn(objection: () => Promise<string | undefined>): Promise<boolean> {
     this.#last = this.#last.then(async () => {
       const words = await objection();
-      if (words !== undefined) this.#onProblem(`FAILS WITHOUT ANY MUTANT, so it judges none: ${words}`);
+      if (words !== undefined) this.#onProblem(`FAILS WITHOUT ANY MUTANT, so it is not used: ${words}`);
       return words === undefined;
     });
     return this.#last;
@@ -111,7 +112,7 @@ function* seedsToTry({ name }: Mutant, { seedsMax, measure }: HandMadeOptions): 
   for (let seed = 1; seed <= seedsMax; seed++) if (seed !== first) yield seed;
 }
 
-/** The first seed that caught each of them, when that was last measured. */
+/** Returns the stored first seeds, updated with those of `verdicts`. */
 export function firstSeedsOf(verdicts: readonly HandMadeVerdict[]): Readonly<Record<string, number>> {
   const measured = verdicts.flatMap((verdict): [string, number][] =>
     isCaught(verdict) && verdict.seeds !== undefined ? [[verdict.mutant.name, verdict.seeds]] : [],
@@ -119,14 +120,18 @@ export function firstSeedsOf(verdicts: readonly HandMadeVerdict[]): Readonly<Rec
   return { ...firstSeeds, ...Object.fromEntries(measured) };
 }
 
-/** The source with the mutant's text in it; throws when the text to be replaced is not there exactly once. */
-export function changedSource({ name, file, find, replace }: Mutant): string {
-  const path = join(root, file);
-  if (!existsSync(path)) throw new Error(`mutant "${name}": there is no ${file}`);
-  const text = readFileSync(path, 'utf8');
-  const occurrences = text.split(find).length - 1;
-  if (occurrences !== 1) throw new Error(`mutant "${name}": its text occurs ${occurrences} times in ${file}`);
-  return text.replace(find, () => replace);
+/** Returns the mutated source of the mutant's file. Throws unless the code to replace occurs exactly once. */
+export function changedSource({
+  name,
+  file,
+  find,
+  replace,
+}: Pick<Mutant, 'name' | 'file' | 'find' | 'replace'>): string {
+  try {
+    return replaceCode(readFileSync(join(root, file), 'utf8'), find, replace);
+  } catch (cause) {
+    throw new Error(`mutant "${name}" does not apply to ${file}: ${String(cause)}`, { cause });
+  }
 }
 
 async function judge(

@@ -1,26 +1,25 @@
 /**
- * Puts every wrong version of a file into the file, each behind a switch, so that one build holds all mutants: a process
- * goes from one to the next by a number, without loading anything again. What is left of a site while its mutants are
- * asleep is a comparison or two.
+ * Instruments a source file so that it contains all its mutants, each behind a switch. One build then holds every
+ * mutant, and a process selects one by its number without reloading. An inactive site costs only a few comparisons.
  */
 import type { Site } from './guards.ts';
 
-/** What instrumented code reads; one for the whole process. */
+/** The process-wide state that instrumented code reads. */
 export interface Switchboard {
-  /** Id of the mutant that is awake; 0: none. */
+  /** The ID of the active mutant, or 0 for none. */
   awake: number;
-  /** Per site (the id of its first mutant): whether it was reached since somebody cleared it. */
+  /** For each site (by the ID of its first mutant), whether it was reached since the array was cleared. */
   readonly reached: Uint8Array;
-  /** So many more places may be visited before it counts as a run without end, and is broken off by an exception. */
+  /** The number of site visits that remain before the run counts as endless and throws. */
   fuel: number;
   visit(site: number): void;
 }
 
-/** An instrumented file finds its switchboard here; where nobody has made one, the environment says who is awake. */
+/** The global name of the switchboard. If there is none yet, an environment variable selects the active mutant. */
 export const switchboardName = 'pairbeatSwitchboard';
 export const awakeVariable = 'PAIRBEAT_AWAKE';
 const limit = 20_000;
-/** As text, since it is written into files that cannot import anything of this. */
+/** The switchboard's code as text, because instrumented files cannot import this module. */
 const madeHere = `{
   reached: new Uint8Array(${limit}),
   fuel: Infinity,
@@ -29,9 +28,9 @@ const madeHere = `{
 
 export function instrument(text: string, sites: readonly Site[]): string {
   if (sites.length === 0) return text;
-  // Whoever is loaded first makes it, and that may be this file.
+  // The first module that is loaded creates the switchboard.
   const make = `{ awake: Number(process.env.${awakeVariable} ?? 0), ...${madeHere} }`;
-  // On the first line, so that line numbers stay what they are.
+  // Add no line, so that line numbers stay the same.
   const head = `const pairbeatMutants: any = ((globalThis as any).${switchboardName} ??= ${make}); `;
   return head + render(text, 0, text.length, sites);
 }
@@ -46,7 +45,7 @@ function makeSwitchboard(): Switchboard {
   return new Function(`return { awake: 0, ...${madeHere} };`)() as Switchboard;
 }
 
-/** The text from `start` to `end`, with the sites that lie in it. Sites are sorted: outer before inner. */
+/** Returns the text from `start` to `end` with its sites instrumented. Outer sites come before inner ones. */
 function render(text: string, start: number, end: number, sites: readonly Site[]): string {
   let out = '';
   let at = start;

@@ -1,6 +1,7 @@
 /**
- * Runs each unit test many times: as the product is, and then with every mutant awake that the test reaches and nobody
- * has caught yet. So one start of vitest judges all of them. unit-batch.ts says which there are and reads what was found.
+ * A vitest runner that runs each unit test many times: once unchanged, and then once for every live mutant that the
+ * test reaches. One start of vitest therefore judges all mutants. `unit-batch.ts` supplies the mutants and reads the
+ * results.
  */
 import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -11,7 +12,7 @@ import { type BatchLine, type BatchPlan, batchVariable, beganPrefix, readLines }
 import { switchboard } from './instrument.ts';
 import { root } from './root.ts';
 
-/** Visits of places, in one run of a test that ends. */
+/** More site visits than any finite test makes. */
 const plenty = 1e12;
 
 export default class MutantRunner extends VitestTestRunner {
@@ -60,7 +61,7 @@ export default class MutantRunner extends VitestTestRunner {
     appendFileSync(join(this.#directory, 'found.jsonl'), `${JSON.stringify(line)}\n`);
   }
 
-  /** Names the mutant that never comes back, if one does not. */
+  /** Writes the marker file that identifies the mutant if it never returns. */
   #begin(id: number, file: string): void {
     writeFileSync(join(this.#directory, `${beganPrefix}${process.pid}`), `${id} ${file}`);
   }

@@ -1,5 +1,5 @@
-/** The list of mutants as data, and the machinery that makes generated ones, without running any. */
-import { existsSync } from 'node:fs';
+/** Tests the list of hand-written mutants and the code that generates mutants, without running any mutant. */
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { mutants } from '../mutant-list.ts';
@@ -9,14 +9,23 @@ import { instrument, switchboard } from './instrument.ts';
 import { killedBefore, lineOf, summarize } from './report-generated.ts';
 import { root } from './root.ts';
 
-describe('mutants made by hand', () => {
-  it('are at least thirty, with names of their own', () => {
+describe('hand-written mutants', () => {
+  it('are at least thirty, with unique names', () => {
     expect(mutants.length).toBeGreaterThanOrEqual(30);
     expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
   });
 
-  it('each changes a text that is there exactly once', () => {
-    for (const mutant of mutants) expect(changedSource(mutant), mutant.name).not.toBe('');
+  it('each change code that occurs exactly once', () => {
+    const errors = mutants.flatMap((mutant) => {
+      try {
+        return changedSource(mutant) === readFileSync(join(root, mutant.file), 'utf8')
+          ? [`${mutant.name}: no change`]
+          : [];
+      } catch (error) {
+        return [String(error)];
+      }
+    });
+    expect(errors).toEqual([]);
   });
 
   it('name scenarios and tests that exist', () => {
@@ -33,12 +42,12 @@ describe('guards', () => {
     return sites.flatMap(({ mutants: found }) => found.map(({ key }) => key.replace('x.ts f: ', '')));
   };
 
-  it('are left out, always taken, or turned round', () => {
+  it('are made false, made true, or negated', () => {
     expect(versionsOf('if (g(a)) return 1;')).toEqual(['g(a) => false', 'g(a) => true', 'g(a) => !(g(a))']);
     expect(versionsOf('return g(a) ? 1 : 2;')).toEqual(['g(a) => !(g(a))']);
   });
 
-  it('lose one operand, or miss by one', () => {
+  it('lose one operand, or are off by one', () => {
     expect(versionsOf('return g(a) && g(b);')).toEqual(['g(a) && g(b) => g(a)', 'g(a) && g(b) => g(b)']);
     expect(versionsOf('return a < 3;')).toEqual(['a < 3 => a >= 3', 'a < 3 => a <= 3']);
     expect(versionsOf('return (a ?? 1) <= 3;')).toEqual([
@@ -47,11 +56,11 @@ describe('guards', () => {
     ]);
   });
 
-  it('with the same text in one function have keys of their own', () => {
+  it('get different keys when the same code occurs twice in a function', () => {
     expect(versionsOf('return g(a === 1, a === 1);')).toEqual(['a === 1 => a !== 1', 'a === 1 => a !== 1 #2']);
   });
 
-  it('are none in types, and none outside functions', () => {
+  it('are not found in types or outside functions', () => {
     expect(findGuards('x.ts', 'type A<B> = B extends true ? 1 : 2; const c = 1 < 2;', 1)).toEqual([]);
   });
 });
@@ -65,11 +74,11 @@ describe('an instrumented file', () => {
   const board = { awake: 0, reached, visit: (site: number) => void reached.fill(1, site, site + 1) };
   const f = evaluate(made, board);
 
-  it('does what the file does while nobody is awake', () => {
+  it('behaves like the original while no mutant is active', () => {
     expect([0, 1, 2, 4, 5, 7].map(f)).toEqual([3, 3, 1, 1, 3, 2]);
   });
 
-  it.each(all)('does what $code does when that is awake', ({ id, code, site }) => {
+  it.each(all)('behaves like $code when that mutant is active', ({ id, code, site }) => {
     const { start, end } = sites.find(({ mutants: found }) => found[0]!.id === site)!;
     const wrong = evaluate(`${text.slice(0, start)}${code}${text.slice(end)}`, board);
     board.awake = id;
@@ -78,7 +87,7 @@ describe('an instrumented file', () => {
     board.awake = 0;
   });
 
-  it('says which places were reached', () => {
+  it('records the sites that were reached', () => {
     reached.fill(0);
     f(0);
     const codes = all.filter(({ site }) => reached[site] === 1).map(({ code }) => code);
@@ -86,7 +95,7 @@ describe('an instrumented file', () => {
     expect(codes).not.toContain('a <= 5');
   });
 
-  it('breaks off what does not end', () => {
+  it('aborts an endless loop', () => {
     const loop = 'export function f(a) { while (a > -1) a += 1; return a; }';
     const live = switchboard();
     const endless = evaluate(instrument(loop, findGuards('x.ts', loop, 1)), live);
@@ -108,7 +117,7 @@ describe('the report', () => {
   const mutant = (key: string) => ({ id: 1, key, file: 'x.ts', line: 1, site: 1, code: '' });
   const judged = (key: string) => ({ mutant: key, judgement: 'equivalent' as const, why: 'because' });
 
-  it('reads from an earlier output what was killed', () => {
+  it('reads the killed mutants from an earlier output', () => {
     const [one, two] = [
       { ...mutant('x.ts f: a => b'), line: 7 },
       { ...mutant('x.ts f: a => c'), line: 7 },
@@ -116,11 +125,22 @@ describe('the report', () => {
     const killed = { mutant: one, outcome: 'killed', by: 'seed', objector: 'S2', seeds: 12, reached: true } as const;
     const output = [lineOf(killed), lineOf({ mutant: two, outcome: 'survived', reached: true })].join('\n');
     expect(killedBefore(output, [one, two])).toEqual([killed]);
-    // It may have moved meanwhile.
+    // The mutant may have moved to another line.
     expect(killedBefore(output, [{ ...one, line: 8 }])).toMatchObject([{ outcome: 'killed', by: 'seed' }]);
   });
 
-  it('fails on a survivor without a judgement, and tells which judgements are out of date', () => {
+  it('keeps the judgement of a survivor whose function or variable was renamed', () => {
+    const verdicts = ['x.ts mayStart: count > 0 => count >= 0', 'x.ts mayStart: count > 0 => true'].map(
+      (key) => ({ mutant: mutant(key), outcome: 'survived', reached: true }) as const,
+    );
+    expect(summarize(verdicts, [judged('x.ts isFree: n > 0 => n >= 0')], true)).toMatchObject({
+      judged: ['x.ts mayStart: count > 0 => count >= 0'],
+      unjudged: ['x.ts mayStart: count > 0 => true'],
+      gone: [],
+    });
+  });
+
+  it('lists survivors without a judgement, and outdated judgements', () => {
     const verdicts = [
       { mutant: mutant('killed'), outcome: 'killed', by: 'seed', seeds: 3, reached: true },
       { mutant: mutant('survived'), outcome: 'survived', reached: true },

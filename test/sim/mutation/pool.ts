@@ -1,11 +1,13 @@
-/** A worker process: jobs go in one by one; one that does not end, or dies, is replaced by a fresh process. */
+/**
+ * A worker process that runs one mutation job at a time. If a job hangs or the process dies, a new process replaces it.
+ */
 import { type ChildProcess, fork } from 'node:child_process';
 import type { JobResult } from './worker.ts';
 
 export interface WorkerOptions {
-  /** No job takes a tenth of this, also on a machine that is busy with other things. */
+  /** The timeout of a job. No job takes a tenth of it, even on a busy machine. */
   readonly timeoutMs: number;
-  /** Its first message says that it can take jobs. */
+  /** Whether the process sends a first message when it is ready for jobs. */
   readonly saysReady?: boolean;
   readonly variables?: Readonly<Record<string, string>>;
 }
@@ -21,7 +23,7 @@ export class Worker<Job extends object> {
     this.#options = options;
   }
 
-  /** `hangs` and `dies` are objections like those of a checker. */
+  /** Runs a job. A hang or a crash counts as catching the mutant, like a checker's violation. */
   async run(job: Job): Promise<JobResult> {
     const child = this.#started();
     await this.#ready;

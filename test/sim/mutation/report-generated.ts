@@ -1,4 +1,7 @@
-/** What became of the generated mutants, measured against the judgements of survivors.ts. */
+/**
+ * Summarizes the results of the generated mutants, and compares the survivors with the judgements in `survivors.ts`.
+ */
+import { matchTokens, tokensOf } from './code-pattern.ts';
 import type { GeneratedVerdict } from './generated.ts';
 import type { GuardMutant } from './guards.ts';
 import type { Judgement } from './survivors.ts';
@@ -7,14 +10,14 @@ export interface GeneratedReport {
   readonly mutants: number;
   readonly killed: number;
   readonly killedBy: Readonly<Record<string, number>>;
-  /** Over those that a seed was the first to show. */
+  /** The mean over the mutants that a seed caught first. */
   readonly meanSeedsToKill: number | undefined;
   readonly judged: readonly string[];
-  /** Survivors without a judgement: these fail the command. */
+  /** The survivors without a judgement. They make the command fail. */
   readonly unjudged: readonly string[];
-  /** Judged as survivors, but caught. */
+  /** The mutants that are judged as survivors but were caught. */
   readonly caughtSince: readonly string[];
-  /** Judged, but no such mutant exists any more. Only known after a run over all files. */
+  /** The judged mutants that no longer exist. They are known only after a run over all files. */
   readonly gone: readonly string[];
   readonly notRun: number;
 }
@@ -26,7 +29,7 @@ export function summarize(
 ): GeneratedReport {
   const keysOf = (outcome: GeneratedVerdict['outcome']): string[] =>
     verdicts.filter((verdict) => verdict.outcome === outcome).map(({ mutant }) => mutant.key);
-  const judgedKeys = new Set(judgements.map(({ mutant }) => mutant));
+  const judgedKeys = new Set(judgements.map(({ mutant }) => presentKey(mutant, verdicts)));
   const [killed, survived] = [keysOf('killed'), keysOf('survived')];
   const all = new Set(verdicts.map(({ mutant }) => mutant.key));
   const killedBy: Record<string, number> = {};
@@ -44,6 +47,15 @@ export function summarize(
   };
 }
 
+/** Returns the key that a judged mutant has now, which differs from `key` if a name in it was renamed. */
+function presentKey(key: string, verdicts: readonly GeneratedVerdict[]): string {
+  const keys = verdicts.map(({ mutant }) => mutant.key).filter((other) => other.split(' ')[0] === key.split(' ')[0]);
+  if (keys.includes(key)) return key;
+  const presentNames = new Set(keys.flatMap(tokensOf));
+  const matches = keys.filter((other) => matchTokens(tokensOf(key), tokensOf(other), presentNames) !== undefined);
+  return matches.length === 1 ? matches[0]! : key;
+}
+
 export function lineOf({ mutant, outcome, by, objector, seeds, reached }: GeneratedVerdict): string {
   const place = `${mutant.key} (line ${mutant.line})`;
   if (outcome !== 'killed')
@@ -51,7 +63,7 @@ export function lineOf({ mutant, outcome, by, objector, seeds, reached }: Genera
   return `killed   by ${by} ${seeds === undefined ? '' : `${seeds}, `}${objector}: ${place}`;
 }
 
-/** What an earlier output says of a mutant: killed, or nothing. */
+/** Returns the verdicts of the mutants that an earlier output lists as killed. */
 export function killedBefore(output: string, mutants: readonly GuardMutant[]): readonly GeneratedVerdict[] {
   const lines = output.split('\n').filter((line) => line.startsWith('killed '));
   return mutants.flatMap((mutant) => {
@@ -70,7 +82,7 @@ export function killedBefore(output: string, mutants: readonly GuardMutant[]): r
   });
 }
 
-/** One row per file. */
+/** Formats the results as a table with one row per file. */
 export function tableOf(verdicts: readonly GeneratedVerdict[]): readonly string[] {
   const files = [...new Set(verdicts.map(({ mutant }) => mutant.file))];
   const rows = files.map((file) => {

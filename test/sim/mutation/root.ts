@@ -1,4 +1,4 @@
-/** Where the sources are, whether this runs as TypeScript or from dist. */
+/** Finds the project root, whether this code runs as TypeScript or from `dist`. */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 

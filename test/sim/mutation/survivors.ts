@@ -1,13 +1,13 @@
 /**
- * Generated mutants that nothing catches, each with a judgement. `npm run sim:mutants -- --generated` fails on a survivor
- * that is not here, and says which of these have been caught since or are gone from the sources.
+ * Lists the generated mutants that no test catches, each with a judgement. `npm run sim:mutants -- --generated` fails
+ * on a survivor that is not listed, and reports entries that are now caught or no longer exist.
  */
 export interface Judgement {
-  /** The key of the mutant, see guards.ts. */
+  /** The key of the mutant, as `guards.ts` defines it. */
   readonly mutant: string;
   /**
-   * `equivalent`: no run of the product can tell it from the right version. `harmless`: it can be told, but what differs
-   * is no promise of the product (a log line less, a tie on the exact microsecond). `open`: it should be caught, and is not.
+   * `equivalent`: no run can distinguish the mutant from the product. `harmless`: it differs only in something that the
+   * product does not promise, such as a log line or a tie on one microsecond. `open`: it should be caught, and is not.
    */
   readonly judgement: 'equivalent' | 'harmless' | 'open';
   readonly why: string;
@@ -17,13 +17,13 @@ export const survivors: readonly Judgement[] = [
   {
     mutant: 'src/core/node/ownership/gate.ts effectiveOwner: ownerByUs < ownerByPeer => ownerByUs <= ownerByPeer',
     judgement: 'equivalent',
-    why: 'Where both are the same name it does not matter which of the two is returned.',
+    why: 'If both names are the same, it does not matter which one is returned.',
   },
   {
     mutant:
       'src/core/node/membership/membership.ts peerHeard: event.generation !== peer.generation || event.uuid !== peer.uuid => true',
     judgement: 'harmless',
-    why: 'What the same incarnation said before a silence is forgotten one message early: nothing may rest on it before it is said anew, and the status that ends a silence says it.',
+    why: 'The report from before a silence is discarded one message early. No decision may use it until it is repeated, and the keepalive that ends the silence repeats it.',
   },
   {
     mutant:
@@ -35,29 +35,29 @@ export const survivors: readonly Judgement[] = [
     mutant:
       'src/core/node/membership/membership.ts peerDoesNotHearUs: untilUs <= waitsUntilUs(state) => untilUs < waitsUntilUs(state)',
     judgement: 'equivalent',
-    why: 'At the same instant the wait is set to what it is.',
+    why: 'If the times are equal, the wait is set to its present value.',
   },
   {
     mutant: "src/core/node/membership/membership.ts peerMessage: peer.presence === 'never' => true",
     judgement: 'equivalent',
-    why: 'Behind the guards above it is `never` or `up`, and the alarm is raised only while it is `never`.',
+    why: 'After the earlier conditions the presence is `never` or `up`, and the alarm is raised only while it is `never`.',
   },
   {
     mutant: "src/core/node/membership/membership.ts peerLeft: state.peer.presence !== 'up' => false",
     judgement: 'equivalent',
-    why: 'A farewell gets there only through peerMessage, which refuses it of a peer that is silent or has left, and makes every other `up`.',
+    why: 'A shutdown announcement arrives only through peerMessage, which refuses it from a peer that is silent or has left, and otherwise sets the presence to `up`.',
   },
   {
     mutant:
       'src/core/node/membership/membership.ts settleMembership: peer.fresh && peer.report !== undefined => peer.fresh',
     judgement: 'equivalent',
-    why: 'A peer becomes fresh only by a report, which stays until it is fresh no longer.',
+    why: 'A peer becomes fresh only through a report, which is kept for as long as it is fresh.',
   },
   {
     mutant:
       'src/core/node/membership/membership.ts settleMembership: peer.fresh && peer.report !== undefined => peer.report !== undefined',
     judgement: 'harmless',
-    why: 'The node would join a moment before the peer speaks again; every start demands a fresh report by itself.',
+    why: "The node would join just before the peer's next report. Every start still requires a fresh report.",
   },
   {
     mutant:
@@ -69,7 +69,7 @@ export const survivors: readonly Judgement[] = [
     mutant:
       "src/core/node/host-events.ts boot: event.hello.inventoryLost === true && group.ownership === 'stopped' => event.hello.inventoryLost === true",
     judgement: 'harmless',
-    why: 'What is adopted besides would be stopped first as well; what is stuck stays stuck.',
+    why: 'An adopted group would be stopped first too, and a failed stop stays failed.',
   },
   {
     mutant:
@@ -81,12 +81,12 @@ export const survivors: readonly Judgement[] = [
     mutant:
       "src/core/node/host-events.ts settlePaused: !state.rejoinDue || state.rejoinAsked || stageOf(state) === 'left' => !state.rejoinDue || state.rejoinAsked",
     judgement: 'harmless',
-    why: 'A process that has left ends within milliseconds; a generation more costs nothing.',
+    why: 'A process that has left exits within milliseconds, and one more generation does no harm.',
   },
   {
     mutant: "src/core/node/host-events.ts releaseAndRejoin: !again || group.ownership !== 'stopping' => !again",
     judgement: 'harmless',
-    why: 'Told a second time of one pause: everything was let go of the first time, and nothing can have been started since.',
+    why: 'At a second event for the same stall, everything was already released, and nothing can have been started since.',
   },
   {
     mutant:
@@ -108,25 +108,25 @@ export const survivors: readonly Judgement[] = [
     mutant:
       'src/core/node/groups/split-brain.ts mustYield: compareText(state.options.uuid, state.peer.uuid) > 0 => compareText(state.options.uuid, state.peer.uuid) >= 0',
     judgement: 'equivalent',
-    why: 'Two nodes never have the same uuid: a packet with ours is an alarm, no peer (S17).',
+    why: 'Two nodes never have the same UUID: a packet with ours raises an alarm (S17, no impostor).',
   },
   {
     mutant:
       "src/core/node/groups/split-brain.ts isHeldBehindOneWayLink: peer.presence !== 'up' || peer.fresh || peer.notReceivingSinceUs === undefined => peer.presence !== 'up' || peer.fresh",
     judgement: 'equivalent',
-    why: 'Without a beginning no time has passed that could be long enough.',
+    why: 'Without a start time, no duration can be long enough.',
   },
   {
     mutant:
       "src/core/node/groups/split-brain.ts isHeldBehindOneWayLink: peer.presence !== 'up' || peer.fresh => peer.fresh",
     judgement: 'equivalent',
-    why: 'A peer that is not there is not known to be deaf: its silence and an own pause both forget that.',
+    why: 'The one-way link flag is never set for an absent peer, because silence and a stall both clear it.',
   },
   {
     mutant:
       "src/core/node/groups/split-brain.ts isHeldBehindOneWayLink: ownState !== 'starting' && ownState !== 'running' => ownState !== 'running'",
     judgement: 'harmless',
-    why: 'It gives way when the start has ended, instead of in the middle of it.',
+    why: 'The node yields after the start has finished, instead of during it.',
   },
   {
     mutant:
@@ -137,7 +137,7 @@ export const survivors: readonly Judgement[] = [
   {
     mutant: 'src/core/node/fencing/precedence.ts delayBeforeFirstAttemptMs: ours > theirs => ours >= theirs',
     judgement: 'equivalent',
-    why: 'Asked only where the two differ.',
+    why: 'This comparison is reached only if the two values differ.',
   },
   {
     mutant:
@@ -155,48 +155,48 @@ export const survivors: readonly Judgement[] = [
     mutant:
       'src/core/node/fencing/workflow.ts strike: settings !== undefined && devices.length > 0 => settings !== undefined',
     judgement: 'equivalent',
-    why: 'An assertion of what its only caller has just looked at.',
+    why: 'It asserts a condition that its only caller has just checked.',
   },
   {
     mutant:
       'src/core/node/fencing/workflow.ts strike: settings !== undefined && devices.length > 0 => devices.length > 0',
     judgement: 'equivalent',
-    why: 'An assertion of what its only caller has just looked at.',
+    why: 'It asserts a condition that its only caller has just checked.',
   },
   {
     mutant: 'src/core/node/fencing/workflow.ts strike: devices.length > 0 => devices.length >= 0',
     judgement: 'equivalent',
-    why: 'An assertion of what its only caller has just looked at.',
+    why: 'It asserts a condition that its only caller has just checked.',
   },
   {
     mutant:
       "src/core/node/fencing/workflow.ts strike: state.peer.presence !== 'up' && state.peer.presence !== 'left' => state.peer.presence !== 'up'",
     judgement: 'equivalent',
-    why: 'An assertion of what settleFencing has looked at in the same step.',
+    why: 'It asserts a condition that settleFencing has checked in the same step.',
   },
   {
     mutant:
       "src/core/node/fencing/workflow.ts strike: state.peer.presence !== 'up' && state.peer.presence !== 'left' => state.peer.presence !== 'left'",
     judgement: 'equivalent',
-    why: 'An assertion of what settleFencing has looked at in the same step.',
+    why: 'It asserts a condition that settleFencing has checked in the same step.',
   },
   {
     mutant:
       'src/core/node/fencing/proof.ts namesUsAsFenced: fencedText !== undefined && /^[0-9a-f]{1,12}$/.test(fencedText) => /^[0-9a-f]{1,12}$/.test(fencedText)',
     judgement: 'equivalent',
-    why: 'What is not said does not match.',
+    why: 'An absent field does not match the pattern.',
   },
   {
     mutant:
       'src/core/node/fencing/proof.ts namesUsAsFenced: fencedText !== undefined && /^[0-9a-f]{1,12}$/.test(fencedText) => fencedText !== undefined',
     judgement: 'harmless',
-    why: 'Only a peer that has the key and writes rubbish behind the number would be read differently.',
+    why: 'It differs only for a peer that has the key and sends extra characters after the number.',
   },
   {
     mutant:
       'src/core/node/fencing/proof.ts namesUsAsFenced: fencedText !== undefined && /^[0-9a-f]{1,12}$/.test(fencedText) && Number.parseInt(fencedText, 16) === state.generation => Number.parseInt(fencedText, 16) === state.generation',
     judgement: 'harmless',
-    why: 'Only a peer that has the key and writes rubbish behind the number would be read differently.',
+    why: 'It differs only for a peer that has the key and sends extra characters after the number.',
   },
   {
     mutant:
@@ -208,13 +208,13 @@ export const survivors: readonly Judgement[] = [
     mutant:
       "src/core/node/fencing/workflow.ts isPeerGone: stageOf(state) !== 'paused' && (state.peer.presence === 'silent' || state.peer.presence === 'never') => (state.peer.presence === 'silent' || state.peer.presence === 'never')",
     judgement: 'equivalent',
-    why: 'An own pause puts fencing away itself, and nothing is begun by a node that is no member.',
+    why: 'A stall resets fencing itself, and a node that is not a member begins no attempt.',
   },
   {
     mutant:
       "src/core/node/fencing/workflow.ts mayFence: peer.presence === 'silent' || fencing.peerSeen => fencing.peerSeen",
     judgement: 'equivalent',
-    why: 'Only a peer that was heard falls silent, and to be heard is to be seen.',
+    why: 'A peer can be silent only after it has been seen.',
   },
   {
     mutant:
@@ -226,6 +226,6 @@ export const survivors: readonly Judgement[] = [
     mutant:
       "src/core/node/ownership/facts.ts factsFor: stageOf(state) === 'member' && state.hostReady && !isPromised => stageOf(state) === 'member' && state.hostReady",
     judgement: 'open',
-    why: 'Only beside a real Heartbeat. No unit test notices; whether the performances of test/peers do has not been tried.',
+    why: 'It matters only with a Heartbeat 3 peer. No unit test catches it, and the scenarios of test/peers have not been tried.',
   },
 ];

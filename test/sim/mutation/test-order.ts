@@ -1,4 +1,4 @@
-/** The order of the test files in a batch: those that lie where a changed source would have its test come first. */
+/** Orders the test files of a mutation batch so that the tests next to a mutated source file run first. */
 import { dirname, relative } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { root } from './root.ts';

@@ -1,4 +1,6 @@
-/** All unit tests against all mutants that are still alive, in one start of vitest (mutant-runner.ts does the work). */
+/**
+ * Runs all unit tests against all live mutants in one start of vitest. `mutant-runner.ts` does the work inside vitest.
+ */
 import { spawn } from 'node:child_process';
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,26 +11,26 @@ import { root } from './root.ts';
 import { sourcesVariable } from './unit-tests.ts';
 
 export interface BatchOptions {
-  /** A directory of its own. */
+  /** A scratch directory for this batch alone. */
   readonly directory: string;
   readonly changed: ReadonlyMap<string, string>;
   readonly mutants: readonly GuardMutant[];
   readonly tests: readonly string[];
-  /** Only tests that take so much processor time. */
+  /** Only tests whose CPU time is between `fromMs` and `toMs` are used. */
   readonly fromMs: number;
   readonly toMs: number;
 }
 
 export interface BatchResult {
-  /** By mutant: the test that fails. */
+  /** The test that caught each mutant, by mutant ID. */
   readonly killed: ReadonlyMap<number, string>;
-  /** To be tried one by one: the test files in which each was seen to fail. */
+  /** The mutants to run again one by one, each with the test file in which it failed. */
   readonly suspects: ReadonlyMap<number, string>;
   readonly reached: ReadonlySet<number>;
   readonly unsound: readonly string[];
 }
 
-/** A mutant that has been awake in one test for so long does not end. */
+/** A mutant that has been active in one test for this long counts as endless. */
 const awakeMaxMs = 60_000;
 const lookMs = 2000;
 const restartsMax = 20;
@@ -47,7 +49,7 @@ export async function runUnitBatch(options: BatchOptions): Promise<BatchResult> 
   return sortLines(readLines(directory));
 }
 
-/** Returns the tests that have to be run again, because a process was ended in the middle of them. */
+/** Runs vitest once. Returns the tests to run again because their process was killed. */
 function once(
   tests: readonly string[],
   directory: string,
@@ -69,7 +71,7 @@ function once(
   });
 }
 
-/** Ends each process in which one mutant has been awake for too long, and blames the mutant. */
+/** Kills each process in which one mutant has been active for too long, and counts that mutant as caught. */
 function endWhatDoesNotEnd(directory: string): readonly string[] {
   return readdirSync(directory).flatMap((name) => {
     if (!name.startsWith(beganPrefix)) return [];
@@ -81,7 +83,7 @@ function endWhatDoesNotEnd(directory: string): readonly string[] {
       rmSync(path);
       process.kill(Number(name.slice(beganPrefix.length)), 'SIGKILL');
     } catch {
-      // It has ended meanwhile.
+      // The process has exited in the meantime.
       return [];
     }
     const [id, file = ''] = began.split(' ');

@@ -1,6 +1,6 @@
 /**
- * The process that runs unit tests against mutants: vitest is started once and keeps what it has read; which mutant is
- * awake is said to each run through the environment. Jobs as in worker.ts.
+ * The worker process that runs unit tests against mutants. It starts vitest once and keeps its cache. An environment
+ * variable selects the active mutant for each run. Jobs and results have the same form as in `worker.ts`.
  */
 import { join } from 'node:path';
 import { createVitest } from 'vitest/node';
@@ -10,7 +10,7 @@ import type { JobResult } from './worker.ts';
 
 export interface UnitJob {
   readonly awake: number;
-  /** Paths below the root. */
+  /** The test files, relative to the project root. */
   readonly tests: readonly string[];
 }
 

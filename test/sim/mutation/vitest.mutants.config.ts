@@ -1,4 +1,4 @@
-/** Unit tests while some sources are wrong versions; see unit-tests.ts and unit-batch.ts. */
+/** The vitest configuration for runs with mutated sources. See `unit-tests.ts` and `unit-batch.ts`. */
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { defineConfig } from 'vitest/config';

@@ -1,13 +1,13 @@
 /**
- * The process in which mutants live: bundled anew with changed sources (bundle.ts), it runs seeds and scenarios for
- * whoever started it, and says what was objected. One job at a time; a mutant that never ends is killed from outside.
+ * The worker process for simulator mutants. It is bundled with mutated sources (`bundle.ts`), runs one seed or scenario
+ * at a time, and reports any violation. The parent kills it if a mutant never ends.
  */
 import { runSeed } from '../run-seed.ts';
 import { parseScenario, runScenario } from '../scenario.ts';
 import { switchboard } from './instrument.ts';
 
 export interface Job {
-  /** Id of a generated mutant; 0: the sources as they were bundled. */
+  /** The ID of the generated mutant to activate, or 0 for the sources as bundled. */
   readonly awake: number;
   readonly seed?: number;
   /** The whole text of a scenario file. */
@@ -15,10 +15,10 @@ export interface Job {
 }
 
 export interface JobResult {
-  /** Who objected; `trace` when a scenario does not come out as written. */
+  /** The checker that reported a violation, or `trace` if a scenario's trace differs. */
   readonly objection?: string;
   readonly text?: string;
-  /** Ids of the sites that were reached. */
+  /** The IDs of the sites that were reached. */
   readonly reached: readonly number[];
 }
 
@@ -43,7 +43,7 @@ function attempt({ seed, scenario }: Job): { readonly objection?: string; readon
     if (violation !== undefined) return objectionOf(violation);
     return trace === parsed.expected ? {} : { objection: 'trace', text: firstDifference(trace, parsed.expected) };
   } catch (error) {
-    // What a mutant throws outside the engine, say in a checker that reads what it left behind.
+    // A mutant can also throw outside the engine, for example in a checker that reads its state.
     return { objection: 'no exception', text: error instanceof Error ? (error.stack ?? error.message) : String(error) };
   }
 }
