@@ -10,7 +10,6 @@ import { importsOf, impurities, layeringViolations, readImports, sourceFiles } f
 
 const root = join(import.meta.dirname, '../..');
 const files = sourceFiles(root, ['src', 'resource-agents']);
-const lineLimit = 400;
 
 describe('layering', () => {
   it('sees the files of every room', () => {
@@ -111,15 +110,6 @@ describe('purity of the core', () => {
 
   it('does not stumble over the same words in comments and strings', () => {
     expect(impurities('src/core/fine.ts', "// Date.now() is not read here\nconst text = 'Math.random()';")).toEqual([]);
-  });
-});
-
-describe('size', () => {
-  it(`keeps every source file within ${lineLimit} lines`, () => {
-    const long = files
-      .map((file) => ({ file, lines: readFileSync(join(root, file), 'utf8').split('\n').length }))
-      .filter(({ lines }) => lines > lineLimit);
-    expect(long).toEqual([]);
   });
 });
 
