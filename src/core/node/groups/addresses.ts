@@ -1,26 +1,15 @@
 /**
- * Recognizes the resources that are IP addresses of a built-in agent, and releases or announces them. The node machine
- * releases addresses before it stops anything else, and announces them (gratuitous ARP or its IPv6 equivalent) after a
- * split brain and at the configured interval.
- *
- * A group of addresses alone is not recorded as a split brain: two hosts that answer for one address disrupt traffic,
- * but corrupt no data.
+ * Releases and announces the IP addresses of groups. The node machine releases addresses before it stops anything else. It announces them
+ * (gratuitous ARP or its IPv6 equivalent) when the peer returns, after a split brain, and at the configured interval.
  */
 
 import { arm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
-import type { ResourceConfiguration } from '../../config/configuration.ts';
-import { addressTypes } from '../../config/parse/resource.ts';
-import { clusterAddressType } from '../../config/resources/cluster-address.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
 import { operationFor } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
-
-const addressAgentTypes: ReadonlySet<string> = new Set([...addressTypes, clusterAddressType]);
-
-export const isAddress = (resource: ResourceConfiguration): boolean =>
-  resource.kind === 'script' && addressAgentTypes.has(resource.type);
+import { isAddress } from './is-address.ts';
 
 export const addressIndexes = (group: GroupState): number[] =>
   group.configuration.resources.flatMap((resource, index) => (isAddress(resource) ? [index] : []));

@@ -9,11 +9,12 @@
  * - Adding or removing an address restarts nothing, and an address is never restarted because of a neighbour.
  * - A change of order alone stops nothing. The new order applies from the next stop or start.
  */
+
 import { mapNonEmpty } from '../../base/non-empty.ts';
 import type { ResourceConfiguration, ResourceList } from '../../config/configuration.ts';
-import { isAddress } from './addresses.ts';
 import { sameResource } from './change.ts';
 import type { GroupChange } from './group-machine.ts';
+import { isAddress } from './is-address.ts';
 
 export interface ChangePlan extends Omit<GroupChange, 'size'> {
   /**

@@ -28,7 +28,7 @@ import { changePingNodes } from '../ping/reach.ts';
 import type { NodeSettings } from '../settings.ts';
 import { type NodeState, stageOf, waitsUntilUs } from '../state.ts';
 import { traitsOf } from '../traits.ts';
-import { armPeriodicAnnounce, isAddress } from './addresses.ts';
+import { armPeriodicAnnounce } from './addresses.ts';
 import { isBackingOff } from './back-off.ts';
 import { clearLeftOut, isOutdated, setResources } from './change.ts';
 import { type ChangePlan, planChange } from './change-plan.ts';
@@ -42,6 +42,7 @@ import {
   isListSettled,
 } from './group-state.ts';
 import { isHandingOver, isInHandover } from './handover-phase.ts';
+import { isAddress } from './is-address.ts';
 import { settleLeftOut } from './left-out.ts';
 import { isUnmanaged } from './maintenance.ts';
 import { mayRunHere } from './migration.ts';

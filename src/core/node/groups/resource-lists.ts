@@ -10,8 +10,8 @@ import type { GroupConfiguration, ResourceConfiguration } from '../../config/con
 import type { OwnershipState } from '../ownership/ownership-state.ts';
 import type { Report, ReportedResource } from '../ownership/report-state.ts';
 import type { NodeState } from '../state.ts';
-import { isAddress } from './addresses.ts';
 import { findGroup } from './find-group.ts';
+import { isAddress } from './is-address.ts';
 
 /** Returns the ID of a resource as eight hexadecimal digits. An address has the same ID whatever its mask or device. */
 export function resourceId(resource: ResourceConfiguration): string {

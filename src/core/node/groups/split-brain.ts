@@ -22,9 +22,10 @@ import type { GroupStatement } from '../ownership/report-state.ts';
 import { betterReach, freezeReach, thawReach } from '../ping/reach.ts';
 import { isHeartbeat3Peer, type NodeState } from '../state.ts';
 import { traitsOf } from '../traits.ts';
-import { announceAddresses, isAddress, releaseAddresses } from './addresses.ts';
+import { announceAddresses, releaseAddresses } from './addresses.ts';
 import { sendToGroup, stopGroup } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
+import { isAddress } from './is-address.ts';
 import { isSameResourceAs, peerHoldOfSameResource } from './renaming/identity.ts';
 import { knowsPeerLists } from './reservations.ts';
 
