@@ -1,33 +1,36 @@
 #!/bin/sh
-# attrd_updater, crm_attribute, crm_master, crm_node and pacemakerd for agents that call them in their monitors: a value is read from a
-# small file of the daemon, a change goes into its FIFO, and no other program is started. cibadmin -Q and crm_mon -1 are answered by the
-# planner, which has the configuration. What is not understood here is for the whole program.
+# The fast path of attrd_updater, crm_attribute, crm_master, crm_node, cibadmin, crm_mon and pacemakerd. The build installs this script
+# under each of these names, first in the PATH of resource agents, so that a monitor operation starts no Node.js process.
+#
+# A value is read from a small file that the daemon keeps in $run/known, and a change is written to the daemon's FIFO. `cibadmin -Q` and
+# `crm_mon -1` are answered by the planner, which has the CIB. Every other command line, and every one that needs a warning or an error
+# message, is passed to the full program (run_full).
 name=${0##*/}
 run=${PAIRBEAT_RUN_DIR:-/run/heartbeat}
 fifo=${PAIRBEAT_STATE_DIR:-/var/lib/heartbeat}/fifo
 known=$run/known
 
-whole() {
+run_full() {
   self=$0
   [ ! -L "$self" ] || self=$(readlink -f "$self")
   exec "${PAIRBEAT_NODE:-node}" "${self%/*}/../bin/$name.js" "$@"
 }
 
-# Agents ask for the version before they ask for the name of the node.
+# Agents check the version before they call crm_node.
 case "$name $*" in
   'pacemakerd -$' | 'pacemakerd --version')
     printf 'Pacemaker 2.1.5\nProvided by Pairbeat, compatible with that version\n'
     exit 0 ;;
 esac
 
-# The planner writes the answer into a file with the number of this process.
-ask() {
+# Sends the command line to the planner, which writes the output into a file named after this process ID.
+ask_planner() {
   asked=$run/asked
   read -r pid 2>/dev/null <"$run/heartbeat.pid"
-  [ -n "$pid" ] && [ -d "/proc/$pid" ] && [ -w "$asked/questions" ] && [ ! -e "$asked/$$" ] && [ -z "$CIB_shadow" ] || whole "$@"
-  # It may be a pipe, which is read only once.
+  [ -n "$pid" ] && [ -d "/proc/$pid" ] && [ -w "$asked/questions" ] && [ ! -e "$asked/$$" ] && [ -z "$CIB_shadow" ] || run_full "$@"
+  # CIB_file may be a pipe, which can be read only once, so it is copied.
   if [ -n "$CIB_file" ]; then
-    (umask 077 && cat "$CIB_file" >"$asked/$$.cib") || whole "$@"
+    (umask 077 && cat "$CIB_file" >"$asked/$$.cib") || run_full "$@"
     CIB_file=$asked/$$.cib
   fi
   printf '%s\n' "$$ $name $*" 1<>"$asked/questions"
@@ -37,25 +40,30 @@ ask() {
     tries=$((tries + 1))
     sleep 0.01
   done
-  whole "$@"
+  run_full "$@"
 }
 case "$name $*" in
-  'cibadmin -Q' | 'cibadmin --query') [ -z "$CIB_file" ] || whole "$@"; ask "$@" ;;
-  'crm_mon -1' | 'crm_mon -1 --output-as=xml' | 'crm_mon -1 --as-xml' | 'crm_mon -1 -X') ask "$@" ;;
+  'cibadmin -Q' | 'cibadmin --query') [ -z "$CIB_file" ] || run_full "$@"; ask_planner "$@" ;;
+  'crm_mon -1' | 'crm_mon -1 --output-as=xml' | 'crm_mon -1 --as-xml' | 'crm_mon -1 -X') ask_planner "$@" ;;
 esac
 
-# Letters of options that have a value, and of those that have none.
+# The option letters that this script handles: those that apply_option a value, and those that do not.
 case $name in
   attrd_updater) valued=nNUvBdsSl flags=DQApq ;;
   crm_attribute) valued=nNUvdltsi flags=DGqQ ;;
   crm_master) valued=rNUvl flags=DGqQ ;;
   crm_node) valued=- flags=npq ;;
-  *) whole "$@" ;;
+  *) run_full "$@" ;;
 esac
-[ -z "$CIB_file$CIB_shadow" ] || whole "$@"
+[ -z "$CIB_file$CIB_shadow" ] || run_full "$@"
 
-attribute='' node='' value='' task=query delay='' keep='' hidden='' quiet='' all='' lifetime='' promoted='' wait='' inset=''
-take() {
+attribute='' node='' value='' task=query delay='' keep='' hidden='' quiet='' all='' lifetime='' promoted='' wait='' inset='' action=''
+# Applies one option: $1 is its letter, and $2 its value. It fails if the full program has to handle the option.
+apply_option() {
+  # attrd_updater refuses two different actions.
+  case $name$1 in
+    attrd_updater[UvBDQ]) [ -z "$action" ] || return 1; action=$1 ;;
+  esac
   case $name$1 in
     attrd_updater[nN] | crm_attribute[nN] | crm_master[rNU] | crm_attributeU)
       case $1 in n) attribute=$2 ;; r) attribute=master-$2 ;; *) node=$2 ;; esac ;;
@@ -67,9 +75,9 @@ take() {
     crm_attributel | crm_masterl) lifetime=$2 ;;
     crm_attributet)
       case $2 in nodes) lifetime=forever ;; status) lifetime=reboot ;; crm_config) ;; *) return 1 ;; esac ;;
-    # The set in which an option lies: for a commit.
+    # The ID of the attribute set, which is needed to commit the change.
     crm_attributes) inset=$2 ;;
-    attrd_updater[sSl]) ;;
+    attrd_updater[Sl]) case $2 in reboot | status) ;; *) return 1 ;; esac ;;
     *D) task=delete ;;
     attrd_updaterA) all=1 ;;
     attrd_updaterp) hidden=1 ;;
@@ -80,105 +88,110 @@ take() {
   esac
 }
 if [ "$name" = crm_node ]; then
-  [ $# = 1 ] || whole "$@"
+  [ $# = 1 ] || run_full "$@"
   case $1 in
     -n | --name) task=name ;;
     -i | --cluster-id) task=id ;;
     -l | --list) task=list ;;
     -p | --partition) task=partition ;;
     -q | --quorum) task=quorum ;;
-    *) whole "$@" ;;
+    *) run_full "$@" ;;
   esac
 fi
 for word do
   [ "$name" != crm_node ] || break
   if [ -n "$wait" ]; then
-    take "$wait" "$word" || whole "$@"
+    apply_option "$wait" "$word" || run_full "$@"
     wait=''
     continue
   fi
   case $word in
-    --name=* | --attr-name=*) take n "${word#*=}" || whole "$@" ;;
-    --node=* | --uname=*) take N "${word#*=}" || whole "$@" ;;
-    --update=* | --attr-value=*) take v "${word#*=}" || whole "$@" ;;
-    --lifetime=*) take l "${word#*=}" || whole "$@" ;;
-    --type=*) take t "${word#*=}" || whole "$@" ;;
-    --delay=*) take d "${word#*=}" || whole "$@" ;;
+    --name=* | --attr-name=*) apply_option n "${word#*=}" || run_full "$@" ;;
+    --node=* | --uname=*) apply_option N "${word#*=}" || run_full "$@" ;;
+    --update=* | --attr-value=*) apply_option v "${word#*=}" || run_full "$@" ;;
+    --lifetime=*) apply_option l "${word#*=}" || run_full "$@" ;;
+    --type=*) apply_option t "${word#*=}" || run_full "$@" ;;
+    --delay=*) apply_option d "${word#*=}" || run_full "$@" ;;
     --name | --attr-name) wait=n ;;
     --node | --uname) wait=N ;;
     --update | --attr-value) wait=v ;;
     --lifetime) wait=l ;;
     --type) wait=t ;;
     --delay) wait=d ;;
-    --delete) take D || whole "$@" ;;
-    --query | --get-value) [ "$name" = attrd_updater ] && task=query ;;
+    --delete) apply_option D || run_full "$@" ;;
+    --query | --get-value) [ "$name" != attrd_updater ] || apply_option Q || run_full "$@" ;;
     --quiet) quiet=1 ;;
     -p | --promotion)
       if [ "$name" = crm_attribute ]; then attribute=master-${OCF_RESOURCE_INSTANCE:-} lifetime=${lifetime:-reboot} promoted=1; continue; fi
-      take p || whole "$@" ;;
-    --*) whole "$@" ;;
+      apply_option p || run_full "$@" ;;
+    --*) run_full "$@" ;;
     -?)
       letter=${word#-}
       case $valued in *"$letter"*) wait=$letter; continue ;; esac
-      case $flags in *"$letter"*) take "$letter" || whole "$@" ;; *) whole "$@" ;; esac ;;
+      case $flags in *"$letter"*) apply_option "$letter" || run_full "$@" ;; *) run_full "$@" ;; esac ;;
     *)
-      # The resource may stand behind -p.
-      [ -n "$promoted" ] || whole "$@"
+      # The name of the resource may follow -p.
+      [ -n "$promoted" ] || run_full "$@"
       attribute=master-$word ;;
   esac
   promoted=''
 done
-[ -z "$wait" ] || whole "$@"
+[ -z "$wait" ] || run_full "$@"
+if [ "$name" = attrd_updater ]; then
+  if [ "$task" = query ]; then [ -z "$delay" ] && { [ -z "$all" ] || [ -z "$node" ]; } || run_full "$@"
+  else [ -z "$all" ] || run_full "$@"; fi
+  case ${delay%s} in *[!0-9]*) run_full "$@" ;; esac
+fi
 if [ "$name" = crm_master ] && [ -z "$attribute" ]; then attribute=master-${OCF_RESOURCE_INSTANCE:-}; fi
 
-# Where it is kept: until the node leaves, in its configuration, or among the options of the cluster.
+# The kind of attribute: transient (reboot), permanent (forever), or a cluster option (crm_config).
 scope=status kind=reboot
 case $name$lifetime in
   crm_attributereboot | crm_masterreboot | attrd_updater*) ;;
   crm_attributeforever | crm_masterforever | crm_master) scope=nodes kind=forever ;;
   crm_attribute) if [ -n "$node" ]; then scope=nodes kind=forever; else scope=crm_config kind=crm_config; fi ;;
   crm_node*) ;;
-  *) whole "$@" ;;
+  *) run_full "$@" ;;
 esac
-# An odd name is for the whole program.
-case $attribute in master- | */* | *%* | .*) whole "$@" ;; esac
-[ -n "$attribute$name" ] && { [ "$name" = crm_node ] || [ -n "$attribute" ] || whole "$@"; }
+# A name that cannot serve as a file name needs the full program.
+case $attribute in master- | */* | *%* | .*) run_full "$@" ;; esac
+[ -n "$attribute$name" ] && { [ "$name" = crm_node ] || [ -n "$attribute" ] || run_full "$@"; }
 case $value in *++ | *+=* | *'
-'*) whole "$@" ;; esac
-[ ${#value} -lt 2048 ] || whole "$@"
+'*) run_full "$@" ;; esac
+[ ${#value} -lt 2048 ] || run_full "$@"
 
-# Agents are stopped also when the daemon has died: nothing may wait for it then.
+# Agents also run to stop resources after the daemon has died, so this script must not wait for it then.
 pid=''
 read -r pid 2>/dev/null <"$run/heartbeat.pid"
 if [ -z "$pid" ] || [ ! -d "/proc/$pid" ]; then
-  # What is configured can be read and changed all the same.
-  [ "$kind" = reboot ] || whole "$@"
+  # Permanent attributes and cluster options can be read and changed without the daemon.
+  [ "$kind" = reboot ] || run_full "$@"
   echo "$name: heartbeat does not run here: Connection refused" >&2
   exit 102
 fi
-read -r self 2>/dev/null <"$known/self" || whole "$@"
+read -r self 2>/dev/null <"$known/self" || run_full "$@"
 folder=$known/$kind
 [ "$kind" = crm_config ] || folder=$folder/${node:-$self}
-[ "$name" = crm_node ] || [ -d "$folder" ] || whole "$@"
+[ "$name" = crm_node ] || [ -d "$folder" ] || run_full "$@"
 file=$folder/$attribute
-# What has been handed over and is not committed yet: the set, and the value.
-owed=''
-[ "$kind" = reboot ] || owed=$run/owed${folder#"$known"}/$attribute
+# The file of a change that the daemon has received but not yet committed. It has two lines: the set, and the value.
+pending=''
+[ "$kind" = reboot ] || pending=$run/owed${folder#"$known"}/$attribute
 
-# The value in the file, lines and all; fails when there is none.
-look() {
+# Reads the pending value, or else the active one, into $found. It fails if there is neither.
+read_value() {
   found=''
-  if [ -n "$owed" ] && [ -e "$owed" ] && { read -r _ && IFS= read -r found; } 2>/dev/null <"$owed"; then return 0; fi
-  inForce
+  if [ -n "$pending" ] && [ -e "$pending" ] && { read -r _ && IFS= read -r found; } 2>/dev/null <"$pending"; then return 0; fi
+  read_active
 }
-inForce() {
+read_active() {
   found=''
   [ -e "$file" ] || return 1
   { IFS= read -r found; while IFS= read -r line; do found="$found
 $line"; done; } 2>/dev/null <"$file"
 }
 
-say() {
+print_value() {
   if [ "$name" = attrd_updater ]; then printf 'name="%s" host="%s" value="%s"\n' "$attribute" "$1" "$found"
   elif [ -n "$quiet" ]; then printf '%s\n' "$found"
   else printf 'scope=%s  name=%s value=%s\n' "$scope" "$attribute" "$found"; fi
@@ -196,11 +209,11 @@ case $task in
     else printf '%s %s \n' "$peer" "$self"; fi
     exit 0 ;;
   id)
-    read -r id 2>/dev/null <"$known/ids/$self" || whole "$@"
+    read -r id 2>/dev/null <"$known/ids/$self" || run_full "$@"
     printf '%s\n' "$id"
     exit 0 ;;
   list)
-    [ -e "$known/ids/$self" ] || whole "$@"
+    [ -e "$known/ids/$self" ] || run_full "$@"
     for file in "$known"/ids/*; do
       read -r id <"$file"
       node=${file##*/}
@@ -213,36 +226,37 @@ case $task in
       some=''
       for folder in "$known"/reboot/*; do
         file=$folder/$attribute
-        if look; then say "${folder##*/}"; some=1; fi
+        if read_value; then print_value "${folder##*/}"; some=1; fi
       done
       [ -z "$some" ] || exit 0
-    elif look; then say "${node:-$self}"; exit 0
-    elif [ "$name" != attrd_updater ] && [ -n "$delay" ]; then found=$delay; say; exit 0; fi
+    elif read_value; then print_value "${node:-$self}"; exit 0
+    elif [ "$name" != attrd_updater ] && [ -n "$delay" ]; then found=$delay; print_value; exit 0; fi
     if [ "$name" = attrd_updater ]; then echo "$name: Could not query value of $attribute: attribute does not exist" >&2
     else echo 'crm_attribute: Error performing operation: No such device or address' >&2; fi
     exit 105 ;;
 esac
 
-# There is nothing to change: most monitors say the same again and again.
-if [ -e "$owed" ]; then :
-elif inForce; then [ "$task" = update ] && [ "$found" = "$value" ] && [ -z "$keep" ] && exit 0
+# Most monitors set the same value every time, so exit early if nothing would change.
+if [ -e "$pending" ]; then :
+elif read_active; then [ "$task" = update ] && [ "$found" = "$value" ] && [ -z "$keep" ] && exit 0
 elif [ "$task" = delete ]; then exit 0; fi
-# What is taken out of the configuration is named by its id.
-[ "$kind" = reboot ] || [ "$task" = update ] || whole "$@"
+# Deleting from the CIB prints the ID of the deleted element, which only the full program knows.
+[ "$kind" = reboot ] || [ "$task" = update ] || run_full "$@"
 
 seconds=${delay%s}
-case $seconds in '') ;; *[!0-9]*) whole "$@" ;; *) delay=${seconds}000 ;; esac
-[ -w "$fifo" ] || whole "$@"
+case $seconds in '') ;; *[!0-9]*) run_full "$@" ;; *) delay=${seconds}000 ;; esac
+[ -w "$fifo" ] || run_full "$@"
 type=pbattribute
 if [ "$kind" = reboot ]; then inset=''
 else
   type=pbpermanent delay='' keep='' hidden=''
   if [ "$kind" = crm_config ]; then node=''; else node=${node:-$self}; fi
 fi
-# Somebody else may change it again before this has seen it, and must not be undone. So the daemon says that it has taken this.
+# Another process may change the attribute again before this script sees its own value, and a retry would undo that change. So the
+# daemon acknowledges each change with a receipt.
 receipt=''
 if [ "$kind" = reboot ] && [ "${node:-$self}" = "$self" ]; then read -r receipt _ </proc/uptime && receipt=$$-$receipt; fi
-isReceived() {
+is_received() {
   [ -n "$receipt" ] && read -r receipts 2>/dev/null <"$known/reboot/.receipts" || return 1
   case " $receipts " in *" $receipt "*) ;; *) return 1 ;; esac
 }
@@ -258,21 +272,22 @@ ${node:+node=$node
 }"
 [ "$task" = delete ] || text="${text}value=$value
 "
-# Opened for both, it does not wait for a reader that has just died.
+# Opening the FIFO for reading and writing cannot block, even if the daemon has just died.
 printf '%s<<<\n' "$text" 1<>"$fifo"
 
-# A database that goes on alone says so here before it answers its clients: what lasts has to be on both nodes when this ends.
+# Wait until the change is active. A database agent records here that it continues alone before it answers clients, so a permanent
+# change must be stored on both nodes when this script exits.
 spins=200 tries=0 triesMax=400
 [ "$kind" = reboot ] || spins=5 triesMax=2000
-# What was taken and is neither owed nor in force any more was refused: the whole program says why.
+# A change that was pending and is now neither pending nor active was refused. The full program reports why.
 taken=''
 while [ $tries -lt $triesMax ]; do
-  if [ -n "$owed" ] && [ -e "$owed" ]; then taken=1
-  elif inForce && [ "$task" = update ] && [ "$found" = "$value" ]; then exit 0
+  if [ -n "$pending" ] && [ -e "$pending" ]; then taken=1
+  elif read_active && [ "$task" = update ] && [ "$found" = "$value" ]; then exit 0
   elif [ "$task" = delete ] && [ ! -e "$file" ]; then exit 0
   elif [ -n "$taken" ]; then break
-  elif isReceived; then exit 0; fi
+  elif is_received; then exit 0; fi
   tries=$((tries + 1))
   [ $tries -lt $spins ] || sleep 0.01
 done
-whole "$@"
+run_full "$@"

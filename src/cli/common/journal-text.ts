@@ -43,7 +43,7 @@ export function effectText(effect: NodeEffect, peer: string): string {
     case 'operation': {
       const { action, resource, group } = effect.operation;
       const why = effect.evidence === undefined ? '' : `: ${evidenceText(effect.evidence, peer)}`;
-      return `${action} ${resource.written} (group ${group})${why}`;
+      return `${action} ${resource.written} (${group})${why}`;
     }
     case 'releaseAddresses':
       return `release ${effect.operations.map(({ resource }) => resource.written).join(' ') || 'no addresses'} at once`;

@@ -37,6 +37,11 @@ export function fail(invocation: Invocation, problem: Problem, code: number = ex
   return code;
 }
 
+/** Prints a warning on standard error, also with `--json`. It does not affect the exit code. */
+export function warn({ terminal, request }: Pick<Invocation, 'terminal' | 'request'>, text: string): void {
+  terminal.error(wrap(`${request}: warning: ${text}`, terminal.columns, '  ', ''));
+}
+
 export function printProblem(terminal: Terminal, command: string, problem: Problem): void {
   const { what, meaning, advice } = describe(problem);
   terminal.error(wrap(`${command}: ${what}`, terminal.columns, '  ', ''));

@@ -12,10 +12,12 @@ export function parseTime(text: string, nowSeconds: number): Result<number> {
     const day = new Date(nowSeconds * 1000);
     day.setHours(Number(time[1]), Number(time[2]), 0, 0);
     const seconds = day.getTime() / 1000 + Number(time[3] ?? 0);
-    if (Number(time[1]) > 23 || Number(time[2]) > 59) return failure('when-unclear', { text });
+    if (Number(time[1]) > 23 || Number(time[2]) > 59 || Number(time[3] ?? 0) >= 60)
+      return failure('when-unclear', { text });
     return success(seconds > nowSeconds ? seconds - 86_400 : seconds);
   }
   const dated = /^\d{4}-\d{2}-\d{2}([T ]\d{2}:\d{2}(:\d{2}(\.\d+)?)?(Z|[+-]\d{2}:?\d{2})?)?$/.exec(text.trim());
+  if (dated !== null && !isCalendarDate(text.trim().slice(0, 10))) return failure('when-unclear', { text });
   const parsed =
     dated === null ? Number.NaN : Date.parse(dated[1] === undefined ? `${text.trim()}T00:00` : text.trim());
   return Number.isNaN(parsed) ? failure('when-unclear', { text }) : success(parsed / 1000);
@@ -28,4 +30,10 @@ export function formatTime(seconds: number, digits: 0 | 3 = 3): string {
   const day = `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())}`;
   const time = `${two(at.getHours())}:${two(at.getMinutes())}:${two(at.getSeconds())}`;
   return `${day} ${time}${digits === 0 ? '' : `.${String(at.getMilliseconds()).padStart(3, '0')}`}`;
+}
+
+/** `Date.parse` would take 2026-02-31 for a day in March. */
+function isCalendarDate(date: string): boolean {
+  const milliseconds = Date.parse(date);
+  return !Number.isNaN(milliseconds) && new Date(milliseconds).toISOString().startsWith(date);
 }

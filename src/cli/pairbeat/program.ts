@@ -1,8 +1,9 @@
 /** How every command line of `pairbeat` is run: the same help, the same texts, codes and JSON envelope for every way to fail. */
+
 import { Command, CommanderError } from 'commander';
 import { nearestWord } from '../../core/config/syntax/nearest.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
-import { fail } from '../common/report.ts';
+import { fail, warn } from '../common/report.ts';
 import type { Terminal } from '../common/terminal.ts';
 
 /** Adds subcommands; `finish` takes the exit code of the one that ran. */
@@ -44,6 +45,7 @@ function unknownSubject(program: Command, argv: readonly string[]): string {
 function programFor(terminal: Terminal, add: AddCommands, finish: (code: number) => void): Command {
   const program = new Command('pairbeat').showSuggestionAfterError(true);
   add(program, finish);
+  for (const command of program.commands) warnOfRepeatedOptions(command, terminal);
   for (const command of [program, ...program.commands]) {
     command.exitOverride().configureOutput({
       writeOut: (text) => terminal.out(text),
@@ -60,4 +62,20 @@ function sentence(text: string): string {
   const flat = text.replace(/\s+/g, ' ').trim();
   const capital = `${flat.charAt(0).toUpperCase()}${flat.slice(1)}`;
   return /[.?!)]$/.test(capital) ? capital : `${capital}.`;
+}
+
+/** commander keeps only the last value of a repeated option, unless the option collects its values in a list. */
+function warnOfRepeatedOptions(command: Command, terminal: Terminal): void {
+  for (const option of command.options.filter(
+    ({ required, defaultValue }) => required && !Array.isArray(defaultValue),
+  )) {
+    const values = new Set<string>();
+    command.on(`option:${option.name()}`, (value: string) => {
+      if (values.add(value).size === 2)
+        warn(
+          { terminal, request: `pairbeat ${command.name()}` },
+          `${option.long} is given more than once; only the last value is used`,
+        );
+    });
+  }
 }

@@ -22,7 +22,14 @@ export interface PairbeatServices {
   /** To verify and open packets. */
   readonly hashes: Hashes;
   check(
-    options: { directory?: string; asHeartbeat: boolean; json: boolean; node?: string; refusal?: Problem },
+    options: {
+      directory?: string;
+      asHeartbeat: boolean;
+      json: boolean;
+      columns?: number;
+      node?: string;
+      refusal?: Problem;
+    },
     write: (text: string) => void,
   ): Promise<number>;
   /** Why a resource, as haresources writes it, could not start on this machine. */

@@ -16,6 +16,7 @@ import { type LoadedConfiguration, loadConfiguration } from '../../../daemon/con
 import { describe } from '../../../messages/catalogue.ts';
 import { directoriesFrom } from '../../../protocol/directories.ts';
 import { lsb } from '../../../protocol/exit-codes.ts';
+import { wrap } from '../text.ts';
 import { effectiveTuning, summarize } from './check-summary.ts';
 
 export interface CheckOptions {
@@ -23,6 +24,8 @@ export interface CheckOptions {
   readonly directory?: string;
   readonly asHeartbeat: boolean;
   readonly json: boolean;
+  /** The width at which text is wrapped. Default: 80. */
+  readonly columns?: number;
   readonly node?: string;
   /** A daemon runs with these files and would not take them up: what it says to that. */
   readonly refusal?: Problem;
@@ -34,7 +37,12 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
   const refused = options.asHeartbeat ? !heartbeatVerdictOf(loaded.findings).loads : hasErrors(loaded.findings);
   const code = refused || options.refusal !== undefined ? lsb.notConfigured : lsb.ok;
   if (options.json) write(`${JSON.stringify(jsonAnswer(options, loaded, code), undefined, 2)}\n`);
-  else write(options.asHeartbeat ? heartbeatText(loaded) : pairbeatText(loaded, options));
+  else {
+    const columns = options.columns ?? 80;
+    write(wrapLines(options.asHeartbeat ? heartbeatText(loaded) : pairbeatText(loaded, options), columns));
+    if (!options.asHeartbeat && loaded.configuration !== undefined)
+      write(`\n${summarize(loaded.configuration, configuredProtection(loaded.configuration, hasCib()), columns)}`);
+  }
   return code;
 }
 
@@ -60,7 +68,7 @@ function pairbeatText(loaded: LoadedConfiguration, { node, refusal }: CheckOptio
   if (node !== undefined) {
     parts.push(`Checked as on ${loaded.node}: devices, users and scripts of this machine were not compared.\n`);
   }
-  parts.push(`\n${summarize(loaded.configuration, configuredProtection(loaded.configuration, hasCib()))}`);
+
   return parts.join('');
 }
 
@@ -147,4 +155,12 @@ function jsonFinding(finding: Finding): object {
     advice: text.advice?.(finding.fields).trim() ?? '',
     heartbeat: text.heartbeat,
   };
+}
+
+/** Wraps each line that is too long. A quoted source line and the `^^^` marker under it stay whole, so that they remain aligned. */
+function wrapLines(text: string, columns: number): string {
+  return text.replace(/^( *)(.+)\n/gm, (line, indent: string, content: string) => {
+    if (line.length - 1 <= columns || /^(\d+ )?\|/.test(content)) return line;
+    return wrap(content, columns, indent || '    ', indent);
+  });
 }

@@ -8,15 +8,16 @@ import { guardianMarginMs } from '../../../core/config/runtime/guardian-margin.t
 import { watchdogTimeoutSeconds } from '../../../core/config/runtime/watchdog.ts';
 import type { Tuning } from '../../../core/config/tuning.ts';
 import { isEncryptionMethod } from '../../../core/transport/auth/mac.ts';
+import { wrap } from '../text.ts';
 
-export function summarize(configuration: Configuration, protection: ConfiguredProtection): string {
+export function summarize(configuration: Configuration, protection: ConfiguredProtection, columns = 80): string {
   const { nodes, localNode, timing, links, authentication } = configuration;
   const rows: [string, string][] = [
     ['nodes', nodes.map((node) => (node === localNode ? `${node} (this one)` : node)).join(', ')],
     ['keepalive', `every ${duration(timing.keepaliveMs)}, late after ${duration(timing.warntimeMs)}`],
     ['takeover', takeoverText(configuration)],
     ['links', links.map(linkText).join('\n')],
-    ['groups', groupsText(configuration)],
+    [configuration.resourceManager === 'crm' ? 'resources' : 'groups', groupsText(configuration)],
     ['failback', failbackText(configuration)],
     ...connectivityRows(configuration),
     ['daemon dies', guardianText(configuration)],
@@ -30,8 +31,11 @@ export function summarize(configuration: Configuration, protection: ConfiguredPr
   rows.push([protection.state, `${protection.reason}\nto improve: ${protection.advice}`]);
   rows.push(['digest', `${configuration.digest.slice(0, 16)} (must be the same on both nodes)`]);
   const width = Math.max(...rows.map(([name]) => name.length)) + 2;
+  const indent = ' '.repeat(width);
   return rows
-    .map(([name, text]) => `${name.padEnd(width)}${text.replaceAll('\n', `\n${' '.repeat(width)}`)}\n`)
+    .flatMap(([name, text]) =>
+      text.split('\n').map((line, index) => wrap(line, columns, indent, index === 0 ? name.padEnd(width) : indent)),
+    )
     .join('');
 }
 
@@ -93,7 +97,8 @@ function groupText(group: Configuration['groups'][number]): string {
   return `${group.owner}: ${group.resources.map((resource) => resource.written).join(', then ')}`;
 }
 
-function failbackText({ autoFailback, groups }: Configuration): string {
+function failbackText({ autoFailback, groups, resourceManager }: Configuration): string {
+  if (resourceManager === 'crm') return 'decided by resource-stickiness and location constraints';
   if (groups.length === 0) return 'nothing to move';
   return autoFailback === 'off'
     ? 'groups stay where they are when their node comes back'

@@ -1,8 +1,10 @@
 /** `pairbeat check`: the daemon's own parsers on a directory, before anything is started or reloaded. */
+
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import type { Problem } from '../../../core/base/result.ts';
+import { warn } from '../../common/report.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { checkPeer } from './check-peer.ts';
 
@@ -25,12 +27,16 @@ export function addCheck(program: Command, session: Session): void {
     .option('--node <name>', 'check as if on this node');
   withCommonOptions(command).action(async (argument: string | undefined, options: CheckOptions) => {
     const directory = argument ?? options.haDir;
+    const invocation = invocationOf(session, 'check', options);
+    if (argument !== undefined && options.haDir !== undefined && resolve(argument) !== resolve(options.haDir))
+      warn(invocation, `--ha-dir has no effect, because ${argument} is checked`);
+    if (options.peer && (options.asHeartbeat || options.node !== undefined))
+      warn(invocation, '--as-heartbeat and --node have no effect with --peer');
     if (options.peer) {
       const directories = directoriesOf(session, {
         ...options,
         ...(directory === undefined ? {} : { haDir: directory }),
       });
-      const invocation = invocationOf(session, 'check', options);
       return session.finish(await checkPeer(invocation, session.services, directories));
     }
     const plain = options.asHeartbeat !== true && options.node === undefined;
@@ -42,6 +48,7 @@ export function addCheck(program: Command, session: Session): void {
     const wanted = {
       asHeartbeat: options.asHeartbeat === true,
       json: options.json === true,
+      columns: session.terminal.columns,
       ...(directory === undefined ? {} : { directory }),
       ...(options.node === undefined ? {} : { node: options.node }),
       ...(refusal === undefined ? {} : { refusal }),

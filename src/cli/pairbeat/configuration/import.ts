@@ -1,4 +1,5 @@
 /** `pairbeat import haresources`: the groups of haresources as a CIB, for crm mode. Nothing is started or stopped by it. */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
@@ -9,7 +10,7 @@ import type { Cib, Primitive, ResourceDefinition } from '../../../core/cib/model
 import { parseCib, printCib } from '../../../core/cib/xml.ts';
 import { importHaresources } from '../../../core/migration/import-cib.ts';
 import { describe } from '../../../messages/catalogue.ts';
-import { fail, succeed } from '../../common/report.ts';
+import { fail, succeed, warn } from '../../common/report.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { wrap } from '../../common/text.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
@@ -50,6 +51,7 @@ async function runImport(session: Session, directory: string | undefined, option
   const imported = importHaresources(source.value.cluster, source.value.places);
   const { environment } = session.terminal;
   if (options.output === standardOutput) {
+    if (options.json || options.replace) warn(invocation, '--json and --replace have no effect with --output -');
     for (const remark of imported.remarks) session.terminal.error(remarkText(session.terminal, remark));
     return succeed({ ...invocation, json: false }, {}, () => printCib(imported.cib));
   }

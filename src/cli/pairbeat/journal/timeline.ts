@@ -1,10 +1,12 @@
 /** `pairbeat timeline`: where the time of the last failovers went; with a journal, who did what, when and why. */
-import { type Command, InvalidArgumentError } from 'commander';
+
+import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import { type Result, success } from '../../../core/base/result.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { fail, type Invocation, succeed } from '../../common/report.ts';
+import { fail, type Invocation, succeed, warn } from '../../common/report.ts';
 import { parseTime } from '../../common/time.ts';
+import { wholeNumber } from '../option-values.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { mergedText, withMomentTexts } from './incident-text.ts';
 import { timelineOf } from './timeline-journal.ts';
@@ -34,6 +36,12 @@ export function addTimeline(program: Command, session: Session): void {
     const invocation = invocationOf(session, 'timeline', options);
     const { last, since, peer, journal, export: file } = options;
     const fromFiles = last === true || [since, peer, journal, file].some((option) => option !== undefined);
+    if (fromFiles && options.count !== undefined) warn(invocation, '--count has no effect when a journal is read');
+    if (!fromFiles && options.stateDir !== undefined)
+      warn(invocation, '--state-dir has no effect without --last, --since, --peer or --export');
+    if (file !== undefined && (last === true || peer !== undefined))
+      warn(invocation, '--last and --peer have no effect with --export');
+    else if (last === true && since !== undefined) warn(invocation, '--last has no effect with --since');
     session.finish(
       fromFiles
         ? await printFromJournal(invocation, session, options)
@@ -71,13 +79,4 @@ async function printFromJournal(invocation: Invocation, session: Session, option
   });
   if (!timeline.ok) return fail(invocation, timeline.problem);
   return succeed(invocation, { timeline: withMomentTexts(timeline.value) }, () => mergedText(terminal, timeline.value));
-}
-
-/** For commander: a whole number within bounds, or a usage error that names them. */
-export function wholeNumber(minimum: number, maximum: number): (text: string) => number {
-  return (text) => {
-    const value = Number(text);
-    if (Number.isInteger(value) && value >= minimum && value <= maximum) return value;
-    throw new InvalidArgumentError(`It must be a whole number from ${minimum} to ${maximum}.`);
-  };
 }

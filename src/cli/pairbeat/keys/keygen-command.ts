@@ -1,8 +1,9 @@
 /** The command around keygen.ts. */
+
 import { type Command, Option } from 'commander';
 import { authkeysText, type KeygenOptions, keygenMethods, writeAuthkeys } from '../../../admin/keygen.ts';
 import { fail, succeed } from '../../common/report.ts';
-import { wholeNumber } from '../journal/timeline.ts';
+import { wholeNumber } from '../option-values.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
 export function addKeygen(program: Command, session: Session): void {

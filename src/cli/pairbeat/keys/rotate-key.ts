@@ -1,10 +1,11 @@
 /** `pairbeat rotate-key`: a new key for both nodes, without a moment in which one does not understand the other. */
+
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { keygenMethods } from '../../../admin/keygen.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { fail, succeed } from '../../common/report.ts';
 import { wrap } from '../../common/text.ts';
-import { wholeNumber } from '../journal/timeline.ts';
+import { wholeNumber } from '../option-values.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { type RotateOptions, rotate } from './rotate.ts';
 import type { RotationStep } from './rotation.ts';

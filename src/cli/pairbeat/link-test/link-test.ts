@@ -1,11 +1,12 @@
 /** `pairbeat link-test`: how good is each link, in both directions? Beside the running pair, or without a daemon. */
+
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import type { Result } from '../../../core/base/result.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { LinkTestReport } from '../../../protocol/link-test.ts';
 import { fail, type Invocation, succeed } from '../../common/report.ts';
-import { wholeNumber } from '../journal/timeline.ts';
+import { wholeNumber } from '../option-values.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { judgeLinks, linkTestText } from './link-test-text.ts';
 

@@ -49,7 +49,8 @@ function resultOfStatus(status: StatusReport): [line: string, code: number] {
   const [label, code] = verdicts[health.state];
   const online = status.nodes.filter((node) => node.status === 'up' || node.status === 'active').length;
   const here = status.groups.filter(({ holdings }) => holdings[status.node] === 'running').length;
-  const summary = `${online} of ${status.nodes.length} nodes online, ${here} of ${status.groups.length} groups here, ${status.protection.state}`;
+  const noun = status.resourceManager === 'crm' ? 'resources' : 'groups';
+  const summary = `${online} of ${status.nodes.length} nodes online, ${here} of ${status.groups.length} ${noun} here, ${status.protection.state}`;
   const message = health.reasons.length === 0 ? summary : health.reasons.map(oneLine).join('; ');
   const data = [
     ['nodes_online', online, status.nodes.length],

@@ -1,9 +1,10 @@
 /** `pairbeat gmetric`: the figures of the pair for Ganglia, once (from cron) or again and again. */
+
 import type { Command } from 'commander';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { pause } from '../../common/pause.ts';
 import { fail, printProblem, succeed } from '../../common/report.ts';
-import { wholeNumber } from '../journal/timeline.ts';
+import { wholeNumber } from '../option-values.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
 interface Options extends CommonOptions {

@@ -1,7 +1,8 @@
 /** `pairbeat serve`: metrics for Prometheus, and health for load balancers, until Ctrl-C. */
+
 import type { Command } from 'commander';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { fail } from '../../common/report.ts';
+import { fail, warn } from '../../common/report.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
 /** The port of ha_cluster_exporter, whose series are served here. */
@@ -22,6 +23,7 @@ export function addServe(program: Command, session: Session): void {
     const { runDir } = directoriesOf(session, options);
     const server = await session.services.serve({ runDir, ...endpoint });
     if (!server.ok) return session.finish(fail(invocation, server.problem));
+    if (invocation.json) warn(invocation, '--json affects only error messages');
     const { address, port } = server.value;
     const host = address.includes(':') ? `[${address}]` : address;
     session.terminal.out(`http://${host}:${port}/metrics  /health  /primary\n`);

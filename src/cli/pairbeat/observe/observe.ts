@@ -1,11 +1,12 @@
 /** `pairbeat observe`: listens beside a running pair, of Heartbeat or Pairbeat nodes, and joins nothing. */
+
 import type { Command } from 'commander';
 import type { Result } from '../../../core/base/result.ts';
 import { failure } from '../../../core/base/result.ts';
 import type { DatagramLink } from '../../../core/config/configuration.ts';
 import { pause } from '../../common/pause.ts';
 import { fail, succeed } from '../../common/report.ts';
-import { wholeNumber } from '../journal/timeline.ts';
+import { wholeNumber } from '../option-values.ts';
 import {
   type CommonOptions,
   directoriesOf,

@@ -14,7 +14,7 @@ export function addCleanup(program: Command, session: Session): void {
     const { runDir } = directoriesOf(session, options);
     const answer = await ask(runDir, 'cleanup', group === undefined ? {} : { group });
     if (!answer.ok) return session.finish(fail(invocation, answer.problem));
-    const text = () => `Failures of ${group ?? 'all groups'} are forgotten.\n`;
+    const text = () => `Cleared the failures of ${group ?? 'all resources'}.\n`;
     session.finish(succeed(invocation, { group: group ?? 'all' }, text));
   });
 }

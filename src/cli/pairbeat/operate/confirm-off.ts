@@ -23,7 +23,8 @@ export function addConfirmOff(program: Command, session: Session): void {
     .option('--yes', 'it is off: I have looked, and not only asked over the network')
     .option('--force <reason>', 'although a fence device says that it is on: the reason is written into the journal')
     .description('the other node is off: what it ran may be started here without its having been fenced');
-  withCommonOptions(command).action(async (node: string, options: ConfirmOptions) => {
+  withCommonOptions(command).action(async (typedNode: string, options: ConfirmOptions) => {
+    const node = typedNode.toLowerCase();
     const invocation = invocationOf(session, 'confirm-off', options);
     const { runDir } = directoriesOf(session, options);
     const force = options.force === undefined ? {} : { force: options.force };

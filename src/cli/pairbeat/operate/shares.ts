@@ -24,6 +24,8 @@ interface SharedAddress {
   readonly shares: Readonly<Record<string, readonly number[]>>;
 }
 
+const changePattern = /^([+-])(\d{1,2}|director)$/;
+
 export function addShares(program: Command, session: Session): void {
   const command = program
     .command('shares')
@@ -37,6 +39,10 @@ export function addShares(program: Command, session: Session): void {
   withCommonOptions(command).action(async ([address, ...changes]: readonly string[] = [], options: CommonOptions) => {
     const invocation = invocationOf(session, 'shares', options);
     const { runDir } = directoriesOf(session, options);
+    // A malformed change is refused before any share has moved.
+    const malformed = changes.find((change) => !changePattern.test(change));
+    if (malformed !== undefined)
+      return session.finish(fail(invocation, { code: 'share-change-invalid', fields: { change: malformed } }));
     for (const change of changes) {
       const problem = await applyChange(runDir, address!, change);
       if (problem !== undefined) return session.finish(fail(invocation, problem));
@@ -71,7 +77,7 @@ function readChange(
   change: string,
   status: StatusReport,
 ): Result<{ readonly verb: 'takeover' | 'standby'; readonly key: string }> {
-  const match = /^([+-])(\d{1,2}|director)$/.exec(change);
+  const match = changePattern.exec(change);
   if (match === null) return failure('share-change-invalid', { change });
   const part: ClusterAddressPart = match[2] === 'director' ? 'director' : Number(match[2]);
   const key = clusterAddressKey(address, part);

@@ -1,11 +1,12 @@
 /** `pairbeat prove`: takes the user's own files through simulated failures, before real ones do. */
+
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { PeerConfiguration, ProveReport, ProveStory } from '../../../protocol/prove-report.ts';
-import { fail, succeed } from '../../common/report.ts';
-import { wholeNumber } from '../journal/timeline.ts';
+import { fail, succeed, warn } from '../../common/report.ts';
+import { wholeNumber } from '../option-values.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { proveText, storyText } from './prove-text.ts';
 
@@ -28,6 +29,8 @@ export function addProve(program: Command, session: Session): void {
     const invocation = invocationOf(session, 'prove', options);
     const { terminal, services } = session;
     const directory = resolve(argument ?? directoriesOf(session, options).haDir);
+    if (options.seed !== undefined && command.getOptionValueSource('seeds') === 'cli')
+      warn(invocation, '--seeds has no effect with --seed');
     const watched = terminal.interactive && !invocation.json;
     const peer = argument === undefined ? await peerCopy(directoriesOf(session, options).runDir) : undefined;
     const answer = await services.prove(directory, {

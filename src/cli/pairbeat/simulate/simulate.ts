@@ -1,4 +1,5 @@
 /** `pairbeat simulate`: what the policy would do about a CIB, why, and how the cluster would look afterwards. */
+
 import type { Command } from 'commander';
 import { operationKeyOf, orderCyclesIn } from '../../../admin/preview/cycles.ts';
 import { prepareSimulation, type SimulationRequest } from '../../../admin/preview/prepare-simulation.ts';
@@ -6,7 +7,7 @@ import { dueTo } from '../../../core/scheduler/explain/due-to.ts';
 import { explain } from '../../../core/scheduler/explain/explain.ts';
 import { clusterWarnings } from '../../../core/scheduler/explain/warnings.ts';
 import type { Decision } from '../../../core/scheduler/model.ts';
-import { fail, succeed } from '../../common/report.ts';
+import { fail, succeed, warn } from '../../common/report.ts';
 import type { CommonOptions, Session } from '../session.ts';
 import { contributionsOf } from './contributions.ts';
 import { seriesNamed, seriesOf } from './series.ts';
@@ -66,6 +67,7 @@ export async function runSimulate(options: SimulateOptions, session: SimulateSes
       code: 'usage',
       fields: { reason: `--as-pacemaker takes 2.1 or 3, not '${options.asPacemaker}'.` },
     });
+  if (asPacemaker !== undefined) warn(invocation, '--as-pacemaker has no effect on the decisions');
   const request = requestOf(options.cib ?? 'the cluster', options);
   const { environment } = session.terminal;
   const prepared = await prepareSimulation(options.cib === undefined ? { ...request, cluster: environment } : request);
@@ -76,8 +78,9 @@ export async function runSimulate(options: SimulateOptions, session: SimulateSes
   }
   const { original, simulation } = prepared.value;
   const { decision, report: answer, applied: played } = simulation;
-  const [subject, node] = options.why?.split('@') ?? [];
+  const [subject, typedNode] = options.why?.split(/@(.*)/s) ?? [];
   const nodes = decision.cluster.nodes.map(({ name }) => name);
+  const node = nodes.find((name) => name.toLowerCase() === typedNode?.toLowerCase()) ?? typedNode;
   if (node !== undefined && !nodes.includes(node))
     return fail(invocation, { code: 'simulate-no-such-node', fields: { node, known: nodes.join(' ') } });
   const why = subject === undefined ? undefined : explain(decision, subject, node);

@@ -2,6 +2,7 @@
  * `pairbeat completion`: a script for bash, zsh or fish that completes the words of all commands of the product, and the
  * names of nodes, groups and links of the running pair, which it asks this command for (`--names`).
  */
+
 import { Argument, type Command, Option } from 'commander';
 import { liveCib } from '../../../client/cluster-cib.ts';
 import { ask } from '../../../client/connection.ts';
@@ -9,7 +10,7 @@ import { failure } from '../../../core/base/result.ts';
 import type { ResourceDefinition } from '../../../core/cib/model.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
-import { fail, succeed } from '../../common/report.ts';
+import { fail, succeed, warn } from '../../common/report.ts';
 import { bashCompletion } from '../../completion/bash.ts';
 import { completedCommands, type NameKind, nameKinds } from '../../completion/commands.ts';
 import { fishCompletion } from '../../completion/fish.ts';
@@ -33,6 +34,7 @@ export function addCompletion(program: Command, session: Session): void {
       const script = shells[shell](completedCommands(program));
       return session.finish(succeed(invocation, { script }, () => script));
     }
+    if (command.args.length > 0) warn(invocation, `'${shell}' has no effect with --names`);
     const names = await namesOf(directoriesOf(session, options).runDir, options.names);
     if (!names.ok) return session.finish(fail(invocation, names.problem));
     const text = (): string => names.value.map((name) => `${name}\n`).join('');

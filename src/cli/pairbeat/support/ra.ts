@@ -1,4 +1,5 @@
 /** `pairbeat ra`: resource agents for people: which there are, what they can be told, whether they work, and a new one. */
+
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
@@ -8,7 +9,7 @@ import { agentTemplate, isAgentName, testTemplate } from '../../../core/agent-ki
 import type { Problem } from '../../../core/base/result.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { fail, type Invocation, succeed } from '../../common/report.ts';
+import { fail, type Invocation, succeed, warn } from '../../common/report.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { paint, table, wrap } from '../../common/text.ts';
 import type { Session } from '../session.ts';
@@ -47,6 +48,9 @@ async function run(
 ): Promise<number> {
   const usageError = (reason: string): number => fail(invocation, { code: 'usage', fields: { reason } });
   const { agents } = session.services;
+  if (['list', 'info', 'new'].includes(action) && words.length > 0)
+    return usageError(`Unexpected argument '${words[0]}'.`);
+  if (action !== 'new' && options.dir !== '.') warn(invocation, '--dir has an effect only with new');
   if (action === 'list') {
     const names = (await agents.list()).filter((name) => name.includes(agent ?? ''));
     return succeed(invocation, { agents: names }, () => names.map((name) => `${name}\n`).join(''));

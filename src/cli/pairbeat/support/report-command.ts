@@ -1,9 +1,11 @@
 /** `pairbeat report`: one archive for a ticket, of both nodes where ssh gets to the other one. */
+
 import { spawnSync } from 'node:child_process';
 import { existsSync, writeFileSync } from 'node:fs';
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
-import { fail, succeed } from '../../common/report.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { fail, succeed, warn } from '../../common/report.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
 interface ReportOptions extends CommonOptions {
@@ -23,7 +25,7 @@ export function addReport(program: Command, session: Session): void {
     const invocation = invocationOf(session, 'report', options);
     const hours = Number(options.hours);
     const file = options.output ?? 'pairbeat-report.tar.gz';
-    if (!(hours > 0)) {
+    if (!(hours > 0 && Number.isFinite(hours))) {
       const reason = `--hours takes a number, not '${options.hours}'.`;
       return session.finish(fail(invocation, { code: 'usage', fields: { reason } }));
     }
@@ -46,14 +48,22 @@ export function addReport(program: Command, session: Session): void {
     });
     if (!report.ok) return session.finish(fail(invocation, report.problem));
     const { bytes, files } = report.value;
+    // Without the peer's part the archive is still written, but it is not what was asked for.
+    const code = theirs?.reason === undefined ? exitCodes.ok : exitCodes.error;
+    if (theirs?.reason !== undefined) warn(invocation, `the archive lacks the peer's report: ${theirs.reason}`);
     if (file === '-') {
+      if (invocation.json) warn(invocation, '--json has no effect with --output -');
       process.stdout.write(bytes);
-      return session.finish(0);
+      return session.finish(code);
     }
-    writeFileSync(file, bytes, { flag: 'wx', mode: 0o600 });
-    const missing = theirs?.reason === undefined ? '' : `The other node's part is missing: ${theirs.reason}\n`;
-    const text = () => `${file} written: ${files.join(', ')}.\n${missing}Look into it before you send it.\n`;
-    session.finish(succeed(invocation, { file, files, bytes: bytes.length }, text));
+    try {
+      writeFileSync(file, bytes, { flag: 'wx', mode: 0o600 });
+    } catch (error) {
+      const fields = { path: file, error: (error as NodeJS.ErrnoException).code ?? String(error) };
+      return session.finish(fail(invocation, { code: 'file-not-writable', fields }));
+    }
+    const text = () => `${file} written: ${files.join(', ')}.\nReview the archive before you send it.\n`;
+    session.finish(succeed(invocation, { file, files, bytes: bytes.length }, text, code));
   });
 }
 
