@@ -1,7 +1,7 @@
 /**
- * `npm run deb`: the Debian package, for machines like this one. What `npm pack` packs is laid out as Debian has it, in a
- * folder of its own; Debian's tools make the package of that. `npm run deb -- pairbeat-0.1.0.tgz` takes a packed file that is
- * there already.
+ * Builds the Debian package for this architecture (`npm run deb`). It arranges the output of `npm pack` in Debian's
+ * layout in a temporary folder, and runs Debian's tools on it. `npm run deb -- pairbeat-0.1.0.tgz` uses an existing
+ * packed file.
  */
 import { spawnSync } from 'node:child_process';
 import {
@@ -30,7 +30,7 @@ interface Manifest {
 const root = join(import.meta.dirname, '..');
 requireTools();
 const work = mkdtempSync(join(tmpdir(), 'pairbeat-deb-'));
-/** What dpkg-buildpackage makes lies beside its source. */
+/** dpkg-buildpackage writes its results next to the source folder. */
 const source = join(work, 'source');
 const tree = join(source, 'tree');
 const product = join(tree, productFolder);
@@ -52,7 +52,7 @@ try {
 function requireTools(): void {
   const missing = ['dpkg-buildpackage', 'dh'].some((name) => spawnSync(name, ['--version']).error !== undefined);
   if (!missing) return;
-  console.error('npm run deb: the tools of Debian are missing. As root: apt-get install dpkg-dev debhelper');
+  console.error("npm run deb: Debian's packaging tools are missing. As root: apt-get install dpkg-dev debhelper");
   process.exit(1);
 }
 
@@ -75,7 +75,7 @@ function unpack(archive: string): void {
   run('tar', ['-xzf', resolve(root, archive), '-C', product, '--strip-components=1', '--no-same-owner']);
 }
 
-/** Pages and examples where Debian's users look for them; messages of the programs find them through links. */
+/** Moves the manual and the examples to Debian's usual places, and links them from the paths that messages name. */
 function arrangeProduct(): void {
   mkdirSync(documentation, { recursive: true });
   // The layout is that of the repository, so that the links between the pages work.
@@ -99,14 +99,14 @@ function addPrograms({ bin }: Manifest): void {
     const folders = foldersOf[name];
     if (folders === undefined) throw new Error(`packaging/layout.ts does not say where ${name} goes`);
     const program = join(product, path);
-    // The Node.js that the package depends on, whatever else is in somebody's PATH.
+    // Use the Node.js that the package depends on, whatever is first in the user's PATH.
     writeFileSync(program, readFileSync(program, 'utf8').replace('#!/usr/bin/env node', '#!/usr/bin/node'));
     chmodSync(program, 0o755);
     for (const folder of folders) link(program, join(tree, folder, name));
   }
 }
 
-/** A shell looks for a file by the name of the command that it completes. */
+/** Installs the completion scripts. A shell finds a script by the name of its command. */
 function addCompletion({ bin }: Manifest): void {
   const program = join(product, bin['pairbeat']!);
   const completed = Object.keys(bin).filter((name) => foldersOf[name]?.[0] !== besideOthers);
@@ -115,7 +115,7 @@ function addCompletion({ bin }: Manifest): void {
     fish: (name: string) => `usr/share/fish/vendor_completions.d/${name}.fish`,
     zsh: () => 'usr/share/zsh/vendor-completions/_pairbeat',
   };
-  // The crm shell has a script of its own, which starts no program.
+  // The crm shell has its own script, which starts no program.
   for (const [shell, place] of [
     ['bash', places.bash('crm')],
     ['fish', places.fish('crm')],
@@ -137,7 +137,7 @@ function addCompletion({ bin }: Manifest): void {
   }
 }
 
-/** Relative, as Debian wants it within one top folder. */
+/** Creates a relative link, as Debian policy requires within one top-level folder. */
 function link(target: string, path: string): void {
   mkdirSync(dirname(path), { recursive: true });
   symlinkSync(relative(dirname(path), target), path);
@@ -166,7 +166,7 @@ function unitFor(unit: string, program: string): string {
     .replaceAll(`/usr/local/bin/${name}`, program);
 }
 
-/** A build of a later commit is a later version, so that it can be installed over the one before. */
+/** Returns the package version. A later commit gives a higher version, so that it installs as an upgrade. */
 function versionOf({ version }: Manifest): string {
   const git = (...args: string[]): string =>
     spawnSync('git', args, { cwd: root, encoding: 'utf8', env: { ...process.env, TZ: 'UTC' } }).stdout?.trim() ?? '';
@@ -178,7 +178,7 @@ function versionOf({ version }: Manifest): string {
 function build(): string {
   run('dpkg-buildpackage', ['-b', '-us', '-uc'], source);
   const name = readdirSync(work).find((file) => /^pairbeat_.*\.deb$/.test(file));
-  if (name === undefined) throw new Error('dpkg-buildpackage has made no package');
+  if (name === undefined) throw new Error('dpkg-buildpackage produced no package');
   copyFileSync(join(work, name), join(root, name));
   return name;
 }

@@ -1,13 +1,14 @@
 /**
- * Where the Debian package puts each program: where administrators type it, and every other path under which scripts,
- * drbd.conf and haresources have called it since Heartbeat 2.
+ * Lists the folders in which the Debian package installs each program: the one that administrators use, and every path
+ * that scripts, drbd.conf and haresources have used since Heartbeat 2.
  *
- * A name that another package of Debian owns as well is not put in its way: such a program is in `besideOthers` only.
+ * A program whose name another Debian package also owns is installed only in a folder of its own, so that both packages
+ * can be installed.
  */
 export const productFolder = '/usr/lib/pairbeat';
 export const besideOthers = `${productFolder}/bin`;
 
-/** Heartbeat's scripts, by release and distribution. */
+/** The folders of Heartbeat's scripts, which differed by release and distribution. */
 const shared = ['/usr/share/heartbeat', '/usr/lib/heartbeat'];
 const libraries = ['/usr/lib/heartbeat', '/usr/libexec/heartbeat'];
 
@@ -28,7 +29,7 @@ export const foldersOf: Readonly<Record<string, readonly string[]>> = {
   'drbd-peer-outdater': ['/usr/sbin', ...libraries],
   // cluster-glue, which resource-agents needs, has /usr/sbin/ha_logger.
   ha_logger: [besideOthers, '/usr/lib/heartbeat'],
-  // crmsh, pacemaker-cli-utils
+  // The packages crmsh and pacemaker-cli-utils own the following names.
   crm: [besideOthers],
   crm_simulate: [besideOthers],
   attrd_updater: [besideOthers],

@@ -1,16 +1,19 @@
 /**
- * Brings a fresh clone to the point where its programs run, with nothing but Node.js and npm: dependencies, build, and
- * the few system packages of the lab. Plain JavaScript on purpose: nothing is built or installed when it starts.
+ * Prepares a fresh clone with only Node.js and npm: installs the dependencies, builds, and installs the system packages
+ * of the lab. It is plain JavaScript because it runs before anything is built.
  *
- *   node scripts/bootstrap.mjs              dependencies and build
- *   node scripts/bootstrap.mjs --dependencies   dependencies alone
- *   node scripts/bootstrap.mjs FILE [...]   the same with system packages, then `node FILE ...`
- *   node scripts/bootstrap.mjs --with-heartbeat3 FILE [...]   also with the Debian package of the real Heartbeat 3.0.6
- *   node scripts/bootstrap.mjs --with-crm-simulate FILE [...]   also with the simulator of Pacemaker's scheduler
- *   node scripts/bootstrap.mjs --with-pacemaker FILE [...]   also with the real Pacemaker and Corosync
- *   node scripts/bootstrap.mjs --with-agents FILE [...]   also with the resource agents of the distribution
- *   node scripts/bootstrap.mjs --with-ipmi FILE [...]   also with a simulator of management boards and what drives them
- *   node scripts/bootstrap.mjs --with-hosts FILE [...]   also with the tools that build the test hosts' image and the package
+ *     node scripts/bootstrap.mjs                  dependencies and build
+ *     node scripts/bootstrap.mjs --dependencies   dependencies only
+ *     node scripts/bootstrap.mjs FILE [...]       the same with system packages, then `node FILE ...`
+ *
+ * These options before FILE add further packages:
+ *
+ *     --with-heartbeat3     the Debian package of Heartbeat 3.0.6
+ *     --with-crm-simulate   Pacemaker's crm_simulate
+ *     --with-pacemaker      Pacemaker and Corosync
+ *     --with-agents         the distribution's resource agents
+ *     --with-ipmi           a BMC simulator and its fence agents
+ *     --with-hosts          the tools that build the test hosts' image and the package
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, lstatSync, readSync, statSync } from 'node:fs';
@@ -20,7 +23,7 @@ import { withHeartbeat3 } from './lend-heartbeat3.mjs';
 
 export const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** Commands of the tests, the lab (test/lab/enter.ts) and the demo, with the Debian packages that bring them. */
+/** The commands that the tests, the lab (test/lab/enter.ts) and the demo need, with their Debian packages. */
 const systemCommands = [
   ['ip', 'iproute2'],
   ['nft', 'nftables'],
@@ -33,7 +36,7 @@ const systemCommands = [
   ['ping', 'iputils-ping'],
 ];
 
-/** A simulator of management boards, and the fence agents and scripts that drive real ones. */
+/** A BMC simulator, and the fence agents and scripts for real BMCs. */
 const ipmiCommands = [
   ['ipmi_sim', 'openipmi'],
   ['ipmitool', 'ipmitool'],
@@ -41,22 +44,22 @@ const ipmiCommands = [
   ['stonith', 'cluster-glue'],
 ];
 
-/** Pacemaker's simulator, to measure and compare decisions with. It starts nothing and brings no cluster. */
+/** Pacemaker's crm_simulate, for comparing decisions and speed. Its package starts no cluster. */
 const crmSimulateCommands = [['crm_simulate', 'pacemaker-cli-utils']];
 
-/** The real Pacemaker, to see that it runs what a pair gives out. */
+/** Pacemaker itself, to check that it runs the CIBs that Pairbeat exports. */
 const pacemakerCommands = [
   ['corosync', 'corosync'],
   ['pacemakerd', 'pacemaker'],
 ];
 
-/** Resource agents that others wrote. */
+/** The distribution's resource agents. */
 export const stockAgents = [
   ['/usr/lib/ocf/resource.d/heartbeat/Dummy', 'resource-agents'],
   ['/usr/lib/ocf/resource.d/pacemaker/Dummy', 'pacemaker-resource-agents'],
 ];
 
-/** Other cluster managers that a benchmark measures beside ours with `--peers`. */
+/** Other cluster managers that a benchmark measures with `--peers`. */
 const peerCommands = [['keepalived', 'keepalived']];
 
 /** Tools that build the image of the test hosts (test/hosts) and the Debian package that is installed on them. */
@@ -74,16 +77,16 @@ const packageOptions = new Map([
   ['--with-crm-simulate', crmSimulateCommands],
 ]);
 
-/** `npm ci` when there are no dependencies yet or the lock file is newer than they are. */
+/** Runs `npm ci` if the dependencies are missing or older than the lock file. */
 export function ensureDependencies() {
   const modules = join(root, 'node_modules');
-  // A link to another checkout's: `npm ci` would empty that one.
+  // If this is a link to another checkout's modules, `npm ci` would empty that directory.
   if (lstatSync(modules, { throwIfNoEntry: false })?.isSymbolicLink()) return;
   const installed = join(modules, '.package-lock.json');
   const lock = join(root, 'package-lock.json');
   if (existsSync(installed) && statSync(installed).mtimeMs >= statSync(lock).mtimeMs) return;
   say('installing the dependencies (npm ci)');
-  // The build follows as a step of its own; no dependency needs its install script.
+  // The build is a separate step, and no dependency needs its install script.
   run('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund']);
 }
 
@@ -92,8 +95,8 @@ export function ensureBuild() {
 }
 
 /**
- * Installs what is missing where that is possible and wanted, otherwise says what is missing. Never fails: the lab will say
- * why. Somebody at a terminal is asked; a machine of CI is there for it.
+ * Installs missing system packages, or prints what is missing. It asks first on a terminal, but not in CI. It never
+ * fails, because the tests that need a command report its absence.
  */
 export function ensureSystemPackages(more = []) {
   const missing = [...systemCommands, ...more].filter(([command]) => !isCommand(command));
@@ -107,7 +110,7 @@ export function ensureSystemPackages(more = []) {
   }
   const install = `apt-get install ${packages.join(' ')}`;
   if (!mayInstall(`missing commands: ${commands}. Run "${install}" now?`)) {
-    say(`missing commands: ${commands}. To have them: ${install}`);
+    say(`missing commands: ${commands}. To install them: ${install}`);
     return;
   }
   say(`missing commands: ${commands}. Installing the Debian packages ${packages.join(', ')}`);
@@ -115,7 +118,8 @@ export function ensureSystemPackages(more = []) {
   const quiet = { stdio: ['ignore', 'ignore', 'inherit'], env };
   spawnSync('apt-get', ['update', '-qq'], quiet);
   const result = spawnSync('apt-get', ['install', '-y', '-qq', '--no-install-recommends', ...packages], quiet);
-  if (result.status !== 0) say('the installation failed; what needs these commands will be skipped and say so');
+  if (result.status !== 0)
+    say('the installation failed; the tests that need these commands will be reported as skipped');
 }
 
 function mayInstall(question) {
@@ -130,7 +134,7 @@ export function say(text) {
   process.stderr.write(`pairbeat: ${text}\n`);
 }
 
-/** Runs a command to its end in the project's directory; a failure ends this program with the same exit code. */
+/** Runs a command in the project's directory. If it fails, this program exits with the same code. */
 function run(command, args) {
   const result = spawnSync(command, args, { cwd: root, stdio: ['ignore', 2, 2] });
   if (result.status === 0) return;
@@ -138,7 +142,7 @@ function run(command, args) {
   process.exit(result.status ?? 1);
 }
 
-/** Or a file, by its whole path. */
+/** Returns whether `name` is a command in the PATH, or the full path of an existing file. */
 function isCommand(name) {
   if (name.startsWith('/')) return existsSync(name);
   const path = `${process.env.PATH ?? ''}${delimiter}/usr/sbin${delimiter}/sbin`;
@@ -147,7 +151,7 @@ function isCommand(name) {
 
 function runProgram(file, args) {
   const child = spawn(process.execPath, [join(root, file), ...args], { stdio: 'inherit' });
-  // The terminal sends Ctrl-C to the child as well; it tidies up and its exit code is the answer.
+  // The terminal also sends Ctrl-C to the child, which cleans up and determines the exit code.
   process.on('SIGINT', () => {});
   process.on('SIGTERM', () => child.kill('SIGTERM'));
   child.on('exit', (code, signal) => process.exit(code ?? (signal === 'SIGINT' ? 130 : 1)));

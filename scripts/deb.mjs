@@ -1,4 +1,4 @@
-/** `npm run deb`, also on a fresh clone: dependencies first, then packaging/deb.ts. */
+/** The entry point of `npm run deb`. It installs the dependencies if necessary, and then runs packaging/deb.ts. */
 import { ensureDependencies } from './bootstrap.mjs';
 
 ensureDependencies();

@@ -1,7 +1,9 @@
 /**
- * The real Heartbeat 3.0.6 for tests, without installing it: its Debian package would start it at once, with the files that
- * this machine has, and again at every boot. Its packages are unpacked beside the tree, and this program starts itself again
- * in a mount namespace of its own where they lie over /usr, /etc and /var/lib. With the last process all of it is gone.
+ * Makes Heartbeat 3.0.6 available to tests without installing it, because its Debian package would start it at once and
+ * at every boot.
+ *
+ * The packages are unpacked next to the project. The program then restarts itself in a private mount namespace, where
+ * they are overlaid on /usr, /etc and /var/lib. The overlay disappears with the last process.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -13,13 +15,18 @@ const unpacked = join(folder, 'root');
 const marker = 'PAIRBEAT_HEARTBEAT3';
 const daemon = 'usr/libexec/heartbeat/heartbeat';
 
-/** Does not return where it could start this program again; returns where Heartbeat is there already, or cannot be had. */
+/**
+ * Restarts this program with the overlay and does not return. It returns only if Heartbeat is already present or cannot
+ * be fetched.
+ */
 export function withHeartbeat3() {
   if (existsSync(`/${daemon}`) || process.env[marker] !== undefined) return;
   const can = process.getuid?.() === 0 && existsSync('/etc/debian_version');
-  const reason = can ? unpack() : 'that takes root on Debian or Ubuntu';
+  const reason = can ? unpack() : 'that needs root on Debian or Ubuntu';
   if (reason !== undefined) {
-    process.stderr.write(`pairbeat: no real Heartbeat here (${reason}); what needs it will be skipped and say so\n`);
+    process.stderr.write(
+      `pairbeat: Heartbeat 3 is not available (${reason}); the tests that need it will be reported as skipped\n`,
+    );
     return;
   }
   const again = ['--mount', '--', 'sh', '-c', overlays, 'sh', process.execPath, ...process.argv.slice(1)];
@@ -30,7 +37,7 @@ export function withHeartbeat3() {
   process.exit(status ?? (signal === 'SIGINT' ? 130 : 1));
 }
 
-/** Only what is written lies in memory, and vanishes with it. */
+/** Mounts the overlays. Written files are kept in memory and disappear with the namespace. */
 const overlays = `set -e
 mount --make-rprivate /
 mount -t tmpfs heartbeat3 /mnt
@@ -43,7 +50,7 @@ done
 if [ -d "$${marker}/lib" ]; then cp -a "$${marker}/lib/." /usr/lib/; fi
 exec "$@"`;
 
-/** Undefined, or why there is nothing to unpack. */
+/** Fetches and unpacks the packages. Returns the reason if that fails. */
 function unpack() {
   if (existsSync(join(unpacked, daemon)) && existsSync(join(unpacked, 'etc/passwd'))) return undefined;
   rmSync(folder, { recursive: true, force: true });
@@ -70,7 +77,7 @@ function unpack() {
   return undefined;
 }
 
-/** The package makes them when it is installed. */
+/** Adds a user or group that the package would create at installation. */
 function addUser(file, name, line) {
   const lines = readFileSync(`/${file}`, 'utf8');
   writeFileSync(join(unpacked, file), lines.includes(`\n${name}:`) ? lines : `${lines.trimEnd()}\n${line}\n`);

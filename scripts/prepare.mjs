@@ -1,9 +1,9 @@
 /**
- * Runs before a package is made, and after an installation from git. npm installs the development tools elsewhere when somebody
- * types `npm install -g` with a git address: then they are fetched here, as on any fresh clone.
+ * npm's `prepare` step, which runs before a package is made and after an installation from git. With `npm install -g`
+ * and a git address, npm puts the development tools elsewhere, so they are installed here again.
  *
- * For a package the build is made from nothing, so that outputs of sources that were renamed or removed since are not in it: tsc
- * never deletes, and its record of what is up to date has to go with the outputs.
+ * A package gets a clean build. tsc never deletes outputs, so those of renamed or removed sources would otherwise be
+ * packed.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, lstatSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
@@ -12,7 +12,7 @@ import { ensureBuild, ensureDependencies, root } from './bootstrap.mjs';
 
 releaseGlobalLink();
 const packs = ['pack', 'publish'].includes(process.env.npm_command ?? '');
-// What was asked of the npm that runs this is not meant for those that it runs.
+// The options of the calling npm must not reach the npm commands that this script runs.
 const ofThatNpm = /^npm_config_(?:global|location|prefix|omit|include|production|pack_destination|json|dry_run)$/i;
 for (const name of Object.keys(process.env)) if (ofThatNpm.test(name)) delete process.env[name];
 if (!existsSync(join(root, 'node_modules', 'typescript'))) ensureDependencies();
@@ -23,8 +23,8 @@ ensureBuild();
 if (packs) addOtherMachines();
 
 /**
- * `npm install -g` with a git address prepares its clone by an installation that, for the same `-g`, links the clone into the
- * place of the package; the package itself would then be unpacked through that link, into a clone that npm deletes.
+ * Removes a link that `npm install -g` with a git address leaves from the package's place to its temporary clone. npm
+ * would otherwise unpack the package through that link, into a clone that it then deletes.
  */
 function releaseGlobalLink() {
   const {
@@ -39,7 +39,10 @@ function releaseGlobalLink() {
   mkdirSync(link);
 }
 
-/** The build has the native part for this kind of machine only; a package serves all that Debian and Node.js are made for. */
+/**
+ * Adds the native library for the other architectures that Debian and Node.js support. The build has it only for this
+ * machine.
+ */
 function addOtherMachines() {
   const { version, optionalDependencies } = JSON.parse(
     readFileSync(join(root, 'node_modules', 'koffi', 'package.json'), 'utf8'),

@@ -1,9 +1,9 @@
 /**
- * `npm test`: everything that decides whether a change is good, on a fresh clone, with nothing but Node.js and npm.
- * Of simulator and lab it runs the short form, so that it ends within minutes; with LAB=required, as in `.ci/run`, all of both,
- * and a short bad week.
- * Each part prints what it does; the last line adds up what the runners themselves counted. A part that ends without
- * a count, or with an error that no test explains, counts as one failure: silence is never success.
+ * The entry point of `npm test`, which works on a fresh clone with only Node.js and npm.
+ *
+ * By default it runs the short forms of the simulator and the lab. With LAB=required, as in `.ci/run`, it runs both in
+ * full, and a short run of `test:week`. The last line adds up the counts of all parts. A part that prints no count, or
+ * fails without a failed test, counts as one failure.
  */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -23,7 +23,7 @@ const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-test-'));
 process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
 
 ensureDependencies();
-// With LAB=required nothing may be left out, not even what wants the real Heartbeat.
+// With LAB=required no test may be skipped, including those that need Heartbeat 3.
 const isWhole = process.env.LAB === 'required';
 ensureSystemPackages(isWhole ? [...hostsCommands, ...stockAgents] : []);
 if (isWhole) withHeartbeat3();
@@ -71,7 +71,7 @@ function countVitest(file) {
   } catch {
     return { passed: 0, failed: 0, skipped: 0 };
   }
-  // A file that cannot even be loaded has no tests to count, and is a failure all the same.
+  // A file that cannot be loaded has no tests to count, but is still a failure.
   const broken = report.testResults.filter((one) => one.status === 'failed' && one.assertionResults.length === 0);
   return {
     passed: report.numPassedTests,
@@ -80,7 +80,10 @@ function countVitest(file) {
   };
 }
 
-/** The lab mostly waits. What it prints comes after the simulator's. */
+/**
+ * Runs the simulator and the lab at the same time, because the lab mostly waits. The lab's output is printed
+ * afterwards.
+ */
 async function simulatorAndLab() {
   const lab = countingScript('test:lab', ['--short'], () => undefined);
   const count = await countingScript('sim', ['--seeds', '200']);
@@ -94,7 +97,7 @@ function add(sum, count) {
   return sum;
 }
 
-/** A part with a runner of our own: its last line with a count is the result. */
+/** Runs an npm script with its own test runner. The last line with a count is its result. */
 async function countingScript(script, args = [], show = (text) => process.stdout.write(text)) {
   const { scripts } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   if (scripts[script] === undefined) {
@@ -107,7 +110,7 @@ async function countingScript(script, args = [], show = (text) => process.stdout
   return { ...explained(code, { passed, failed, skipped }), output };
 }
 
-/** An exit code that says failure, or no test at all, must show in the count. */
+/** Returns the count, with one failure added if the exit code or an empty run shows a failure that the count lacks. */
 function explained(code, count) {
   const silent = code !== 0 || count.passed + count.failed + count.skipped === 0;
   return silent && count.failed === 0 ? { ...count, failed: 1 } : count;

@@ -1,4 +1,7 @@
-/** `warm-bundle.mjs NAME RUNS`: runs a bundle with each list of arguments, and writes beside it what V8 compiled meanwhile. */
+/**
+ * Creates the V8 code cache of a bundle. `warm-bundle.mjs NAME RUNS` runs the bundle with each list of arguments, and
+ * writes the compiled code next to it.
+ */
 import { rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { compiledBundle } from '../dist/bin/cached-bundle.js';

@@ -1,4 +1,6 @@
-/** Compares a text with the file that holds what it should be; `UPDATE_GOLDEN=1` writes the file anew for review. */
+/**
+ * Compares a text with its golden file. `UPDATE_GOLDEN=1` rewrites the file, whose difference must then be reviewed.
+ */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect } from 'vitest';

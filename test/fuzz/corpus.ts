@@ -1,4 +1,4 @@
-/** What is mutated: every recorded packet of real nodes, and packets of our own in every form that there is. */
+/** The fuzzer's corpus: all recorded packets of real nodes, and Pairbeat's own packets in every format. */
 import { readFileSync } from 'node:fs';
 import type { Authentication } from '../../src/core/config/configuration.ts';
 import { encodePacket, type PacketFormat } from '../../src/core/transport/auth/packet.ts';
@@ -9,7 +9,7 @@ import { nodeZlib } from '../../src/io/system/zlib.ts';
 import { messageIn } from '../core/transport/harness.ts';
 import { hashes, keys, readCaptures } from '../core/transport/support.ts';
 
-/** Packets that one receiver can verify. */
+/** A set of packets that one receiver can verify. */
 export interface Family {
   readonly name: string;
   readonly authentication: Authentication;

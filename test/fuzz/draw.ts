@@ -1,4 +1,4 @@
-/** Draws from the seeded generator of the core: the same seed, the same packets. */
+/** The fuzzer's random numbers, from the core's seeded generator. The same seed gives the same packets. */
 import { createRandom, nextUint32, type RandomState } from '../../src/core/base/random.ts';
 
 export class Draw {
@@ -8,7 +8,7 @@ export class Draw {
     this.#state = createRandom(seed);
   }
 
-  /** 0 to `limit` - 1. */
+  /** Returns an integer from 0 to `limit` - 1. */
   below(limit: number): number {
     return nextUint32(this.#state) % limit;
   }

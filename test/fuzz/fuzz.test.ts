@@ -1,14 +1,14 @@
-/** A share of what `npm run fuzz` does, the same packets in every run. */
+/** Runs a short, fixed part of `npm run fuzz`. */
 import { expect, it } from 'vitest';
 import { fuzz } from './fuzz.ts';
 
-/** Rounds that once found something, by their seed. */
+/** The seeds of rounds that once found a bug. */
 const found: readonly number[] = [];
 
-it('60,000 packets that should not be do no harm', { timeout: 300_000 }, () => {
+it('60,000 malformed packets do no harm', { timeout: 300_000 }, () => {
   const report = fuzz(60_000, 1);
   expect(report.wrong).toBeUndefined();
-  // Otherwise the test has tested nothing.
+  // Enough packets must pass authentication, or the parsers behind it were not tested.
   expect(report.believed).toBeGreaterThan(1500);
   expect(report.strangers - report.stillValid).toBeGreaterThan(40_000);
 });

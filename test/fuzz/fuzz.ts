@@ -1,4 +1,7 @@
-/** A run: most packets from strangers, a fifth from holders of the key. The first thing that is wrong ends it. */
+/**
+ * Runs the packet fuzzer. Four fifths of the packets are unsigned, and the others have a valid signature. The run ends
+ * at the first failure.
+ */
 import { readCorpus } from './corpus.ts';
 import { Draw } from './draw.ts';
 import { createVictim, inspectVictim, sendKeyholder, type Victim } from './keyholders.ts';
@@ -8,9 +11,9 @@ export interface FuzzReport {
   readonly packets: number;
   readonly strangers: number;
   readonly keyholders: number;
-  /** Mutated, and what is signed was not touched: not sent. */
+  /** The mutated packets whose signed part was unchanged. They are not sent. */
   readonly stillValid: number;
-  /** Of the keyholders' packets: acted on as messages of the peer. */
+  /** The signed packets that were accepted as messages of the peer. */
   readonly believed: number;
   readonly wrong?: string;
 }
@@ -18,7 +21,10 @@ export interface FuzzReport {
 const roundPackets = 2000;
 const keyholdersOf = 5;
 
-/** Every round of 2,000 packets has its own seed, `seed` + number of the round, and can be repeated alone. */
+/**
+ * Runs the fuzzer. Each round of 2,000 packets has its own seed (`seed` plus the round's number), so it can be repeated
+ * alone.
+ */
 export function fuzz(packets: number, seed: number, progress: (done: number) => void = () => {}): FuzzReport {
   const { families, messages } = readCorpus();
   const targets = families.map(targetOf);

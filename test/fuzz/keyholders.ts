@@ -1,6 +1,6 @@
 /**
- * Messages under a valid signature, from a peer that has gone wrong, against a whole node (transport and node machine):
- * nothing may be thrown, no loop may run away, everything that is remembered must stay bounded.
+ * Fuzzes a whole node (transport and node state machine) with validly signed messages from a faulty peer. The node must
+ * not throw, loop or grow without bound.
  */
 import { type Engine, type EngineEffect, engineDeadline, stepEngine, stepTimers } from '../../src/core/engine.ts';
 import { computeMac, isSigningKey } from '../../src/core/transport/auth/mac.ts';
@@ -95,7 +95,7 @@ function lineOf(link: string): string {
   return `${kind} ${device} ${address}\n`;
 }
 
-/** Time passes a little, and one packet arrives. Answers what is wrong, if anything. */
+/** Advances time a little and delivers one packet. Returns a description of any failure. */
 export function sendKeyholder(victim: Victim, draw: Draw, templates: readonly Message[]): string | undefined {
   const { engine } = victim;
   victim.nowUs += draw.below(draw.oneIn(50) ? 2_500_000 : 60_000);
@@ -134,7 +134,7 @@ function packetOf(victim: Victim, draw: Draw, templates: readonly Message[]): Ui
   return sealed.ok ? sealed.value : undefined;
 }
 
-/** What the peer could have said: a recorded message, or one put together, with a sender that is believed. */
+/** Builds a message that the peer could have sent, from a recording or from parts, with an accepted sender. */
 function plausible(victim: Victim, draw: Draw, templates: readonly Message[]): Message {
   const type = draw.pick(types);
   const stamped = new Set(['src', 'srcuuid', 'seq', 'hg', 'ts', 'ld', 'ttl', 'destuuid']);
@@ -148,7 +148,7 @@ function plausible(victim: Victim, draw: Draw, templates: readonly Message[]): M
   if (draw.oneIn(400)) [victim.peerGeneration, victim.sequence] = [victim.peerGeneration + 1, 0];
   if (!draw.oneIn(8)) victim.sequence += draw.oneIn(10) ? draw.below(30) : 1;
   const { transport } = victim.engine;
-  // Whatever incarnation a changed packet has made it believe in: that one goes on.
+  // Continue with the incarnation that the node currently accepts, even if a mutated packet changed it.
   const { uuid, generation: known } = transport.peer!;
   victim.peerGeneration = Math.max(victim.peerGeneration, known);
   const ours: Field[] = victim.heartbeat
@@ -209,7 +209,7 @@ function disturb(message: Message, draw: Draw): Message {
   return { fields };
 }
 
-/** Disk, sockets and agents answer at once; agents fail now and then. */
+/** Carries out effects. Disk, sockets and agents answer at once, and agents sometimes fail. */
 function carryOut(victim: Victim, draw: Draw, first: readonly EngineEffect[]): void {
   const { engine } = victim;
   const waiting = [...first];
@@ -241,7 +241,7 @@ function carryOut(victim: Victim, draw: Draw, first: readonly EngineEffect[]): v
 
 const largestState = 3_000_000;
 
-/** After many. */
+/** Checks the node's bounds after many packets. */
 export function inspectVictim({ engine }: Victim): string | undefined {
   const { transport, node } = engine;
   const { peer, accounts, history } = transport;

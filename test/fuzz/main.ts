@@ -1,4 +1,7 @@
-/** `npm run fuzz -- [--packets N] [--seed S]`: ends with status 1 and the seed of the round when something is wrong. */
+/**
+ * The entry point of `npm run fuzz -- [--packets N] [--seed S]`. On a failure it prints the seed of the round and exits
+ * with 1.
+ */
 import { parseArgs } from 'node:util';
 import { fuzz } from './fuzz.ts';
 
@@ -13,7 +16,7 @@ const megabytes = (): number => {
 let before = 0;
 const beganMs = performance.now();
 const report = fuzz(Number(values.packets), Number(values.seed), (done) => {
-  // After the first rounds: what is loaded and compiled once is no leak.
+  // Measure memory after the first rounds, so that one-time loading does not count as a leak.
   if (before === 0 && done >= 20_000) before = megabytes();
 });
 const seconds = (performance.now() - beganMs) / 1000;

@@ -1,7 +1,7 @@
-/** Packets as they should not be: bytes changed, lost, doubled, moved, and parts of two packets joined. */
+/** Mutates packets for the fuzzer: it changes, deletes, duplicates and moves bytes, and joins parts of two packets. */
 import type { Draw } from './draw.ts';
 
-/** What parsers look at: marks, lengths, separators, ends. */
+/** Byte sequences that are significant to the parsers: markers, lengths, separators and terminators. */
 const telling = [
   '###\n',
   '%%%\n',
@@ -21,7 +21,7 @@ const telling = [
 ];
 const longest = 70_000;
 
-/** One to four changes; never the same array as `bytes`. */
+/** Returns a copy of `bytes` with one to four mutations. */
 export function mutate(bytes: Uint8Array, draw: Draw, other: () => Uint8Array): Uint8Array {
   let changed = bytes;
   for (let count = 1 + draw.below(4); count > 0; count--) changed = change(changed, draw, other);
@@ -57,7 +57,7 @@ function change(bytes: Uint8Array, draw: Draw, other: () => Uint8Array): Uint8Ar
       return joined(bytes.subarray(0, at), second.subarray(draw.below(second.length + 1)));
     }
     default: {
-      // A number grows or shrinks: lengths and counters are made of digits.
+      // Change a number, because lengths and counters are written as digits.
       const written = bytes.slice();
       const digit = written.findIndex((byte, index) => index >= at && byte >= 0x30 && byte <= 0x39);
       if (digit >= 0) written[digit] = 0x30 + draw.below(10);

@@ -1,6 +1,6 @@
 /**
- * Packets without a valid signature, against a transport that is up: nothing may be thrown, nothing but `accounts` may
- * change, nothing may be asked for but lines in the log, and every packet must be found again in exactly one counter.
+ * Fuzzes a running transport with packets that have no valid signature. It must not throw, change anything but its
+ * counters, or emit anything but log lines. Every packet must appear in exactly one counter.
  */
 
 import { openPacket } from '../../src/core/transport/auth/packet.ts';
@@ -31,7 +31,7 @@ export interface Target {
   nowUs: number;
 }
 
-/** Heard nobody yet, and will not fall asleep. */
+/** Creates a transport that has not seen its peer and will not detect a stall. */
 export function targetOf(family: Family): Target {
   const deadtimeMs = 1e12;
   const timing = {
@@ -46,7 +46,10 @@ export function targetOf(family: Family): Target {
   return { family, state, digest: digestOf(state), serial: createSerialReader(), nowUs: ms(1001) };
 }
 
-/** One packet. Answers what is wrong, if anything. `stillValid`: the change did not touch what is signed. */
+/**
+ * Delivers one packet. Returns a description of any failure, or `stillValid` if the mutation left the signed part
+ * unchanged.
+ */
 export function sendStranger(target: Target, draw: Draw): string | undefined | 'stillValid' {
   const { family, state } = target;
   const other = () => draw.pick(family.packets);
@@ -77,7 +80,7 @@ export function sendStranger(target: Target, draw: Draw): string | undefined | '
   }
 }
 
-/** After many. */
+/** Checks the transport's state after many packets. */
 export function inspect({ state, digest }: Target): string | undefined {
   if (digestOf(state) !== digest) return 'packets that do not verify changed the state';
   const { counters, logged, admission } = state.accounts;

@@ -1,11 +1,14 @@
 /**
- * A `systemctl` that knows units only as files: `<directory>/NAME.unit` with the six properties, one a line, and how a
- * job on it goes. Answers on the command line exactly as far as the product asks. For tests and the lab, where no systemd runs.
+ * A fake `systemctl` for tests and the lab, where systemd does not run. Each unit is a file `<directory>/NAME.unit`
+ * with six properties, one per line, and the behaviour of its jobs. It supports only the calls that the product makes.
  */
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** A shell script for a PATH. Every call is noted in `<directory>/calls`; `inside`: the script's own view of it. */
+/**
+ * Installs the script in `binDirectory`. It logs every call to `<directory>/calls`. `inside` is that directory as the
+ * script sees it.
+ */
 export function installFakeSystemctl(binDirectory: string, directory: string, inside = directory): void {
   mkdirSync(binDirectory, { recursive: true });
   mkdirSync(directory, { recursive: true });
@@ -13,12 +16,15 @@ export function installFakeSystemctl(binDirectory: string, directory: string, in
   chmodSync(join(binDirectory, 'systemctl'), 0o755);
 }
 
-/** `running`, `stopping` ...: what the service manager says of the whole machine. */
+/** Sets the state of the whole system, such as `running` or `stopping`. */
 export function setSystemState(directory: string, state: string): void {
   writeFileSync(join(directory, 'system'), state);
 }
 
-/** `afterStart`: the ActiveState that a start leaves; `job`: exit code of start and stop; `slow`: seconds that a job takes. */
+/**
+ * Defines a unit. `afterStart` is the ActiveState after a start, `job` the exit code of start and stop, and `slow`
+ * their duration in seconds.
+ */
 export function setUnit(
   directory: string,
   unit: string,

@@ -1,13 +1,13 @@
-/** The other end of a unix datagram socket, as systemd or syslog hold it. */
+/** The receiving end of a Unix datagram socket, which plays systemd or syslog in tests. */
 import { intBytes, libc, linux, littleEndian } from '../../src/io/system/libc.ts';
 
 export interface UnixDatagramReceiver {
-  /** The next datagram that waits, or `undefined`. */
+  /** Returns the next queued datagram, or `undefined`. */
   receive(): string | undefined;
   close(): void;
 }
 
-/** `path` beginning with `@` is an abstract socket. */
+/** Opens the socket. A `path` that begins with `@` is an abstract socket. */
 export function openUnixDatagramReceiver(path: string): UnixDatagramReceiver {
   const native = libc()!;
   const name = Buffer.from(path.startsWith('@') ? `\0${path.slice(1)}` : `${path}\0`);

@@ -1,3 +1,7 @@
+/**
+ * Tests the message catalogue: every problem code in the source has a text, the texts use only fields that exist, and
+ * the reference pages match.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, describe as group, it } from 'vitest';
@@ -17,7 +21,7 @@ function sourcesBelow(folder: string): Source[] {
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
       .filter((name) => name.endsWith('.ts'))
       .map((name) => join(folder, name))
-      // Findings of the configuration have words of their own, beside the parsers.
+      // The findings of the configuration parsers have their own texts.
       .filter((path) => !path.startsWith('src/core/config/') && !path.startsWith('src/messages'))
       .map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }))
   );
@@ -39,8 +43,8 @@ function codesIn({ text }: Source): string[] {
 }
 
 /**
- * Words with hyphens that are no problem codes: names of counters, outcomes, formats and the like. Any other such
- * literal in the core, io or the daemon is taken for a code, however it gets into a `Problem`, and needs words.
+ * Hyphenated strings that are not problem codes, such as counters, outcomes and formats. Any other such literal in the
+ * core, io or the daemon is assumed to be a code, and needs a text.
  */
 const otherHyphenatedWords = new Set(
   `
@@ -103,7 +107,7 @@ function hyphenatedIn({ text }: Source): string[] {
 }
 
 group('the catalogue', () => {
-  it('sees the sources it is meant to watch', () => {
+  it('finds the problem codes in the source', () => {
     const all = sources.flatMap(codesIn);
     expect(all).toContain('group-stop-failed');
     expect(all).toContain('device-missing');
@@ -111,7 +115,7 @@ group('the catalogue', () => {
     expect(all.length).toBeGreaterThan(100);
   });
 
-  it('has words for every code in the sources', () => {
+  it('has a text for every code in the source', () => {
     const without = sources.flatMap((source) =>
       codesIn(source)
         .filter((code) => templateOf(code) === undefined)
@@ -120,8 +124,8 @@ group('the catalogue', () => {
     expect(without).toEqual([]);
   });
 
-  it('has words for everything else in core, io and daemon that looks like a code', () => {
-    // Configuration and policy speak Pacemaker's words (no-quorum-policy, on-fail): there a code is what stands after `code:`.
+  it('has a text for every other string in the core, io and daemon that looks like a code', () => {
+    // The CIB and the scheduler use Pacemaker's hyphenated names (no-quorum-policy, on-fail), so they are exempt.
     const watched = sources.filter(({ path }) =>
       /^(src\/(core(?!\/(cib|scheduler|migration)\/)|io|daemon|client)|resource-agents)\//.test(path),
     );
@@ -133,7 +137,7 @@ group('the catalogue', () => {
     expect(without).toEqual([]);
   });
 
-  it('asks only for fields that the code that reports the problem gives', () => {
+  it('uses only fields that the reporting code supplies', () => {
     const missing = sources.flatMap(({ path, text }) =>
       [
         ...text.matchAll(/(?:\bfailure\(\s*'([a-z-]+)',|\bcode: '([a-z-]+)',\s*fields:)\s*\{([^{}.]|\.(?!\.\.))*\}/g),
@@ -165,17 +169,17 @@ group('the catalogue', () => {
     expect(broken).toEqual(['agent-not-executable', 'agent-file-unsafe']);
   });
 
-  it('is what docs/reference/problems.md says', () => {
+  it('matches docs/reference/problems.md', () => {
     expectGolden(join(root, 'docs/reference/problems.md'), problemsReference());
   });
 
-  it('gives the table of docs/reference/exit-codes.md', () => {
+  it('matches the table in docs/reference/exit-codes.md', () => {
     const page = readFileSync(join(root, 'docs/reference/exit-codes.md'), 'utf8');
     expect(page).toContain(exitCodeTable());
   });
 });
 
-/** Placeholders outside square brackets: those in brackets may be missing. */
+/** Returns the required placeholders of a code: those outside square brackets. */
 function neededBy(code: string): string[] {
   const { what = '', meaning = '', advice = '' } = templateOf(code) ?? {};
   const certain = `${what} ${meaning} ${advice}`.replace(/\[[^[\]]*\]/g, '');
@@ -188,7 +192,7 @@ function unbalanced(text: string): boolean {
 }
 
 group('a description', () => {
-  it('fills fields in, and leaves out what is not known', () => {
+  it('fills in fields, and omits optional parts whose field is missing', () => {
     const full = describe({ code: 'group-start-failed', fields: { group: 'web', reason: 'no license' } });
     expect(full.what).toBe('web could not be started: no license.');
     expect(full.advice).toContain('"pairbeat cleanup web"');
@@ -197,7 +201,7 @@ group('a description', () => {
     );
   });
 
-  it('ends a sentence once, also where somebody else ended it', () => {
+  it("does not double the full stop of a field's value", () => {
     const said = (reason: string) =>
       describe({ code: 'ra-start-fails', fields: { exitCode: 1, meaning: 'x', said: reason } }).what;
     expect([said('Refused'), said('Refused.'), said('Refused ...')].map((text) => text.slice(-4))).toEqual([
@@ -213,7 +217,7 @@ group('a description', () => {
     );
   });
 
-  it('says so where a field that it needs is missing', () => {
+  it('marks a missing required field', () => {
     expect(describe({ code: 'peer-silent', fields: {} }).what).toContain('(peer not given)');
   });
 
@@ -226,7 +230,7 @@ group('a description', () => {
     expect(describe({ code: 'constructor', fields: {} }).what).toBe('constructor.');
   });
 
-  it('lets nobody write to the terminal, and nobody fill the screen', () => {
+  it('removes control characters and truncates long fields', () => {
     const line = describeLine({
       code: 'operation-failed',
       fields: {
@@ -242,7 +246,7 @@ group('a description', () => {
     expect(line.length).toBeLessThan(600);
   });
 
-  it('does not take a field for a template', () => {
+  it("does not expand placeholders inside a field's value", () => {
     expect(describe({ code: 'no-such-group', fields: { group: '{who} [x]' } }).what).toBe(
       'There is no resource or group named {who} [x].',
     );

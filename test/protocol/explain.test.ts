@@ -1,3 +1,4 @@
+/** Tests how `pairbeat explain` finds a message by its code, a log line or keywords. */
 import { describe, expect, it } from 'vitest';
 import { catalogue, describeLine, describe as describeProblem } from '../../src/messages/catalogue.ts';
 import { explain } from '../../src/protocol/explain.ts';
@@ -5,7 +6,7 @@ import { explain } from '../../src/protocol/explain.ts';
 const problem = { code: 'group-stop-failed', fields: { group: 'IPaddr::10.0.0.1', reason: 'exit code 1' } };
 
 describe('explain', () => {
-  it('says all of a code, with the names of what is filled in', () => {
+  it('returns the whole entry of a code, with its placeholders', () => {
     expect(explain('group-stop-failed')).toEqual([
       {
         code: 'group-stop-failed',
@@ -24,7 +25,7 @@ describe('explain', () => {
     ['a file', 'Nov 20 18:06:01 node1 heartbeat: [4711]: ERROR: '],
     ['an old file', 'heartbeat[4711]: 2026/11/20_18:06:01 ERROR: '],
     ['the terminal', ''],
-  ])('adds to a line of %s what to do, with its names', (_name, prefix) => {
+  ])('finds the advice for a line from %s, with the fields filled in', (_name, prefix) => {
     const [found, ...others] = explain(`${prefix}${describeLine(problem)}`);
     expect(others).toEqual([]);
     expect(found?.code).toBe(problem.code);
@@ -40,17 +41,17 @@ describe('explain', () => {
       return describeLine({ code, fields: Object.fromEntries(fields) });
     };
     const missed = codes.filter((code) => !explain(filled(code)).some((found) => found.code === code));
-    // Some say the same with other names.
+    // Some codes have the same text.
     expect(missed.length / codes.length).toBeLessThan(0.05);
   });
 
-  it('lists what has all of some words, in any order', () => {
+  it('lists the entries that contain all keywords, in any order', () => {
     const found = explain('plug fence');
     expect(found.length).toBeGreaterThan(0);
     expect(found.map(({ code }) => code)).toEqual(explain('FENCE plug').map(({ code }) => code));
   });
 
-  it('finds nothing where there is nothing', () => {
+  it('finds nothing for unknown words or empty input', () => {
     expect(explain('flux capacitor')).toEqual([]);
     expect(explain(' ')).toEqual([]);
   });

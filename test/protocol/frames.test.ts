@@ -1,3 +1,4 @@
+/** Tests the encoding and splitting of control socket frames. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createFrameReader, encodeFrame, maximumFrameBytes } from '../../src/protocol/frames.ts';
@@ -5,7 +6,7 @@ import { createFrameReader, encodeFrame, maximumFrameBytes } from '../../src/pro
 const bytes = (text: string) => new TextEncoder().encode(text);
 
 describe('a frame reader', () => {
-  it('gives back what was sent, however the stream was cut into chunks', () => {
+  it('returns the sent frames, however the stream was split into chunks', () => {
     const objects = fc.array(fc.dictionary(fc.string(), fc.oneof(fc.string(), fc.integer(), fc.boolean())), {
       maxLength: 8,
     });
@@ -56,7 +57,7 @@ describe('a frame reader', () => {
 });
 
 describe('encodeFrame', () => {
-  it('never makes a line that the other side would refuse', () => {
+  it('never encodes a line that the receiver would refuse', () => {
     expect(encodeFrame({ text: 'x'.repeat(maximumFrameBytes) })).toMatchObject({
       problem: { code: 'frame-oversized' },
     });

@@ -1,4 +1,4 @@
-/** One judgement of a pair for monitoring, load balancers and scripts. */
+/** Tests the health verdict that monitoring, load balancers and scripts share. */
 import { expect, test } from 'vitest';
 import { healthOf } from '../../src/protocol/health.ts';
 import { healthy } from '../cli/fixtures.ts';

@@ -1,3 +1,7 @@
+/**
+ * Tests the built-in CLUSTERIP agent on a fake network: the order of rules and address, forwarding to the peer,
+ * lingering connections and repairs.
+ */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { CLUSTERIP } from '../../resource-agents/CLUSTERIP.ts';
 import type { AgentResult, NetworkAddress, NetworkLink, NetworkRoute } from '../../resource-agents/context.ts';
@@ -26,7 +30,7 @@ const route = (text: string, prefixLength: number): NetworkRoute => ({
 });
 const routes = [route('10.0.0.0', 24), route('fd00::', 64)];
 
-/** One node, its agent host reduced to what agents see of it. */
+/** One node, with only the parts of the agent host that an agent uses. */
 class Node {
   readonly network: FakeNetwork;
   readonly held = new Map<string, Readonly<Record<string, string>>>();
@@ -71,7 +75,7 @@ class Node {
     return { exitCode: 0 };
   }
 
-  /** What was left to be done later. */
+  /** Runs the pending background tasks. */
   async later(): Promise<void> {
     for (const { task } of this.last!.background.splice(0)) await task();
   }
@@ -102,14 +106,14 @@ describe('CLUSTERIP', () => {
     expect(node.rules).not.toContain('table arp pairbeat_10_0_0_100 {');
   });
 
-  it('does the work of all parts that start together once', async () => {
+  it('loads the rules once for all parts that start together', async () => {
     const parts = ['director', 'share=1', 'share=2', 'share=3', 'share=4'];
     for (const part of parts) node.held.set(part, { ip: '10.0.0.100', shares: '4', part: part.replace('share=', '') });
     for (const part of parts) expect((await node.run('start', part)).exitCode).toBe(0);
     expect(node.network.deeds.filter((deed) => deed === 'rules')).toHaveLength(1);
   });
 
-  it('finds the other node in the network of the address, and sends on what is not held here', async () => {
+  it("finds the peer on the address's network, and forwards the shares that do not run here", async () => {
     await node.run('start', 'director');
     await node.run('start', 'share=1');
     expect(node.rules).not.toContain('dup to');
@@ -122,7 +126,7 @@ describe('CLUSTERIP', () => {
     expect(node.rules).toContain('{ 0, 1, 3 } goto peer');
   });
 
-  it('sends nothing to a node that does not answer any more', async () => {
+  it('stops forwarding to a peer that no longer answers', async () => {
     await node.run('start', 'director');
     await node.later();
     expect(node.rules).toContain('dup to');
@@ -132,7 +136,7 @@ describe('CLUSTERIP', () => {
     expect(node.rules).not.toContain('dup to');
   });
 
-  it('goes on sending to a node that stood still for two questions', async () => {
+  it('keeps forwarding to a peer that missed two probes', async () => {
     await node.run('start', 'director');
     await node.later();
     node.network.owners.clear();
@@ -146,7 +150,7 @@ describe('CLUSTERIP', () => {
     expect(node.rules).toContain('dup to');
   });
 
-  it('serves the connections that it has after its last part has gone, and then leaves', async () => {
+  it('serves its established connections after its last part has stopped, and then removes the address', async () => {
     await node.run('start', 'director');
     node.network.connections.set('10.0.0.100', 3);
     expect((await node.run('stop', 'director')).exitCode).toBe(0);
@@ -162,7 +166,7 @@ describe('CLUSTERIP', () => {
     expect([...node.lastTasks.keys()]).toEqual([]);
   });
 
-  it('goes on sending on for a moment after its last part has gone: clients and the other node do not know yet', async () => {
+  it('keeps forwarding briefly after its last part has stopped, until clients and the peer learn of the change', async () => {
     await node.run('start', 'director');
     await node.run('stop', 'director');
     expect(node.addresses).toContain('10.0.0.100 eth0');
@@ -171,7 +175,7 @@ describe('CLUSTERIP', () => {
     expect(node.addresses).not.toContain('10.0.0.100 eth0');
   });
 
-  it('is not cut short by the wait of an earlier stop', async () => {
+  it('does not end the lingering early because of an earlier stop', async () => {
     await node.run('start', 'director');
     await node.run('stop', 'director');
     const [earlier] = node.last!.background;
@@ -181,21 +185,24 @@ describe('CLUSTERIP', () => {
     expect(node.addresses).toContain('10.0.0.100 eth0');
   });
 
-  it.each(['start', 'monitor'] as const)('makes way at the %s of a plain address in its place', async (action) => {
-    await node.run('start', 'director');
-    node.network.connections.set('10.0.0.100', 3);
-    await node.run('stop', 'director');
-    const { memory } = node.last!.context;
-    const plain = fakeContext(node.network, { ip: '10.0.0.100', cidr_netmask: '24' }, { memory });
-    expect((await IPaddr[action](plain.context)).exitCode).toBe(action === 'start' ? 0 : 7);
-    expect(node.rules).not.toContain('chain');
-    node.network.connections.clear();
-    await node.later();
-    expect(node.addresses.includes('10.0.0.100 eth0')).toBe(action === 'start');
-  });
+  it.each(['start', 'monitor'] as const)(
+    'removes a lingering address at the %s of an IPaddr resource with the same address',
+    async (action) => {
+      await node.run('start', 'director');
+      node.network.connections.set('10.0.0.100', 3);
+      await node.run('stop', 'director');
+      const { memory } = node.last!.context;
+      const plain = fakeContext(node.network, { ip: '10.0.0.100', cidr_netmask: '24' }, { memory });
+      expect((await IPaddr[action](plain.context)).exitCode).toBe(action === 'start' ? 0 : 7);
+      expect(node.rules).not.toContain('chain');
+      node.network.connections.clear();
+      await node.later();
+      expect(node.addresses.includes('10.0.0.100 eth0')).toBe(action === 'start');
+    },
+  );
 
   it.each(['10.0.0.100/24/eth0::4', '10.0.0.100/24/eth0::4::mac'])(
-    'leaves at once where it is stopped by another process than started it, which may not last: %s',
+    'removes the address at once when a process other than the starting one stops it: %s',
     async (place) => {
       node = new Node(place);
       await node.run('start', 'share=1');
@@ -207,7 +214,7 @@ describe('CLUSTERIP', () => {
     },
   );
 
-  it('hears a shared hardware address that takes the place of the director', async () => {
+  it('receives a shared hardware address after a change from director mode', async () => {
     await node.run('start', 'director');
     await node.run('stop', 'director');
     node.place += '::mac';
@@ -224,7 +231,7 @@ describe('CLUSTERIP', () => {
   it.each([
     ['there', ['10.0.0.2']],
     ['not there', []],
-  ])('never has the address without rules when all parts stop together and the other node is %s', async (_, peers) => {
+  ])('never has the address without rules when all parts stop together and the peer is %s', async (_, peers) => {
     const parts = ['director', 'share=1', 'share=2', 'share=3', 'share=4'];
     node.peers = peers;
     for (const part of parts) await node.run('start', part);
@@ -237,7 +244,7 @@ describe('CLUSTERIP', () => {
     expect(deeds.at(-1)).toBe('no rules');
   });
 
-  it('does not take the address from a part that starts while the last one leaves', async () => {
+  it('does not remove the address from a part that starts while the last one stops', async () => {
     await node.run('start', 'director');
     node.network.connections.set('10.0.0.100', 3);
     await node.run('stop', 'director');
@@ -247,7 +254,7 @@ describe('CLUSTERIP', () => {
     expect(node.rules).toContain('chain address');
   });
 
-  it('lets go of the address before anything else where that is urgent', async () => {
+  it('removes the address first in an urgent stop', async () => {
     await node.run('start', 'director');
     node.network.connections.set('10.0.0.100', 3);
     const before = node.network.deeds.length;
@@ -257,7 +264,7 @@ describe('CLUSTERIP', () => {
     expect(node.network.deeds.at(-1)).toBe('no rules');
   });
 
-  it('stays away when all parts are let go of at once, whatever connections it has', async () => {
+  it('does not linger after an urgent stop of all parts, even with connections', async () => {
     const parts = ['director', 'share=1', 'share=2'];
     for (const part of parts) await node.run('start', part);
     node.network.connections.set('10.0.0.100', 3);
@@ -266,7 +273,7 @@ describe('CLUSTERIP', () => {
     expect(node.addresses).not.toContain('10.0.0.100 eth0');
   });
 
-  it('brings nothing back that was released meanwhile', async () => {
+  it('does not add an address again that was released in the meantime', async () => {
     await node.run('start', 'director');
     node.network.addresses.splice(2, 1);
     const monitored = node.run('monitor', 'director');
@@ -275,7 +282,7 @@ describe('CLUSTERIP', () => {
     expect(node.addresses).not.toContain('10.0.0.100 eth0');
   });
 
-  it('falls silent by taking the address away where the rules cannot be loaded', async () => {
+  it('removes the address if the rules cannot be loaded', async () => {
     await node.run('start', 'director');
     await node.run('start', 'share=1');
     await node.later();
@@ -284,7 +291,7 @@ describe('CLUSTERIP', () => {
     expect(node.addresses).not.toContain('10.0.0.100 eth0');
   });
 
-  it('puts back what somebody has flushed, once for all parts', async () => {
+  it('restores flushed rules, once for all parts', async () => {
     await node.run('start', 'director');
     await node.run('start', 'share=1');
     const before = node.rules;
@@ -300,7 +307,7 @@ describe('CLUSTERIP', () => {
   it.each([
     ['a table', (rules: string) => rules.slice(rules.indexOf('table arp'))],
     ['a rule', (rules: string) => rules.replace(/.*established.*\n/, '')],
-  ])('puts back %s that went as soon as the rules were back', async (_, without) => {
+  ])('restores %s that was removed right after the rules were restored', async (_, without) => {
     await node.run('start', 'share=1');
     node.network.rules.push('');
     await node.run('refresh', 'share=1');
@@ -311,7 +318,7 @@ describe('CLUSTERIP', () => {
     expect(node.rules).toBe(whole);
   });
 
-  it('says of each part whether it is held here', async () => {
+  it('reports for each part whether it runs here', async () => {
     expect((await node.run('monitor', 'share=1')).exitCode).toBe(7);
     await node.run('start', 'share=1');
     expect((await node.run('monitor', 'share=1')).exitCode).toBe(0);
@@ -336,7 +343,7 @@ describe('CLUSTERIP', () => {
     expect(node.network.deeds.filter((deed) => deed.endsWith(' lo'))).toEqual(['add fd00::100/128 lo']);
   });
 
-  it('hears a shared hardware address, and has no director', async () => {
+  it('receives a shared hardware address, and has no director', async () => {
     node = new Node('10.0.0.100/24/eth0::4::mac');
     await node.run('start', 'share=1');
     expect(node.network.deeds[0]).toBe('hear 02:00:0a:00:00:64 eth0');

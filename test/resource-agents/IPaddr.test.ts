@@ -1,3 +1,7 @@
+/**
+ * Tests the built-in IPaddr agent on a fake network: placement, start and stop, conflict detection, and the parameters
+ * of IPaddr2.
+ */
 import { describe, expect, it, vi } from 'vitest';
 import type { NetworkAddress, NetworkLink, NetworkRoute } from '../../resource-agents/context.ts';
 import { IPaddr } from '../../resource-agents/IPaddr.ts';
@@ -42,8 +46,8 @@ const machine = (initial: readonly NetworkAddress[] = [address('192.168.1.6', 2)
 const held = (network: FakeNetwork): string[] =>
   network.addresses.map((one) => `${textOfAddress(one.address)}/${one.prefixLength} ${one.index}`);
 
-describe('where an address goes', () => {
-  it('uses what is written', async () => {
+describe('the placement of an address', () => {
+  it('uses the configured device and netmask', async () => {
     const network = machine();
     const { context } = fakeContext(network, {
       ip: '192.168.1.100',
@@ -65,7 +69,7 @@ describe('where an address goes', () => {
     [{ cidr_netmask: '24', nic: 'eth0' }, 0],
     [{ nic: 'eth0' }, 1],
     [{ cidr_netmask: '24' }, 1],
-  ])('with %j lists the routes %i times: a router has many, and a client waits', async (written, count) => {
+  ])('with %j reads the routes %i times, because that is slow on a router', async (written, count) => {
     const { context } = fakeContext(machine(), { ip: '192.168.1.100', ...written });
     const listed = vi.spyOn(context.net, 'routes');
     expect(await IPaddr.start(context)).toMatchObject({ exitCode: 0 });
@@ -82,13 +86,13 @@ describe('where an address goes', () => {
     });
   });
 
-  it('takes the netmask from a route of the written device', async () => {
+  it('takes the netmask from a route of the configured device', async () => {
     const network = machine();
     await IPaddr.start(fakeContext(network, { ip: '192.168.7.1', nic: 'eth1' }).context);
     expect(network.addresses[1]).toMatchObject({ index: 3, prefixLength: 16 });
   });
 
-  it('uses a route through a gateway only with a written netmask', async () => {
+  it('uses a route through a gateway only with a configured netmask', async () => {
     const refused = await IPaddr.start(fakeContext(machine(), { ip: '10.9.9.9' }).context);
     expect(refused).toMatchObject({
       exitCode: 1,
@@ -118,7 +122,7 @@ describe('where an address goes', () => {
     else expect(answer).toMatchObject({ exitCode, reason: expect.stringContaining(reason) });
   });
 
-  it('is taken away also where the rest was written wrongly', async () => {
+  it('stops the address even if other parameters are invalid', async () => {
     const network = machine([address('192.168.1.6', 2), address('192.168.1.100', 2)]);
     const wrong = { ip: '192.168.1.100', cidr_netmask: '99', nic: 'no/device' };
     expect(await IPaddr.stop(fakeContext(network, wrong).context)).toEqual({ exitCode: 0 });
@@ -164,7 +168,7 @@ describe('starting and stopping', () => {
     expect(network.deeds).toEqual(['announce 192.168.1.100 eth0']);
   });
 
-  it('stopping removes it, and stopping twice is as good', async () => {
+  it('stopping removes the address, and a second stop succeeds', async () => {
     const network = machine();
     await IPaddr.start(fakeContext(network, parameters).context);
     for (const _ of [1, 2])
@@ -172,7 +176,7 @@ describe('starting and stopping', () => {
     expect(held(network)).toEqual(['192.168.1.6/24 2']);
   });
 
-  it('stopping finds the address whatever netmask it has, but leaves the loopback alone', async () => {
+  it('stopping removes the address with any netmask, except from the loopback', async () => {
     const network = machine([address('192.168.1.100', 1, 32), address('192.168.1.100', 3, 26)]);
     await IPaddr.stop(fakeContext(network, parameters).context);
     expect(held(network)).toEqual(['192.168.1.100/32 1']);
@@ -193,20 +197,20 @@ describe('starting and stopping', () => {
     expect(held(network)).toEqual(['192.168.1.101/24 2']);
   });
 
-  it('moves an address that sits on another device than the written one', async () => {
+  it('moves an address that is on a device other than the configured one', async () => {
     const network = machine([address('192.168.1.100', 3)]);
     await IPaddr.start(fakeContext(network, parameters).context);
     expect(held(network)).toEqual(['192.168.1.100/24 2']);
   });
 
-  it('tells by exit code whether the address is here', async () => {
+  it('reports by its exit code whether the address is present', async () => {
     const network = machine();
     expect(await IPaddr.monitor(fakeContext(network, parameters).context)).toEqual({ exitCode: 7 });
     await IPaddr.start(fakeContext(network, parameters).context);
     expect(await IPaddr.monitor(fakeContext(network, parameters).context)).toEqual({ exitCode: 0 });
   });
 
-  it('announces only what it has', async () => {
+  it('announces only an address that is present', async () => {
     const network = machine();
     expect(await IPaddr.announce(fakeContext(network, parameters).context)).toMatchObject({ exitCode: 7 });
     expect(network.deeds).toEqual([]);
@@ -225,7 +229,7 @@ describe('starting and stopping', () => {
   });
 });
 
-describe('an address that somebody else uses', () => {
+describe('an address that another machine uses', () => {
   const parameters = { ip: '192.168.1.100', nic: 'eth0' };
   const contested = (): FakeNetwork => {
     const network = machine();
@@ -233,7 +237,7 @@ describe('an address that somebody else uses', () => {
     return network;
   };
 
-  it('on a takeover: is configured all the same, and the stranger reported a fifth of a second later', async () => {
+  it('on a takeover: is added anyway, and the conflict is reported after 0.2 s', async () => {
     const network = contested();
     const { context, background, conflicts, logged } = fakeContext(network, parameters);
     expect(await IPaddr.start(context)).toMatchObject({ exitCode: 0 });
@@ -245,7 +249,7 @@ describe('an address that somebody else uses', () => {
     ]);
   });
 
-  it('when nobody waits: is not configured, and the owner is named', async () => {
+  it('on a cold start: is not added, and the other machine is named', async () => {
     const network = contested();
     const { context } = fakeContext(network, parameters, { careful: true });
     expect(await IPaddr.start(context)).toMatchObject({
@@ -257,14 +261,14 @@ describe('an address that somebody else uses', () => {
     expect(network.deeds.some((deed) => deed.startsWith('announce'))).toBe(false);
   });
 
-  it('when nobody waits and nobody answers: waits a tenth of a second, then configures', async () => {
+  it('on a cold start without a reply: is added after 0.1 s', async () => {
     const network = machine();
     const { context, slept } = fakeContext(network, parameters, { careful: true });
     expect(await IPaddr.start(context)).toMatchObject({ exitCode: 0 });
     expect(slept.reduce((sum, one) => sum + one, 0)).toBe(100);
   });
 
-  it('with the check off: is not asked for', async () => {
+  it('with conflict_check off: is not probed', async () => {
     const network = contested();
     const { context } = fakeContext(network, parameters, { careful: true, conflictCheck: false });
     expect(await IPaddr.start(context)).toMatchObject({ exitCode: 0 });
@@ -295,14 +299,14 @@ describe('the parameters of the resource agent IPaddr2', () => {
     expect(network.addresses[1]).toMatchObject(expected);
   });
 
-  it('preferred_lft holds for IPv6 only', async () => {
+  it('preferred_lft applies only to IPv6', async () => {
     const network = machine();
     for (const each of [ip, 'fd00:1::9'])
       await IPaddr.start(fakeContext(network, { ip: each, preferred_lft: '0' }).context);
     expect(network.addresses.slice(1).map(({ preferredSeconds }) => preferredSeconds)).toEqual([undefined, 0]);
   });
 
-  it('arp_count and arp_interval say when it is announced again, arp_count_refresh how often with each status', async () => {
+  it('arp_count and arp_interval set the repeated announcements, and arp_count_refresh those per monitor', async () => {
     const network = machine();
     const parameters = { ip, arp_count: '3', arp_interval: '50', arp_count_refresh: '2' };
     const { context, background } = fakeContext(network, parameters, { conflictCheck: false });
@@ -324,7 +328,7 @@ describe('the parameters of the resource agent IPaddr2', () => {
     expect(held(network)).toContain(`${ip}/24 2`);
   });
 
-  it('network_namespace keeps it from starting in the wrong one', async () => {
+  it('network_namespace prevents the start', async () => {
     const network = machine();
     const answer = await IPaddr.start(fakeContext(network, { ip, network_namespace: 'web' }).context);
     expect(answer.exitCode).toBe(6);

@@ -1,3 +1,4 @@
+/** Tests the built-in IPsrcaddr agent on a fake network. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { AgentContext, NetworkAddress, NetworkLink, NetworkRoute } from '../../resource-agents/context.ts';
 import { IPsrcaddr } from '../../resource-agents/IPsrcaddr.ts';
@@ -40,14 +41,14 @@ beforeEach(() => {
 });
 
 describe('IPsrcaddr', () => {
-  it('makes its routes once and takes them away', async () => {
+  it('adds its routes once and removes them on stop', async () => {
     expect([await exitCode('monitor'), await exitCode('start'), await exitCode('start')]).toEqual([7, 0, 0]);
     expect([await exitCode('monitor'), await exitCode('stop'), await exitCode('stop')]).toEqual([0, 0, 0]);
     expect(await exitCode('monitor')).toBe(7);
     expect(network.deeds).toEqual([...made, ...removed]);
   });
 
-  it('does not start without the address, and says what to write', async () => {
+  it('fails to start without the address, and gives advice', async () => {
     const answer = await IPsrcaddr.start(context('10.0.0.99').context);
     expect(answer).toEqual({
       exitCode: 1,
@@ -56,7 +57,7 @@ describe('IPsrcaddr', () => {
     });
   });
 
-  it('waits for an address that is only just coming', async () => {
+  it('waits for an address that the kernel lists late', async () => {
     const coming = address('10.0.0.99');
     const sleep = async (): Promise<void> =>
       void (network.addresses.includes(coming) || network.addresses.push(coming));
@@ -87,14 +88,14 @@ describe('IPsrcaddr', () => {
     expect(network.sourceRoutes).toEqual([]);
   });
 
-  it('puts back what somebody has flushed when it is asked for its status', async () => {
+  it('restores flushed routes during a monitor', async () => {
     await exitCode('start');
     network.sourceRoutes.length = 0;
     expect(await exitCode('monitor', { isStartedHere: true })).toBe(0);
     expect(network.sourceRoutes).toHaveLength(3);
   });
 
-  it('waits for its turn where another service address was first, and says so', async () => {
+  it('starts with a warning when another service address has the routes, and gets them later', async () => {
     await exitCode('start');
     const second = context('10.0.0.101', { isStartedHere: true });
     expect((await IPsrcaddr.start(second.context)).exitCode).toBe(0);
@@ -108,7 +109,7 @@ describe('IPsrcaddr', () => {
     expect(network.sourceRoutes.map((route) => route.source)).toEqual(places.map(() => bytesOfAddress('10.0.0.101')));
   });
 
-  it('passes on that the kernel refused', async () => {
+  it('reports a refusal by the kernel', async () => {
     network.refuse('netlink-refused');
     expect(await exitCode('start')).toBe(1);
   });

@@ -1,3 +1,4 @@
+/** Tests the built-in Route agent on a fake network. */
 import { beforeEach, expect, it } from 'vitest';
 import type { NetworkLink, NetworkRoute } from '../../resource-agents/context.ts';
 import { bytesOfAddress } from '../../resource-agents/ipaddr/address-text.ts';
@@ -35,19 +36,19 @@ const routes = () => {
   return 'ok' in found && found.ok ? found.value : [];
 };
 
-it('leaves the route of others to the same network alone', async () => {
+it('does not change another route to the same network', async () => {
   const parameters = { destination: '10.9.0.0/16', gateway: '10.0.0.1' };
   expect(await run('start', parameters)).toMatch(/^1 There is another route to 10.9.0.0\/16 already/);
   expect([await run('monitor', parameters), await run('stop', parameters)]).toEqual([7, 0]);
   expect(routes()).toEqual([ofOthers]);
 });
 
-it('takes no route away that was there before it', async () => {
+it('keeps a route that existed before its start', async () => {
   const added = network.net.addRoute({ ...ofOthers, destination: bytesOfAddress('10.5.0.0')! });
   expect(added).toMatchObject({ value: 'added' });
   const before = routes();
   const parameters = { destination: '10.5.0.0/16', gateway: '10.0.0.254' };
-  // Not running: with the same route on both nodes it would run on both, and be stopped there.
+  // The resource is stopped. Otherwise an identical route on both nodes would look like a resource that runs twice.
   expect(await run('monitor', parameters)).toBe(7);
   expect([await run('start', parameters), await run('start', parameters), await run('monitor', parameters)]).toEqual([
     0, 0, 0,
@@ -56,7 +57,7 @@ it('takes no route away that was there before it', async () => {
   expect(routes()).toEqual(before);
 });
 
-it('takes a route through a gateway for another one than that through the device alone', async () => {
+it('distinguishes a route through a gateway from a route through the device alone', async () => {
   const parameters = { destination: '10.9.0.0/16', device: 'eth0' };
   expect(await run('start', parameters)).toMatch(/^1 There is another route/);
   expect([await run('stop', parameters), routes()]).toEqual([0, [ofOthers]]);
@@ -68,7 +69,7 @@ it('is stopped when its device has gone', async () => {
   expect([await run('monitor', parameters), await run('stop', parameters)]).toEqual([7, 0]);
 });
 
-it('takes an address for its network, and default for everything', async () => {
+it('reads an address as its network, and default as all destinations', async () => {
   for (const destination of ['10.7.1.2/16', 'default']) {
     expect(await run('start', { destination, device: 'eth0' })).toBe(0);
     expect(await run('monitor', { destination, device: 'eth0' })).toBe(0);

@@ -1,4 +1,7 @@
-/** One table, both faces of an own agent: hosted warm, and as a stand-alone OCF executable. They must agree. */
+/**
+ * Runs the same cases against both interfaces of a built-in agent: in the agent host, and as a stand-alone OCF
+ * executable. They must agree.
+ */
 import { describe, expect, it } from 'vitest';
 import type { NetworkLink, NetworkRoute } from '../../resource-agents/context.ts';
 import { metaData } from '../../resource-agents/meta-data.ts';
@@ -75,7 +78,7 @@ describe.each([
   ['hosted', hosted],
   ['executable', executable],
 ])('IPaddr, %s', (_name, open) => {
-  it('goes through a whole life with the exit codes of the OCF API', async () => {
+  it('goes through start, monitor and stop with the exit codes of the OCF API', async () => {
     const face = open();
     const life: Action[] = ['status', 'start', 'start', 'status', 'stop', 'stop', 'status'];
     const codes = [];
@@ -89,7 +92,7 @@ describe.each([
     ]);
   });
 
-  it('says the same about a network that is not there', async () => {
+  it('gives the same reason for a missing network', async () => {
     expect(await open().run('start', '172.16.0.1')).toEqual({
       exitCode: 1,
       reason:
@@ -97,12 +100,12 @@ describe.each([
     });
   });
 
-  it('calls a wrong address a wrong configuration', async () => {
+  it('reports an invalid address as a configuration error', async () => {
     const answer = await open().run('start', '10.0.0.999');
     expect(answer).toEqual({ exitCode: 6, reason: '"10.0.0.999" is not an IP address.' });
   });
 
-  it('passes on that the kernel refused', async () => {
+  it('reports a refusal by the kernel', async () => {
     const face = open();
     face.network.refuse('netlink-refused');
     expect(await face.run('start', '10.0.0.9')).toEqual({ exitCode: 1, reason: 'The kernel refused to do it: EPERM.' });
@@ -140,7 +143,7 @@ describe('as an executable', () => {
     expect((await run('validate-all')).exitCode).toBe(6);
   });
 
-  it('does not know other actions', async () => {
+  it('refuses unknown actions', async () => {
     expect((await run('promote', { OCF_RESKEY_ip: '10.0.0.1' })).exitCode).toBe(3);
   });
 });
@@ -158,16 +161,16 @@ it.each(builtInAgentTypes)(
   },
 );
 
-it('has its reference page written from the descriptions', () => {
+it('has a reference page that matches the descriptions', () => {
   expectGolden('docs/reference/agents.md', agentReference());
 });
 
-it('answers to the names that haresources knows as own agents, and to no others', () => {
+it('serves exactly the types that the haresources parser treats as built in', () => {
   expect(builtInAgentTypes).toEqual(typesOfHaresources);
   expect(builtInAgent('toString')).toBeUndefined();
 });
 
-/** Names of elements that are opened and not closed, or the other way round. */
+/** Returns the names of elements whose opening and closing tags do not match. */
 function unbalanced(xml: string): string[] {
   const open: string[] = [];
   for (const [, closing, name, rest] of xml.matchAll(/<(\/?)([a-z-]+)([^>]*)>/g)) {

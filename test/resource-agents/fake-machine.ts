@@ -1,13 +1,16 @@
-/** What own agents may do beside the network, in memory: commands answer as they are told, programs live until they are ended. */
+/**
+ * An in-memory fake of `MachineTools` for agent tests. Commands return scripted results, and programs run until they
+ * are terminated.
+ */
 import type { CommandResult, MachineTools, Program } from '../../resource-agents/context.ts';
 import { failure, type Result, success } from '../../src/core/base/result.ts';
 
 export interface FakeMachine {
   readonly tools: MachineTools;
-  /** `file argument ...`, with the input behind `<`. */
+  /** The commands that were run, as `file argument ...` with any input after `<`. */
   readonly commands: string[];
   readonly programs: Map<string, { readonly program: Program; ended(): void }>;
-  /** Ends a program as if by itself. */
+  /** Makes a program exit. */
   die(name: string): void;
 }
 

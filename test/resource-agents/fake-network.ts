@@ -1,4 +1,7 @@
-/** A machine's addresses in memory, with the kernel's habit of dropping secondary addresses together with their first. */
+/**
+ * An in-memory fake of a machine's addresses and routes for agent tests. Like the kernel, it removes secondary
+ * addresses together with their primary.
+ */
 import type {
   AgentContext,
   NetworkAddress,
@@ -14,17 +17,17 @@ import { fakeMachine } from './fake-machine.ts';
 export interface FakeNetwork {
   readonly net: NetworkTools;
   readonly addresses: NetworkAddress[];
-  /** What was done, in words: `add 10.0.0.5/24 eth0`, `announce 10.0.0.5 eth0`, `probe ...`. */
+  /** The log of actions, such as `add 10.0.0.5/24 eth0`, `announce 10.0.0.5 eth0` and `probe ...`. */
   readonly deeds: string[];
-  /** Hardware address that answers for an address. */
+  /** The hardware address that answers a probe, by IP address. */
   readonly owners: Map<string, string>;
   readonly sourceRoutes: NetworkRoute[];
   readonly filter: PacketFilter;
-  /** What is loaded, newest last. */
+  /** The loaded rule sets, newest last. */
   readonly rules: string[];
-  /** TCP connections of the machine, by its own address. */
+  /** The number of TCP connections, by local address. */
   readonly connections: Map<string, number>;
-  /** Refuses the next change with this problem. */
+  /** Makes the next change fail with this problem code. */
   refuse(code: string): void;
 }
 
@@ -187,7 +190,7 @@ export function fakeContext(
     net: network.net,
     filter: network.filter,
     exclusive: (work) => work(),
-    // Even where nobody is before it, others are heard first.
+    // Yield even if the lock is free, so that other tasks can run first.
     async withLock(_name, work) {
       await Promise.resolve();
       return work();

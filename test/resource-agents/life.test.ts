@@ -1,4 +1,4 @@
-/** One life for every own agent, through both faces: called by another manager, and warm in the agent host. */
+/** Runs every built-in agent through the OCF conformance sequence, both as an executable and inside the agent host. */
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -29,7 +29,7 @@ afterAll(() => {
   rmSync(root, { recursive: true });
 });
 
-/** Stand-ins for what agents call. */
+/** Fakes of the commands that agents run. */
 const commands = {
   ping: 'exit 0',
   attrd_updater: 'exit 0',
@@ -37,7 +37,7 @@ const commands = {
     'f=$HA_RSCTMP/role; case $1 in role) cat "$f" 2>/dev/null || echo Secondary ;; primary) echo Primary >"$f" ;; *) rm -f "$f" ;; esac',
 };
 
-/** CLUSTERIP has a test of its own: what it does depends on its other parts. */
+/** The parameters for each agent. CLUSTERIP has its own test, because its behaviour depends on its other parts. */
 const lives: Readonly<Record<string, () => Record<string, string>>> = {
   Dummy: () => ({}),
   Stateful: () => ({}),
@@ -54,7 +54,7 @@ const lives: Readonly<Record<string, () => Record<string, string>>> = {
   drbddisk: () => ({ drbd_resource: 'r0' }),
 };
 
-it('knows a life for every own agent', () => {
+it('has parameters for every built-in agent', () => {
   const all = new Set(
     [...builtInAgentTypes, ...fallbackAgentTypes].map(
       (type) => (builtInAgent(type) ?? fallbackAgent(type))!.description.name,
@@ -119,7 +119,7 @@ describe.each([
   ['executable', executable],
   ['hosted', hosted],
 ])('%s', (_name, open) => {
-  it.each(Object.keys(lives))('%s lives as the OCF API wants it', async (type) => {
+  it.each(Object.keys(lives))('%s follows the OCF API', async (type) => {
     const run = open(type, lives[type]!());
     const codes: (number | undefined)[] = [];
     for (const action of ['status', 'start', 'start', 'status', 'stop', 'stop', 'status'] as const)
@@ -127,7 +127,7 @@ describe.each([
     expect(codes).toEqual([7, 0, 0, 0, 0, 0, 7]);
   });
 
-  it.each(['process', 'http', 'MailTo', 'portblock', 'Route', 'pingd'])('%s wants its parameters', async (type) => {
+  it.each(['process', 'http', 'MailTo', 'portblock', 'Route', 'pingd'])('%s requires its parameters', async (type) => {
     expect(await open(type, {})('start')).toBe(6);
   });
 });
@@ -142,7 +142,7 @@ it.each([
   expect(fallbackAgent(type)!.validate(parameters as Record<string, string>).ok).toBe(false);
 });
 
-it('reads an address with IPv6 in it from a word of haresources', () => {
+it('parses a URL with an IPv6 address from haresources arguments', () => {
   const args = 'http://[2001:db8::1]:80/::200::well'.split('::');
   expect(fallbackAgent('http')!.parametersFromArguments(args)).toEqual({
     ok: true,
@@ -150,7 +150,7 @@ it('reads an address with IPv6 in it from a word of haresources', () => {
   });
 });
 
-it('takes up the Promoted role and gives it up, warm too', async () => {
+it('promotes and demotes, also inside the agent host', async () => {
   const settings = { initDir: '/x', ocfRoot: '/x', agentStateDir: join(root, 'host'), environment: {} };
   const call = { resource: 'db', class: 'ocf', provider: 'pairbeat', type: 'Stateful', parameters: {} };
   const runner = createBuiltInRunner({
@@ -181,11 +181,11 @@ it('takes up the Promoted role and gives it up, warm too', async () => {
   expect(await run('instance', 'stop')).toBe('done');
 });
 
-it('leaves no note behind', () => {
+it('leaves no state note behind', () => {
   expect([...readdirSync(join(root, 'ocf')), ...readdirSync(join(root, 'host'))]).toEqual([]);
 });
 
-it.each([...builtInAgentTypes, ...fallbackAgentTypes])('%s tells its parameters and actions', (type) => {
+it.each([...builtInAgentTypes, ...fallbackAgentTypes])('%s lists its parameters and actions', (type) => {
   const { description } = (builtInAgent(type) ?? fallbackAgent(type))!;
   const facts = parseAgentMetadata(metaData(description));
   expect(facts?.parameters.map(({ name }) => name)).toEqual(description.parameters.map(({ name }) => name));
@@ -199,7 +199,7 @@ it.each([
   ['Delay', 'startdelay', 'stop'],
   ['http', 'wait_seconds', 'start'],
   ['process', 'stop_seconds', 'stop'],
-])('%s advises a limit that its usual %s fits into at a %s', (type, parameter, action) => {
+])('%s advises a timeout that is longer than its default %s in a %s', (type, parameter, action) => {
   const { parameters, actions } = fallbackAgent(type)!.description;
   const usual = Number(parameters.find(({ name }) => name === parameter)!.default);
   expect(actions.find(({ name }) => name === action)!.timeoutSeconds).toBeGreaterThan(usual);
@@ -209,7 +209,7 @@ it.each([
   ['in', ['tcp dport { 80 } drop']],
   ['out', ['tcp sport { 80 } drop']],
   ['both', ['tcp dport { 80 } drop', 'tcp sport { 80 } drop']],
-])('portblock closes a port for what goes %s', async (direction, rules) => {
+])('portblock closes a port in the direction %s', async (direction, rules) => {
   const { net, filter } = network();
   const system = { net: () => net, filter, clock, output: () => undefined, errorOutput: () => undefined };
   const environment = {

@@ -1,3 +1,4 @@
+/** Tests the built-in portblock agent on a fake packet filter. */
 import { expect, it } from 'vitest';
 import { portblock } from '../../resource-agents/portblock.ts';
 import { fakeMachine } from './fake-machine.ts';
@@ -13,7 +14,7 @@ function resource(parameters: Record<string, string>) {
     (await portblock[action](fakeContext(network, all, { machine }).context)).exitCode;
 }
 
-it('keeps clients out while a group starts and stops, and both ends of the group run in between', async () => {
+it('blocks clients while a group starts and stops, and reports both resources as running in between', async () => {
   const first = resource({ action: 'block' });
   const last = resource({ action: 'unblock' });
   expect([await first('start'), isClosed(), await first('monitor')]).toEqual([0, true, 0]);
@@ -23,7 +24,7 @@ it('keeps clients out while a group starts and stops, and both ends of the group
   expect([await first('stop'), isClosed(), await first('monitor')]).toEqual([0, false, 7]);
 });
 
-it('takes a range as iptables writes it', async () => {
+it('accepts a range in iptables syntax', async () => {
   const ports = resource({ action: 'block', portno: '53,1024:2048' });
   expect(await ports('start')).toBe(0);
   expect(network.rules.at(-1)).toContain('tcp dport { 53, 1024-2048 } drop');

@@ -10,7 +10,7 @@ import { parseScenario, runScenario } from '../sim/scenario.ts';
 const files = readdirSync(import.meta.dirname).filter((file) => file.endsWith('.txt'));
 
 describe('scenarios', () => {
-  it.each(files)('%s comes out as written', (file) => {
+  it.each(files)('%s produces its recorded trace', (file) => {
     const path = join(import.meta.dirname, file);
     const scenario = parseScenario(readFileSync(path, 'utf8'));
     const { trace, violation } = runScenario(scenario);
@@ -19,7 +19,7 @@ describe('scenarios', () => {
     else expect(trace).toBe(scenario.expected);
   });
 
-  it('refuses a script that it does not understand, and a time that is none', () => {
+  it('refuses an unknown action and an invalid time', () => {
     expect(() => parseScenario('at 1s')).not.toThrow();
     expect(() => parseScenario('wait 1s')).toThrow('nobody knows');
     expect(() => parseScenario('at soon node1 on')).toThrow('not a time');

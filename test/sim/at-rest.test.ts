@@ -1,6 +1,6 @@
 /**
- * What the core leaves out because nothing can come of it is done here all the same: every step of simulated runs is
- * taken twice, as it is and in full with everything forgotten that was kept to save work. Effects and state must agree.
+ * Tests that the core's shortcuts for an idle node change nothing. Every step of simulated runs is taken twice:
+ * normally, and with all cached results discarded. The effects and the state must be equal.
  */
 
 import { isDeepStrictEqual } from 'node:util';
@@ -18,7 +18,7 @@ const seen = { steps: 0, atRest: 0, answers: 0, different: [] as string[] };
 vi.mock('../../src/core/node/step.ts', async (importOriginal) => {
   const original = await importOriginal<NodeModule>();
   const stepNode: NodeModule['stepNode'] = (state, event) => {
-    // Together: whether two lists are one and the same object means something.
+    // Clone both in one call, because the core compares some lists by identity.
     const twin = structuredClone({ state, event });
     const restBefore = state.idle;
     const effects = original.stepNode(state, event);
@@ -50,11 +50,11 @@ function compare(state: NodeState, effects: unknown, twin: NodeState, expected: 
   seen.different.push(`${event.type} at ${event.nowUs}: ${names.join(' ')}`);
 }
 
-/** All but what is only there to save work. */
+/** Returns the state without its caches. */
 const known = (state: NodeState): NodeState => ({ ...state, idle: undefined, listsMemo: undefined });
 
 it.each([1, 3, 7])(
-  'seed %i: what is left out would have changed nothing',
+  'seed %i: the skipped work would have changed nothing',
   (seed) => {
     Object.assign(seen, { steps: 0, atRest: 0, different: [] });
     expect(runPlan({ ...drawPlan(seed), faultsForMs: 20_000 }).violation).toBeUndefined();
@@ -70,17 +70,20 @@ it.each([
   ['haresources', 3, drawPlan, runPlan],
   ['a chain in crm mode', 2, crmPlan, runCrm],
   ['a promotable clone', 9, crmPlan, runCrm],
-] as const)('%s: nor would what is left out after a resource has said again that it runs', (_, seed, draw, run) => {
-  Object.assign(seen, { steps: 0, atRest: 0, answers: 0, different: [] });
-  const plan = draw(seed);
-  const setup = { ...plan.setup, monitoring, keepaliveMs: 100, versions: ['present', 'present'] } as const;
-  const deaths = [6000, 9000, 12_000].flatMap((atMs) =>
-    plan.faults
-      .filter(({ kind }) => kind === 'death')
-      .slice(0, 1)
-      .map((fault) => ({ ...fault, atMs })),
-  );
-  expect(run({ ...plan, setup, faults: [...plan.faults, ...deaths], faultsForMs: 20_000 }).violation).toBeUndefined();
-  expect(seen.different.slice(0, 5)).toEqual([]);
-  expect(seen.answers).toBeGreaterThan(5);
-});
+] as const)(
+  '%s: the work skipped after an unchanged monitor result would have changed nothing',
+  (_, seed, draw, run) => {
+    Object.assign(seen, { steps: 0, atRest: 0, answers: 0, different: [] });
+    const plan = draw(seed);
+    const setup = { ...plan.setup, monitoring, keepaliveMs: 100, versions: ['present', 'present'] } as const;
+    const deaths = [6000, 9000, 12_000].flatMap((atMs) =>
+      plan.faults
+        .filter(({ kind }) => kind === 'death')
+        .slice(0, 1)
+        .map((fault) => ({ ...fault, atMs })),
+    );
+    expect(run({ ...plan, setup, faults: [...plan.faults, ...deaths], faultsForMs: 20_000 }).violation).toBeUndefined();
+    expect(seen.different.slice(0, 5)).toEqual([]);
+    expect(seen.answers).toBeGreaterThan(5);
+  },
+);

@@ -1,4 +1,7 @@
-/** The same story under both managers: what haresources says, and the configuration that `pairbeat import haresources` makes of it. */
+/**
+ * Runs the same scenario in both modes: with haresources, and with the CIB that `pairbeat import haresources` generates
+ * from it.
+ */
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -30,7 +33,7 @@ const stories = [
   'own-pause',
 ];
 
-/** The agents are there. */
+/** All agents count as installed. */
 const places: InstalledScripts = {
   agent: () => true,
   unit: () => false,
@@ -39,7 +42,7 @@ const places: InstalledScripts = {
   parameters: () => ({}),
 };
 
-/** For everything that is under way, and for a planner that is slow now and then. */
+/** The time for all operations to finish, including a planner that is sometimes slow. */
 const restUs = 10_000_000;
 
 function ownersAtTheEnd(world: World, setup: Setup): Record<string, string> {
@@ -55,11 +58,11 @@ function imported({ groups, autoFailback, startTimeoutMs, stopTimeoutMs, monitor
   const times = { startTimeoutMs, stopTimeoutMs, statusTimeoutMs: startTimeoutMs, monitoring };
   const rest = { nodes: nodeNames, fenceLines: [], helpers: [], autoFailback: autoFailback ? 'on' : 'off' } as const;
   const { cib } = importHaresources({ groups, tuning: times, ...rest }, places);
-  // As the remark says that comes with it.
+  // The import advises this for a pair without fence devices.
   return setProperty(cib, 'stonith-enabled', 'false');
 }
 
-/** Each resource is a group of its own, under the name that the import has given it. */
+/** Converts a setup to crm mode, in which each resource is its own group with the ID that the import gave it. */
 function inCrmMode(setup: Setup, cib: Cib): Setup {
   const primitives = cib.configuration.resources.flatMap((resource): readonly Primitive[] =>
     resource.kind === 'group' ? resource.members : resource.kind === 'primitive' ? [resource] : [],
@@ -74,7 +77,7 @@ function inCrmMode(setup: Setup, cib: Cib): Setup {
   return { ...setup, groups, crm: true };
 }
 
-it.each(stories)('%s: the same owners under both managers', (name) => {
+it.each(stories)('%s: both modes choose the same owners', (name) => {
   const scenario = parseScenario(readFileSync(join(import.meta.dirname, '../scenarios', `${name}.txt`), 'utf8'));
   const { setup } = scenario;
   const cib = imported(setup);

@@ -1,4 +1,4 @@
-/** An address that both nodes answer: the director and each share, under the same faults and checkers as every other group. */
+/** Simulates a CLUSTERIP address. Its director and each share face the same faults and checkers as any other group. */
 import { expect, it } from 'vitest';
 import { clusterAddressGroups, readClusterAddress } from '../../src/core/config/resources/cluster-address.ts';
 import { nodeNames, plainSetup } from '../../src/simulator/world/setup.ts';
@@ -12,7 +12,7 @@ const resource = { written: `CLUSTERIP::${args.join('::')}`, kind: 'script', typ
 const groups = address.ok ? clusterAddressGroups(resource, address.value, nodeNames[0], nodeNames, 0) : [];
 const faultsForMs = 60_000;
 
-it.each([1, 2, 3, 4, 5, 6, 7, 8])('each part has one owner, whatever happens (seed %i)', (seed) => {
+it.each([1, 2, 3, 4, 5, 6, 7, 8])('each part has one owner under all faults (seed %i)', (seed) => {
   const plan = drawPlan(seed);
   const setup = { ...plan.setup, groups, versions: plainSetup.versions };
   const faults = drawFaults(seed, { setup, together: 0 }, faultsForMs, 1500);

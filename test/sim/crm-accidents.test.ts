@@ -1,4 +1,4 @@
-/** Single accidents of crm mode in the simulated world, with every checker looking on. */
+/** Simulates single, scripted failures in crm mode with all checkers active. */
 import { describe, expect, it } from 'vitest';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
 import { unmetConditions } from '../../src/simulator/checkers/l1-recovers.ts';
@@ -53,7 +53,7 @@ describe('a promotable clone', () => {
     expect(runs(primary.other.index, 'db#promoted')).toBe(true);
   });
 
-  it('whose demotion always fails is not demoted again and again', () => {
+  it('is not demoted in a loop when its demotion always fails', () => {
     const { calls, pass, holderOf } = running(replicated());
     const primary = holderOf('db#promoted');
     primary.agents.broken.set('db#promoted#0', 'stop');

@@ -1,6 +1,7 @@
 /**
- * Crm mode with cables that are pulled and put back. The other checkers ask only whether a resource runs, which an address behind a
- * pulled cable does. Here it must run where clients reach it, and must not move without need.
+ * Simulates unplugged client cables in crm mode. The other checkers only verify that a resource runs, which an address
+ * without carrier does. This test requires that it runs where clients can reach it, and that it does not move
+ * needlessly.
  */
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';

@@ -1,8 +1,9 @@
+/** Runs a few seeds of `crm-commits.ts`, in which the configuration is committed during faults. */
 import { expect, it } from 'vitest';
 import { commitsPlan, runCommits } from './crm-commits.ts';
 
 it.each([31, 39, 20050987, 20088046])(
-  'life %i with commits at bad times: none is lost, and nothing runs twice',
+  'run %i with commits during faults: no commit is lost, and nothing runs twice',
   (seed) => {
     const { violation, sometimes } = runCommits(commitsPlan(seed));
     expect(violation).toBeUndefined();

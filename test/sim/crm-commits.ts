@@ -1,8 +1,8 @@
 /**
- * Lives of a pair in crm mode in which somebody commits all the time, on either node, while everything else fails. The nodes run by
- * what their configuration stores have. No committed version may be lost, and nothing may run twice.
+ * Simulation runs in crm mode with frequent commits on both nodes during faults. The nodes use the real configuration
+ * stores. No committed version may be lost, and nothing may run twice.
  *
- *   node dist/test/sim/crm-commits.js [SEEDS] [FIRST]
+ *     node dist/test/sim/crm-commits.js [SEEDS] [FIRST]
  */
 
 import { argv } from 'node:process';
@@ -18,7 +18,7 @@ import { editedChain } from './crm-reloads.ts';
 import { type Outcome, type RunOptions, runPlan } from './run-seed.ts';
 import { StoredConfigurations } from './stored-configurations.ts';
 
-/** Alone, several in a second, or on both nodes at once. */
+/** Draws single commits, bursts within a second, and simultaneous commits on both nodes. */
 function drawCommits({ seed, faultsForMs }: Plan): Plan['faults'] {
   const draw = new Draw(seed, 'commits to the store');
   const moments = new Draw(seed, 'moments of commits');
@@ -45,7 +45,7 @@ export function commitsPlan(seed: number): Plan {
   };
 }
 
-/** Only a chain has other resources afterwards; of the rest an option changes. */
+/** Returns the kind of edit: a chain gets other resources, and any other scene gets a changed option. */
 function editOf(begin: CrmScene): typeof editedChain {
   return begin.constraints === '' && begin.resources.startsWith('<group') ? editedChain : (scene) => scene;
 }

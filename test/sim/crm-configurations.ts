@@ -1,4 +1,7 @@
-/** What the pairs of `crm-lives.ts` run: as groups for the simulated world, and as a CIB for the policy. */
+/**
+ * The configurations (scenes) of the simulation runs in crm mode. Each exists as groups for the simulated world and as
+ * a CIB for the scheduler.
+ */
 
 import { mapNonEmpty, nonEmpty } from '../../src/core/base/non-empty.ts';
 import { groupKey } from '../../src/core/base/types.ts';
@@ -17,7 +20,7 @@ export interface CrmScene {
 
 export const primitive = (id: string): string =>
   `<primitive id="${id}" class="ocf" provider="heartbeat" type="Dummy"/>`;
-/** Their agents answer by a contract, other than scripts. */
+/** Builds a resource with an OCF agent, whose exit codes are reliable, unlike a script's output. */
 function group(id: string, kind: ResourceKind, index: number): GroupConfiguration {
   const made = makeGroup(id, nodeNames[0], [kind], index);
   return kind === 'address'
@@ -28,7 +31,7 @@ function group(id: string, kind: ResourceKind, index: number): GroupConfiguratio
 export const inTurn = (names: readonly string[]): NonNullable<Setup['orders']> =>
   names.slice(1).map((name, at) => [names[at]!, name]);
 
-/** Each starts only after the one before it. */
+/** A chain of resources in which each starts after the one before it. */
 export function chain(length: number): CrmScene {
   const names = Array.from({ length }, (_, index) => `r${index}`);
   return {
@@ -39,7 +42,7 @@ export function chain(length: number): CrmScene {
   };
 }
 
-/** A database on both nodes, promoted on one, rather the first, with an address that goes with the role. */
+/** A promotable database that prefers the first node, with an address on the promoted instance. */
 export function replicated(): CrmScene {
   const options = Object.entries({ promotable: 'true', notify: 'true' }).map(
     ([name, value]) => `<nvpair id="o-${name}" name="${name}" value="${value}"/>`,
@@ -63,7 +66,7 @@ export function replicated(): CrmScene {
   };
 }
 
-/** Adds a service on the first node that has nothing to do with the other resources. */
+/** Adds an independent service on the first node. */
 export function withLoneService(scene: CrmScene): CrmScene {
   return {
     ...scene,
@@ -73,7 +76,7 @@ export function withLoneService(scene: CrmScene): CrmScene {
   };
 }
 
-/** A machine that moves while it runs when its node is stopped. */
+/** A virtual machine that migrates live when its node is stopped. */
 export function movable(): CrmScene {
   const migrates = '<meta_attributes id="vm-m"><nvpair id="vm-a" name="allow-migrate" value="true"/></meta_attributes>';
   return {
@@ -84,10 +87,10 @@ export function movable(): CrmScene {
   };
 }
 
-/** Left in the CIB by a rename. It must block nothing. */
+/** A node that a rename left in the CIB. It must block nothing. */
 const formerNode = 'renamed';
 
-/** `mark` makes each document another one. */
+/** Returns the CIB of a scene. `mark` makes each document unique. */
 export function cibText({ resources, constraints }: CrmScene, hasFencing: boolean, mark = 'o'): string {
   const fencing = `<nvpair id="${mark}" name="stonith-enabled" value="${hasFencing}"/>`;
   return `<cib validate-with="pacemaker-3.9"><configuration>
@@ -102,7 +105,7 @@ export function cibOf(scene: CrmScene, hasFencing: boolean) {
   return parsed.value.cib;
 }
 
-/** What the scene says in a configuration of its own. */
+/** Returns the simulator's setup for a scene. */
 export function filesOf(scene: CrmScene): Pick<Setup, 'groups' | 'orders' | 'lettingGo'> {
   const { orders } = scene;
   // As in the daemon, each configuration consists of new objects, also for the resources that it does not change.

@@ -1,8 +1,8 @@
 /**
- * Lives of a pair in crm mode in which things are renamed at the worst moments: while the guardian of a dead daemon is still stopping
- * them, slowly, and while the nodes do not hear each other. Nothing may run twice, by whatever names.
+ * Simulation runs in crm mode in which resources are renamed at the worst moments: while the guardian of a dead daemon
+ * is slowly stopping them, and during a partition. No resource may run twice under any of its names.
  *
- *   node dist/test/sim/crm-late-names.js [SEEDS] [FIRST]
+ *     node dist/test/sim/crm-late-names.js [SEEDS] [FIRST]
  */
 import { argv } from 'node:process';
 import { pathToFileURL } from 'node:url';
@@ -20,17 +20,17 @@ import type { Outcome, RunOptions } from './run-seed.ts';
 
 const faultsForMs = 90_000;
 
-/** Slow agents are slower than the deadtime. */
+/** Shortens the timing, so that slow agents outlast the deadtime. */
 function quick(setup: Setup, draw: Draw): Setup {
   const deadtimeMs = draw.pick([300, 500, 1000]);
   const timing = { keepaliveMs: 100, deadtimeMs, warntimeMs: 200, initdeadMs: 2 * deadtimeMs + 500 };
   return { ...setup, ...timing, guardianMarginMs: Math.round(deadtimeMs * 0.3), serviceActionUs: [20_000, 300_000] };
 }
 
-/** One of its things, instances and roles included, gets a name that nothing had before. */
+/** Gives one resource, with its instances and roles, a name that was never used. */
 function renamed({ groups, orders, resources, constraints }: CrmScene, draw: Draw, version: number): CrmScene {
   const { key: former } = draw.pick(groups.filter(({ roleOf }) => roleOf === undefined));
-  // Above all others in one half of the cases, and below them in the other.
+  // The new name sorts first in half of the cases and last in the others.
   const present = `${draw.pick(['a', 'z'])}${version}`;
   const nameNow = (name: string): string =>
     name === former || name === `${former}${promotedSuffix}` ? name.replace(former, present) : name;
@@ -56,7 +56,7 @@ function laterNames(seed: number, count: number): CrmScene[] {
   });
 }
 
-/** The daemon of one node dies, its agents are slow, and the other one reads of new names meanwhile. */
+/** Kills one daemon, slows its agents, and renames resources on the peer in the meantime. */
 function whileStopping(draw: Draw, atMs: number, deadtimeMs: number): Fault[] {
   const [dying, left] = draw.shuffled(nodeNames);
   const forMs = draw.between(deadtimeMs / 2, 12 * deadtimeMs);
@@ -85,7 +85,7 @@ export function lateNamesPlan(seed: number): Plan {
     return draw.chance(0.5) ? whileStopping(draw, atMs, setup.deadtimeMs) : whileApart(draw, atMs, setup);
   }).flat();
   const reloads = moments.filter(({ kind }) => kind === 'reload');
-  // In one half of the lives nothing else happens.
+  // Half of the runs have no other faults.
   const others = draw.chance(0.5)
     ? []
     : plan.faults.filter(({ kind, atMs }) => kind !== 'reload' && atMs < faultsForMs);

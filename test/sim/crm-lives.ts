@@ -1,8 +1,8 @@
 /**
- * Lives of a pair in crm mode: the policy decides, in a world that answers late or not at all, and everything that can fail does.
- * Nothing may run twice, and in the end everything runs.
+ * Simulation runs in crm mode. The real scheduler places the resources, the planner answers late or not at all, and
+ * every kind of fault occurs. Nothing may run twice, and in the end everything must run.
  *
- *   node dist/test/sim/crm-lives.js [SEEDS] [FIRST]
+ *     node dist/test/sim/crm-runs.js [SEEDS] [FIRST]
  */
 
 import { createHash } from 'node:crypto';
@@ -20,25 +20,28 @@ import { forReloads } from './draw-faults.ts';
 import { type Outcome, type RunOptions, runPlan } from './run-seed.ts';
 import { drawPlan } from './swarm.ts';
 
-/** The release before has no crm mode. */
+/** The previous release has no crm mode. */
 export const notInCrmMode: readonly FaultName[] = ['upgrade'];
-/** From this seed on a life meets all other faults. Those below it stay as they are: tests name them for what they once found. */
+/**
+ * Seeds from this number on use all kinds of fault. Lower seeds keep their plans, because tests refer to the bugs that
+ * they found.
+ */
 export const everyFaultFrom = 200_000;
 
-/** A reload changes what haresources says; commits take its place. */
+/** A reload changes haresources, so commits replace it in crm mode. */
 const leftOut = (seed: number): readonly FaultName[] => [
   ...notInCrmMode,
   'reload',
   ...(seed < everyFaultFrom ? (['workByHand', 'operator', 'stateRestored'] as const) : []),
 ];
 
-/** Every fourth pair has a promotable clone, every fifth something that migrates. */
+/** Returns the scene of a seed: every fourth has a promotable clone, and every fifth a migrating resource. */
 export function sceneOf(seed: number): CrmScene {
   if (isReplicated(seed)) return replicated();
   return isMovable(seed) ? movable() : chain(1 + (seed % 3));
 }
 
-/** The configuration changes while everything else happens; it reaches one node before the other. */
+/** Draws configuration changes during the faults. Each reaches one node before the other. */
 function drawCommits({ seed, faultsForMs }: Plan): Plan['faults'] {
   const draw = new Draw(seed, 'commits');
   return Array.from({ length: draw.between(2, 12) }, () => {
@@ -53,7 +56,7 @@ function drawCommits({ seed, faultsForMs }: Plan): Plan['faults'] {
   });
 }
 
-/** Nodes are stopped one after the other, so that everything moves to and fro. */
+/** Draws alternating shutdowns of the nodes, so that all resources move back and forth. */
 function drawStops({ seed, faultsForMs }: Plan): Plan['faults'] {
   const draw = new Draw(seed, 'stops');
   return Array.from({ length: draw.between(3, 12) }, () => ({
@@ -64,7 +67,7 @@ function drawStops({ seed, faultsForMs }: Plan): Plan['faults'] {
   }));
 }
 
-/** In every third life the planner of one node hangs for a while, however often it is started again. */
+/** In every third run, the planner of one node hangs for a while, even when it is restarted. */
 function drawHangs({ seed, faultsForMs }: Plan): (question: CrmQuestion, nowS: number) => boolean {
   const draw = new Draw(seed, 'hanging planners');
   const node = draw.pick(nodeNames);
@@ -95,7 +98,7 @@ export function crmPlan(seed: number): Plan {
       ipfail: false,
       versions: ['present', 'present'],
       ...(seed >= everyFaultFrom && seed % 7 < 3 ? { answersTogether: true } : {}),
-      // The daemon tries a stop once in crm mode; the other lives keep their drawn retries.
+      // The real daemon tries a stop only once in crm mode. The other runs keep their drawn retries.
       ...(seed >= everyFaultFrom && [0, 3, 4].includes(seed % 10) ? { stopRetryMax: 1 } : {}),
     },
     mute: [],
@@ -113,7 +116,7 @@ export function runCrm(plan: Plan, options: RunOptions = {}): Outcome {
   return runScenes(plan, laterScenes(sceneOf(plan.seed), plan.seed, versionsIn(plan.faults)), options);
 }
 
-/** Each reload brings the next one. */
+/** Runs a plan in which each reload applies the next scene. */
 export function runScenes(plan: Plan, scenes: readonly CrmScene[], options: RunOptions): Outcome {
   const adviserOf = (scene: CrmScene): PlanService => adviserFor(scene, plan);
   const first = adviserOf(sceneOf(plan.seed));
@@ -128,7 +131,7 @@ export function runScenes(plan: Plan, scenes: readonly CrmScene[], options: RunO
   });
 }
 
-/** As the arguments say: how many, and from which seed on. */
+/** Runs the number of seeds, from the first seed, that the command line gives. */
 export function runLives(run: (seed: number, options: RunOptions) => Outcome): void {
   const [seeds = 100, first = 1] = argv.slice(2).map(Number);
   let wrong = 0;

@@ -1,6 +1,6 @@
 /**
- * Lives of a pair in crm mode in which maintenance begins and ends while daemons are stopped, killed and stalled and the links are cut.
- * Each change reaches one node before the other.
+ * Simulation runs in crm mode in which maintenance begins and ends while daemons are stopped, killed and stalled and
+ * the links are cut. Each change reaches one node before the other.
  */
 import { createHash } from 'node:crypto';
 import type { Cib } from '../../src/core/cib/model.ts';
@@ -25,7 +25,7 @@ const onNode = (name: string) => (text: string) =>
     `uname="${name}"><instance_attributes id="m">${pair('maintenance', 'true')}</instance_attributes></node>`,
   );
 
-/** Each edits the text of a CIB. */
+/** The kinds of maintenance, each as an edit of the CIB's text. */
 const edits = {
   none: (text: string) => text,
   'maintenance-mode': (text: string) =>
@@ -51,7 +51,7 @@ function cibWith(kind: MaintenanceKind, scene: CrmScene, hasFencing: boolean): C
   return parsed.value.cib;
 }
 
-/** What a commit of this kind changes in the files, as the product's planner reads it for each node. */
+/** Returns the settings that this kind of maintenance gives each node, as the product's planner computes them. */
 export function filesWith(kind: MaintenanceKind, scene: CrmScene): Pick<Setup, 'crmDigest' | 'maintenance'> {
   const cib = cibWith(kind, scene, false);
   const on = (node: string): NodeMaintenance => {
@@ -85,7 +85,7 @@ export function maintenancePlan(seed: number): Plan {
     secondMs: draw.chance(0.3) ? draw.between(500, 8000) : draw.between(1, 300),
     files: filesWith(kind, sceneOf(seed)),
   });
-  // An accident strikes at about the time of each commit.
+  // Inject a fault at about the time of each commit.
   const accident = (atMs: number) => ({
     kind: draw.pick(['gracefulStop', 'daemonKill', 'bothKill', 'daemonStop']),
     atMs: Math.max(1, atMs + draw.between(-3 * setup.deadtimeMs, 3 * setup.deadtimeMs)),

@@ -1,6 +1,6 @@
 /**
- * What an administrator does to the configuration of a pair that lives: resources get other names and other parameters, come and
- * go. Each change is a version of its own, which the two nodes take up one after the other.
+ * Draws configuration changes for simulation runs in crm mode: resources are renamed, added or removed, or get new
+ * parameters. Each change is a new version, which the two nodes apply one after the other.
  */
 import { groupKey } from '../../src/core/base/types.ts';
 import type { GroupConfiguration, ResourceConfiguration } from '../../src/core/config/configuration.ts';
@@ -15,7 +15,7 @@ interface Member {
 
 const lengthMax = 4;
 
-/** The scene of each reload, in their order; `begin` is a chain. */
+/** Returns the scene after each reload, in order. `begin` must be a chain. */
 export function laterScenes(begin: CrmScene, seed: number, count: number): CrmScene[] {
   const draw = new Draw(seed, 'crm reloads');
   let scene = begin;
@@ -25,7 +25,7 @@ export function laterScenes(begin: CrmScene, seed: number, count: number): CrmSc
   });
 }
 
-/** `version` makes new names. */
+/** Applies one random edit. `version` is used to make new names. */
 export function editedChain({ groups }: CrmScene, draw: Draw, version: number): CrmScene {
   const members: readonly Member[] = groups.map(({ key, resources }) => ({ name: key, resource: resources[0]! }));
   return sceneOf(draw.pick([rename, reparameterize, remove, add])(members, draw, version), groups[0]!);
@@ -48,8 +48,8 @@ function sceneOf(members: readonly Member[], like: GroupConfiguration): CrmScene
 type Edit = (members: readonly Member[], draw: Draw, version: number) => readonly Member[];
 
 /**
- * The same thing: it must not run under both names. With other parameters as well, which the one that still runs may not have yet,
- * nobody could tell that it is the same.
+ * Renames a resource, which must then not run under both names. Its parameters stay the same, because otherwise the
+ * nodes could not recognize it.
  */
 const rename: Edit = (members, draw, version) => {
   const at = draw.between(0, members.length - 1);
@@ -61,7 +61,7 @@ const rename: Edit = (members, draw, version) => {
 const reparameterize: Edit = (members, draw, version) => {
   const at = draw.between(0, members.length - 1);
   const { name, resource } = members[at]!;
-  // An address with another argument is another address.
+  // An address with another argument would be a different address.
   if (resource.type === 'IPaddr' || name.startsWith('renamed')) return add(members, draw, version);
   return members.with(at, { name, resource: { ...resource, args: [`version${version}`] } });
 };
@@ -75,17 +75,17 @@ const add: Edit = (members, _, version) => {
   return [...members, { name, resource: { written: name, kind: 'script', type: name, args: [] } }];
 };
 
-/** Equal on both nodes, and by its beginning another one for each version. */
+/** Returns a digest that is the same on both nodes, and whose first characters differ for each version. */
 export const digestOf = (version: number): string => String(version).padStart(16, '0').repeat(2);
 
 const versionOf = (reload: object): number =>
   Number((reload as { files?: { crmDigest?: string } }).files?.crmDigest?.slice(0, 16) ?? -1);
 
-/** Up to the last one that is written: a plan that was shrunk lacks some before it. */
+/** Returns the highest version that a plan writes. A shrunk plan may lack some earlier versions. */
 export const versionsIn = (faults: readonly Fault[]): number =>
   Math.max(0, ...faults.map((fault) => (fault.kind === 'reload' ? versionOf(fault) + 1 : 0)));
 
-/** Each reload writes the next version. */
+/** Makes each reload write the next version. */
 export function withVersions(reloads: readonly Fault[], begin: CrmScene, seed: number): Fault[] {
   return withScenes(reloads, laterScenes(begin, seed, reloads.length));
 }

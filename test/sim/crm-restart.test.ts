@@ -1,4 +1,4 @@
-/** Crm mode: a daemon that starts again over what runs stops nothing, whatever its planner does. */
+/** Tests that a restarted daemon in crm mode stops no running resource, whatever its planner does. */
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { PlanService } from '../../src/planner/plan-service.ts';
@@ -46,7 +46,7 @@ function pairOf(scene: (typeof scenes)[keyof typeof scenes]) {
 
 for (const [what, scene] of Object.entries(scenes))
   for (const [does, way] of Object.entries(planners))
-    it.each([0, 1] as const)(`${what} goes on where the planner ${does}, on machine %i`, (at) => {
+    it.each([0, 1] as const)(`${what} keeps running when the planner ${does}, on machine %i`, (at) => {
       const { world, ways, stops } = pairOf(scene);
       Object.assign(ways, way);
       const machine = world.machines[at];

@@ -1,4 +1,4 @@
-/** What both nodes know at this moment, for the reader of a failed run. */
+/** Formats the state of both simulated nodes, for the report of a failed run. */
 
 import { type NodeState, stageOf } from '../../src/core/node/state.ts';
 import type { Machine } from '../../src/simulator/world/machine.ts';

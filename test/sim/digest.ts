@@ -1,11 +1,11 @@
 /**
- * A digest of everything that decides how a run goes on: what both nodes know, what their hosts hold, what really runs,
- * the wires. Two runs that agree in it at one minute and not at the next have parted in between.
+ * Computes a digest of everything that determines how a simulation continues: the state of both nodes, their agent
+ * hosts, the running resources and the network. Comparing digests minute by minute shows where two runs diverge.
  */
 import type { Machine } from '../../src/simulator/world/machine.ts';
 import type { World } from '../../src/simulator/world/world.ts';
 
-/** 16 hexadecimal digits. */
+/** Returns 16 hexadecimal digits. */
 export function digestOf(world: World): string {
   const mixer = new Mixer();
   mixer.value(world.nowUs);
@@ -29,7 +29,7 @@ function mixMachine(mixer: Mixer, machine: Machine): void {
   mixer.value(host?.inventory);
 }
 
-/** Settings are the same all the time, and long; sent messages are told by their number. */
+/** The settings are constant and long, and the sequence number already stands for the sent messages. */
 const leftOut: ReadonlySet<string> = new Set(['options', 'history']);
 
 class Mixer {

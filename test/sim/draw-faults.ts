@@ -1,6 +1,6 @@
 /**
- * Draws the faults of a run, swarm style: each kind is left out of half of the runs, so that what one of them hides
- * another run shows. Every kind draws from a stream of its own.
+ * Draws the faults of a simulation run by swarm testing: each kind is omitted from half of the runs, so that one kind
+ * cannot always hide another's bugs. Every kind has its own random stream.
  */
 import { type Fault, type Pair, roundMs } from '../../src/simulator/faults/fault.ts';
 import { type FaultName, faultKinds, faultNames } from '../../src/simulator/faults/kinds.ts';
@@ -9,7 +9,7 @@ import { Draw } from '../../src/simulator/world/draw.ts';
 import { drawTheme } from './themes.ts';
 
 const meanMsMax = 25_000;
-/** No run has fewer of those that always find something to hit: one a minute, with something to spare. */
+/** The longest mean interval between faults that always find a target. It keeps every run above one fault a minute. */
 const sureMsMax = 45_000;
 const neverMissing: readonly FaultName[] = [
   'loss',
@@ -27,7 +27,7 @@ const neverMissing: readonly FaultName[] = [
   'clockDrift',
   'reload',
 ];
-/** So many of the faults wait for a moment at which the pair is busy with something. */
+/** The fraction of faults that wait for a busy phase of the pair. */
 const steered = 0.3;
 const themed = 0.4;
 
@@ -36,7 +36,7 @@ export interface DrawnFaults {
   readonly theme?: string;
 }
 
-/** `meanMsMin`: they do not come faster than that, themes apart. */
+/** Draws the faults. `meanMsMin` is the shortest mean interval between them, apart from those of a theme. */
 export function drawFaults(seed: number, pair: Pair, faultsForMs: number, meanMsMin: number): DrawnFaults {
   const draw = new Draw(seed, 'faults');
   const meanMs = Math.min(meanMsMax, Math.max(meanMsMin, draw.logUniform(0.5, 30) * pair.setup.deadtimeMs));
@@ -61,11 +61,11 @@ function drawKind(seed: number, kind: FaultName, pair: Pair, faultsForMs: number
   return faults;
 }
 
-/** It strikes at its time, whatever goes on. */
+/** Returns whether the fault is always injected at its time. */
 export const isSure = ({ kind, when }: Fault): boolean =>
   when === undefined && (neverMissing as readonly string[]).includes(kind);
 
-/** What chance has made too few of. */
+/** Adds faults if too few were drawn. */
 function atLeast(draw: Draw, names: readonly FaultName[], pair: Pair, faultsForMs: number, drawn: readonly Fault[]) {
   const sure = names.filter((name) => neverMissing.includes(name));
   const fitting = sure.length > 0 ? sure : [draw.pick(neverMissing)];
@@ -73,7 +73,7 @@ function atLeast(draw: Draw, names: readonly FaultName[], pair: Pair, faultsForM
   return Array.from({ length: missing }, () => drawSure(draw, fitting, pair, faultsForMs));
 }
 
-/** In place of reloads that were taken out of a plan: what it lacks now for one fault a minute. */
+/** Draws the faults that keep a plan at one fault a minute after its reloads were removed. */
 export function forReloads(seed: number, pair: Pair, faultsForMs: number, left: readonly Fault[]): Fault[] {
   const draw = new Draw(seed, 'for reloads');
   const kinds = neverMissing.filter((name) => name !== 'reload');

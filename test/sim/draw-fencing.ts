@@ -1,4 +1,7 @@
-/** Whether a pair has fence devices, and which. A stream of its own: the rest of the pair is the same with and without. */
+/**
+ * Draws whether a simulated pair has fence devices, and their settings. It uses its own random stream, so that the rest
+ * of the pair is the same with and without them.
+ */
 import type { Draw } from '../../src/simulator/world/draw.ts';
 import { nodeNames, type Setup } from '../../src/simulator/world/setup.ts';
 
@@ -14,7 +17,7 @@ export function withFencing(setup: Setup, draw: Draw): Setup {
       shared: draw.chance(0.3),
       action: draw.pick(['reset', 'reset', 'off']),
       timeoutMs,
-      // Long enough for the other to be through, or too short, or none at all.
+      // The delay is long enough to prevent a fence race, too short, or zero.
       delayMs: draw.pick([timeoutMs + deadtimeMs, Math.round(slowestMs / 2), 0]),
       waitForAll: draw.chance(0.6),
       probeIntervalMs: draw.chance(0.5) ? 10_000 : 0,

@@ -29,6 +29,6 @@ describe.each(['connected', 'booted'])('a daemon that fails once it has %s', (st
   });
 });
 
-it('reports that nothing is held although a starting daemon was connected at the deadline', () => {
+it('reports that nothing runs although a starting daemon was connected at the deadline', () => {
   expect(traceOf(['at 4090ms node1 fail-start connected'], 'node2')).toContain('node2 notice peer-all-stopped');
 });

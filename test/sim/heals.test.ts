@@ -1,9 +1,10 @@
+/** Runs a few of the plans of `heals.ts`, in which a daemon stalls while a partition ends. */
 import { expect, it } from 'vitest';
 import { runHeals } from './heals.ts';
 import { lives } from './lives.ts';
 
 it.each(['haresources', 'crm'] as const)(
-  'the former owner keeps its resources when a daemon stalls while a split heals (%s)',
+  'the former owner keeps its resources when a daemon stalls while a split brain heals (%s)',
   (manager) => {
     let yields = 0;
     for (let at = 0; at < 8; at++) {

@@ -1,6 +1,6 @@
 /**
- * Splits without fencing that heal while one daemon stalls for a few keepalives. Independent random faults almost never meet in
- * that second, so these plans put them there.
+ * Simulation plans in which a partition without fencing ends while one daemon stalls for a few keepalives. Independent
+ * random faults almost never coincide in that second, so these plans place them there.
  */
 import { createSplitBrainChecker } from '../../src/simulator/checkers/split-brain.ts';
 import type { Fault } from '../../src/simulator/faults/fault.ts';

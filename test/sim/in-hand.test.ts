@@ -1,4 +1,7 @@
-/** What S10 and S21 excuse when somebody has taken a resource in hand, and what they do not. */
+/**
+ * Tests which stops the checkers of S10 (order) and S21 (unmanaged means untouched) allow while a resource is
+ * unmanaged.
+ */
 import { expect, it } from 'vitest';
 import { createConstraintOrderChecker } from '../../src/simulator/checkers/s10-constraint-order.ts';
 import { createUnmanagedChecker } from '../../src/simulator/checkers/s21-unmanaged.ts';
@@ -20,14 +23,14 @@ it.each([
   ['db', 'db#promoted', [], 1],
   ['db#promoted', 'db', [], 1],
   ['db', 'db#promoted', [yields('db#promoted')], 0],
-])('S21: with %s in hand a stop of %s, after %j, has %i objections', (held, stopped, before, count) => {
+])('S21: with %s unmanaged, a stop of %s after %j gives %i violations', (held, stopped, before, count) => {
   const { objections, world, daemon } = scene([group(held, inHand), group(stopped)]);
   const checker = createUnmanagedChecker();
   for (const effects of [[], before, [stop(stopped)]]) checker.stepped!(world, daemon, undefined, effects as never);
   expect(objections).toHaveLength(count);
 });
 
-it('S21: what has given way once is not excused when it is in hand again', () => {
+it('S21: an earlier lost split brain does not excuse a stop when the group is unmanaged again', () => {
   const db = group('db', inHand);
   const { objections, world, daemon } = scene([db]);
   const checker = createUnmanagedChecker();
@@ -51,7 +54,7 @@ it.each([
   ['by the plan of a node that leaves', { life, crm: { plan: { tasks, begun: new Set([0]) } } }, 1],
   ['by order of the other node, while this one leaves', { life, peer: { report: { crm: { stops: ['disk'] } } } }, 1],
   ['because it has to give way', { life }, 0],
-])('S10: a disk that is stopped %s under a database in hand', (_, more, count) => {
+])('S10: a disk that is stopped %s under an unmanaged database', (_, more, count) => {
   const { objections, world, daemon } = scene([group('disk'), group('db', inHand)], more);
   createConstraintOrderChecker().effect!(world, daemon, stop('disk') as never);
   expect(objections).toHaveLength(count);

@@ -1,4 +1,7 @@
-/** L7: a key is replaced on both nodes while the pair runs, in every order that the nodes accept; nobody notices. */
+/**
+ * Tests L7: a key can be replaced on a running pair, in every order that the nodes accept, without any effect on
+ * resources.
+ */
 import { expect, it } from 'vitest';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
 import type { Checker } from '../../src/simulator/checkers/checker.ts';
@@ -46,11 +49,11 @@ it.each([
   }
   expect(world.violation).toBeUndefined();
   expect(noticed).toEqual([]);
-  // The third order wants to drop a key that the other still signs with: refused, and nothing has happened.
+  // The third order drops a key that the peer still signs with. That step is refused and changes nothing.
   expect(taken).toEqual(order.map((word) => !(order[3] === 'drop 1' && word === 'drop 1')));
 });
 
-it('refuses a key that the other node does not have, and one that it signs with', () => {
+it('refuses to sign with a key that the peer lacks, or to drop one that the peer signs with', () => {
   const { world, noticed } = pair();
   const [first] = world.machines;
   expect(changeKeys(first, signingWith(withKey(first.keys, 2), 2))).toBe(false);

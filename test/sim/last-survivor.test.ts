@@ -1,4 +1,4 @@
-/** The endings of last-survivor.ts on their own, in pairs with fencing that have met no other fault. */
+/** Runs the endings of `last-survivor.ts` alone, in fenced pairs without other faults. */
 import { expect, it } from 'vitest';
 import { type Lives, lives } from './lives.ts';
 

@@ -1,6 +1,6 @@
 /**
- * After everything has been mended, one node is lost for good, and the other is well: it must run everything (L1). Where
- * there are fence devices none of them works at first; once one does, nobody's help is needed (L6).
+ * Endings of a simulation run. After all faults are repaired, one node is lost for good, and the healthy one must run
+ * everything (L1, recovery). Any fence devices fail at first. Once one works, no operator may be needed (L6).
  */
 
 import { usPerMs } from '../../src/core/base/types.ts';
@@ -12,7 +12,7 @@ import { ownershipOf } from '../../src/simulator/world/versions.ts';
 import type { World } from '../../src/simulator/world/world.ts';
 
 const stepUs = 250_000;
-/** Between two words of an operator. */
+/** The interval between two confirmations by the operator. */
 const wordUs = 2_000_000;
 
 export function loseOneForGood(world: World): void {
@@ -24,7 +24,7 @@ export function loseOneForGood(world: World): void {
   if (!draw.chance(0.3)) return restartsWhilePeerHangs(world);
   const survivor = draw.pick(world.machines);
   const { fencing } = world.setup;
-  // Who is about to give everything away is not asked to run it.
+  // A node that is handing everything over need not run it.
   if (isHandingOver(survivor.daemon!.engine.node)) return;
   world.count('one node lost for good');
   const { boots } = survivor;
@@ -42,7 +42,7 @@ export function loseOneForGood(world: World): void {
   const untilUs = world.nowUs + recoveryBoundUs(world);
   while (world.violation === undefined) {
     world.runUntil(world.nowUs + stepUs);
-    // Struck by what a device was told long ago.
+    // A device has carried out an old command.
     if (survivor.other.powered || survivor.boots !== boots || survivor.daemon === undefined) return;
     const missing = notRunning(world, survivor);
     if (missing.length === 0) return;
@@ -55,21 +55,22 @@ export function loseOneForGood(world: World): void {
 }
 
 /**
- * Both were switched off, and only one gets its power back: nobody has to come for it to serve. It waits for the other one
- * as it must, asks the device, which says OFF, and starts.
+ * Both nodes are powered off, and only one gets power again. It must wait for its peer, learn from the device that the
+ * peer is OFF, and start without an operator.
  */
 function bothOff(world: World): void {
   const first = new Draw(world.seed, 'who comes back').pick(world.machines);
   for (const machine of world.machines) machine.crash();
   first.powerOn();
   const { boots } = first;
-  // The planner may be 3 s late, the node listens for three keepalives, and the proof waits half a second for the disk.
+  // The planner may be 3 s late, the node listens for three keepalives, and writing the confirmation takes half a
+  // second.
   const askedByUs = world.nowUs + (3000 + 3 * first.files.keepaliveMs + 1000) * usPerMs;
   const untilUs = world.nowUs + recoveryBoundUs(world);
   let hasHeardPeer = false;
   while (world.violation === undefined) {
     world.runUntil(world.nowUs + stepUs);
-    // Struck, or given power, by what a device was told long ago.
+    // A device has carried out an old command, and cut or restored the power.
     if (first.other.powered || first.boots !== boots || first.daemon === undefined) return;
     const missing = notRunning(world, first);
     if (missing.length === 0) return world.count('both off, the first with power serves');
@@ -84,8 +85,9 @@ function bothOff(world: World): void {
 }
 
 /**
- * All wires are cut; one node serves, and the other, which was off, has started and waits. There an operator says that the one
- * that serves is off, and says it again when he is refused. Nothing runs twice (S1 looks on), and in the end he is served.
+ * All links are cut. One node runs the resources, and the other has just booted and waits. An operator there falsely
+ * confirms that the first node is off, and repeats that when refused. Nothing may run twice, and in the end the second
+ * node must run the resources.
  */
 function operatorErrs(world: World): void {
   const serves = new Draw(world.seed, 'who serves').pick(world.machines);
@@ -116,8 +118,8 @@ function operatorErrs(world: World): void {
 }
 
 /**
- * One node hangs with its power on. The daemon of the other is killed before, during or after the fence call, and is started again at
- * once. It has never heard the peer itself, and still it must fence it and run everything.
+ * One node hangs with its power on. The other's daemon is killed before, during or after the fence call, and is
+ * restarted at once. The new daemon has never seen the peer, but must still fence it and run everything.
  */
 function restartsWhilePeerHangs(world: World): void {
   const draw = new Draw(world.seed, 'a restart while the peer hangs');
@@ -155,7 +157,7 @@ function notRunning(world: World, survivor: Machine): string[] {
     });
 }
 
-/** What it did not have while the other lived. */
+/** Returns the groups that the survivor did not run while its peer was alive. */
 function foreign(world: World, survivor: Machine): string[] {
   return survivor.daemon!.engine.node.groups.flatMap(({ configuration: { key }, evidence }) =>
     evidence?.kind === 'unprotected' && world.truth.ofGroup(survivor.index, key).length > 0 ? [key] : [],

@@ -1,4 +1,4 @@
-/** What the ledger names exists, and every mistake has something that would notice it. */
+/** Tests that every bug in the ledger has a regression test, and that these tests exist. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -8,12 +8,12 @@ import { mutants } from './mutant-list.ts';
 const root = join(import.meta.dirname, '../..');
 const existing = (path: string): boolean => existsSync(join(root, path));
 
-it('tells each mistake once', () => {
+it('lists each bug once', () => {
   expect(new Set(ledger.map(({ what }) => what)).size).toBe(ledger.length);
   expect(ledger.length).toBeGreaterThan(30);
 });
 
-it('has a scenario, a plan, a test or a mutant for each, or says why there is none', () => {
+it('has a scenario, a plan, a test or a mutant for each bug, or a reason why not', () => {
   const silent = ledger.filter(
     ({ scenario, seed, test, mutant, open }) => (scenario ?? seed ?? test ?? mutant ?? open) === undefined,
   );

@@ -1,4 +1,4 @@
-/** What a seed stands for, by the manager of its pair. */
+/** Maps a seed to its simulation plan and its run function, for each of the two modes. */
 import type { FaultName } from '../../src/simulator/faults/kinds.ts';
 import type { Plan } from '../../src/simulator/plan.ts';
 import { commitsPlan, runCommits } from './crm-commits.ts';
@@ -11,11 +11,11 @@ export interface Lives {
   readonly firstSeed: number;
   readonly plan: (seed: number) => Plan;
   readonly run: (plan: Plan, options?: RunOptions) => Outcome;
-  /** Faults that such a pair cannot meet. */
+  /** The faults that do not apply in this mode. */
   readonly spared: readonly FaultName[];
 }
 
-/** The real configuration stores take twice the time of a world that knows what each node has read. */
+/** Only some runs use the real configuration stores, because they double the run time. */
 const hasStores = (seed: number): boolean => seed % 11 === 0;
 
 const hasMaintenance = (seed: number): boolean => seed % 13 === 5;
@@ -25,7 +25,7 @@ function crmLife(seed: number): Pick<Lives, 'plan' | 'run'> {
   return hasMaintenance(seed) ? { plan: maintenancePlan, run: runMaintenance } : { plan: crmPlan, run: runCrm };
 }
 
-/** In some lives results of agents arrive together, so that the rules do not run between them. */
+/** In some runs, agent results arrive in batches, so that the core does not act between them. */
 function haresourcesPlan(seed: number): Plan {
   const plan = drawPlan(seed);
   return seed % 7 === 4 ? { ...plan, setup: { ...plan.setup, answersTogether: true } } : plan;

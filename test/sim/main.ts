@@ -1,14 +1,13 @@
 /**
- * The simulator's command:
+ * The simulator's command line:
  *
- *   npm run sim                                     the standard run
- *   npm run sim -- --seeds N | --minutes M | --hours H   [--first S] [--jobs J] [--stop] [--json] [--save FILE [--resume]]
- *   npm run sim -- --seed S   [--trace | --trace-all] [--hashes] [--faults FILE|JSON] [--shrink]
- *   npm run sim -- --merge FILE FILE ...            the sum of what --save has written
+ *     npm run sim                                     the standard batch
+ *     npm run sim -- --seeds N | --minutes M | --hours H   [--first S] [--jobs J] [--stop] [--json] [--save FILE [--resume]]
+ *     npm run sim -- --seed S   [--trace | --trace-all] [--hashes] [--faults FILE|JSON] [--shrink]
+ *     npm run sim -- --merge FILE FILE ...            add up the results that --save wrote
  *
- * With --crm each of them is about pairs in crm mode.
- * Every seed is a run of its own and the same every time. Ends with status 1 when a checker objected, or when the
- * standard run (or one of at least as many seeds) did not get to where it should.
+ * `--crm` selects crm mode. Each seed is one deterministic run. The exit code is 1 after a violation, or if a batch of
+ * at least the standard size misses its coverage.
  */
 
 import { availableParallelism } from 'node:os';
@@ -77,7 +76,7 @@ function hashesOption() {
   return values['real-mac'] ? { hashes: realHashes } : {};
 }
 
-/** Each thing that must hold counts as a test. */
+/** Prints the result. Each requirement counts as one test. */
 function report(totals: Totals): number {
   const asked = values.crm ? { ...standard, spared: lives.crm.spared, wantsEveryState: false } : standard;
   const checks = checksOf(totals, totals.seeds >= standard.seeds ? asked : undefined);

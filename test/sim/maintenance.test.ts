@@ -25,7 +25,7 @@ class Pair {
   readonly world: World;
   readonly node1: Machine;
   readonly node2: Machine;
-  /** Starts, stops and fencing, in order. */
+  /** The starts, stops and fence actions, in order. */
   readonly deeds: string[] = [];
   readonly #scene: CrmScene;
   configuredInMs = 0;
@@ -73,7 +73,7 @@ class Pair {
     return [...this.world.truth.all(index)].map(({ group }) => group).sort();
   }
 
-  /** As an administrator does it by hand. */
+  /** Moves a resource as an administrator would by hand. */
   move(group: string, from: Machine, to: Machine | undefined): this {
     const [instance] = this.world.truth.ofGroup(from.index, group);
     this.world.truth.stop(from.index, instance!.written);
@@ -88,7 +88,7 @@ class Pair {
   }
 }
 
-/** Each returns what ends it. */
+/** The faults by name. Each returns its repair. */
 const accidents: Readonly<Record<string, (machine: Machine) => () => void>> = {
   stop(machine) {
     machine.daemon?.requestStop();
@@ -153,7 +153,7 @@ describe.each([true, false])('with fencing: %s', (hasFencing) => {
     expect([pair.runningOn(pair.node1), pair.runningOn(pair.node2)]).toEqual([['vip'], ['vm']]);
   });
 
-  it('a split in maintenance mode changes nothing', () => {
+  it('a partition in maintenance mode changes nothing', () => {
     const pair = new Pair(replicated(), hasFencing).cut(true).pass(5);
     expect(alarmsOf(pair.node1).includes('fencing-suspended')).toBe(hasFencing);
     expect(pair.cut(false).pass(2).end().deeds).toEqual([]);
@@ -247,12 +247,12 @@ it('the administrator fences a node that was stopped in maintenance, and its res
   expect(pair.pass(4).deeds).toEqual(['node2 fences', 'node2 starts db#promoted', 'node2 starts vip']);
 });
 
-it('a node that ends maintenance during a split fences the one that does not know of it', () => {
+it('a node that ends maintenance during a partition fences the peer that is still in maintenance', () => {
   const pair = new Pair(replicated(), true).cut(true).pass(3);
   pair.commit('none', [pair.node2]).pass(5);
   expect(pair.deeds).toEqual(['node2 fences', 'node2 starts db#promoted', 'node2 starts vip']);
 });
 
-it.each([1, 2, 3])('life %i with random maintenance and faults keeps every invariant', (seed) => {
+it.each([1, 2, 3])('run %i with random maintenance and faults keeps every invariant', (seed) => {
   expect(runMaintenance(maintenancePlan(seed)).violation).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-/** Many seeds: so many, for so many minutes, or until so many simulated hours are reached. */
+/** Runs a batch of simulator seeds, limited by their number, by real minutes or by simulated hours. */
 
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import type { ManagerName } from './lives.ts';
@@ -14,11 +14,11 @@ export interface ManyOptions {
   readonly manager: ManagerName;
   readonly extent: Extent;
   readonly jobs: number;
-  /** At the first violation. */
+  /** Whether to stop at the first violation. */
   readonly stop: boolean;
-  /** Where the totals are written, every minute and at the end. */
+  /** The file that the totals are written to, every minute and at the end. */
   readonly save?: string | undefined;
-  /** Go on where the saved run has ended. */
+  /** Whether to continue the batch in that file. */
   readonly resume: boolean;
   readonly realMac: boolean;
 }
@@ -69,7 +69,7 @@ function goesOn({ extent, first }: ManyOptions, seed: number, totals: Totals, pa
   return totals.simulatedUs < extent.hours * 3.6e9;
 }
 
-/** `false`: nothing after this one counts. */
+/** Adds a result to the totals. Returns `false` if the batch is complete. */
 function take({ extent, stop }: ManyOptions, totals: Totals, result: Result): boolean {
   addResult(totals, result);
   const { seed, violation } = result;
@@ -88,7 +88,7 @@ function resumed({ save: file, resume }: ManyOptions): Totals | undefined {
 
 function readTotals(file: string): Totals {
   const written = JSON.parse(readFileSync(file, 'utf8')) as Totals;
-  // JSON knows no infinity: no run has been counted yet.
+  // JSON stores Infinity, the value before the first run, as null.
   return { ...written, leastFaultsPerMinute: written.leastFaultsPerMinute ?? Number.POSITIVE_INFINITY };
 }
 

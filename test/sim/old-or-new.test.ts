@@ -1,3 +1,4 @@
+/** Tests the simulator's checker for S14 (atomic files). */
 import { beforeEach, expect, it } from 'vitest';
 import { AtomicFileChecker } from '../../src/simulator/checkers/s14-atomic-files.ts';
 import type { Machine } from '../../src/simulator/world/machine.ts';
@@ -15,13 +16,13 @@ beforeEach(() => {
   }
 });
 
-it('objects to an older content, and to none', () => {
+it('reports a violation for an older content, and for a missing file', () => {
   disk.read('peers.json', bytes('one'));
   disk.read('peers.json', undefined);
   expect(objections).toEqual(['S14', 'S14']);
 });
 
-it('lets the older copy stand in for one that was spoilt, also while it was being written', () => {
+it('allows the previous copy after a corruption, also during a write', () => {
   disk.writing('peers.json', bytes('three'));
   disk.corrupted('peers.json');
   disk.written('peers.json', bytes('three'));
@@ -29,7 +30,7 @@ it('lets the older copy stand in for one that was spoilt, also while it was bein
   expect(objections).toEqual([]);
 });
 
-it('wants the newest again once a spoilt copy was written anew', () => {
+it('requires the newest content again once a corrupted copy was rewritten', () => {
   disk.corrupted('peers.json');
   disk.writing('peers.json', bytes('three'));
   disk.written('peers.json', bytes('three'));

@@ -1,4 +1,4 @@
-/** A small share of `node dist/test/sim/one-cable.js`, and that it would notice. */
+/** Runs a few seeds of `one-cable.ts`, and shows that they fail without the detour. */
 import { expect, it } from 'vitest';
 import { oneCablePlan, runCable } from './one-cable.ts';
 
@@ -8,7 +8,7 @@ it('nothing runs twice, and nothing is taken over, when only the heartbeat cable
   for (const seed of seeds) expect(runCable(oneCablePlan(seed)).problem, `seed ${seed}`).toBe('');
 });
 
-it('without the way over the service network it does', () => {
+it('a resource runs twice without the detour over the service network', () => {
   const problems = seeds.map((seed) => {
     const plan = oneCablePlan(seed);
     return runCable({ ...plan, setup: { ...plan.setup, serviceNetwork: false } }).problem;

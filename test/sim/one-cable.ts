@@ -1,8 +1,8 @@
 /**
- * The commonest pair there is: one heartbeat cable, and the network on which the service is used. Whatever happens to that
- * cable alone, nothing may run twice, and nothing is taken over.
+ * Simulates the most common pair: one heartbeat cable and a service network. If only that cable fails, nothing may run
+ * twice and nothing may be taken over.
  *
- *   node dist/test/sim/one-cable.js [SEEDS] [FIRST]
+ *     node dist/test/sim/one-cable.js [SEEDS] [FIRST]
  */
 import { argv } from 'node:process';
 import { pathToFileURL } from 'node:url';
@@ -32,7 +32,7 @@ export function oneCablePlan(seed: number): Plan {
   };
   const draw = new Draw(seed, 'cable');
   const faultsForMs = 20 * deadtimeMs;
-  // Not before both have met: a pair that has never heard of each other knows no address either.
+  // Begin after the nodes have met, because until then they do not know each other's addresses.
   const beginMs = drawn.boot.secondMs + 12 * deadtimeMs;
   const faults: Fault[] = [];
   for (let atMs = beginMs; atMs < faultsForMs + beginMs; atMs += draw.exponential(3 * deadtimeMs)) {
@@ -45,7 +45,7 @@ export function oneCablePlan(seed: number): Plan {
 
 export interface CableOutcome {
   readonly faults: number;
-  /** What went wrong, if anything. */
+  /** The violation, or an empty string. */
   readonly problem: string;
 }
 

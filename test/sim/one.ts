@@ -1,4 +1,7 @@
-/** One seed, looked at closely: its trace, its hashes, another list of faults, or a shorter one that shows the same. */
+/**
+ * Runs one simulator seed for debugging. It can print the trace or the digests, replace the list of faults, or shrink
+ * it.
+ */
 import { readFileSync } from 'node:fs';
 import type { Hashes } from '../../src/core/transport/auth/mac.ts';
 import { byKind } from '../../src/simulator/matrix.ts';
@@ -11,7 +14,7 @@ export interface OneOptions {
   readonly trace: boolean;
   readonly traceAll: boolean;
   readonly listHashes: boolean;
-  /** A file, or the JSON itself. */
+  /** The path of a JSON file, or the JSON itself. */
   readonly faults: string | undefined;
   readonly shrink: boolean;
   readonly hashes?: Hashes;
@@ -30,7 +33,7 @@ export function runOne(seed: number, lives: Lives, options: OneOptions): number 
   return outcome.violation === undefined ? 0 : 1;
 }
 
-/** What the seed stands for, or what is made of it. */
+/** Returns the seed's plan, with the given faults if there are any. */
 function planFor(drawn: Plan, faults: string | undefined): Plan {
   if (faults === undefined) return drawn;
   return editedPlan(drawn, /^\s*[[{]/.test(faults) ? faults : readFileSync(faults, 'utf8'));

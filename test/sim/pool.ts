@@ -1,6 +1,6 @@
 /**
- * Runs seeds in several processes and gives the results in the order of the seeds, so that what comes of them does not
- * depend on which process was faster. Some seeds are run twice, the second time in another process.
+ * Runs simulator seeds in several processes, and returns the results in seed order, so that the totals do not depend on
+ * timing. Some seeds are run again in another process to check that runs are deterministic.
  */
 
 import { type ChildProcess, fork } from 'node:child_process';
@@ -9,21 +9,21 @@ import type { ManagerName } from './lives.ts';
 import { brokenRun, type Result } from './totals.ts';
 import type { Done, Job } from './worker.ts';
 
-/** A run that takes longer does not end by itself: something in one step of it goes round and round. */
+/** A run that takes longer than this is in an endless loop. */
 const stuckMs = 300_000;
 
 export interface PoolOptions {
   readonly jobs: number;
   readonly first: number;
-  /** Haresources, where nothing is said. */
+  /** The mode. The default is haresources. */
   readonly manager?: ManagerName;
   readonly realMac: boolean;
   readonly repeatEvery: number;
-  /** Asked before every seed. */
+  /** Called before every seed to decide whether to run it. */
   readonly goesOn: (seed: number) => boolean;
-  /** Called in the order of the seeds; `false`: the rest is not wanted. */
+  /** Called with each result in seed order. Returning `false` ends the batch. */
   readonly take: (result: Result) => boolean;
-  /** A seed that was run twice has not come out the same. */
+  /** Called if two runs of one seed differ. */
   readonly differs?: (seed: number, how: string) => void;
 }
 
@@ -54,8 +54,8 @@ class Pool {
   readonly #repeats: { readonly result: Result; readonly lane: number }[] = [];
   readonly #notRepeatable: number[] = [];
   /**
-   * One for each lane, and at least two. All of them load the simulator now: one that did so at the end would have another
-   * version of it wherever somebody has built one meanwhile, and the last seeds would not come out the same.
+   * One worker per lane, and at least two. All of them load the simulator at the start, so that a build during the
+   * batch cannot change the last runs.
    */
   readonly #workers: readonly Worker[];
   #repeated = 0;
@@ -77,7 +77,7 @@ class Pool {
     }
   }
 
-  /** What no other lane was there for. */
+  /** Runs the repetitions for which no other lane was free. */
   async repeatTheRest(): Promise<void> {
     await Promise.all(this.#workers.map((_, lane) => this.#repeatIn(lane)));
   }
@@ -120,7 +120,7 @@ class Pool {
   }
 }
 
-/** One process; another one after it had to be ended. */
+/** One worker process, which is replaced if it has to be killed. */
 class Worker {
   readonly #how: Omit<Job, 'seed'>;
   #child: ChildProcess | undefined = startWorker();
@@ -162,7 +162,7 @@ class Worker {
     });
   }
 
-  /** Seconds of processor time that it has used. */
+  /** The CPU time that it has used, in seconds. */
   get processorS(): number {
     return this.#ofFormerS + this.#ofChildS;
   }
@@ -176,7 +176,7 @@ class Worker {
 function startWorker(): ChildProcess {
   const extension = extname(import.meta.filename);
   return fork(join(import.meta.dirname, `worker${extension}`), {
-    // Events and packets are short-lived: a larger nursery spares their being moved about.
+    // Events and packets are short-lived, so a larger young generation saves copying.
     execArgv: [
       '--max-semi-space-size=32',
       '--min-semi-space-size=32',
@@ -185,7 +185,7 @@ function startWorker(): ChildProcess {
   });
 }
 
-/** Where two runs of one seed have parted; `undefined`: nowhere. */
+/** Returns where two runs of one seed diverge, or `undefined` if they are equal. */
 export function differenceOf(first: Result, second: Result): string | undefined {
   const broken = [first, second].find(({ steps }) => steps === 0);
   if (broken !== undefined && first.steps !== second.steps) return `one of them broke: ${broken.violation?.text}`;

@@ -1,6 +1,6 @@
 /**
- * A run of the simulator whose every node machine is recorded, as the daemon records it, and may be exchanged between
- * two steps for a copy restored from its checkpoint.
+ * Runs a simulation in which every node state machine writes a journal, as in the daemon. Between two steps, a node can
+ * be replaced by a copy restored from its checkpoint.
  */
 
 import { dumpNode, restoreNode } from '../../src/core/journal/recording/checkpoint.ts';
@@ -19,16 +19,16 @@ export interface RecordedRun {
   readonly hash: number;
   readonly steps: number;
   readonly trace: readonly string[];
-  /** One journal for each life of a daemon, as it comes back from the disk. */
+  /** One journal per daemon run, as read back from disk. */
   readonly journals: readonly (readonly JournalRecord[])[];
   readonly restored: number;
 }
 
 export interface RecordingOptions {
   readonly record?: boolean;
-  /** A new segment after so many records. */
+  /** The number of records per journal segment. */
   readonly segmentRecords?: number;
-  /** After each step, with this probability, the node goes on as a copy of itself. */
+  /** The probability after each step that the node is replaced by a restored copy. */
   readonly restoreChance?: number;
 }
 
@@ -76,7 +76,7 @@ export function recordedRun(seed: number, options: RecordingOptions): RecordedRu
   return { hash: world.hash, steps: world.steps, trace, journals: journals.map(throughTheDisk), restored };
 }
 
-/** A real reload parses the files again: nothing in it is the very object that the node has already. */
+/** Makes each reload pass new objects, as a real reload does when it parses the files again. */
 function readsFilesAnew(daemon: Daemon): void {
   const feed = daemon.feed.bind(daemon);
   daemon.feed = (event) => feed(event.event.type === 'reconfigure' ? structuredClone(event) : event);
@@ -87,7 +87,7 @@ function attach({ engine, machine }: Daemon, journal: JournalRecord[], segmentRe
   const writer: StepWriter = createStepWriter({
     append(record) {
       inSegment += 1;
-      // As it is now: what the core goes on using must not change it.
+      // Serialize the record now, so that later changes of the core's state cannot affect it.
       journal.push(throughLine(record));
     },
     isSegmentDue: () => inSegment > segmentRecords,

@@ -1,4 +1,7 @@
-/** The flight recorder under the simulator's faults: a node resumed from its checkpoint is the same node. */
+/**
+ * Tests journal recording and replay under the simulator's faults. A node restored from its checkpoint must behave like
+ * the original.
+ */
 import { describe, expect, it } from 'vitest';
 import { createReplay, type ReplayOptions, type ReplayReport } from '../../src/core/journal/recording/replay.ts';
 import type { JournalRecord } from '../../src/core/journal/records.ts';
@@ -7,7 +10,7 @@ import { stepNode } from '../../src/core/node/step.ts';
 import { recordedRun } from './recorded-run.ts';
 
 const seeds = [7104, 7111];
-/** Long enough for a machine that has other things to do. */
+/** A timeout that is long enough for a busy machine. */
 const patienceMs = 60_000;
 
 function replayed(journal: readonly JournalRecord[], options: ReplayOptions = {}): ReplayReport {
@@ -17,19 +20,15 @@ function replayed(journal: readonly JournalRecord[], options: ReplayOptions = {}
 }
 
 describe('a run', () => {
-  it.each(seeds)(
-    'goes on from restored checkpoints as it would have gone on (seed %i)',
-    { timeout: patienceMs },
-    (seed) => {
-      const whole = recordedRun(seed, { restoreChance: 0 });
-      const patched = recordedRun(seed, { restoreChance: 0.05 });
-      expect(patched.restored).toBeGreaterThan(20);
-      expect(patched.trace).toEqual(whole.trace);
-      expect([patched.hash, patched.steps]).toEqual([whole.hash, whole.steps]);
-    },
-  );
+  it.each(seeds)('continues unchanged from restored checkpoints (seed %i)', { timeout: patienceMs }, (seed) => {
+    const whole = recordedRun(seed, { restoreChance: 0 });
+    const patched = recordedRun(seed, { restoreChance: 0.05 });
+    expect(patched.restored).toBeGreaterThan(20);
+    expect(patched.trace).toEqual(whole.trace);
+    expect([patched.hash, patched.steps]).toEqual([whole.hash, whole.steps]);
+  });
 
-  it.each(seeds)('is made again from its journal, step by step (seed %i)', { timeout: patienceMs }, (seed) => {
+  it.each(seeds)('is replayed from its journal step by step (seed %i)', { timeout: patienceMs }, (seed) => {
     const recorded = recordedRun(seed, { record: true, segmentRecords: 200 });
     const reports = recorded.journals.map((journal) => replayed(journal));
     expect(reports.map(({ divergence, gaps }) => ({ divergence, gaps }))).toEqual(
@@ -43,10 +42,10 @@ describe('a run', () => {
 
 const { journals } = recordedRun(7104, { record: true, segmentRecords: 200 });
 
-describe('a core that is not the recorded one', () => {
+describe('a replay with a changed core', () => {
   const journal = journals.find((records) => replayed(records).decisions > 5)!;
 
-  it('is found by one start that it leaves out, and the report says what is missing', () => {
+  it('detects one omitted start, and reports what is missing', () => {
     const { divergence, decisions } = replayed(journal, { step: withoutStart(1) });
     expect(divergence).toMatchObject({ what: 'effects', event: expect.objectContaining({ nowUs: divergence?.us }) });
     expect(decisions).toBeLessThan(replayed(journal).decisions);
@@ -55,7 +54,7 @@ describe('a core that is not the recorded one', () => {
     expect(types(divergence?.recorded ?? []).length).toBe(types(divergence?.replayed ?? []).length + 1);
   });
 
-  it('is found by what it knows, before it decides anything by it', () => {
+  it('detects a different state before it affects a decision', () => {
     const forgetful: typeof stepNode = (state, event) => {
       const effects = stepNode(state, event);
       if (event.type === 'message') state.peer.lastHeardUs -= 1;
@@ -64,7 +63,7 @@ describe('a core that is not the recorded one', () => {
     expect(replayed(journal, { step: forgetful }).divergence).toMatchObject({ what: 'state', event: undefined });
   });
 
-  it('is found when it breaks', () => {
+  it('detects an exception', () => {
     const brittle: typeof stepNode = (state, event) => {
       if (event.type === 'operationResult') throw new Error('no such operation');
       return stepNode(state, event);
@@ -75,7 +74,7 @@ describe('a core that is not the recorded one', () => {
     });
   });
 
-  it('is not found while it does the same', () => {
+  it('finds no difference while the behaviour is the same', () => {
     expect(replayed(journal, { step: withoutStart(Number.POSITIVE_INFINITY) }).divergence).toBeUndefined();
   });
 });
@@ -92,14 +91,14 @@ describe('a journal with gaps', () => {
     expect(replayed([...journal.slice(0, 40), ...journal.slice(42)]).gaps).toMatchObject([{ what: 'lost' }, {}]);
   });
 
-  it('without its beginning says that there is nothing to begin from', () => {
+  it('reports that it has no checkpoint if its beginning is missing', () => {
     const report = replayed(journal.slice(2, second));
     expect(report.events).toBe(0);
     expect(report.gaps).toMatchObject([{ what: 'headless' }]);
   });
 });
 
-/** The n-th start is forgotten; everything else is as it was. */
+/** Returns a step function that omits the n-th start and is otherwise unchanged. */
 function withoutStart(which: number): typeof stepNode {
   let starts = 0;
   return (state, event) =>

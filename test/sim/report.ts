@@ -1,8 +1,8 @@
-/** Totals for people and for programs. */
+/** Formats the totals of a simulator batch as text and as JSON. */
 import { byKind, matrixTable } from '../../src/simulator/matrix.ts';
 import type { Share, Totals } from './totals.ts';
 
-/** The last line of `--json`. */
+/** Returns the object that `--json` prints on the last line. */
 export function jsonReport(totals: Totals): object {
   const { sometimes, violations } = totals;
   return {
@@ -47,7 +47,7 @@ export function progressLine(totals: Totals, minutes: number): string {
   );
 }
 
-/** Of processor time: a machine that is busy with something else is not slower for it. */
+/** Returns the simulated time per second of CPU time, which other load on the machine does not affect. */
 function perProcessorSecond({ simulatedUs, processorS }: Totals): number {
   return processorS === 0 ? 0 : Math.round(simulatedUs / 1e6 / processorS);
 }

@@ -1,4 +1,7 @@
-/** Disks from a backup: whoever gets one, and whenever, the pair finds together again without an operator (L1, L2). */
+/**
+ * Tests that the pair recovers without an operator after either disk, or both, is restored from a backup (L1, recovery;
+ * L2, agreement).
+ */
 import { expect, it } from 'vitest';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
 import type { Machine } from '../../src/simulator/world/machine.ts';
@@ -11,7 +14,7 @@ const groups = [
   makeGroup('web', nodeNames[1], ['service'], 1),
 ];
 
-/** Some days on which each was restarted, so that a generation of the backup has long been used. */
+/** Builds a pair whose daemons have restarted several times, so that the generations in the backups are outdated. */
 function pairOfSomeDays(seed: number): World {
   const world = new World({ seed, setup: { ...plainSetup, groups }, previous: previousCore, checkers: allCheckers() });
   for (const machine of world.machines) machine.powerOn();
@@ -41,7 +44,7 @@ function expectPair(world: World): void {
   }
 }
 
-it.each([1, 2, 3])('both at once: they find together by themselves (seed %i)', (seed) => {
+it.each([1, 2, 3])('both at once: the nodes rejoin without an operator (seed %i)', (seed) => {
   const world = pairOfSomeDays(seed);
   restart(world, world.machines, true);
   world.runUntil(world.nowUs + 20_000_000);

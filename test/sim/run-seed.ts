@@ -1,4 +1,7 @@
-/** One run: a pair, faults, then healing, and what the checkers said. */
+/**
+ * Performs one simulation run: builds the pair, injects the faults, repairs everything, checks the recovery, and
+ * returns the outcome.
+ */
 import { stageOf } from '../../src/core/node/state.ts';
 import type { Hashes } from '../../src/core/transport/auth/mac.ts';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
@@ -23,19 +26,19 @@ export interface Outcome {
   readonly seed: number;
   readonly violation: Violation | undefined;
   readonly simulatedUs: number;
-  /** The part of it in which faults struck. */
+  /** The part of the simulated time in which faults were injected. */
   readonly faultPhaseUs: number;
   readonly steps: number;
   readonly faults: number;
   readonly matrix: Matrix;
   readonly hash: number;
-  /** Of the whole world, once each simulated minute and at the end. */
+  /** The digests of the world, one per simulated minute and one at the end. */
   readonly hashes: readonly string[];
-  /** Every takeover from a silent node waits for a proof that it is off. */
+  /** Whether every takeover from a silent node requires fencing. */
   readonly isProtected: boolean;
   readonly doubleRunning: Overlap;
   readonly sometimes: CoverageCounters;
-  /** What both nodes knew at the end; only after a violation. */
+  /** The final state of both nodes. It is filled only after a violation. */
   readonly ending: readonly string[];
 }
 
@@ -43,9 +46,9 @@ export interface RunOptions {
   readonly hashes?: Hashes;
   readonly onTrace?: (line: string) => void;
   readonly traceAll?: boolean;
-  /** In addition to those of every run. */
+  /** Checkers in addition to the standard ones. */
   readonly moreCheckers?: readonly Checker[];
-  /** Of crm mode. */
+  /** The planner, for crm mode. */
   readonly planner?: NonNullable<WorldOptions['planner']>;
   readonly configurations?: NonNullable<WorldOptions['configurations']>;
   readonly configuredInMs?: NonNullable<WorldOptions['configuredInMs']>;
@@ -110,7 +113,7 @@ function hashEveryMinute(world: World, hashes: string[]): void {
   );
 }
 
-/** L1 twice: with failed groups left to the operator, and again after he has cleaned them up. */
+/** Checks L1 (recovery) twice: first with failed groups exempt, and again after an operator's cleanup. */
 function recover(world: World, faults: Faults): void {
   if (world.violation !== undefined) return;
   faults.heal();
@@ -125,7 +128,7 @@ function recover(world: World, faults: Faults): void {
   loseOneForGood(world);
 }
 
-/** Crm mode: what is tried on it before a monitor has found out fails, and that waits for another cleanup. */
+/** Returns whether a resource has died unnoticed in crm mode. An action on it would fail and need another cleanup. */
 function hasUnnoticedDeath({ truth }: World, { daemon, index }: Machine): boolean {
   const { crm, groups = [] } = daemon?.engine.node ?? {};
   return (
@@ -134,18 +137,18 @@ function hasUnnoticedDeath({ truth }: World, { daemon, index }: Machine): boolea
   );
 }
 
-/** A node that cannot leave because of a failed stop needs an operator. */
+/** Returns whether the node is still shutting down. After a failed stop, that needs an operator. */
 function isLeaving({ daemon }: Machine): boolean {
   return daemon !== undefined && stageOf(daemon.engine.node) === 'leaving';
 }
 
-/** In crm mode that lasts until somebody ends it. */
+/** Returns whether the node is in standby, which in crm mode lasts until an operator ends it. */
 function isInStandby({ daemon }: Machine): boolean {
   return daemon?.engine.node.crm !== undefined && daemon.engine.node.attributes.own.get('standby') === 'on';
 }
 
 const stepUs = 250_000;
-/** Once recovered, it must stay so. */
+/** The time for which the pair must stay healthy after it has recovered. */
 const steadyUs = 1_500_000;
 
 function converge(world: World, exceptFailed: boolean): void {
@@ -153,7 +156,7 @@ function converge(world: World, exceptFailed: boolean): void {
   let steadySinceUs: number | undefined;
   while (world.violation === undefined) {
     world.runUntil(world.nowUs + stepUs);
-    // A graceful stop that was under way is finished first; then somebody starts the node again.
+    // A shutdown that was in progress finishes first, and then the operator starts the node again.
     for (const machine of world.machines) {
       if (isLeaving(machine)) cleanUp(world, machine, undefined);
       machine.startDaemon();

@@ -1,6 +1,6 @@
 /**
- * Scenario files: a script of what happens to a simulated pair, and under a line of dashes the whole trace that must
- * come of it. Nothing in them is random. The trace is written by the same code as `npm run sim -- --seed N --trace`.
+ * Parses and runs scenario files. A scenario is a script of events for a simulated pair, then a line of dashes, then
+ * the expected trace. Nothing in it is random. The trace has the same format as `npm run sim -- --seed N --trace`.
  */
 
 import { nonEmpty } from '../../src/core/base/non-empty.ts';
@@ -14,7 +14,7 @@ import { type Violation, World, type WorldOptions } from '../../src/simulator/wo
 import { previousCore } from './previous/release.ts';
 
 export interface Scenario {
-  /** Everything above the dashes, as written. */
+  /** The text above the dashes. */
   readonly script: string;
   readonly expected: string;
   readonly setup: Setup;
@@ -30,7 +30,7 @@ interface Step {
 export interface ScenarioOutcome {
   readonly trace: string;
   readonly violation: Violation | undefined;
-  /** As it is at the end. */
+  /** The world at the end of the scenario. */
   readonly world: World;
 }
 
@@ -54,7 +54,7 @@ export function parseScenario(text: string): Scenario {
   return { script, expected: expected.replace(/^\n/, ''), setup, steps, untilUs };
 }
 
-/** `more`: the planner, in crm mode. */
+/** Runs a scenario. `more` supplies the planner for crm mode. */
 export function runScenario(scenario: Scenario, more: Pick<WorldOptions, 'planner'> = {}): ScenarioOutcome {
   const lines: string[] = [];
   const world = new World({
@@ -71,7 +71,7 @@ export function runScenario(scenario: Scenario, more: Pick<WorldOptions, 'planne
   return { trace: `${lines.join('\n')}\n`, violation: world.violation, world };
 }
 
-/** `cut`, `cut node1>node2`, `mend`, or the name of a node and what happens to it. */
+/** Performs one action: `cut`, `cut node1>node2`, `mend`, or a node's name followed by an action on it. */
 function act(world: World, words: readonly string[]): void {
   const [subject = '', verb = '', ...rest] = words;
   if (subject === 'cut' || subject === 'mend') {
@@ -90,7 +90,7 @@ const actions: Readonly<Record<string, Action>> = {
   on: (machine) => machine.powerOn(),
   off: (machine) => machine.crash(),
   'kill-daemon': (machine) => machine.killDaemon(),
-  /** `runs vip#1`: the boot has started it, or somebody by hand. */
+  /** `runs vip#1`: the resource was started at boot or by hand. */
   runs: (machine, [resource = '']) => {
     const [key, index] = partsOf(resource);
     const { written, type } = machine.files.groups.find((group) => group.key === key)!.resources[index]!;
@@ -115,7 +115,7 @@ const actions: Readonly<Record<string, Action>> = {
   sigstop: (machine) => machine.daemon?.stop(),
   sigcont: (machine) => machine.daemon?.continue(),
   stop: (machine) => machine.daemon?.requestStop(),
-  /** `standby all`, `standby all vip`: only that group of them. */
+  /** `standby all` hands over all groups, and `standby all vip` only that group. */
   standby: (machine, [scope, ...groups]) =>
     machine.daemon?.command({ verb: 'standby', scope: scopeOf(scope), ...(groups.length > 0 ? { groups } : {}) }),
   takeover: (machine, [scope, ...groups]) =>
@@ -123,18 +123,18 @@ const actions: Readonly<Record<string, Action>> = {
   cleanup: (machine, [group]) =>
     machine.daemon?.command(group === undefined ? { verb: 'cleanup' } : { verb: 'cleanup', group }),
   'acknowledge-split': (machine) => machine.daemon?.command({ verb: 'acknowledgeSplit' }),
-  /** `breaks vip#0 start`: that action of that resource fails here until `mended`. */
+  /** `breaks vip#0 start`: that action of the resource fails on this node until it is repaired. */
   breaks: (machine, [resource = '', action]) =>
     machine.agents.broken.set(resource, action === 'stop' ? 'stop' : 'start'),
   mended: (machine) => machine.agents.repair(),
-  /** `dies vip#1`: it ends by itself. */
+  /** `dies vip#1`: the resource dies. */
   dies: (machine, [resource = '']) => machine.agents.die(machine, ...partsOf(resource)),
-  /** `says vip#1 not-running`: its status, whatever is; without a word the truth again. */
+  /** `says vip#1 not-running` forces the result of its status check. Without a result, the status is true again. */
   says: (machine, [resource = '', outcome]) => {
     if (outcome === undefined) machine.agents.forcedStatus.delete(resource);
     else machine.agents.forcedStatus.set(resource, outcome as OperationOutcome);
   },
-  /** `adds vip 1 store`: haresources of that node names that service at that place, and is read again. */
+  /** `adds vip 1 store`: adds that service at that position in the node's haresources, and reloads. */
   adds: (machine, [group = '', at = '1', name = 'added']) => {
     const added = { written: name, kind: 'script' as const, type: name, args: [] };
     const groups = machine.files.groups.map((each) =>
@@ -176,7 +176,10 @@ function cut(world: World, isCut: boolean, direction: string): void {
   for (const index of from) for (const path of world.network.paths[index]!) path.cut = isCut;
 }
 
-/** Milliseconds for names that end in Ms, a number of links, `on`/`off`, `node2-lower` for the order of uuids. */
+/**
+ * Applies settings: milliseconds for names that end in Ms, a number of links, `on` or `off`, and `node2-lower` for the
+ * order of the UUIDs.
+ */
 function applySettings(setup: Setup, words: readonly string[]): Setup {
   const changed: Record<string, unknown> = { ...setup };
   for (const word of words) {
@@ -195,12 +198,12 @@ function applySettings(setup: Setup, words: readonly string[]): Setup {
   return changed as unknown as Setup;
 }
 
-/** `vip node1 address service`. */
+/** Parses a group such as `vip node1 address service`. */
 function parseGroup([key = '', owner = '', ...kinds]: readonly string[], index: number): Setup['groups'][number] {
   return makeGroup(groupKey(key), nodeName(owner), kinds as ResourceKind[], index);
 }
 
-/** `3s`, `250ms`, `1.5s`. */
+/** Parses a time such as `3s`, `250ms` or `1.5s`. */
 function parseTime(word: string | undefined): number {
   const match = /^([\d.]+)(ms|s)$/.exec(word ?? '');
   if (match === null) throw new Error(`scenario: not a time: ${word}`);

@@ -1,4 +1,7 @@
-/** A wrong core is planted; what shows it is made short, and stays what it was when it is written down and run again. */
+/**
+ * Tests shrinking with a planted bug in the core. The failing plan must become short, and must still fail after it is
+ * written to a file and run again.
+ */
 import { expect, it, vi } from 'vitest';
 import { editedPlan, type Plan, writtenPlan } from '../../src/simulator/plan.ts';
 import { runPlan } from './run-seed.ts';
@@ -7,7 +10,7 @@ import { drawPlan } from './swarm.ts';
 
 type Letters = typeof import('../../src/core/node/ownership/ownership-state.ts');
 
-/** What the peer is still stopping counts as stopped. */
+/** The planted bug: a group that the peer is still stopping counts as stopped. */
 vi.mock('../../src/core/node/ownership/ownership-state.ts', async (importOriginal) => {
   const original = await importOriginal<Letters>();
   const isHeld: Letters['isHeld'] = (ownership) => ownership !== 'stopping' && original.isHeld(ownership);
@@ -21,7 +24,7 @@ function firstViolating(): Plan {
   }
 }
 
-it('makes a list of hundreds of faults one that can be read', () => {
+it('reduces hundreds of faults to a short list', () => {
   const plan = firstViolating();
   const { plan: short, violation } = shrink(plan)!;
   expect(violation.checker).toBe('S2');
@@ -32,6 +35,6 @@ it('makes a list of hundreds of faults one that can be read', () => {
   expect(again.violation).toEqual(violation);
 }, 120_000);
 
-it('has nothing to do where no checker objects', () => {
+it('returns nothing for a plan without a violation', () => {
   expect(shrink({ ...drawPlan(1), faultsForMs: 1000, faults: [] })).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 /**
- * Makes a plan that shows a violation shorter, as long as the same checker objects: fewer faults, a shorter run, a
- * simpler pair, shorter and milder faults. What is left is what a reader has to understand.
+ * Shrinks a failing simulation plan for as long as the same checker reports a violation: fewer faults, a shorter run, a
+ * simpler pair, and shorter and milder faults.
  */
 import type { Fault } from '../../src/simulator/faults/fault.ts';
 import type { Plan } from '../../src/simulator/plan.ts';
@@ -11,14 +11,14 @@ import { runPlan } from './run-seed.ts';
 export interface Shrunk {
   readonly plan: Plan;
   readonly violation: Violation;
-  /** How often something was tried. */
+  /** The number of runs that shrinking took. */
   readonly runs: number;
 }
 
-/** A run may be long; what has been reached after so many is good enough. */
+/** The limit on runs, because each may be long. */
 const runsMax = 800;
 
-/** `undefined`: no checker objects to it. */
+/** Returns the shrunk plan, or `undefined` if the plan has no violation. */
 export function shrink(plan: Plan, tell: (line: string) => void = () => {}, run = runPlan): Shrunk | undefined {
   const { violation } = run(plan);
   if (violation === undefined) return undefined;
@@ -28,7 +28,7 @@ export function shrink(plan: Plan, tell: (line: string) => void = () => {}, run 
     size = search.size;
     search.cutShort();
     search.dropFaults();
-    // In crm mode the pair is that of its CIB.
+    // In crm mode, the CIB defines the pair.
     if (plan.setup.crm !== true) search.simplifyPair();
     search.simplifyFaults();
   } while (search.size < size);
@@ -59,7 +59,7 @@ class Search {
     return { plan: this.#plan, violation: this.#violation, runs: this.#runs };
   }
 
-  /** Nothing that comes after it has led to it. */
+  /** Removes the faults after the violation. */
   cutShort(): void {
     const { atUs } = this.#violation;
     const untilMs = Math.ceil(atUs / 1000);
@@ -69,7 +69,7 @@ class Search {
       this.#try({ ...this.#plan, faultsForMs: untilMs, faults: before });
       return;
     }
-    // It shows only after everything was mended: when it is mended earlier, perhaps, as well.
+    // The violation appears only after the repair, so try an earlier repair.
     for (const part of [0.25, 0.5, 0.75, 0.9]) {
       const earlierMs = Math.round(faultsForMs * part);
       const kept = faults.filter(({ atMs }) => atMs < earlierMs);
@@ -77,7 +77,7 @@ class Search {
     }
   }
 
-  /** Delta debugging: without each half, each quarter, and so on down to each one. */
+  /** Removes faults by delta debugging: halves, then quarters, down to single faults. */
   dropFaults(): void {
     let chunk = Math.ceil(this.#plan.faults.length / 2);
     while (chunk >= 1) {
@@ -93,7 +93,7 @@ class Search {
     }
   }
 
-  /** One link, fewer groups, and every setting as in a plain pair. */
+  /** Tries one link, fewer groups, and the default of every setting. */
   simplifyPair(): void {
     const { links } = this.#plan.setup;
     if (links.length > 1) this.#trySetup({ links: links.slice(0, 1) });
@@ -110,7 +110,7 @@ class Search {
     if (this.#plan.boot.secondMs > 0) this.#try({ ...this.#plan, boot: { ...this.#plan.boot, secondMs: 0 } });
   }
 
-  /** Each shorter, on fewer nodes and paths, certain instead of likely, and at its time instead of at a phase. */
+  /** Makes each fault shorter, narrower, certain instead of probable, and timed instead of bound to a phase. */
   simplifyFaults(): void {
     for (let at = 0; at < this.#plan.faults.length; at++) {
       for (const simpler of simplerFaults) {
@@ -163,7 +163,7 @@ function writtenSize({ faults, setup, faultsForMs }: Plan): number {
   return JSON.stringify([faults, setup.groups, setup.links]).length + faultsForMs / 1000;
 }
 
-/** Each gives something simpler, or nothing when it cannot. */
+/** Each function returns a simpler fault, or `undefined` if it cannot. */
 const simplerFaults: readonly ((fault: Fault) => Fault | undefined)[] = [
   ({ when, ...fault }) => (when === undefined ? undefined : fault),
   (fault) => without(fault, 'nodes', -1),

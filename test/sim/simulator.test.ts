@@ -1,4 +1,7 @@
-/** The simulator itself: deterministic, independent of the MAC, and every mistake that it once found stays found. */
+/**
+ * Tests the simulator itself: it is deterministic, it does not depend on the MAC, and the plans of the bugs that it
+ * once found still pass.
+ */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -10,14 +13,14 @@ import { ledger } from './ledger.ts';
 import { runPlan } from './run-seed.ts';
 import { drawPlan } from './swarm.ts';
 
-/** The first part of what a seed stands for. */
+/** Returns the first part of a seed's plan. */
 function beginningOf(seed: number): Plan {
   const plan = drawPlan(seed);
   return { ...plan, faultsForMs: Math.min(plan.faultsForMs, 60 * plan.setup.deadtimeMs) };
 }
 
 describe('a run', () => {
-  it('is the same for the same seed, and another for another', () => {
+  it('is the same for the same seed, and differs for another seed', () => {
     const first = runPlan(beginningOf(1));
     expect(runPlan(beginningOf(1))).toEqual(first);
     expect(runPlan(beginningOf(2)).hash).not.toBe(first.hash);
@@ -50,7 +53,7 @@ describe('the ledger', () => {
 });
 
 describe('the event queue', () => {
-  it('gives events in order of time, equal times by their tie, and leaves out what was cancelled', () => {
+  it('returns events by time and then by tie-breaker, and omits cancelled ones', () => {
     const ties = [3, 1, 2, 9, 9];
     const queue = new EventQueue(() => ties.shift() ?? 0);
     const seen: string[] = [];

@@ -1,7 +1,7 @@
 /**
- * The configuration stores of a simulated pair in crm mode: the real ones, on disks that fail with those of their machines, and
- * in touch over the wires of the world, sealed, as the daemon's. What has been committed is what the nodes run by, and the checker of
- * the store (S11 to S14) looks on.
+ * Runs the real configuration stores inside a simulated pair in crm mode. They use disks that fail with their machines,
+ * and exchange encrypted messages over the simulated network, as in the daemon. The nodes use the committed
+ * configuration, and the store's checker verifies S11 to S14 (versions, durability, divergence, atomic files).
  */
 
 import { buildVersionFile } from '../../src/core/cib/store/commit.ts';
@@ -25,11 +25,11 @@ import { StoreChecker, tokenIn } from '../store/checker.ts';
 import { type Cut, directory, StoreNode, type StoreWorld } from '../store/node.ts';
 import { type CrmScene, cibText, filesOf } from './crm-configurations.ts';
 
-/** From one process to the other. */
+/** The delay of the pipe between daemon and planner. */
 const pipeUs = 200;
 const usPerMs = 1000;
 
-/** A machine, and what there is of its planner. */
+/** A machine with the store of its planner. */
 interface Place {
   readonly machine: Machine;
   readonly node: StoreNode;
@@ -46,9 +46,9 @@ export class StoredConfigurations implements Configurations, StoreWorld {
   readonly nodes: readonly [StoreNode, StoreNode];
   readonly #world: World;
   readonly #places: readonly [Place, Place];
-  /** By the mark in the document. */
+  /** The scenes, by the unique mark in their CIB. */
   readonly #scenes = new Map<string, CrmScene>();
-  /** By what the nodes call the configuration. */
+  /** The scenes, by the digest that the nodes use for them. */
   readonly #inForce = new Map<string, CrmScene>();
   readonly #edit: Edit;
   #commits = 0;
@@ -67,7 +67,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
     this.#putOnBoth(begin);
   }
 
-  /** As an administrator does who has copied one file to both. */
+  /** Copies the first configuration to both nodes, as an administrator would. */
   #putOnBoth(begin: CrmScene): void {
     const entry: Omit<VersionEntry, 'digest'> = {
       version: { adminEpoch: 0, epoch: 2, numUpdates: 0 },
@@ -94,7 +94,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
     return cibText(scene, this.#world.setup.fencing !== undefined, mark);
   }
 
-  /** What the planner goes by. */
+  /** Returns the scene that the planner uses for a digest. */
   sceneOf(configuration: string): CrmScene | undefined {
     return this.#inForce.get(configuration);
   }
@@ -167,12 +167,12 @@ export class StoredConfigurations implements Configurations, StoreWorld {
     return [];
   }
 
-  // What the daemon does for its planner.
+  // Passes the daemon's effects to its planner.
 
   effect(_world: World, daemon: Daemon, effect: EngineEffect): void {
     const place = this.#placeOf(daemon.machine);
     if (effect.type === 'storeMessage') this.#linkOf(place, daemon).fromPeer(effect.message);
-    // It dies over the same questions as the one that answers them.
+    // The store's process dies at the same requests as the simulated planner.
     if (effect.type === 'ask' && effect.question.id % 17 === 0) this.cutShort(place.node, 'kill');
   }
 
@@ -184,7 +184,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
     if (place.link !== undefined && place.daemon === daemon) return place.link;
     const { machine, node } = place;
     place.daemon = daemon;
-    // The world draws the order of what is due at one instant; a pipe keeps it.
+    // A pipe keeps order, but the world draws the order of simultaneous events.
     const inPipe: (() => void)[] = [];
     const throughPipe = (arrive: () => void): void => {
       inPipe.push(arrive);
@@ -207,7 +207,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
     return place.link;
   }
 
-  // Where the stores live.
+  // The interface that the stores need from their environment.
 
   get nowUs(): number {
     return this.#world.nowUs;
@@ -235,7 +235,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
 
   count(): void {}
 
-  /** The planner has begun or ended. */
+  /** Called when a planner has started or exited. */
   membershipChanged(node: StoreNode): void {
     const place = this.#placeAt(node);
     const { state, life } = node;
@@ -284,7 +284,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
     if (how === 'power') {
       const { boots } = machine;
       node.losePower();
-      // Not in the middle of a step of the daemon.
+      // Schedule the crash, because it must not happen in the middle of a step.
       this.#world.schedule(0, () => machine.boots === boots && machine.crash());
       this.#world.schedule(inUs, () => machine.powerOn());
       return;
@@ -294,7 +294,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
     this.plan(inUs, () => machine.daemon !== undefined && node.powerOn(), node);
   }
 
-  /** The planner tells its daemon what is in force. */
+  /** Sends the active configuration from the planner to its daemon. */
   #configure({ machine, node }: Place, document: Uint8Array, digest: Digest): void {
     const files = this.#filesOf(document, digest);
     this.#world.files = { ...this.#world.files, ...files };

@@ -1,4 +1,4 @@
-/** Draws a run from a seed: what the pair is like, how it boots, and the faults that it will meet. */
+/** Draws a simulation plan from a seed: the pair's setup, its boot order and its faults. */
 import { linkId } from '../../src/core/base/types.ts';
 import type { Plan } from '../../src/simulator/plan.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
@@ -6,7 +6,7 @@ import { makeGroup, nodeNames, plainSetup, type ResourceKind, type Setup } from 
 import { drawFaults } from './draw-faults.ts';
 import { withFencing } from './draw-fencing.ts';
 
-/** From this seed on pairs keep time as users do and meet a few faults a minute: long lives, for the long runs. */
+/** Seeds from this number on use realistic timing and only a few faults a minute. They are meant for long batches. */
 export const calmSeedsFrom = 10_000_000;
 const fastShare = (seed: number): number => (seed < calmSeedsFrom ? 0.25 : 0.03);
 
@@ -38,7 +38,7 @@ export function drawPlan(seed: number): Plan {
 /** The UDP payloads of MTUs of 1500 (IPv4), 1280 (IPv6) and 576 (IPv4). */
 const withMtu = (setup: Setup, draw: Draw): Setup => ({ ...setup, payloadLimit: draw.pick([1472, 1232, 1232, 548]) });
 
-/** The release before refuses a configuration with fence devices. */
+/** The previous release refuses a configuration with fence devices. */
 function withVersions(setup: Setup, draw: Draw): Setup {
   if (setup.fencing !== undefined || !draw.chance(0.3)) return setup;
   return {
@@ -87,7 +87,7 @@ function drawFastTiming(draw: Draw): Timing {
   return { keepaliveMs, deadtimeMs: keepaliveMs * draw.pick([3, 3, 5, 10]) };
 }
 
-/** As users of Heartbeat have it. */
+/** Draws timing that is typical for Heartbeat users. */
 function drawSlowTiming(draw: Draw): Timing {
   return { keepaliveMs: draw.pick([1000, 1000, 2000]), deadtimeMs: draw.pick([10_000, 10_000, 15_000, 30_000]) };
 }
@@ -116,7 +116,7 @@ function withMonitoring(setup: Setup, draw: Draw): Setup {
   };
 }
 
-/** Some services know no status, and say "stopped" whatever is. */
+/** Draws the services whose script does not support `status` and always reports "stopped". */
 function drawMute({ monitoring, groups }: Setup, draw: Draw): string[] {
   if (monitoring.intervalMs === 0 || !draw.chance(0.3)) return [];
   return groups.flatMap(({ key, resources }) =>

@@ -1,6 +1,6 @@
 /**
- * Themes: what a bad week looks like. A run with a theme meets, besides its other faults, many of one sort within a part
- * of its time.
+ * Defines themes for simulation runs. A run with a theme gets a burst of related faults in one period, in addition to
+ * its other faults.
  */
 import { type Fault, type Pair, roundMs } from '../../src/simulator/faults/fault.ts';
 import { type FaultName, faultKinds } from '../../src/simulator/faults/kinds.ts';
@@ -8,9 +8,9 @@ import type { Draw } from '../../src/simulator/world/draw.ts';
 
 interface Theme {
   readonly kinds: readonly FaultName[];
-  /** Mean time between two of them, in deadtimes. */
+  /** The range of the mean interval between the faults, in deadtimes. */
   readonly everyDeadtimes: readonly [number, number];
-  /** How long each lasts, in deadtimes, where it is not what its kind draws. */
+  /** The range of each fault's duration in deadtimes, if it overrides the fault's own. */
   readonly lastDeadtimes?: readonly [number, number];
 }
 
@@ -39,12 +39,12 @@ export const themes: Readonly<Record<string, Theme>> = {
   },
 };
 
-/** A storm of something that the pair does not have is none. */
+/** Returns whether the theme's faults apply to the pair. */
 function fits({ kinds }: Theme, { setup }: Pair): boolean {
   return kinds.every((kind) => faultKinds[kind].applies?.(setup) !== false);
 }
 
-/** At most this many, whatever the times. */
+/** The limit on the faults of one theme. */
 const faultsMax = 200;
 
 export function drawTheme(draw: Draw, pair: Pair, faultsForMs: number): { name: string; faults: Fault[] } {

@@ -1,6 +1,6 @@
 /**
- * What many runs have come to. Plain data: it goes from process to process, into a file and back, and the sum is the same
- * in whatever order it was made.
+ * The totals of a batch of simulation runs. They are plain data, so that they can be sent between processes and saved,
+ * and their sum does not depend on the order.
  */
 
 import { coveragePoints } from '../../src/simulator/coverage.ts';
@@ -8,7 +8,7 @@ import { addMatrix, emptyMatrix, type Matrix } from '../../src/simulator/matrix.
 import type { Violation } from '../../src/simulator/world/world.ts';
 import type { Outcome } from './run-seed.ts';
 
-/** An outcome as it travels. */
+/** The outcome of a run in a form that can be sent between processes. */
 export type Result = Omit<Outcome, 'sometimes' | 'ending'> & {
   readonly sometimes: Readonly<Record<string, number>>;
 };
@@ -17,13 +17,13 @@ export interface FoundViolation extends Violation {
   readonly seed: number;
 }
 
-/** Runs with a proof of death for every takeover, and runs without, are counted apart. */
+/** The totals of the runs with fencing, or of those without. */
 export interface Share {
   runs: number;
   simulatedUs: number;
   faults: number;
   doubleRunningUs: number;
-  /** Of these, after a word that was not true. */
+  /** The part of that time which followed a false confirmation. */
   onFalseConfirmationUs: number;
 }
 
@@ -39,11 +39,11 @@ export interface Totals {
   violations: FoundViolation[];
   unprotected: Share;
   protected: Share;
-  /** While faults strike, of the run that had the fewest for that time. */
+  /** The lowest rate of faults in any run, during its fault period. */
   leastFaultsPerMinute: number;
-  /** Of the final states of all runs: the same for the same seeds. */
+  /** A digest of the final states of all runs. It is the same for the same seeds. */
   digest: number;
-  /** Seeds run once more in another process, and those that came out otherwise. */
+  /** The number of seeds that were run again in another process. */
   repeated: number;
   notRepeatable: number[];
   processorS: number;
@@ -73,7 +73,7 @@ export function noTotals(first: number): Totals {
   };
 }
 
-/** Of a run that came to no end of its own. */
+/** Returns the result of a run that crashed or hung. */
 export function brokenRun(seed: number, checker: string, text: string): Result {
   const { matrix, sometimes } = noTotals(seed);
   const nothing = { simulatedUs: 0, faultPhaseUs: 0, steps: 0, faults: 0, isProtected: false, hash: 0, hashes: [] };
@@ -98,13 +98,13 @@ export function addResult(totals: Totals, result: Result): void {
     doubleRunningUs: result.doubleRunning.us,
     onFalseConfirmationUs: result.doubleRunning.onFalseConfirmationUs,
   });
-  // A run that was cut short by a violation says nothing about the mix.
+  // A run that ended early with a violation says nothing about the rate of faults.
   if (violation === undefined)
     totals.leastFaultsPerMinute = Math.min(totals.leastFaultsPerMinute, faults / (result.faultPhaseUs / 60e6));
   totals.digest = (totals.digest + Math.imul(hash ^ seed, 0x9e3779b1)) >>> 0;
 }
 
-/** Of two runs of different seeds, one after the other. */
+/** Adds the totals of two batches with different seeds. */
 export function mergeTotals(left: Totals, right: Totals): Totals {
   const sum = structuredClone(left);
   sum.seeds += right.seeds;

@@ -1,4 +1,7 @@
-/** The release before and this one in one cluster: no group moves for an upgrade (L7), and each way back is open. */
+/**
+ * Tests a pair with the previous and the present release. No group may move during an upgrade (L7), and a downgrade
+ * must work too.
+ */
 import { expect, it } from 'vitest';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
 import type { Checker } from '../../src/simulator/checkers/checker.ts';
@@ -40,7 +43,7 @@ it.each([
   expect(touched).toEqual([]);
 });
 
-it('speaks with the release before while it is as it is', () => {
+it('works with a peer that keeps the previous release', () => {
   const setup = { ...plainSetup, groups, versions: ['previous', 'present'] as const };
   const world = new World({ seed: 1, setup, previous: previousCore, checkers: allCheckers() });
   for (const machine of world.machines) machine.powerOn();

@@ -1,4 +1,4 @@
-/** The standard run fails when it does not reach what it should, and sums come out the same in any order. */
+/** Tests that the standard batch fails when it misses its coverage, and that totals add up in any order. */
 import { expect, it } from 'vitest';
 import { coveragePoints } from '../../src/simulator/coverage.ts';
 import { faultNames } from '../../src/simulator/faults/kinds.ts';
@@ -11,7 +11,7 @@ import { checksOf, type Standard, standard } from './verdict.ts';
 
 const asked: Standard = { seeds: 100, hoursMin: 10, faultsMin: 1000 };
 
-/** A run that has reached everything. */
+/** Returns the totals of a batch with full coverage. */
 function good(): Totals {
   const totals = noTotals(1);
   for (const kind of faultNames) for (const phase of phases) totals.matrix[kind]![phase] = 10;
@@ -24,14 +24,14 @@ const failing = (totals: Totals): string[] =>
     .filter(({ ok }) => !ok)
     .flatMap(({ text, problems }) => [text, ...problems]);
 
-it('asks of the standard run what the project promises', () => {
+it('requires the documented size of the standard batch', () => {
   expect(standard.hoursMin).toBeGreaterThanOrEqual(100);
   expect(standard.faultsMin).toBeGreaterThanOrEqual(5000);
   expect(new Set(coveragePoints).size).toBeGreaterThanOrEqual(100);
   expect(new Set(coveragePoints).size).toBe(coveragePoints.length);
 });
 
-it('passes a run that has reached everything', () => {
+it('passes a batch with full coverage', () => {
   expect(failing(good())).toEqual([]);
 });
 
@@ -88,7 +88,7 @@ function sumOf(seeds: readonly number[]): Totals {
   return totals;
 }
 
-it('adds up the same in one go and in parts', () => {
+it('gives the same totals in one batch and in parts', () => {
   const parts = mergeTotals(sumOf([1, 2]), sumOf([3, 4, 5]));
   expect(parts).toEqual(sumOf([1, 2, 3, 4, 5]));
   expect(parts.protected.runs).toBe(2);
@@ -100,12 +100,12 @@ it.each([
   ['in a minute', { hashes: ['a', 'x'] }, 'they part in minute 2'],
   ['at the end', { hash: 1 }, 'they part at the end'],
   ['because one of them broke', brokenRun(3, 'livelock', 'ended (SIGKILL)'), 'one of them broke: ended (SIGKILL)'],
-])('says where two runs of one seed part: %s', (_where, other, expected) => {
+])('reports where two runs of one seed diverge: %s', (_where, other, expected) => {
   const first = { ...result(3), hashes: ['a', 'b'] };
   expect(differenceOf(first, { ...first, ...other })).toBe(expected);
 });
 
-it('gives the results of several processes in the order of the seeds, and runs some of them twice', async () => {
+it('returns the results of several processes in seed order, and runs some seeds twice', async () => {
   const seen: number[] = [];
   const { repeated, notRepeatable, processorS } = await runPool({
     jobs: 2,

@@ -1,6 +1,6 @@
 /**
- * What the standard run must show besides that no checker objects. A run that reaches little proves little, and must
- * not look like one that reaches everything.
+ * Defines the coverage that the standard simulator batch must reach, in addition to having no violation. A batch that
+ * reaches few situations proves little, and must not pass.
  */
 
 import { coveragePoints } from '../../src/simulator/coverage.ts';
@@ -11,27 +11,27 @@ export interface Standard {
   readonly seeds: number;
   readonly hoursMin: number;
   readonly faultsMin: number;
-  /** Faults that these pairs cannot meet. */
+  /** The faults that do not apply in this mode. */
   readonly spared?: readonly string[];
-  /** False: most of the named states are those of haresources. */
+  /** Whether every coverage point is required. Most of them apply only to haresources mode. */
   readonly wantsEveryState?: boolean;
 }
 
-/** The share of `.ci/run`. */
+/** The batch that `.ci/run` runs. */
 export const standard: Standard = { seeds: 900, hoursMin: 100, faultsMin: 5000 };
 
-/** One in so many seeds is run twice. */
+/** One in this many seeds is run twice. */
 export const repeatEvery = 75;
 const faultsPerMinuteMin = 1;
 
 export interface Check {
   readonly text: string;
   readonly ok: boolean;
-  /** What is missing, one by one. */
+  /** The unmet requirements. */
   readonly problems: readonly string[];
 }
 
-/** `asked` is absent for a run of so few seeds that it need not reach everything. */
+/** Returns the checks of a batch. `asked` is absent for a batch that is too small to need full coverage. */
 export function checksOf(totals: Totals, asked: Standard | undefined): Check[] {
   const { violations, notRepeatable, repeated, seeds } = totals;
   const always = [

@@ -1,4 +1,4 @@
-/** A process that runs seeds for the pool, one after the other, and says what came of each. */
+/** The worker process of the simulator's pool. It runs seeds one after the other and returns each result. */
 import { nodeHashes as realHashes } from '../../src/io/system/hashes.ts';
 import { type Lives, lives, type ManagerName } from './lives.ts';
 import { brokenRun, type Result } from './totals.ts';
@@ -12,7 +12,7 @@ export interface Job {
 export interface Done {
   readonly seed: number;
   readonly result: Result;
-  /** Of this process so far. */
+  /** The CPU time that this process has used, in seconds. */
   readonly processorS: number;
 }
 
@@ -21,12 +21,12 @@ process.on('message', ({ seed, manager, realMac }: Job) => {
   const { user, system } = process.cpuUsage();
   const done: Done = { seed, result, processorS: (user + system) / 1e6 };
   process.send!(done, (error: Error | null) => {
-    // Whoever has asked is gone.
+    // The parent process has exited.
     if (error !== null) process.exit();
   });
 });
 
-/** A mistake of the simulator itself counts as much as one of the nodes. */
+/** Runs a seed. An exception in the simulator counts as a violation. */
 function resultOf(seed: number, { plan, run }: Lives, realMac: boolean): Result {
   try {
     const { sometimes, ending: _, ...rest } = run(plan(seed), realMac ? { hashes: realHashes } : {});
@@ -36,5 +36,5 @@ function resultOf(seed: number, { plan, run }: Lives, realMac: boolean): Result 
   }
 }
 
-// Whoever has started it is gone.
+// Exit with the parent process.
 process.on('disconnect', () => process.exit());

@@ -1,4 +1,4 @@
-/** The rules as text; that the kernel takes them and what they do is shown in the lab. */
+/** Tests the text of the CLUSTERIP nftables rules. Lab tests show that the kernel accepts them and what they do. */
 import { describe, expect, it } from 'vitest';
 import { type ClusterRules, clusterRules, withoutRules } from '../../../resource-agents/clusterip/rules.ts';
 import { expectGolden } from '../../golden.ts';
@@ -13,8 +13,8 @@ const rules: ClusterRules = {
   peer: { ip: '10.77.0.2', hardware: '02:00:00:00:00:02' },
 };
 
-describe('rules of an address that both nodes answer', () => {
-  it('are these', () => {
+describe('the rules of a CLUSTERIP address', () => {
+  it('match the golden file', () => {
     const cases: Record<string, ClusterRules> = {
       director: rules,
       'not the director': { ...rules, held: [2, 4], silent: { ownIp: '10.77.0.1' } },
@@ -26,12 +26,12 @@ describe('rules of an address that both nodes answer', () => {
     expectGolden('test/resource-agents/clusterip/golden/rules.txt', text.join('\n'));
   });
 
-  it('send nothing on while nobody is there to take it', () => {
+  it('forward nothing while the peer is absent', () => {
     const { peer: _, ...alone } = rules;
     expect(clusterRules(alone)).not.toMatch(/goto peer|dup to/);
   });
 
-  it('divide by ports where that is asked for', () => {
+  it('hash the ports if that is configured', () => {
     expect(clusterRules({ ...rules, hash: 'sourceip-sourceport' })).toContain('jhash ip saddr . th sport mod 4');
     expect(clusterRules({ ...rules, hash: 'sourceip-sourceport-destport' })).toContain(
       'jhash ip saddr . th sport . th dport mod 4',

@@ -1,3 +1,4 @@
+/** Tests the parsing of IPaddr's parameters, and its address arithmetic. */
 import { expect, it } from 'vitest';
 import {
   broadcastOf,
@@ -29,7 +30,7 @@ it.each([
   expect(parametersFromArguments([argument])).toEqual({ ok: true, value: parameters });
 });
 
-it('puts an IPv6 address together again that haresources cut at its double colon', () => {
+it('rejoins an IPv6 address that haresources split at its double colon', () => {
   expect(parametersFromArguments(['fd00', '9/64/eth0'])).toEqual({
     ok: true,
     value: { ip: 'fd00::9', cidr_netmask: '64', nic: 'eth0' },

@@ -1,4 +1,4 @@
-/** Which routes stand beside those of others, and which destinations are left alone. */
+/** Tests which source routes IPsrcaddr plans for a given routing table. */
 import { describe, expect, it } from 'vitest';
 import type { NetworkAddress, NetworkLink, NetworkRoute } from '../../../resource-agents/context.ts';
 import { bytesOfAddress, textOfAddress } from '../../../resource-agents/ipaddr/address-text.ts';
@@ -23,7 +23,7 @@ const at = (text: string, index: number): NetworkAddress => ({
 });
 const addresses = [at('10.77.0.1', 2), at('10.77.0.100', 2), at('10.78.0.1', 3), at('fd77::100', 2)];
 
-/** `10.77.0.0/24 eth0`, `0.0.0.0/0 eth0 via 10.77.0.254 metric 100`. */
+/** Parses a route such as `10.77.0.0/24 eth0` or `0.0.0.0/0 eth0 via 10.77.0.254 metric 100`. */
 function route(text: string): NetworkRoute {
   const [destination = '', device = '', ...rest] = text.split(' ');
   const [network = '', length = ''] = destination.split('/');
@@ -81,7 +81,7 @@ describe('source routes', () => {
     ]);
   });
 
-  it('follow the static routes of the device, and leave those of other devices alone', () => {
+  it('follow the static routes of the device, and ignore those of other devices', () => {
     const routes = ['10.50.0.0/15 eth0 via 10.77.0.253', '10.60.0.0/16 eth1 via 10.78.0.254', '10.78.0.0/24 eth1'];
     expect(planned({}, ...routes)).toEqual(['10.50.0.0/16 eth0 via 10.77.0.253', '10.51.0.0/16 eth0 via 10.77.0.253']);
   });
@@ -93,28 +93,28 @@ describe('source routes', () => {
     ]);
   });
 
-  it('of two gateways use the one with the lowest metric', () => {
+  it('use the gateway with the lowest metric', () => {
     expect(planned({}, '0.0.0.0/0 eth0 via 10.77.0.9 metric 200', gateway)).toEqual(everywhere);
   });
 
-  it('leave to a VPN what it has taken, half by half', () => {
+  it("skip each half that a VPN's routes cover", () => {
     const vpn = ['0.0.0.0/1 eth1 via 10.78.0.9', '128.0.0.0/1 eth1 via 10.78.0.9'];
     expect(planned({}, gateway, vpn[0]!)).toEqual(everywhere.slice(1));
     expect(planned({}, gateway, network, ...vpn)).toEqual(['10.77.0.0/25 eth0', '10.77.0.128/25 eth0']);
   });
 
-  it('cannot be more particular than a route to one machine', () => {
+  it('cannot override a host route', () => {
     expect(planned({}, gateway, '10.9.9.9/32 eth0 via 10.77.0.253')).toEqual(everywhere);
   });
 
-  it('go only to the destination that is written, by the route that leads there', () => {
+  it('cover only the configured destination, through the route that leads there', () => {
     expect(planned({ destination: '10.50.7.1/16' }, network, gateway)).toEqual(['10.50.0.0/16 eth0 via 10.77.0.254']);
     expect(planned({ destination: '10.9.9.9' }, gateway)).toEqual(['10.9.9.9/32 eth0 via 10.77.0.254']);
     expect(planned({ destination: '10.77.0.0/24' }, network, gateway)).toHaveLength(2);
     expect(planned({ destination: '0.0.0.0/0' }, gateway)).toEqual(everywhere);
   });
 
-  it('look only at routes with the protocol and the metric that are written', () => {
+  it('consider only routes with the configured protocol and metric', () => {
     expect(planned({ proto: 'kernel' }, network, gateway)).toEqual(['10.77.0.0/25 eth0', '10.77.0.128/25 eth0']);
     expect(planned({ metric: '100' }, network, gateway)).toEqual(everywhere);
   });
@@ -124,13 +124,13 @@ describe('source routes', () => {
     expect(planned({}, '10.78.0.0/24 eth1')).toBe('source-route-missing');
   });
 
-  it('of a large table repeat only its own networks and the default', () => {
+  it('cover only connected networks and the default route of a large table', () => {
     const many = Array.from({ length: 200 }, (_, number) => `10.0.${number}.0/24 eth0 via 10.77.0.253`);
     expect(planned({}, network, gateway, ...many)).toHaveLength(5);
   });
 });
 
-it('spare single machines, which go on seeing the address of the node', () => {
+it("exempt single machines, which still see the node's own address", () => {
   const request = requestFromParameters({ ipaddress: '10.77.0.100' });
   const spared = ['10.77.0.2', '9.9.9.9', '10.78.0.2', 'fd77::2'].map((text) => bytesOfAddress(text)!);
   const routes = [network, gateway, '10.78.0.0/24 eth1'].map(route);

@@ -1,9 +1,9 @@
 /**
- * Freezes the core of a release, so that the simulator can run it beside the present one:
+ * Freezes the core of a release, so that the simulator can run it together with the present one:
  *
- *   node test/sim/previous/freeze.mjs COMMIT
+ *     node test/sim/previous/freeze.mjs COMMIT
  *
- * writes core.ts: src/core of that commit, as one file. It is data, not code to be read or changed.
+ * It writes `core.ts`, a bundle of `src/core` at that commit. That file is test data and is never edited.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';

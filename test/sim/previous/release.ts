@@ -1,4 +1,7 @@
-/** The core of the release before, for a node that has not been upgraded yet; what it does not know of is kept from it here. */
+/**
+ * Adapts the frozen core of the previous release to the simulator, for a node that is not upgraded yet. It filters out
+ * the events and commands that this release does not know.
+ */
 import { formerNames } from '../../../src/core/journal/recording/former-names.ts';
 import type { NodeCommand } from '../../../src/core/node/events.ts';
 import { createFencing } from '../../../src/core/node/fencing/fencing-state.ts';
@@ -40,7 +43,7 @@ export const previousCore = {
   ...previous,
   stepEngine: withPresentGroupNames(previous.stepEngine),
   stepTimers: withPresentGroupNames(previous.stepTimers),
-  // For who looks on: it has never fenced anybody.
+  // The checkers read the fencing state, which this release does not have.
   createNode: (options: NodeOptions, generation: number) =>
     withPresentNames({ ...previous.createNode(options, generation), fencing: createFencing() }),
   knows: ({ verb }: NodeCommand) => verb !== 'confirmOff',
