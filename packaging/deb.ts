@@ -20,7 +20,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { besideOthers, foldersOf, productFolder } from './layout.ts';
+import { foldersOf, privateBinFolder, productFolder } from './layout.ts';
 
 interface Manifest {
   readonly version: string;
@@ -109,7 +109,7 @@ function addPrograms({ bin }: Manifest): void {
 /** Installs the completion scripts. A shell finds a script by the name of its command. */
 function addCompletion({ bin }: Manifest): void {
   const program = join(product, bin['pairbeat']!);
-  const completed = Object.keys(bin).filter((name) => foldersOf[name]?.[0] !== besideOthers);
+  const completed = Object.keys(bin).filter((name) => foldersOf[name]?.[0] !== privateBinFolder);
   const places = {
     bash: (name: string) => `usr/share/bash-completion/completions/${name}`,
     fish: (name: string) => `usr/share/fish/vendor_completions.d/${name}.fish`,

@@ -6,7 +6,7 @@
  * can be installed.
  */
 export const productFolder = '/usr/lib/pairbeat';
-export const besideOthers = `${productFolder}/bin`;
+export const privateBinFolder = `${productFolder}/bin`;
 
 /** The folders of Heartbeat's scripts, which differed by release and distribution. */
 const shared = ['/usr/share/heartbeat', '/usr/lib/heartbeat'];
@@ -28,22 +28,22 @@ export const foldersOf: Readonly<Record<string, readonly string[]>> = {
   mach_down: ['/usr/sbin', ...shared],
   'drbd-peer-outdater': ['/usr/sbin', ...libraries],
   // cluster-glue, which resource-agents needs, has /usr/sbin/ha_logger.
-  ha_logger: [besideOthers, '/usr/lib/heartbeat'],
+  ha_logger: [privateBinFolder, '/usr/lib/heartbeat'],
   // The packages crmsh and pacemaker-cli-utils own the following names.
-  crm: [besideOthers],
-  crm_simulate: [besideOthers],
-  attrd_updater: [besideOthers],
-  cibadmin: [besideOthers],
-  crm_attribute: [besideOthers],
-  crm_error: [besideOthers],
-  crm_failcount: [besideOthers],
-  crm_master: [besideOthers],
-  crm_mon: [besideOthers],
-  crm_node: [besideOthers],
-  crm_resource: [besideOthers],
-  crm_standby: [besideOthers],
-  crm_verify: [besideOthers],
-  crmadmin: [besideOthers],
-  pacemakerd: [besideOthers],
-  stonith_admin: [besideOthers],
+  crm: [privateBinFolder],
+  crm_simulate: [privateBinFolder],
+  attrd_updater: [privateBinFolder],
+  cibadmin: [privateBinFolder],
+  crm_attribute: [privateBinFolder],
+  crm_error: [privateBinFolder],
+  crm_failcount: [privateBinFolder],
+  crm_master: [privateBinFolder],
+  crm_mon: [privateBinFolder],
+  crm_node: [privateBinFolder],
+  crm_resource: [privateBinFolder],
+  crm_standby: [privateBinFolder],
+  crm_verify: [privateBinFolder],
+  crmadmin: [privateBinFolder],
+  pacemakerd: [privateBinFolder],
+  stonith_admin: [privateBinFolder],
 };

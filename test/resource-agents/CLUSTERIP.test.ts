@@ -99,10 +99,10 @@ beforeEach(() => {
 describe('CLUSTERIP', () => {
   it('loads the rules before the address, and announces it only as the director', async () => {
     await node.run('start', 'share=2');
-    expect(node.network.deeds).toEqual(['rules', 'add 10.0.0.100/24 eth0']);
+    expect(node.network.actions).toEqual(['rules', 'add 10.0.0.100/24 eth0']);
     expect(node.rules).toContain('table arp');
     await node.run('start', 'director');
-    expect(node.network.deeds.slice(2)).toEqual(['rules', 'announce 10.0.0.100 eth0']);
+    expect(node.network.actions.slice(2)).toEqual(['rules', 'announce 10.0.0.100 eth0']);
     expect(node.rules).not.toContain('table arp pairbeat_10_0_0_100 {');
   });
 
@@ -110,7 +110,7 @@ describe('CLUSTERIP', () => {
     const parts = ['director', 'share=1', 'share=2', 'share=3', 'share=4'];
     for (const part of parts) node.held.set(part, { ip: '10.0.0.100', shares: '4', part: part.replace('share=', '') });
     for (const part of parts) expect((await node.run('start', part)).exitCode).toBe(0);
-    expect(node.network.deeds.filter((deed) => deed === 'rules')).toHaveLength(1);
+    expect(node.network.actions.filter((deed) => deed === 'rules')).toHaveLength(1);
   });
 
   it("finds the peer on the address's network, and forwards the shares that do not run here", async () => {
@@ -162,7 +162,7 @@ describe('CLUSTERIP', () => {
     node.network.connections.clear();
     await node.later();
     expect(node.addresses).not.toContain('10.0.0.100 eth0');
-    expect(node.network.deeds.at(-1)).toBe('no rules');
+    expect(node.network.actions.at(-1)).toBe('no rules');
     expect([...node.lastTasks.keys()]).toEqual([]);
   });
 
@@ -210,7 +210,7 @@ describe('CLUSTERIP', () => {
       node.memories.clear();
       await node.run('stop', 'share=1');
       expect(node.addresses).not.toContain('10.0.0.100 eth0');
-      expect(node.network.deeds.at(-1)).toBe('no rules');
+      expect(node.network.actions.at(-1)).toBe('no rules');
     },
   );
 
@@ -219,7 +219,7 @@ describe('CLUSTERIP', () => {
     await node.run('stop', 'director');
     node.place += '::mac';
     await node.run('start', 'share=1');
-    expect(node.network.deeds).toContain('hear 02:00:0a:00:00:64 eth0');
+    expect(node.network.actions).toContain('hear 02:00:0a:00:00:64 eth0');
   });
 
   it('finds the network of an IPv6 address without a device, also when it lies on the loopback', async () => {
@@ -235,10 +235,10 @@ describe('CLUSTERIP', () => {
     const parts = ['director', 'share=1', 'share=2', 'share=3', 'share=4'];
     node.peers = peers;
     for (const part of parts) await node.run('start', part);
-    const before = node.network.deeds.length;
+    const before = node.network.actions.length;
     await Promise.all(parts.map((part) => node.run('stop', part)));
     await node.later();
-    const deeds = node.network.deeds.slice(before);
+    const deeds = node.network.actions.slice(before);
     expect(deeds.filter((deed) => deed.startsWith('add'))).toEqual([]);
     expect(deeds.slice(deeds.indexOf('delete 10.0.0.100 eth0'))).not.toContain('rules');
     expect(deeds.at(-1)).toBe('no rules');
@@ -257,11 +257,11 @@ describe('CLUSTERIP', () => {
   it('removes the address first in an urgent stop', async () => {
     await node.run('start', 'director');
     node.network.connections.set('10.0.0.100', 3);
-    const before = node.network.deeds.length;
+    const before = node.network.actions.length;
     await node.run('stop', 'director', true);
-    expect(node.network.deeds.slice(before)).toEqual(['delete 10.0.0.100 eth0']);
+    expect(node.network.actions.slice(before)).toEqual(['delete 10.0.0.100 eth0']);
     await node.later();
-    expect(node.network.deeds.at(-1)).toBe('no rules');
+    expect(node.network.actions.at(-1)).toBe('no rules');
   });
 
   it('does not linger after an urgent stop of all parts, even with connections', async () => {
@@ -340,13 +340,13 @@ describe('CLUSTERIP', () => {
     expect(node.addresses).toContain('fd00::100 eth0');
     await node.run('stop', 'director');
     expect(node.addresses).not.toContain('fd00::100 eth0');
-    expect(node.network.deeds.filter((deed) => deed.endsWith(' lo'))).toEqual(['add fd00::100/128 lo']);
+    expect(node.network.actions.filter((deed) => deed.endsWith(' lo'))).toEqual(['add fd00::100/128 lo']);
   });
 
   it('receives a shared hardware address, and has no director', async () => {
     node = new Node('10.0.0.100/24/eth0::4::mac');
     await node.run('start', 'share=1');
-    expect(node.network.deeds[0]).toBe('hear 02:00:0a:00:00:64 eth0');
+    expect(node.network.actions[0]).toBe('hear 02:00:0a:00:00:64 eth0');
     expect(node.rules).toContain('{ 0 } accept');
     await node.run('stop', 'share=1');
     expect(node.addresses).not.toContain('10.0.0.100 eth0');

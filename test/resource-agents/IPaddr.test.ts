@@ -132,7 +132,7 @@ describe('the placement of an address', () => {
   it('brings a device up that is down', async () => {
     const network = machine();
     await IPaddr.start(fakeContext(network, { ip: '192.168.1.100', nic: 'eth1' }).context);
-    expect(network.deeds).toContain('up eth1');
+    expect(network.actions).toContain('up eth1');
   });
 });
 
@@ -143,7 +143,7 @@ describe('starting and stopping', () => {
     const network = machine();
     const { context, slept } = fakeContext(network, parameters);
     expect(await IPaddr.start(context)).toEqual({ exitCode: 0, announcedUs: 42 });
-    expect(network.deeds).toEqual([
+    expect(network.actions).toEqual([
       'probe 192.168.1.100 eth0',
       'add 192.168.1.100/24 eth0',
       'announce 192.168.1.100 eth0',
@@ -157,15 +157,15 @@ describe('starting and stopping', () => {
     await IPaddr.start(context);
     expect(background.map((one) => one.delayMs)).toEqual([200, 1000]);
     for (const { task } of background) await task();
-    expect(network.deeds.filter((deed) => deed.startsWith('announce'))).toHaveLength(3);
+    expect(network.actions.filter((deed) => deed.startsWith('announce'))).toHaveLength(3);
   });
 
   it('starting twice configures once and announces again; it does not probe for itself', async () => {
     const network = machine();
     await IPaddr.start(fakeContext(network, parameters).context);
-    network.deeds.length = 0;
+    network.actions.length = 0;
     expect(await IPaddr.start(fakeContext(network, parameters).context)).toMatchObject({ exitCode: 0 });
-    expect(network.deeds).toEqual(['announce 192.168.1.100 eth0']);
+    expect(network.actions).toEqual(['announce 192.168.1.100 eth0']);
   });
 
   it('stopping removes the address, and a second stop succeeds', async () => {
@@ -213,7 +213,7 @@ describe('starting and stopping', () => {
   it('announces only an address that is present', async () => {
     const network = machine();
     expect(await IPaddr.announce(fakeContext(network, parameters).context)).toMatchObject({ exitCode: 7 });
-    expect(network.deeds).toEqual([]);
+    expect(network.actions).toEqual([]);
   });
 
   it('does not claim success when the kernel refuses', async () => {
@@ -258,7 +258,7 @@ describe('an address that another machine uses', () => {
       reason: expect.stringContaining('02:00:00:00:00:99'),
     });
     expect(held(network)).toEqual(['192.168.1.6/24 2']);
-    expect(network.deeds.some((deed) => deed.startsWith('announce'))).toBe(false);
+    expect(network.actions.some((deed) => deed.startsWith('announce'))).toBe(false);
   });
 
   it('on a cold start without a reply: is added after 0.1 s', async () => {
@@ -272,7 +272,7 @@ describe('an address that another machine uses', () => {
     const network = contested();
     const { context } = fakeContext(network, parameters, { careful: true, conflictCheck: false });
     expect(await IPaddr.start(context)).toMatchObject({ exitCode: 0 });
-    expect(network.deeds.some((deed) => deed.startsWith('probe'))).toBe(false);
+    expect(network.actions.some((deed) => deed.startsWith('probe'))).toBe(false);
   });
 });
 
@@ -312,9 +312,9 @@ describe('the parameters of the resource agent IPaddr2', () => {
     const { context, background } = fakeContext(network, parameters, { conflictCheck: false });
     await IPaddr.start(context);
     expect(background.map(({ delayMs }) => delayMs)).toEqual([50, 100]);
-    const before = network.deeds.length;
+    const before = network.actions.length;
     await IPaddr.monitor(context);
-    expect(network.deeds.slice(before)).toEqual([`announce ${ip} eth0`, `announce ${ip} eth0`]);
+    expect(network.actions.slice(before)).toEqual([`announce ${ip} eth0`, `announce ${ip} eth0`]);
   });
 
   it('lvs_support leaves the address on the loopback, where it does not count as running', async () => {
@@ -332,6 +332,6 @@ describe('the parameters of the resource agent IPaddr2', () => {
     const network = machine();
     const answer = await IPaddr.start(fakeContext(network, { ip, network_namespace: 'web' }).context);
     expect(answer.exitCode).toBe(6);
-    expect(network.deeds).toEqual([]);
+    expect(network.actions).toEqual([]);
   });
 });

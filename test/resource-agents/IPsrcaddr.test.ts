@@ -45,7 +45,7 @@ describe('IPsrcaddr', () => {
     expect([await exitCode('monitor'), await exitCode('start'), await exitCode('start')]).toEqual([7, 0, 0]);
     expect([await exitCode('monitor'), await exitCode('stop'), await exitCode('stop')]).toEqual([0, 0, 0]);
     expect(await exitCode('monitor')).toBe(7);
-    expect(network.deeds).toEqual([...made, ...removed]);
+    expect(network.actions).toEqual([...made, ...removed]);
   });
 
   it('fails to start without the address, and gives advice', async () => {
@@ -103,7 +103,7 @@ describe('IPsrcaddr', () => {
       { code: 'source-address-second', fields: { ip: '10.0.0.101', other: '10.0.0.100' } },
     ]);
     expect((await IPsrcaddr.monitor(second.context)).exitCode).toBe(0);
-    expect(network.deeds).toEqual(made);
+    expect(network.actions).toEqual(made);
     await exitCode('stop');
     await IPsrcaddr.refresh!(second.context);
     expect(network.sourceRoutes.map((route) => route.source)).toEqual(places.map(() => bytesOfAddress('10.0.0.101')));

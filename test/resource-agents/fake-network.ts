@@ -18,7 +18,7 @@ export interface FakeNetwork {
   readonly net: NetworkTools;
   readonly addresses: NetworkAddress[];
   /** The log of actions, such as `add 10.0.0.5/24 eth0`, `announce 10.0.0.5 eth0` and `probe ...`. */
-  readonly deeds: string[];
+  readonly actions: string[];
   /** The hardware address that answers a probe, by IP address. */
   readonly owners: Map<string, string>;
   readonly sourceRoutes: NetworkRoute[];
@@ -142,7 +142,7 @@ export function fakeNetwork(
   return {
     net,
     addresses,
-    deeds,
+    actions: deeds,
     owners,
     sourceRoutes,
     filter,

@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { expect, it, vi } from 'vitest';
 import type { NodeEvent } from '../../src/core/node/events.ts';
 import type { NodeState } from '../../src/core/node/state.ts';
-import { crmPlan, runCrm } from './crm-lives.ts';
+import { crmPlan, runCrm } from './crm-runs.ts';
 import { runPlan } from './run-seed.ts';
 import { drawPlan } from './swarm.ts';
 
@@ -19,10 +19,10 @@ vi.mock('../../src/core/node/step.ts', async (importOriginal) => {
   const original = await importOriginal<NodeModule>();
   const stepNode: NodeModule['stepNode'] = (state, event) => {
     // Clone both in one call, because the core compares some lists by identity.
-    const twin = structuredClone({ state, event });
+    const copy = structuredClone({ state, event });
     const restBefore = state.idle;
     const effects = original.stepNode(state, event);
-    compare(state, effects, twin.state, original.stepInFull(forgetful(twin), twin.event), event);
+    compare(state, effects, copy.state, original.stepInFull(forgetful(copy), copy.event), event);
     seen.steps++;
     const isAtRest = restBefore !== undefined && state.idle === restBefore;
     if (isAtRest) seen.atRest++;
@@ -42,10 +42,10 @@ function forgetful({ state, event }: { state: NodeState; event: NodeEvent }): No
   });
 }
 
-function compare(state: NodeState, effects: unknown, twin: NodeState, expected: unknown, event: NodeEvent): void {
-  if (isDeepStrictEqual(effects, expected) && isDeepStrictEqual(known(state), known(twin))) return;
+function compare(state: NodeState, effects: unknown, copy: NodeState, expected: unknown, event: NodeEvent): void {
+  if (isDeepStrictEqual(effects, expected) && isDeepStrictEqual(known(state), known(copy))) return;
   const names = (Object.keys(state) as (keyof NodeState)[]).filter(
-    (name) => !isDeepStrictEqual(state[name], twin[name]),
+    (name) => !isDeepStrictEqual(state[name], copy[name]),
   );
   seen.different.push(`${event.type} at ${event.nowUs}: ${names.join(' ')}`);
 }

@@ -5,7 +5,7 @@ import { unmetConditions } from '../../src/simulator/checkers/l1-recovers.ts';
 import { plainSetup, type Setup } from '../../src/simulator/world/setup.ts';
 import { World } from '../../src/simulator/world/world.ts';
 import { type CrmScene, filesOf, movable, replicated, withLoneService } from './crm-configurations.ts';
-import { adviserFor } from './crm-lives.ts';
+import { adviserFor } from './crm-runs.ts';
 
 const seconds = (count: number): number => count * 1_000_000;
 const slowFencing: Setup['fencing'] = {

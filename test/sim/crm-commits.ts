@@ -13,8 +13,8 @@ import type { Plan } from '../../src/simulator/plan.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
 import { nodeNames } from '../../src/simulator/world/setup.ts';
 import type { CrmScene } from './crm-configurations.ts';
-import { adviserFor, crmPlan, everyFaultFrom, runLives, sceneOf } from './crm-lives.ts';
 import { editedChain } from './crm-reloads.ts';
+import { adviserFor, crmPlan, everyFaultFrom, runSeeds, sceneOf } from './crm-runs.ts';
 import { type Outcome, type RunOptions, runPlan } from './run-seed.ts';
 import { StoredConfigurations } from './stored-configurations.ts';
 
@@ -70,4 +70,4 @@ export function runCommits(plan: Plan, options: RunOptions = {}): Outcome {
 }
 
 if (import.meta.url === pathToFileURL(argv[1] ?? '').href)
-  runLives((seed, options) => runCommits(commitsPlan(seed), options));
+  runSeeds((seed, options) => runCommits(commitsPlan(seed), options));

@@ -14,8 +14,8 @@ import type { Plan } from '../../src/simulator/plan.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
 import { nodeNames, type Setup } from '../../src/simulator/world/setup.ts';
 import type { CrmScene } from './crm-configurations.ts';
-import { crmPlan, runLives, runScenes, sceneOf } from './crm-lives.ts';
 import { versionsIn, withScenes } from './crm-reloads.ts';
+import { crmPlan, runScenes, runSeeds, sceneOf } from './crm-runs.ts';
 import type { Outcome, RunOptions } from './run-seed.ts';
 
 const faultsForMs = 90_000;
@@ -102,4 +102,4 @@ export function runLateNames(plan: Plan, options: RunOptions = {}): Outcome {
 }
 
 if (import.meta.url === pathToFileURL(argv[1] ?? '').href)
-  runLives((seed, options) => runLateNames(lateNamesPlan(seed), options));
+  runSeeds((seed, options) => runLateNames(lateNamesPlan(seed), options));

@@ -13,8 +13,8 @@ import type { NodeMaintenance } from '../../src/simulator/world/maintenance.ts';
 import { nodeNames, type Setup } from '../../src/simulator/world/setup.ts';
 import type { WorldOptions } from '../../src/simulator/world/world.ts';
 import { type CrmScene, cibText } from './crm-configurations.ts';
-import { crmPlan, sceneOf } from './crm-lives.ts';
 import { digestOf } from './crm-reloads.ts';
+import { crmPlan, sceneOf } from './crm-runs.ts';
 import { type Outcome, type RunOptions, runPlan } from './run-seed.ts';
 
 const pair = (name: string, value: string): string => `<nvpair id="m-${name}" name="${name}" value="${value}"/>`;

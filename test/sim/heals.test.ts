@@ -1,7 +1,7 @@
 /** Runs a few of the plans of `heals.ts`, in which a daemon stalls while a partition ends. */
 import { expect, it } from 'vitest';
 import { runHeals } from './heals.ts';
-import { lives } from './lives.ts';
+import { lives } from './modes.ts';
 
 it.each(['haresources', 'crm'] as const)(
   'the former owner keeps its resources when a daemon stalls while a split brain heals (%s)',

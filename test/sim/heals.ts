@@ -8,7 +8,7 @@ import { pathsOver } from '../../src/simulator/faults/network.ts';
 import type { Plan } from '../../src/simulator/plan.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
 import { nodeNames } from '../../src/simulator/world/setup.ts';
-import type { Lives } from './lives.ts';
+import type { ModeRuns } from './modes.ts';
 import type { Outcome } from './run-seed.ts';
 
 const keepaliveMs = 500;
@@ -17,7 +17,7 @@ const splitMs = 15_000;
 const everyMs = 40_000;
 const splits = 4;
 
-export function runHeals(lives: Lives, seed: number): Outcome {
+export function runHeals(lives: ModeRuns, seed: number): Outcome {
   return lives.run(healsPlan(lives.plan(seed)), { moreCheckers: [createSplitBrainChecker(true)] });
 }
 

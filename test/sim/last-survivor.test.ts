@@ -1,11 +1,11 @@
 /** Runs the endings of `last-survivor.ts` alone, in fenced pairs without other faults. */
 import { expect, it } from 'vitest';
-import { type Lives, lives } from './lives.ts';
+import { lives, type ModeRuns } from './modes.ts';
 
 it.each(['haresources', 'crm'] as const)(
   'a node serves alone after a boot, and after a restart of its daemon (%s)',
   (manager) => {
-    const { firstSeed, plan: planOf, run }: Lives = lives[manager];
+    const { firstSeed, plan: planOf, run }: ModeRuns = lives[manager];
     const plans = Array.from({ length: 40 }, (_, at) => planOf(firstSeed + at));
     const outcomes = plans
       .filter(({ setup }) => setup.fencing !== undefined)

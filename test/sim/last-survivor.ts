@@ -13,7 +13,7 @@ import type { World } from '../../src/simulator/world/world.ts';
 
 const stepUs = 250_000;
 /** The interval between two confirmations by the operator. */
-const wordUs = 2_000_000;
+const confirmationIntervalUs = 2_000_000;
 
 export function loseOneForGood(world: World): void {
   const draw = new Draw(world.seed, 'the last survivor');
@@ -106,7 +106,7 @@ function operatorErrs(world: World): void {
   const { boots } = waits;
   for (let word = 0; word < 2 && serves.powered; word++) {
     waits.daemon?.command({ verb: 'confirmOff', node: serves.name });
-    world.runUntil(world.nowUs + wordUs);
+    world.runUntil(world.nowUs + confirmationIntervalUs);
   }
   const isServed = (): boolean =>
     waits.boots !== boots || waits.daemon === undefined || notRunning(world, waits).length === 0;

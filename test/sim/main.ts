@@ -13,10 +13,10 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { nodeHashes as realHashes } from '../../src/io/system/hashes.ts';
-import { lives } from './lives.ts';
-import { type Extent, type ManyOptions, mergeFiles, runMany } from './many.ts';
-import { runOne } from './one.ts';
+import { type Extent, type ManyOptions, mergeFiles, runMany } from './batch.ts';
+import { lives } from './modes.ts';
 import { jsonReport, textReport } from './report.ts';
+import { runOne } from './single-seed.ts';
 import type { Totals } from './totals.ts';
 import { checksOf, standard } from './verdict.ts';
 

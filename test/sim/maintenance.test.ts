@@ -26,7 +26,7 @@ class Pair {
   readonly node1: Machine;
   readonly node2: Machine;
   /** The starts, stops and fence actions, in order. */
-  readonly deeds: string[] = [];
+  readonly actions: string[] = [];
   readonly #scene: CrmScene;
   configuredInMs = 0;
 
@@ -45,11 +45,11 @@ class Pair {
     this.pass(4).commit(kind).pass(1);
     this.world.addChecker({
       effect: (_, { machine }, effect) => {
-        if (effect.type === 'fence') this.deeds.push(`${machine.name} fences`);
+        if (effect.type === 'fence') this.actions.push(`${machine.name} fences`);
         if (effect.type === 'operation' && effect.operation.action === 'start')
-          this.deeds.push(`${machine.name} starts ${effect.operation.group}`);
+          this.actions.push(`${machine.name} starts ${effect.operation.group}`);
       },
-      stopOrdered: (_, { name }, group) => void this.deeds.push(`${name} stops ${group}`),
+      stopOrdered: (_, { name }, group) => void this.actions.push(`${name} stops ${group}`),
     });
   }
 
@@ -123,7 +123,7 @@ describe.each([true, false])('with fencing: %s', (hasFencing) => {
       const mends = indexes.map((index) => strike(pair.world.machines[index]!));
       pair.pass(seconds);
       for (const mend of mends) mend();
-      expect(pair.pass(3).end().deeds).toEqual([]);
+      expect(pair.pass(3).end().actions).toEqual([]);
     });
 
   for (const kind of [
@@ -137,7 +137,7 @@ describe.each([true, false])('with fencing: %s', (hasFencing) => {
       const mend = accidents[name]!(pair.node1);
       pair.pass(4);
       mend();
-      expect(pair.pass(3).end().deeds).toEqual([]);
+      expect(pair.pass(3).end().actions).toEqual([]);
     });
 
   it.each(orderly)('a managed resource moves at a %s, and the unmanaged one stays', (name) => {
@@ -156,7 +156,7 @@ describe.each([true, false])('with fencing: %s', (hasFencing) => {
   it('a partition in maintenance mode changes nothing', () => {
     const pair = new Pair(replicated(), hasFencing).cut(true).pass(5);
     expect(alarmsOf(pair.node1).includes('fencing-suspended')).toBe(hasFencing);
-    expect(pair.cut(false).pass(2).end().deeds).toEqual([]);
+    expect(pair.cut(false).pass(2).end().actions).toEqual([]);
   });
 
   it('a daemon that starts without its configuration keeps what was unmanaged', () => {
@@ -164,7 +164,7 @@ describe.each([true, false])('with fencing: %s', (hasFencing) => {
     const mend = accidents['stop']!(pair.node1);
     pair.pass(2).configuredInMs = 3000;
     mend();
-    expect(pair.pass(6).end().deeds).toEqual([]);
+    expect(pair.pass(6).end().actions).toEqual([]);
   });
 
   it('maintenance ends while the node is stopped: its resources are not started, and are kept when it returns', () => {
@@ -173,7 +173,7 @@ describe.each([true, false])('with fencing: %s', (hasFencing) => {
     pair.pass(1).commit('none', [pair.node2]).pass(5);
     expect(alarmsOf(pair.node2)).toContain('may-run-on-absent-peer');
     mend();
-    expect(pair.pass(0.01).end().deeds).toEqual([]);
+    expect(pair.pass(0.01).end().actions).toEqual([]);
     expect(alarmsOf(pair.node2)).not.toContain('may-run-on-absent-peer');
   });
 
@@ -181,7 +181,7 @@ describe.each([true, false])('with fencing: %s', (hasFencing) => {
     const pair = new Pair(replicated(), hasFencing);
     accidents['stop']!(pair.node1);
     pair.pass(1).commit('none', [pair.node2]).pass(2).node1.crash();
-    expect(pair.pass(2).deeds).toEqual([]);
+    expect(pair.pass(2).actions).toEqual([]);
     pair.node2.daemon?.command({ verb: 'confirmOff', node: 'node1' });
     expect(pair.pass(3).runningOn(pair.node2)).toEqual(['db', 'db#promoted', 'vip']);
   });
@@ -190,7 +190,7 @@ describe.each([true, false])('with fencing: %s', (hasFencing) => {
     const pair = new Pair(chain(2), hasFencing, 'none');
     pair.commit('maintenance-mode', [pair.node1]).pass(0.001);
     accidents['stop']!(pair.node1);
-    expect(pair.pass(5).deeds).toEqual([]);
+    expect(pair.pass(5).actions).toEqual([]);
   });
 
   it.each([true, false])('a resource that was moved by hand stays there; daemons restarted: %s', (isRestarted) => {
@@ -201,9 +201,9 @@ describe.each([true, false])('with fencing: %s', (hasFencing) => {
       pair.pass(1);
       mend();
     }
-    expect(pair.pass(3).deeds).toEqual([]);
+    expect(pair.pass(3).actions).toEqual([]);
     expect(pair.end().runningOn(pair.node1).length + pair.runningOn(pair.node2).length).toBe(1);
-    expect(pair.deeds).not.toContain('node1 stops r0');
+    expect(pair.actions).not.toContain('node1 stops r0');
   });
 
   it('a resource that was stopped by hand is started only when maintenance ends', () => {
@@ -211,8 +211,8 @@ describe.each([true, false])('with fencing: %s', (hasFencing) => {
     const mend = accidents['stop']!(pair.node1);
     pair.pass(1).move('r1', pair.node1, undefined);
     mend();
-    expect(pair.pass(3).deeds).toEqual([]);
-    expect(pair.end().deeds).toEqual(['node1 starts r1']);
+    expect(pair.pass(3).actions).toEqual([]);
+    expect(pair.end().actions).toEqual(['node1 starts r1']);
   });
 });
 
@@ -223,7 +223,7 @@ it.each(['stop', 'crash', 'crash with the agent host'])(
     accidents[name]!(pair.node1);
     pair.pass(2).commit('none', [pair.node2]).pass(2).node2.crash();
     pair.node2.powerOn();
-    expect(pair.pass(6).deeds).toEqual([]);
+    expect(pair.pass(6).actions).toEqual([]);
     expect(alarmsOf(pair.node2)).toContain('may-run-on-absent-peer');
   },
 );
@@ -233,9 +233,9 @@ it.each(['crash', 'stall', 'crash with the agent host'])(
   (name) => {
     const pair = new Pair(replicated(), true);
     accidents[name]!(pair.node1);
-    expect(pair.pass(4).deeds).toEqual([]);
+    expect(pair.pass(4).actions).toEqual([]);
     pair.commit('none', [pair.node2]).pass(5);
-    expect(pair.deeds).toEqual(['node2 fences', 'node2 starts db#promoted', 'node2 starts vip']);
+    expect(pair.actions).toEqual(['node2 fences', 'node2 starts db#promoted', 'node2 starts vip']);
   },
 );
 
@@ -244,13 +244,13 @@ it('the administrator fences a node that was stopped in maintenance, and its res
   accidents['stop']!(pair.node1);
   pair.pass(1).commit('none', [pair.node2]).pass(2);
   pair.node2.daemon?.command({ verb: 'fence', node: 'node1', action: 'off' });
-  expect(pair.pass(4).deeds).toEqual(['node2 fences', 'node2 starts db#promoted', 'node2 starts vip']);
+  expect(pair.pass(4).actions).toEqual(['node2 fences', 'node2 starts db#promoted', 'node2 starts vip']);
 });
 
 it('a node that ends maintenance during a partition fences the peer that is still in maintenance', () => {
   const pair = new Pair(replicated(), true).cut(true).pass(3);
   pair.commit('none', [pair.node2]).pass(5);
-  expect(pair.deeds).toEqual(['node2 fences', 'node2 starts db#promoted', 'node2 starts vip']);
+  expect(pair.actions).toEqual(['node2 fences', 'node2 starts db#promoted', 'node2 starts vip']);
 });
 
 it.each([1, 2, 3])('run %i with random maintenance and faults keeps every invariant', (seed) => {

@@ -15,7 +15,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { mutants } from './mutant-list.ts';
-import { everyTurn, tryGenerated } from './mutation/generated.ts';
+import { allStages, tryGenerated } from './mutation/generated.ts';
 import { describeHandMade, firstSeedsFile, firstSeedsOf, isCaught, tryHandMade } from './mutation/hand-made.ts';
 import { killedBefore, lineOf, mean, summarize, tableOf } from './mutation/report-generated.ts';
 import { survivors } from './mutation/survivors.ts';
@@ -28,7 +28,7 @@ const { values, positionals } = parseArgs({
     only: { type: 'string', default: '' },
     'budget-seconds': { type: 'string' },
     seeds: { type: 'string' },
-    turns: { type: 'string', default: everyTurn.join(',') },
+    turns: { type: 'string', default: allStages.join(',') },
     continue: { type: 'string' },
     measure: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
@@ -69,11 +69,11 @@ async function generated(): Promise<number> {
     only,
     budgetS: Number(values['budget-seconds'] ?? Number.POSITIVE_INFINITY),
     seedsMax: Number(values.seeds ?? 60),
-    turns: everyTurn.filter((turn) => values.turns.split(',').includes(turn)),
+    turns: allStages.filter((turn) => values.turns.split(',').includes(turn)),
     scratch,
     known: (all) => (before === undefined ? [] : killedBefore(readFileSync(before, 'utf8'), all)),
     onVerdict: (verdict) => console.log(lineOf(verdict)),
-    onWords: (words) => console.log(words),
+    onProgress: (words) => console.log(words),
   });
   const report = summarize(verdicts, survivors, file === '' && only === '');
   for (const line of tableOf(verdicts)) console.log(line);

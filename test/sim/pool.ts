@@ -5,12 +5,12 @@
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { extname, join } from 'node:path';
-import type { ManagerName } from './lives.ts';
+import type { ManagerName } from './modes.ts';
 import { brokenRun, type Result } from './totals.ts';
 import type { Done, Job } from './worker.ts';
 
 /** A run that takes longer than this is in an endless loop. */
-const stuckMs = 300_000;
+const hangTimeoutMs = 300_000;
 
 export interface PoolOptions {
   readonly jobs: number;
@@ -150,8 +150,8 @@ class Worker {
       const timer = setTimeout(() => {
         child.removeAllListeners('exit');
         child.kill('SIGKILL');
-        fail(`the run has not ended after ${stuckMs / 1000} s`);
-      }, stuckMs);
+        fail(`the run has not ended after ${hangTimeoutMs / 1000} s`);
+      }, hangTimeoutMs);
       child.on('message', ({ result, processorS }: Done) => {
         this.#ofChildS = processorS;
         settle(result);

@@ -49,7 +49,7 @@ export function recordedRun(seed: number, options: RecordingOptions): RecordedRu
   const step = world.step.bind(world);
   const seen = new WeakSet<Daemon>();
   world.step = (daemon, event, run) => {
-    if (options.restoreChance !== undefined && !seen.has(daemon)) readsFilesAnew(daemon);
+    if (options.restoreChance !== undefined && !seen.has(daemon)) reloadWithNewObjects(daemon);
     seen.add(daemon);
     if (options.record === true && !writers.has(daemon)) {
       const journal: JournalRecord[] = [];
@@ -77,7 +77,7 @@ export function recordedRun(seed: number, options: RecordingOptions): RecordedRu
 }
 
 /** Makes each reload pass new objects, as a real reload does when it parses the files again. */
-function readsFilesAnew(daemon: Daemon): void {
+function reloadWithNewObjects(daemon: Daemon): void {
   const feed = daemon.feed.bind(daemon);
   daemon.feed = (event) => feed(event.event.type === 'reconfigure' ? structuredClone(event) : event);
 }

@@ -11,7 +11,7 @@ import { recordedRun } from './recorded-run.ts';
 
 const seeds = [7104, 7111];
 /** A timeout that is long enough for a busy machine. */
-const patienceMs = 60_000;
+const timeoutMs = 60_000;
 
 function replayed(journal: readonly JournalRecord[], options: ReplayOptions = {}): ReplayReport {
   const replay = createReplay(options);
@@ -20,7 +20,7 @@ function replayed(journal: readonly JournalRecord[], options: ReplayOptions = {}
 }
 
 describe('a run', () => {
-  it.each(seeds)('continues unchanged from restored checkpoints (seed %i)', { timeout: patienceMs }, (seed) => {
+  it.each(seeds)('continues unchanged from restored checkpoints (seed %i)', { timeout: timeoutMs }, (seed) => {
     const whole = recordedRun(seed, { restoreChance: 0 });
     const patched = recordedRun(seed, { restoreChance: 0.05 });
     expect(patched.restored).toBeGreaterThan(20);
@@ -28,7 +28,7 @@ describe('a run', () => {
     expect([patched.hash, patched.steps]).toEqual([whole.hash, whole.steps]);
   });
 
-  it.each(seeds)('is replayed from its journal step by step (seed %i)', { timeout: patienceMs }, (seed) => {
+  it.each(seeds)('is replayed from its journal step by step (seed %i)', { timeout: timeoutMs }, (seed) => {
     const recorded = recordedRun(seed, { record: true, segmentRecords: 200 });
     const reports = recorded.journals.map((journal) => replayed(journal));
     expect(reports.map(({ divergence, gaps }) => ({ divergence, gaps }))).toEqual(

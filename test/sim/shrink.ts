@@ -19,10 +19,10 @@ export interface Shrunk {
 const runsMax = 800;
 
 /** Returns the shrunk plan, or `undefined` if the plan has no violation. */
-export function shrink(plan: Plan, tell: (line: string) => void = () => {}, run = runPlan): Shrunk | undefined {
+export function shrink(plan: Plan, onProgress: (line: string) => void = () => {}, run = runPlan): Shrunk | undefined {
   const { violation } = run(plan);
   if (violation === undefined) return undefined;
-  const search = new Search(plan, violation, tell, run);
+  const search = new Search(plan, violation, onProgress, run);
   let size: number;
   do {
     size = search.size;
@@ -43,11 +43,11 @@ class Search {
   readonly #run: typeof runPlan;
   readonly #tell: (line: string) => void;
 
-  constructor(plan: Plan, violation: Violation, tell: (line: string) => void, run: typeof runPlan) {
+  constructor(plan: Plan, violation: Violation, onProgress: (line: string) => void, run: typeof runPlan) {
     this.#run = run;
     this.#plan = plan;
     this.#violation = violation;
-    this.#tell = tell;
+    this.#tell = onProgress;
     this.#tell(this.#describe());
   }
 

@@ -49,7 +49,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
   /** The scenes, by the unique mark in their CIB. */
   readonly #scenes = new Map<string, CrmScene>();
   /** The scenes, by the digest that the nodes use for them. */
-  readonly #inForce = new Map<string, CrmScene>();
+  readonly #active = new Map<string, CrmScene>();
   readonly #edit: Edit;
   #commits = 0;
 
@@ -96,7 +96,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
 
   /** Returns the scene that the planner uses for a digest. */
   sceneOf(configuration: string): CrmScene | undefined {
-    return this.#inForce.get(configuration);
+    return this.#active.get(configuration);
   }
 
   begins(machine: Machine): void {
@@ -304,7 +304,7 @@ export class StoredConfigurations implements Configurations, StoreWorld {
   #filesOf(document: Uint8Array, digest: Digest) {
     const scene = this.#scenes.get(tokenIn(document))!;
     const crmDigest = digest.slice(0, 32);
-    this.#inForce.set(crmDigest, scene);
+    this.#active.set(crmDigest, scene);
     return { ...filesOf(scene), crmDigest };
   }
 

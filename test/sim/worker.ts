@@ -1,6 +1,6 @@
 /** The worker process of the simulator's pool. It runs seeds one after the other and returns each result. */
 import { nodeHashes as realHashes } from '../../src/io/system/hashes.ts';
-import { type Lives, lives, type ManagerName } from './lives.ts';
+import { lives, type ManagerName, type ModeRuns } from './modes.ts';
 import { brokenRun, type Result } from './totals.ts';
 
 export interface Job {
@@ -27,7 +27,7 @@ process.on('message', ({ seed, manager, realMac }: Job) => {
 });
 
 /** Runs a seed. An exception in the simulator counts as a violation. */
-function resultOf(seed: number, { plan, run }: Lives, realMac: boolean): Result {
+function resultOf(seed: number, { plan, run }: ModeRuns, realMac: boolean): Result {
   try {
     const { sometimes, ending: _, ...rest } = run(plan(seed), realMac ? { hashes: realHashes } : {});
     return { ...rest, sometimes: Object.fromEntries(sometimes.counts) };

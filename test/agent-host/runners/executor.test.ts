@@ -72,7 +72,7 @@ const outcomes = (): [number, string][] => results.map(({ id, outcome }) => [id,
 it('lets a release overtake a start that waits for the network, and everything that waits behind it', async () => {
   executor.submit(operation(1, 'start', '10.0.0.9', true), answer);
   executor.submit(operation(2, 'start'), answer);
-  await soon(() => expect(network.deeds).toContain('probe 10.0.0.9 eth0'));
+  await soon(() => expect(network.actions).toContain('probe 10.0.0.9 eth0'));
   executor.release([operation(3, 'stop')], answer);
   await soon(() => expect(results).toHaveLength(3));
   expect(Object.fromEntries(outcomes())).toEqual({ 1: 'failed', 2: 'failed', 3: 'done' });

@@ -13,8 +13,8 @@ import { runUnitBatch } from './unit-batch.ts';
 import { UnitTests } from './unit-tests.ts';
 import type { Job } from './worker.ts';
 
-export const everyTurn = ['scenarios', 'quick', 'seeds', 'slow'] as const;
-export type Turn = (typeof everyTurn)[number];
+export const allStages = ['scenarios', 'quick', 'seeds', 'slow'] as const;
+export type Stage = (typeof allStages)[number];
 
 export interface GeneratedOptions {
   /** Only files whose path contains this text are mutated. */
@@ -25,13 +25,13 @@ export interface GeneratedOptions {
   readonly budgetS: number;
   readonly seedsMax: number;
   /** The stages to run. `seeds` alone shows what the simulator's checkers catch by themselves. */
-  readonly turns: readonly Turn[];
+  readonly turns: readonly Stage[];
   readonly scratch: string;
   /** Returns the verdicts that are already known. Those mutants are not run again. */
   readonly known: (mutants: readonly GuardMutant[]) => readonly GeneratedVerdict[];
   readonly onVerdict: (verdict: GeneratedVerdict) => void;
   /** Reports progress, and tests or seeds that fail without a mutant. */
-  readonly onWords: (words: string) => void;
+  readonly onProgress: (text: string) => void;
 }
 
 export interface GeneratedVerdict {
@@ -74,31 +74,31 @@ export async function tryGenerated(options: GeneratedOptions): Promise<readonly 
   const workers = Array.from({ length: width }, () => new Worker<Job>(bundle, { timeoutMs: jobTimeoutMs }));
   const alive = new Map(mutants.map((mutant) => [mutant.id, mutant]));
   const bench: Bench = { options, changed, workers, alive, verdicts: [], reached: new Set(), untilMs };
-  for (const verdict of options.known(mutants)) if (alive.delete(verdict.mutant.id)) tell(bench, verdict);
+  for (const verdict of options.known(mutants)) if (alive.delete(verdict.mutant.id)) record(bench, verdict);
   try {
-    const { turns } = options;
-    if (turns.includes('scenarios')) await tryScenarios(bench);
-    if (turns.includes('quick')) await tryUnitTests(bench, 0, quickMs);
-    if (turns.includes('seeds')) await trySeeds(bench);
-    if (turns.includes('slow')) await tryUnitTests(bench, quickMs, Number.MAX_SAFE_INTEGER);
+    const { turns: stages } = options;
+    if (stages.includes('scenarios')) await tryScenarios(bench);
+    if (stages.includes('quick')) await tryUnitTests(bench, 0, quickMs);
+    if (stages.includes('seeds')) await trySeeds(bench);
+    if (stages.includes('slow')) await tryUnitTests(bench, quickMs, Number.MAX_SAFE_INTEGER);
   } finally {
     for (const worker of workers) worker.end();
   }
   for (const mutant of alive.values()) {
     const outcome = isLate(bench) ? 'not run' : 'survived';
-    tell(bench, { mutant, outcome, reached: bench.reached.has(mutant.site) });
+    record(bench, { mutant, outcome, reached: bench.reached.has(mutant.site) });
   }
   return bench.verdicts;
 }
 
-function tell({ options, verdicts }: Bench, verdict: GeneratedVerdict): void {
+function record({ options, verdicts }: Bench, verdict: GeneratedVerdict): void {
   verdicts.push(verdict);
   options.onVerdict(verdict);
 }
 
 function kill(bench: Bench, mutant: GuardMutant, how: Pick<GeneratedVerdict, 'by' | 'objector' | 'seeds'>): void {
   if (!bench.alive.delete(mutant.id)) return;
-  tell(bench, { mutant, outcome: 'killed', ...how, reached: true });
+  record(bench, { mutant, outcome: 'killed', ...how, reached: true });
 }
 
 const isLate = ({ untilMs }: Bench): boolean => performance.now() > untilMs;
@@ -107,14 +107,14 @@ async function tryScenarios(bench: Bench): Promise<void> {
   const { workers, options, reached, alive } = bench;
   const folder = join(root, 'test/scenarios');
   const names = readdirSync(folder).filter((name) => name.endsWith('.txt'));
-  options.onWords(`${alive.size} mutants, ${names.length} scenarios`);
+  options.onProgress(`${alive.size} mutants, ${names.length} scenarios`);
   const scenarios: { readonly name: string; readonly text: string; readonly sites: ReadonlySet<number> }[] = [];
   await inParallel(names, width, async (name, lane) => {
     const text = readFileSync(join(folder, name), 'utf8');
     const result = await workers[lane]!.run({ awake: 0, scenario: text });
     if (result.objection === undefined)
       scenarios.push({ name: basename(name, '.txt'), text, sites: new Set(result.reached) });
-    else options.onWords(`${cannotJudge}: scenario ${name}: ${result.objection} ${result.text}`);
+    else options.onProgress(`${cannotJudge}: scenario ${name}: ${result.objection} ${result.text}`);
     for (const site of result.reached) reached.add(site);
   });
   scenarios.sort((left, right) => left.text.length - right.text.length);
@@ -130,11 +130,11 @@ async function tryScenarios(bench: Bench): Promise<void> {
 async function tryUnitTests(bench: Bench, fromMs: number, toMs: number): Promise<void> {
   const { options, changed, alive, reached } = bench;
   if (isLate(bench) || alive.size === 0) return;
-  options.onWords(`${alive.size} alive, ${fromMs === 0 ? 'quick' : 'slow'} unit tests`);
+  options.onProgress(`${alive.size} alive, ${fromMs === 0 ? 'quick' : 'slow'} unit tests`);
   const directory = join(options.scratch, `unit-from-${fromMs}`);
   const batch = { directory, changed, mutants: [...alive.values()], tests: unitTestFiles(), fromMs, toMs };
   const result = await runUnitBatch(batch);
-  for (const words of result.unsound) options.onWords(`${cannotJudge}: ${words}`);
+  for (const text of result.unsound) options.onProgress(`${cannotJudge}: ${text}`);
   for (const site of result.reached) reached.add(site);
   for (const [id, test] of result.killed) kill(bench, alive.get(id)!, { by: 'unit test', objector: test });
   await tryOneByOne(bench, result.suspects, join(options.scratch, `alone-from-${fromMs}`));
@@ -153,11 +153,11 @@ async function tryOneByOne(bench: Bench, suspects: ReadonlyMap<number, string>, 
 
 async function trySeeds(bench: Bench): Promise<void> {
   const { workers, options, reached, alive } = bench;
-  options.onWords(`${alive.size} alive, ${options.seedsMax} seeds`);
+  options.onProgress(`${alive.size} alive, ${options.seedsMax} seeds`);
   for (let seed = 1; seed <= options.seedsMax && alive.size > 0 && !isLate(bench); seed++) {
     const result = await workers[0]!.run({ awake: 0, seed });
     if (result.objection !== undefined)
-      options.onWords(`${cannotJudge}: seed ${seed}: ${result.objection} ${result.text}`);
+      options.onProgress(`${cannotJudge}: seed ${seed}: ${result.objection} ${result.text}`);
     if (result.objection !== undefined) continue;
     const sites = new Set(result.reached);
     for (const site of sites) reached.add(site);

@@ -40,7 +40,7 @@ interface Finding {
   readonly alternatives: Set<string>;
 }
 
-const turnedRound: Readonly<Record<string, string>> = {
+const negated: Readonly<Record<string, string>> = {
   '===': '!==',
   '!==': '===',
   '<': '>=',
@@ -115,14 +115,14 @@ function* wrongVersions(node: Node, text: string): Generator<[Node, string]> {
       const operator = String(node['operator']);
       const left = textOf(node['left'] as Node);
       const right = textOf(node['right'] as Node);
-      for (const other of [turnedRound[operator], offByOne[operator]])
+      for (const other of [negated[operator], offByOne[operator]])
         if (other !== undefined) yield [node, `${left} ${other} ${right}`];
     }
   }
 }
 
 function isComparison(node: Node): boolean {
-  return node.type === 'BinaryExpression' && turnedRound[String(node['operator'])] !== undefined;
+  return node.type === 'BinaryExpression' && negated[String(node['operator'])] !== undefined;
 }
 
 /** Visits only code inside functions, because top-level code has run before a mutant can be activated. */

@@ -32,7 +32,7 @@ export interface HandMadeOptions {
   readonly scratch: string;
   readonly onVerdict: (verdict: HandMadeVerdict) => void;
   /** Reports a test or seed that fails without a mutant. */
-  readonly onProblem: (words: string) => void;
+  readonly onProblem: (text: string) => void;
 }
 
 export async function tryHandMade(
@@ -60,18 +60,18 @@ class RightVersion {
   readonly #worker: Worker<Job>;
   readonly #unitTests: UnitTests;
   readonly #passed = new Map<string, Promise<boolean>>();
-  readonly #onProblem: (words: string) => void;
+  readonly #onProblem: (text: string) => void;
   /** The last queued job. Jobs run one at a time. */
   #last: Promise<boolean> = Promise.resolve(true);
 
-  static async build(directory: string, onProblem: (words: string) => void): Promise<RightVersion> {
+  static async build(directory: string, onProblem: (text: string) => void): Promise<RightVersion> {
     const bundle = join(directory, 'worker.mjs');
     await bundleWorker(bundle, new Map());
     const worker = new Worker<Job>(bundle, { timeoutMs: jobTimeoutMs });
     return new RightVersion(worker, new UnitTests(directory, new Map()), onProblem);
   }
 
-  constructor(worker: Worker<Job>, unitTests: UnitTests, onProblem: (words: string) => void) {
+  constructor(worker: Worker<Job>, unitTests: UnitTests, onProblem: (text: string) => void) {
     this.#worker = worker;
     this.#unitTests = unitTests;
     this.#onProblem = onProblem;
@@ -79,23 +79,23 @@ class RightVersion {
 
   passes(job: Job): Promise<boolean> {
     const what = job.seed === undefined ? 'a scenario' : `seed ${job.seed}`;
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const { objection, text } = await this.#worker.run(job);
       return objection === undefined ? undefined : `${what}: ${objection} ${text}`;
     });
   }
 
   passesTest(test: string): Promise<boolean> {
-    const known = this.#passed.get(test) ?? this.#inTurn(() => this.#unitTests.objection(0, [test]));
+    const known = this.#passed.get(test) ?? this.#enqueue(() => this.#unitTests.objection(0, [test]));
     this.#passed.set(test, known);
     return known;
   }
 
-  #inTurn(objection: () => Promise<string | undefined>): Promise<boolean> {
+  #enqueue(objection: () => Promise<string | undefined>): Promise<boolean> {
     this.#last = this.#last.then(async () => {
-      const words = await objection();
-      if (words !== undefined) this.#onProblem(`FAILS WITHOUT ANY MUTANT, so it is not used: ${words}`);
-      return words === undefined;
+      const text = await objection();
+      if (text !== undefined) this.#onProblem(`FAILS WITHOUT ANY MUTANT, so it is not used: ${text}`);
+      return text === undefined;
     });
     return this.#last;
   }

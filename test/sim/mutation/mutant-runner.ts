@@ -23,13 +23,13 @@ export default class MutantRunner extends VitestTestRunner {
     const run = getFn(test) as () => unknown;
     const name = [...namesOf(test)].reverse().join(' > ');
     const file = relative(root, test.file.filepath);
-    const board = switchboard();
-    board.awake = 0;
-    board.reached.fill(0);
-    board.fuel = plenty;
+    const switches = switchboard();
+    switches.awake = 0;
+    switches.reached.fill(0);
+    switches.fuel = plenty;
     const first = await failureOf(run);
-    const fuel = 100_000 + 20 * (plenty - board.fuel);
-    const reached = board.reached.slice();
+    const fuel = 100_000 + 20 * (plenty - switches.fuel);
+    const reached = switches.reached.slice();
     const beganMs = process.cpuUsage().user / 1000;
     const second = first ?? (await failureOf(run));
     const tookMs = process.cpuUsage().user / 1000 - beganMs;
@@ -39,16 +39,16 @@ export default class MutantRunner extends VitestTestRunner {
     for (const { id, site } of this.#alive()) {
       if (reached[site] !== 1) continue;
       this.#begin(id, file);
-      board.awake = id;
-      board.fuel = fuel;
+      switches.awake = id;
+      switches.fuel = fuel;
       const objection = await failureOf(run);
-      board.awake = 0;
-      board.fuel = plenty;
+      switches.awake = 0;
+      switches.fuel = plenty;
       rmSync(join(this.#directory, `${beganPrefix}${process.pid}`), { force: true });
       if (objection === undefined) continue;
-      const isSpoilt = (await failureOf(run)) !== undefined;
-      this.#note(isSpoilt ? { what: 'suspect', id, file } : { what: 'killed', id, test: name, file });
-      if (isSpoilt) return;
+      const hasLeftState = (await failureOf(run)) !== undefined;
+      this.#note(hasLeftState ? { what: 'suspect', id, file } : { what: 'killed', id, test: name, file });
+      if (hasLeftState) return;
     }
   }
 

@@ -71,8 +71,8 @@ describe('an instrumented file', () => {
   const made = instrument(text, sites);
   const all = sites.flatMap(({ mutants: found }) => found);
   const reached = new Uint8Array(100);
-  const board = { awake: 0, reached, visit: (site: number) => void reached.fill(1, site, site + 1) };
-  const f = evaluate(made, board);
+  const switches = { awake: 0, reached, visit: (site: number) => void reached.fill(1, site, site + 1) };
+  const f = evaluate(made, switches);
 
   it('behaves like the original while no mutant is active', () => {
     expect([0, 1, 2, 4, 5, 7].map(f)).toEqual([3, 3, 1, 1, 3, 2]);
@@ -80,11 +80,11 @@ describe('an instrumented file', () => {
 
   it.each(all)('behaves like $code when that mutant is active', ({ id, code, site }) => {
     const { start, end } = sites.find(({ mutants: found }) => found[0]!.id === site)!;
-    const wrong = evaluate(`${text.slice(0, start)}${code}${text.slice(end)}`, board);
-    board.awake = id;
+    const wrong = evaluate(`${text.slice(0, start)}${code}${text.slice(end)}`, switches);
+    switches.awake = id;
     const values = [0, 1, 2, 3, 4, 5, 6, 7, 8];
     expect(values.map(f)).toEqual(values.map(wrong));
-    board.awake = 0;
+    switches.awake = 0;
   });
 
   it('records the sites that were reached', () => {

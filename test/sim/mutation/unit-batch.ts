@@ -32,7 +32,7 @@ export interface BatchResult {
 
 /** A mutant that has been active in one test for this long counts as endless. */
 const awakeMaxMs = 60_000;
-const lookMs = 2000;
+const pollIntervalMs = 2000;
 const restartsMax = 20;
 
 export async function runUnitBatch(options: BatchOptions): Promise<BatchResult> {
@@ -63,7 +63,7 @@ function once(
   return new Promise((resolve) => {
     const timer = setInterval(() => {
       for (const file of endWhatDoesNotEnd(directory)) again.add(file);
-    }, lookMs);
+    }, pollIntervalMs);
     child.on('close', () => {
       clearInterval(timer);
       resolve([...again]);

@@ -22,16 +22,16 @@ export interface JobResult {
   readonly reached: readonly number[];
 }
 
-const board = switchboard();
+const switches = switchboard();
 
 process.on('message', (job: Job) => process.send?.(perform(job)));
 process.on('disconnect', () => process.exit(0));
 
 function perform(job: Job): JobResult {
-  board.awake = job.awake;
-  board.reached.fill(0);
+  switches.awake = job.awake;
+  switches.reached.fill(0);
   const found = attempt(job);
-  const reached = [...board.reached.keys()].filter((id) => board.reached[id] === 1);
+  const reached = [...switches.reached.keys()].filter((id) => switches.reached[id] === 1);
   return { ...found, reached: job.awake === 0 ? reached : [] };
 }
 

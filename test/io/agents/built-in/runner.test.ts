@@ -37,7 +37,7 @@ const operation = (action: AgentAction, more: Partial<Operation> = {}): Operatio
 it('does not configure an address once its start was cancelled while it waited for answers', async () => {
   const { network, runner } = setUp();
   const start = runner.run(operation('start', { careful: true }));
-  await soon(() => expect(network.deeds).toContain('probe 10.0.0.9 eth0'));
+  await soon(() => expect(network.actions).toContain('probe 10.0.0.9 eth0'));
   runner.cancel(operation('stop'));
   expect(await start).toMatchObject({ outcome: 'failed', reason: 'cancelled' });
   expect(network.addresses).toEqual([]);
@@ -70,10 +70,10 @@ it('announces no more after a stop', async () => {
     const { network, runner } = setUp();
     await runner.run(operation('start'));
     await vi.advanceTimersByTimeAsync(250);
-    expect(network.deeds.filter((deed) => deed.startsWith('announce'))).toHaveLength(2);
+    expect(network.actions.filter((deed) => deed.startsWith('announce'))).toHaveLength(2);
     await runner.run(operation('stop'));
     await vi.advanceTimersByTimeAsync(5000);
-    expect(network.deeds.filter((deed) => deed.startsWith('announce'))).toHaveLength(2);
+    expect(network.actions.filter((deed) => deed.startsWith('announce'))).toHaveLength(2);
   } finally {
     vi.useRealTimers();
   }
@@ -86,7 +86,7 @@ it('lets probes and periodic announcements leave the burst of a start alone', as
     await runner.run(operation('start'));
     await runner.run(operation('status'));
     await vi.advanceTimersByTimeAsync(5000);
-    expect(network.deeds.filter((deed) => deed.startsWith('announce'))).toHaveLength(3);
+    expect(network.actions.filter((deed) => deed.startsWith('announce'))).toHaveLength(3);
   } finally {
     vi.useRealTimers();
   }

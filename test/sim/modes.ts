@@ -2,12 +2,12 @@
 import type { FaultName } from '../../src/simulator/faults/kinds.ts';
 import type { Plan } from '../../src/simulator/plan.ts';
 import { commitsPlan, runCommits } from './crm-commits.ts';
-import { crmPlan, everyFaultFrom, notInCrmMode, runCrm } from './crm-lives.ts';
 import { maintenancePlan, runMaintenance } from './crm-maintenance.ts';
+import { crmPlan, everyFaultFrom, notInCrmMode, runCrm } from './crm-runs.ts';
 import { type Outcome, type RunOptions, runPlan } from './run-seed.ts';
 import { drawPlan } from './swarm.ts';
 
-export interface Lives {
+export interface ModeRuns {
   readonly firstSeed: number;
   readonly plan: (seed: number) => Plan;
   readonly run: (plan: Plan, options?: RunOptions) => Outcome;
@@ -20,7 +20,7 @@ const hasStores = (seed: number): boolean => seed % 11 === 0;
 
 const hasMaintenance = (seed: number): boolean => seed % 13 === 5;
 
-function crmLife(seed: number): Pick<Lives, 'plan' | 'run'> {
+function crmLife(seed: number): Pick<ModeRuns, 'plan' | 'run'> {
   if (hasStores(seed)) return { plan: commitsPlan, run: runCommits };
   return hasMaintenance(seed) ? { plan: maintenancePlan, run: runMaintenance } : { plan: crmPlan, run: runCrm };
 }
@@ -39,6 +39,6 @@ export const lives = {
     run: (plan, options) => crmLife(plan.seed).run(plan, options),
     spared: notInCrmMode,
   },
-} satisfies Record<string, Lives>;
+} satisfies Record<string, ModeRuns>;
 
 export type ManagerName = keyof typeof lives;

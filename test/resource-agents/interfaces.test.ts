@@ -84,7 +84,7 @@ describe.each([
     const codes = [];
     for (const action of life) codes.push((await face.run(action, '10.0.0.9')).exitCode);
     expect(codes).toEqual([7, 0, 0, 0, 0, 0, 7]);
-    expect(face.network.deeds.filter((deed) => !deed.startsWith('probe'))).toEqual([
+    expect(face.network.actions.filter((deed) => !deed.startsWith('probe'))).toEqual([
       'add 10.0.0.9/24 eth0',
       'announce 10.0.0.9 eth0',
       'announce 10.0.0.9 eth0',

@@ -132,7 +132,7 @@ export function runScenes(plan: Plan, scenes: readonly CrmScene[], options: RunO
 }
 
 /** Runs the number of seeds, from the first seed, that the command line gives. */
-export function runLives(run: (seed: number, options: RunOptions) => Outcome): void {
+export function runSeeds(run: (seed: number, options: RunOptions) => Outcome): void {
   const [seeds = 100, first = 1] = argv.slice(2).map(Number);
   let wrong = 0;
   let faults = 0;
@@ -152,4 +152,4 @@ export function runLives(run: (seed: number, options: RunOptions) => Outcome): v
   process.exitCode = wrong === 0 ? 0 : 1;
 }
 
-if (import.meta.url === pathToFileURL(argv[1] ?? '').href) runLives((seed, options) => runCrm(crmPlan(seed), options));
+if (import.meta.url === pathToFileURL(argv[1] ?? '').href) runSeeds((seed, options) => runCrm(crmPlan(seed), options));

@@ -1,7 +1,7 @@
 /** Runs a batch of simulator seeds, limited by their number, by real minutes or by simulated hours. */
 
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import type { ManagerName } from './lives.ts';
+import type { ManagerName } from './modes.ts';
 import { runPool } from './pool.ts';
 import { progressLine } from './report.ts';
 import { addResult, mergeTotals, noTotals, type Result, type Totals } from './totals.ts';

@@ -1,6 +1,6 @@
 /** Runs a few seeds of the simulator in crm mode, and tests how their plans are drawn. */
 import { expect, it } from 'vitest';
-import { crmPlan, runCrm } from './crm-lives.ts';
+import { crmPlan, runCrm } from './crm-runs.ts';
 import { isSure } from './draw-faults.ts';
 
 it.each([

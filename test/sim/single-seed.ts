@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import type { Hashes } from '../../src/core/transport/auth/mac.ts';
 import { byKind } from '../../src/simulator/matrix.ts';
 import { describePlan, editedPlan, type Plan, writtenPlan } from '../../src/simulator/plan.ts';
-import type { Lives } from './lives.ts';
+import type { ModeRuns } from './modes.ts';
 import type { Outcome } from './run-seed.ts';
 import { shrink } from './shrink.ts';
 
@@ -20,7 +20,7 @@ export interface OneOptions {
   readonly hashes?: Hashes;
 }
 
-export function runOne(seed: number, lives: Lives, options: OneOptions): number {
+export function runOne(seed: number, lives: ModeRuns, options: OneOptions): number {
   const plan = planFor(lives.plan(seed), options.faults);
   if (options.shrink) return shrinkOne(plan, lives);
   const outcome = lives.run(plan, {
@@ -51,7 +51,7 @@ function describeOutcome({ seed, simulatedUs, steps, faults, matrix, hash, endin
     : [...lines, `VIOLATION ${violation.checker} at ${violation.atUs / 1e6} s: ${violation.text}`];
 }
 
-function shrinkOne(plan: Plan, { run }: Lives): number {
+function shrinkOne(plan: Plan, { run }: ModeRuns): number {
   const shrunk = shrink(plan, (line) => console.error(line), run);
   if (shrunk === undefined) {
     console.log(`seed ${plan.seed}: no checker objects, there is nothing to shrink`);

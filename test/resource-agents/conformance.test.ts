@@ -38,7 +38,7 @@ const commands = {
 };
 
 /** The parameters for each agent. CLUSTERIP has its own test, because its behaviour depends on its other parts. */
-const lives: Readonly<Record<string, () => Record<string, string>>> = {
+const parametersByAgent: Readonly<Record<string, () => Record<string, string>>> = {
   Dummy: () => ({}),
   Stateful: () => ({}),
   Delay: () => ({ startdelay: '0' }),
@@ -60,7 +60,7 @@ it('has parameters for every built-in agent', () => {
       (type) => (builtInAgent(type) ?? fallbackAgent(type))!.description.name,
     ),
   );
-  expect(Object.keys(lives).toSorted()).toEqual([...all].filter((name) => name !== 'CLUSTERIP').toSorted());
+  expect(Object.keys(parametersByAgent).toSorted()).toEqual([...all].filter((name) => name !== 'CLUSTERIP').toSorted());
 });
 
 const links = [
@@ -119,8 +119,8 @@ describe.each([
   ['executable', executable],
   ['hosted', hosted],
 ])('%s', (_name, open) => {
-  it.each(Object.keys(lives))('%s follows the OCF API', async (type) => {
-    const run = open(type, lives[type]!());
+  it.each(Object.keys(parametersByAgent))('%s follows the OCF API', async (type) => {
+    const run = open(type, parametersByAgent[type]!());
     const codes: (number | undefined)[] = [];
     for (const action of ['status', 'start', 'start', 'status', 'stop', 'stop', 'status'] as const)
       codes.push(await run(action));
