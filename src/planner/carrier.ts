@@ -3,7 +3,7 @@
  * an address with all that depends on it. So each ban is tried on the scheduler, and is dropped if it would stop or demote a resource.
  */
 import type { CrmNode, CrmQuestion } from '../core/node/crm-plan.ts';
-import { outcomeOf } from '../core/scheduler/explain/explain.ts';
+import { outcomeOf } from '../core/scheduler/explain/outcome.ts';
 import type { Decision } from '../core/scheduler/model.ts';
 import { roleKey } from './resource-keys.ts';
 

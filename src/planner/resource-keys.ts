@@ -6,7 +6,7 @@
 
 import { promotedSuffix } from '../core/config/crm-configuration.ts';
 import type { Clone, ClusterState, Primitive } from '../core/scheduler/model.ts';
-import { enclosingClone } from '../core/scheduler/report/state-tables.ts';
+import { enclosingClone } from '../core/scheduler/resource-queries.ts';
 
 export const roleKey = (key: string): string => `${key}${promotedSuffix}`;
 

@@ -1,7 +1,6 @@
 /** The first promise, held against a decision: its steps are taken one by one, and after each it is counted who runs where. */
 import type { Action, Decision, Node, Primitive, Resource } from '../../src/core/scheduler/model.ts';
-import { enclosingClone, needsFencing } from '../../src/core/scheduler/report/state-tables.ts';
-import { primitivesOf } from '../../src/core/scheduler/resource-queries.ts';
+import { enclosingClone, needsFencing, primitivesOf } from '../../src/core/scheduler/resource-queries.ts';
 
 /** A line for each step that makes something run, or be promoted, once too often; in any order that the transition allows. */
 export function excessesOf(decision: Decision): string[] {

@@ -231,7 +231,7 @@ export interface Presence {
   /** An operation that was begun and has not ended: `start`, `stop`, ... */
   readonly pending?: string;
   /** It was started, and nobody has asked for its role since. */
-  readonly plain?: true;
+  readonly onlyStarted?: true;
 }
 
 export interface Failure {

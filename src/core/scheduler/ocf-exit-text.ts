@@ -15,3 +15,15 @@ const exitTexts: Readonly<Record<number, string>> = {
 };
 
 export const ocfExitText = (rc: number): string => exitTexts[rc] ?? 'unknown';
+
+/** The exit codes that the scheduler and the planner treat specially. */
+export const ocfExit = {
+  success: 0,
+  error: 1,
+  invalidParameter: 2,
+  unimplemented: 3,
+  insufficientPrivileges: 4,
+  notInstalled: 5,
+  notRunning: 7,
+  runningPromoted: 8,
+} as const;

@@ -1,13 +1,7 @@
 /** Where rows take hold of a resource: the steps at which an action of it begins and ends, whether it is one or many. */
 import type { Action, OrderedAction, Primitive, Resource } from '../model.ts';
-import {
-  addAction,
-  addDependency,
-  type GraphBuilder,
-  type Lifecycle,
-  leavesOf,
-  type PseudoActions,
-} from './graph-builder.ts';
+import { primitivesOf } from '../resource-queries.ts';
+import { addAction, addDependency, type GraphBuilder, type Lifecycle, type PseudoActions } from './graph-builder.ts';
 
 /** What a resource is when it has done it. */
 export const completionNames = { start: 'running', stop: 'stopped', promote: 'promoted', demote: 'demoted' } as const;
@@ -43,7 +37,7 @@ export function undoActionsOf(graph: GraphBuilder, resource: Resource, task: Ord
     return task === 'demote' ? demotes : stops;
   };
   if (resource.kind === 'primitive') return undoActionsOfPrimitive(resource);
-  const actions = leavesOf(resource).flatMap(undoActionsOfPrimitive);
+  const actions = primitivesOf(resource).flatMap(undoActionsOfPrimitive);
   if (actions.length < 2) return actions;
   const combined = addAction(graph, { task: 'pseudo', key: `${resource.id} anew for ${task}` });
   for (const action of actions)

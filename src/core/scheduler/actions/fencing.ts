@@ -3,7 +3,7 @@
  * fenced either.
  */
 import type { Action, ClusterOptions, Node, Primitive, Reason } from '../model.ts';
-import { needsFencing } from '../report/state-tables.ts';
+import { needsFencing } from '../resource-queries.ts';
 import { addAction, addDependency, type GraphBuilder } from './graph-builder.ts';
 
 export function addFencing(graph: GraphBuilder): void {

@@ -97,6 +97,3 @@ export function addDependencyOnEach(
 ): void {
   for (const other of others) addDependency(graph, action, kind, [other], why);
 }
-
-export { enclosingClone as cloneOf } from '../report/state-tables.ts';
-export { primitivesOf as leavesOf } from '../resource-queries.ts';

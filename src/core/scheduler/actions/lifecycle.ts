@@ -1,53 +1,73 @@
 /**
- * The ladder of one primitive: from where it runs down to stopped, and from stopped up to where it is wanted. A step that
- * is not wanted for its own sake is there all the same, for what others may ask of it.
+ * Creates the demote, stop, start, promote and reload actions of one primitive, and the dependencies between them. This is the
+ * core of the scheduler's third stage.
+ *
+ * The actions are created even if the primitive is to stay as it is. They are then not `required`, but a constraint can still
+ * trigger them. For example, `web` runs on node1 and is assigned to node1, so it gets an optional stop and an optional start. If
+ * `web` is ordered after `db`, a restart of `db` triggers that stop, and the stop triggers the start.
  */
-import type { Action, Assignment, Node, Presence, Primitive, Reason, Resolution } from '../model.ts';
-import { promoted } from '../model.ts';
-import { isDisregarded } from '../report/state-tables.ts';
-import { topLevelOf, untouchableReason } from '../resource-queries.ts';
-import { implyByFencing, requireFencingBefore } from './fencing.ts';
-import {
-  addAction,
-  addDependency,
-  addDependencyOnEach,
-  cloneOf,
-  type GraphBuilder,
-  type Lifecycle,
-} from './graph-builder.ts';
 
-/** Why steps of one primitive depend on each other. */
-const ladderRule: Reason = { rule: 'lifecycle' };
+import {
+  type Action,
+  type Assignment,
+  type ClusterState,
+  type Node,
+  type Presence,
+  type Primitive,
+  promoted,
+  type Reason,
+  type Resolution,
+  stopped,
+} from '../model.ts';
+import {
+  isActiveOn,
+  isBlockedOrFrozen,
+  isDisregarded,
+  isPromotable,
+  isPromotedNow,
+  topLevelOf,
+  untouchableReason,
+} from '../resource-queries.ts';
+import { implyByFencing, requireFencingBefore } from './fencing.ts';
+import { addAction, addDependency, addDependencyOnEach, type GraphBuilder, type Lifecycle } from './graph-builder.ts';
+
+/** The reason for the dependencies between the actions of a single primitive. */
+const lifecycleRule: Reason = { rule: 'lifecycle' };
 
 export function addLifecycle(graph: GraphBuilder, primitive: Primitive): Lifecycle {
-  const assignment = graph.placement.assignments.get(primitive) ?? { role: 0 };
-  const lost = quorumLost(graph, primitive);
-  const stops = (assignment.node === undefined ? primitive.active : runningOn(primitive)).map((activity) => {
-    const why = reasonToStop(primitive, activity, assignment) ?? (lost?.keeps === false ? lost.why : undefined);
-    return addStopOrDemote(graph, primitive, activity.node, 'stop', why);
+  const assignment = graph.placement.assignments.get(primitive) ?? { role: stopped };
+  const quorumEffect = quorumEffectOn(graph.cluster, primitive);
+
+  const presences = assignment.node === undefined ? primitive.active : countedPresences(primitive);
+  const stops = presences.map((presence) => {
+    const why = reasonToStop(primitive, presence, assignment) ?? (quorumEffect === 'stop' ? noQuorum : undefined);
+    return addStopOrDemote(graph, primitive, presence.node, 'stop', why);
   });
-  // Where nothing stops it and nobody is fenced it may still be: it goes on elsewhere, but neither starts nor takes over.
-  const aside = primitive.active.find(({ node }) => !graph.fences.has(node) && !stops.some((at) => at.node === node));
-  const gone = aside && { rule: 'offline', by: aside.node.name };
+
+  // The primitive may still be active on a node that is neither fenced nor asked to stop it. It then keeps running where it
+  // is assigned, but is neither started nor promoted there.
+  const unreachable = primitive.active.find(
+    ({ node }) => !graph.fences.has(node) && !stops.some((stop) => stop.node === node),
+  );
+  const offline = unreachable && { rule: 'offline', by: unreachable.node.name };
   const demotes = primitive.active
     .filter(({ role }) => role === promoted)
-    .map((each) =>
-      addStopOrDemote(graph, primitive, each.node, 'demote', each === aside ? gone : reasonToDemote(each, assignment)),
-    );
-  // Where everything is frozen another definition is something new, unless its node has to be left anyway.
-  const isNew = primitive.active.some(
-    ({ node }) => !node.unavailable && primitive.records.get(node)?.definition === 'restart',
-  );
-  const isBarred = lost?.keeps === false || (isNew && graph.cluster.options.noQuorumPolicy === 'freeze');
-  const start = addStart(graph, primitive, assignment, stops, (isBarred ? lost?.why : undefined) ?? gone);
+    .map((presence) => {
+      const why = presence === unreachable ? offline : reasonToDemote(presence, assignment);
+      return addStopOrDemote(graph, primitive, presence.node, 'demote', why);
+    });
+
+  const obstacle = mayStartWith(quorumEffect, graph.cluster, primitive) ? offline : noQuorum;
+  const start = addStart(graph, primitive, assignment, stops, obstacle);
   const promote = addPromote(graph, primitive, assignment);
   const lifecycle: Lifecycle = { primitive, assignment, stops, demotes, start, promote };
   graph.lifecycles.set(primitive, lifecycle);
-  linkRungs(graph, lifecycle);
+  orderLifecycle(graph, lifecycle);
   addReload(graph, lifecycle);
   return lifecycle;
 }
 
+/** Adds a stop or a demotion on `node`. The action is required if `why` gives a reason, and optional otherwise. */
 export function addStopOrDemote(
   graph: GraphBuilder,
   resource: Primitive,
@@ -55,61 +75,72 @@ export function addStopOrDemote(
   task: 'stop' | 'demote',
   why?: Reason,
 ): Action {
-  // What runs on a node that is fenced is stopped by that.
+  // Fencing a node stops everything on it.
   const implied = graph.fences.has(node);
-  const answers = implied || (node.online && !node.pending);
-  const impossible = untouchableReason(resource) ?? (answers ? undefined : { rule: 'offline', by: node.name });
+  const isReachable = implied || (node.online && !node.pending);
+  const impossible = untouchableReason(resource) ?? (isReachable ? undefined : { rule: 'offline', by: node.name });
   const action = addAction(graph, { task, resource, node, required: why !== undefined, implied, impossible, why });
   if (implied) implyByFencing(graph, action, resource, node);
   return action;
 }
 
-/** It leaves a node when it is wanted elsewhere or nowhere, has failed there, or its definition has changed too much. */
-function reasonToStop(primitive: Primitive, activity: Presence, assignment: Assignment): Reason | undefined {
-  const { node, role, failure, migrating } = activity;
-  const stuck = primitive.blocked;
-  if (stuck !== undefined) return failure === undefined || stuck.rule === 'multiple-active' ? undefined : stuck;
+/** Returns why the primitive must stop on a node: it is assigned elsewhere, has failed, is multiply active, or has changed. */
+function reasonToStop(primitive: Primitive, presence: Presence, assignment: Assignment): Reason | undefined {
+  const { node, role, failure, migrating } = presence;
+  const { blocked } = primitive;
+  if (blocked !== undefined) return failure === undefined || blocked.rule === 'multiple-active' ? undefined : blocked;
   if (primitive.options.unmanaged !== undefined) return undefined;
   if (assignment.node !== node || migrating?.arrived) return assignment.why ?? { rule: 'placement' };
-  if (role > assignment.role && cloneOf(primitive)?.promotable !== true) return { rule: 'placement' };
+  if (role > assignment.role && !isPromotable(primitive)) return { rule: 'placement' };
   if (failure !== undefined && failure.onFail !== 'demote') return { rule: 'failure', by: failure.operation };
-  if (primitive.active.some((each) => isGivenUp(each, assignment))) return { rule: 'multiple-active' };
-  if (isSpread(primitive) && primitive.options.multipleActive !== 'stop_unexpected') return { rule: 'multiple-active' };
-  return isOther(primitive.records.get(node)?.definition) ? { rule: 'definition' } : undefined;
+  if (primitive.active.some((other) => isAbandonedMigration(other, assignment))) return { rule: 'multiple-active' };
+  if (isMultiplyActive(primitive) && primitive.options.multipleActive !== 'stop_unexpected')
+    return { rule: 'multiple-active' };
+  const definition = primitive.records.get(node)?.definition;
+  return definition === 'restart' || definition === 'unseen' ? { rule: 'definition' } : undefined;
 }
 
-/** It is half moved, and cannot go on: it is wanted elsewhere, or the source is lost. */
-const isGivenUp = ({ migrating }: Presence, assignment: Assignment): boolean =>
+/** Returns whether a live migration has begun and cannot continue, because the assignment has changed or the source is lost. */
+const isAbandonedMigration = ({ migrating }: Presence, assignment: Assignment): boolean =>
   migrating?.arrived === false && (migrating.to !== assignment.node || migrating.from.unclean);
 
-const isOther = (definition?: string): boolean => definition === 'restart' || definition === 'unseen';
+const noQuorum: Reason = { rule: 'no-quorum' };
 
-/**
- * Without quorum nothing new starts, unless it requires nothing. What runs stays under `freeze`, is demoted under `demote`
- * where that is possible, and stops otherwise.
- */
-function quorumLost({ cluster }: GraphBuilder, primitive: Primitive): { why: Reason; keeps: boolean } | undefined {
-  const { noQuorumPolicy: policy } = cluster.options;
-  if (cluster.quorum || policy === 'ignore' || primitive.options.requires === 'nothing') return undefined;
-  const hasRole = cloneOf(primitive)?.promotable === true || primitive.active.some(({ role }) => role === promoted);
-  const stays = policy === 'freeze' || (policy === 'demote' && hasRole);
-  const runs = primitive.active.some(({ node }) => node.online);
-  return { why: { rule: 'no-quorum' }, keeps: stays && runs };
+/** The effect of a lost quorum on a primitive: none, it may keep running, or it must stop and may not start. */
+type QuorumEffect = 'none' | 'keep' | 'stop';
+
+/** A running primitive is kept under `no-quorum-policy=freeze`, and under `demote` if it has roles. */
+function quorumEffectOn({ quorum, options }: ClusterState, primitive: Primitive): QuorumEffect {
+  const policy = options.noQuorumPolicy;
+  if (quorum || policy === 'ignore' || primitive.options.requires === 'nothing') return 'none';
+  const hasRoles = isPromotable(primitive) || isPromotedNow(primitive);
+  const mayStay = policy === 'freeze' || (policy === 'demote' && hasRoles);
+  return mayStay && primitive.active.some(({ node }) => node.online) ? 'keep' : 'stop';
 }
 
-/** Where it runs; a node that is passed over counts only if it has failed there, or runs nowhere else. */
-function runningOn({ active, options }: Primitive): readonly Presence[] {
-  const present = active.filter(({ node, failure }) => failure !== undefined || !isDisregarded(node, options));
-  return present.length > 0 ? present : active;
+/** Under `freeze`, a primitive with changed parameters counts as new and may not start, unless it has to leave its node anyway. */
+function mayStartWith(effect: QuorumEffect, { options }: ClusterState, primitive: Primitive): boolean {
+  if (effect !== 'keep') return effect === 'none';
+  const isRedefined = primitive.active.some(
+    ({ node }) => !node.unavailable && primitive.records.get(node)?.definition === 'restart',
+  );
+  return !(isRedefined && options.noQuorumPolicy === 'freeze');
 }
 
-/** Running on several nodes at once, and not because it is on its way from one to the other. */
-const isSpread = (primitive: Primitive): boolean =>
-  runningOn(primitive).length > 1 && primitive.active.every(({ migrating }) => migrating === undefined);
+/** Returns where the primitive runs. A disregarded node counts only if the primitive failed there, or runs nowhere else. */
+function countedPresences({ active, options }: Primitive): readonly Presence[] {
+  const counted = active.filter(({ node, failure }) => failure !== undefined || !isDisregarded(node, options));
+  return counted.length > 0 ? counted : active;
+}
+
+/** Returns whether the primitive runs on several nodes, other than through a live migration. */
+const isMultiplyActive = (primitive: Primitive): boolean =>
+  countedPresences(primitive).length > 1 && primitive.active.every(({ migrating }) => migrating === undefined);
 
 function reasonToDemote({ node, failure }: Presence, assignment: Assignment): Reason | undefined {
   if (failure?.onFail === 'demote') return { rule: 'failure', by: failure.operation };
-  return assignment.node === node && assignment.role < promoted ? (assignment.why ?? { rule: 'placement' }) : undefined;
+  if (assignment.node !== node || assignment.role === promoted) return undefined;
+  return assignment.why ?? { rule: 'placement' };
 }
 
 function addStart(
@@ -119,89 +150,103 @@ function addStart(
   stops: readonly Action[],
   obstacle?: Reason,
 ): Action {
-  const barred = untouchableReason(resource) ?? obstacle;
+  const impossible = untouchableReason(resource) ?? obstacle;
   const { node } = assignment;
   if (node === undefined) {
-    const impossible = barred ?? assignment.why ?? { rule: 'no-node' };
-    return addAction(graph, { task: 'start', resource, required: true, impossible });
+    const why = impossible ?? assignment.why ?? { rule: 'no-node' };
+    return addAction(graph, { task: 'start', resource, required: true, impossible: why });
   }
-  const runs = node.online && !node.pending && resource.active.some((activity) => activity.node === node);
-  // What has failed for good, or is frozen without its ticket, is no ground to stand on.
-  const isStuck = resource.blocked !== undefined || resource.options.unmanaged?.rule === 'ticket';
-  const required = !runs || isStuck || (isSpread(resource) && untouchableReason(resource) === undefined);
-  const action = addAction(graph, { task: 'start', resource, node, required, impossible: barred });
-  requireFencingBefore(graph, action, resource);
-  if (resource.active.some((activity) => activity.node === node && activity.pending === 'start')) {
-    // Whoever asked for it may be gone: it is asked for once more, and is nothing new for others.
-    const again = addAction(graph, { task: 'start', resource, node, required: true, key: `${action.key} again` });
-    addDependency(graph, again, 'unless', [action, ...stops], ladderRule);
-    if (barred !== undefined) addDependency(graph, again, 'requires', [], ladderRule);
+  const isRunning = node.online && !node.pending && isActiveOn(resource, node);
+  const needsRecovery = isMultiplyActive(resource) && untouchableReason(resource) === undefined;
+  // The start of a blocked or frozen primitive is required and impossible, which blocks the resources that depend on it.
+  const required = !isRunning || isBlockedOrFrozen(resource) || needsRecovery;
+  const start = addAction(graph, { task: 'start', resource, node, required, impossible });
+  requireFencingBefore(graph, start, resource);
+
+  if (resource.active.some((presence) => presence.node === node && presence.pending === 'start')) {
+    // The coordinator that requested the pending start may be gone. A separate action repeats it without restarting dependents.
+    const repeated = addAction(graph, { task: 'start', resource, node, required: true, key: `${start.key} again` });
+    addDependency(graph, repeated, 'unless', [start, ...stops], lifecycleRule);
+    if (impossible !== undefined) addDependency(graph, repeated, 'requires', [], lifecycleRule);
   }
-  return action;
+  return start;
 }
 
 function addPromote(graph: GraphBuilder, resource: Primitive, assignment: Assignment): Action | undefined {
-  if (cloneOf(resource)?.promotable !== true) return undefined;
-  // Like a start without a seat, one that is not to be has no node, and is wanted and impossible.
+  if (!isPromotable(resource)) return undefined;
+  // As with a start, an instance that is not to be promoted gets an action without a node, which is required and impossible.
   const node = assignment.role === promoted ? assignment.node : undefined;
   const impossible = node === undefined ? (assignment.why ?? { rule: 'not-promoted' }) : untouchableReason(resource);
-  const required = !resource.active.some((activity) => activity.node === node && activity.role === promoted);
-  const action = addAction(graph, { task: 'promote', resource, node, required, impossible });
-  requireFencingBefore(graph, action, resource);
-  return action;
+  const required = !resource.active.some((presence) => presence.node === node && presence.role === promoted);
+  const promote = addAction(graph, { task: 'promote', resource, node, required, impossible });
+  requireFencingBefore(graph, promote, resource);
+  return promote;
 }
 
-/** Down: demote, then stop. Up: start, then promote. What is taken down on the way is brought up again. */
-function linkRungs(graph: GraphBuilder, { primitive, assignment, stops, demotes, start, promote }: Lifecycle): void {
+/** Orders the actions as demote, stop, start, promote. A stop triggers the demotion before it and the start after it. */
+function orderLifecycle(
+  graph: GraphBuilder,
+  { primitive, assignment, stops, demotes, start, promote }: Lifecycle,
+): void {
   for (const demote of demotes)
     for (const stop of stops.filter(({ node }) => node === demote.node)) {
-      addDependency(graph, demote, 'triggered-by', [stop], ladderRule);
-      addDependency(graph, stop, 'requires', [demote], ladderRule);
+      addDependency(graph, demote, 'triggered-by', [stop], lifecycleRule);
+      addDependency(graph, stop, 'requires', [demote], lifecycleRule);
     }
-  addDependencyOnEach(graph, start, 'requires', stops, ladderRule);
+  addDependencyOnEach(graph, start, 'requires', stops, lifecycleRule);
   if (assignment.node === undefined) return;
-  // Where a migration has come to its end, what it has left behind is stopped and nothing else.
-  const left = primitive.active.find(({ migrating }) => migrating?.arrived && migrating.to === assignment.node);
-  const renewing = stops.filter(({ node }) => node !== left?.node);
-  addDependency(graph, start, 'triggered-by', renewing, ladderRule);
+
+  // After a completed migration, the stop on the source only cleans up, and triggers no start.
+  const source = primitive.active.find(({ migrating }) => migrating?.arrived && migrating.to === assignment.node);
+  const restartingStops = stops.filter(({ node }) => node !== source?.node);
+  addDependency(graph, start, 'triggered-by', restartingStops, lifecycleRule);
   if (promote === undefined || assignment.role < promoted) return;
-  addDependency(graph, promote, 'requires', [start], ladderRule);
-  // Where others restart it the next transition promotes it, unless something counts on the role in this one.
-  const isAtOnce = [start, ...stops, ...demotes].some(({ required }) => required) || isCountedOn(graph, primitive);
-  if (isAtOnce) addDependency(graph, promote, 'triggered-by', [start, ...demotes], ladderRule);
-  addDependencyOnEach(graph, promote, 'requires', demotes, ladderRule);
+
+  addDependency(graph, promote, 'requires', [start], lifecycleRule);
+  // If only another resource causes the restart, the next transition promotes the instance, unless something needs the role now.
+  const hasOwnReason = [start, ...stops, ...demotes].some(({ required }) => required);
+  if (hasOwnReason || isPromotedRoleNeeded(graph.cluster, primitive))
+    addDependency(graph, promote, 'triggered-by', [start, ...demotes], lifecycleRule);
+  addDependencyOnEach(graph, promote, 'requires', demotes, lifecycleRule);
 }
 
-const isCountedOn = ({ cluster }: GraphBuilder, primitive: Primitive): boolean =>
-  primitive.operations.some(({ role, intervalMs }) => role === promoted && intervalMs > 0) ||
-  cluster.orders.some(({ kind, reverse, first, firstAction, then, thenAction }) => {
+/** Returns whether a recurring operation or a mandatory order refers to the promoted role of the primitive. */
+function isPromotedRoleNeeded({ orders }: ClusterState, primitive: Primitive): boolean {
+  if (primitive.operations.some(({ role, intervalMs }) => role === promoted && intervalMs > 0)) return true;
+  const clone = topLevelOf(primitive);
+  return orders.some(({ kind, reverse, first, firstAction, then, thenAction }) => {
     if (kind !== 'mandatory' || reverse) return false;
-    if (then === topLevelOf(primitive)) return thenAction === 'promote' || thenAction === 'demote';
-    return firstAction === 'promote' && first.includes(topLevelOf(primitive));
+    if (then === clone) return thenAction === 'promote' || thenAction === 'demote';
+    return firstAction === 'promote' && first.includes(clone);
   });
+}
 
-/** What has migrated to the node where it is to be, or runs there and is not stopped, has nothing left to start. */
+/**
+ * Marks the start of a primitive as implied if it migrates to its node, or runs there and is not stopped. Other actions can still
+ * wait for that start, but no agent is called. Call this after the actions have been resolved.
+ */
 export function markImpliedStarts(
   { lifecycles, migrations }: GraphBuilder,
   resolutions: ReadonlyMap<Action, Resolution>,
 ): void {
-  const isDone = (action: Action | undefined): boolean =>
+  const isScheduled = (action: Action | undefined): boolean =>
     action !== undefined && resolutions.get(action)?.outcome === 'scheduled';
   for (const { primitive, assignment, stops, start } of lifecycles.values()) {
-    const runs = primitive.active.some(
+    const isRunning = primitive.active.some(
       ({ node, failure }) => node === assignment.node && failure?.operation !== 'stop',
     );
-    const stays = runs && !stops.some((stop) => stop.node === assignment.node && isDone(stop));
-    if (stays || isDone(migrations.get(primitive)?.migrateTo)) (start as { implied: boolean }).implied = true;
+    const keepsRunning = isRunning && !stops.some((stop) => stop.node === assignment.node && isScheduled(stop));
+    if (keepsRunning || isScheduled(migrations.get(primitive)?.migrateTo))
+      (start as { implied: boolean }).implied = true;
   }
 }
 
-/** Some changes of parameters an agent takes in while it runs, unless it is restarted, or demoted first. */
+/** Adds a reload if only reloadable parameters have changed. A restart replaces it, and a demotion postpones it. */
 function addReload(graph: GraphBuilder, { primitive, assignment, stops, demotes }: Lifecycle): void {
   const { node } = assignment;
   const stop = stops.find((action) => action.node === node);
   if (node === undefined || stop === undefined || primitive.records.get(node)?.definition !== 'reload') return;
-  if (demotes.some((action) => action.node === node && action.required)) return;
+  if (demotes.some((demote) => demote.node === node && demote.required)) return;
   const why: Reason = { rule: 'definition' };
   const impossible = untouchableReason(primitive);
   const reload = addAction(graph, { task: 'reload', resource: primitive, node, required: true, impossible, why });

@@ -1,8 +1,16 @@
 /** Recurring operations: each role has its own, they begin when the role is reached and end with it. */
-import type { Action, Node, NodeHistory, OperationSetting, Primitive, Role } from '../model.ts';
-import { promoted, started } from '../model.ts';
-import { untouchableReason } from '../resource-queries.ts';
-import { addAction, addDependency, cloneOf, type GraphBuilder, type Lifecycle } from './graph-builder.ts';
+import {
+  type Action,
+  type Node,
+  type NodeHistory,
+  type OperationSetting,
+  type Primitive,
+  promoted,
+  type Role,
+  started,
+} from '../model.ts';
+import { enclosingClone, untouchableReason } from '../resource-queries.ts';
+import { addAction, addDependency, type GraphBuilder, type Lifecycle } from './graph-builder.ts';
 
 const monitoring = { rule: 'monitoring' };
 
@@ -22,7 +30,7 @@ export function addMonitors(graph: GraphBuilder, lifecycle: Lifecycle): void {
 
 /** What a node remembers of an anonymous clone is the matter of the instance that runs there, or will. */
 const belongsToOtherInstance = ({ primitive, assignment }: Lifecycle, node: Node): boolean =>
-  cloneOf(primitive)?.unique === false &&
+  enclosingClone(primitive)?.unique === false &&
   assignment.node !== node &&
   primitive.active.every((activity) => activity.node !== node);
 
@@ -32,7 +40,7 @@ const remainingRole = ({ options, active }: Primitive, node: Node): Role =>
 
 /** In maintenance nobody looks, and an anonymous instance, or what nobody may touch, is watched only where it belongs. */
 const isMonitored = ({ cluster }: GraphBuilder, { primitive, assignment }: Lifecycle, node: Node): boolean =>
-  (cloneOf(primitive)?.unique !== false || assignment.node === node) &&
+  (enclosingClone(primitive)?.unique !== false || assignment.node === node) &&
   ![primitive.options, node, cluster.options].some(({ maintenance }) => maintenance) &&
   !primitive.removed &&
   (untouchableReason(primitive) === undefined || assignment.node === node);

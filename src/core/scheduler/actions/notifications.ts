@@ -1,5 +1,6 @@
 /** Clones with notify=true: every instance that runs is told before and after something happens to any of them. */
 import type { Action, Clone, Reason } from '../model.ts';
+import { primitivesOf } from '../resource-queries.ts';
 import {
   addAction,
   addDependency,
@@ -7,7 +8,6 @@ import {
   addPseudoAction,
   type GraphBuilder,
   type Lifecycle,
-  leavesOf,
   type PseudoActions,
 } from './graph-builder.ts';
 
@@ -49,7 +49,7 @@ function addNotificationRound(
   const first = addPseudoAction(graph, clone, name);
   const confirmed = addPseudoAction(graph, clone, `confirmed-${name}`);
   addDependency(graph, confirmed, 'after', [first], why);
-  const calls = leavesOf(clone).flatMap((member) => {
+  const calls = primitivesOf(clone).flatMap((member) => {
     const { primitive, assignment, start, stops } = graph.lifecycles.get(member) as Lifecycle;
     const nodes = recipients === 'afterwards' ? [assignment.node] : primitive.active.map(({ node }) => node);
     return nodes.flatMap((node) => {

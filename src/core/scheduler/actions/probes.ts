@@ -1,8 +1,9 @@
 /** Probes: before a resource starts anywhere, every node is asked whether it already runs there. */
-import { append } from '../cluster-state/attribute-sets.ts';
+
+import { append } from '../collections.ts';
 import type { Action, Node, Primitive, Resource } from '../model.ts';
-import { withParents } from '../resource-queries.ts';
-import { addAction, addDependency, cloneOf, type GraphBuilder } from './graph-builder.ts';
+import { enclosingClone, withParents } from '../resource-queries.ts';
+import { addAction, addDependency, type GraphBuilder } from './graph-builder.ts';
 
 const unknownState = { rule: 'unknown-state' };
 
@@ -15,7 +16,7 @@ export function addProbes(graph: GraphBuilder): void {
   const shared = new Map<string, Action>();
   for (const { primitive, start } of lifecycles.values()) {
     if (primitive.removed) continue;
-    const anonymous = cloneOf(primitive)?.unique === false;
+    const anonymous = enclosingClone(primitive)?.unique === false;
     for (const node of probedNodes) {
       if (primitive.records.has(node) || forbidden(primitive, node)) continue;
       const name = `${anonymous ? primitive.name : primitive.id} ${node.name}`;

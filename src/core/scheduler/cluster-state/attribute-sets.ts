@@ -1,6 +1,7 @@
 /** Sets of name-value pairs: which of them hold, and which value wins. */
 import type { Cib, NvPair, NvSet, Rule } from '../../cib/model.ts';
 import { parseScore } from '../../cib/values.ts';
+import { sortedBy } from '../collections.ts';
 import { type RuleContext, ruleHolds } from './rules.ts';
 
 /** What `id-ref` may point at, anywhere in the configuration. Found only when somebody asks: most never do. */
@@ -53,17 +54,3 @@ export function addPairs(
 
 /** An old way to say that the default holds. */
 const unset = '#default';
-
-export function append<Key, Value>(lists: Map<Key, Value[]>, key: Key, ...values: readonly Value[]): void {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [...values]);
-  else list.push(...values);
-}
-
-/** Sorted by several measures: the first that differs decides, the lower first. Equals stay in their order. */
-export function sortedBy<Item>(items: readonly Item[], keysOf: (item: Item) => readonly (number | boolean)[]): Item[] {
-  if (items.length < 2) return [...items];
-  const rows = items.map((item) => ({ item, rank: keysOf(item).map(Number) }));
-  rows.sort((one, other) => one.rank.reduce((found, each, index) => found || each - other.rank[index]!, 0));
-  return rows.map(({ item }) => item);
-}

@@ -11,21 +11,20 @@ import type {
   TicketConstraint,
 } from '../../cib/model.ts';
 import { infinity, parseBoolean, parseRole, parseScore } from '../../cib/values.ts';
-import type {
-  Colocation,
-  Location,
-  Node,
-  Order,
-  OrderedAction,
-  Primitive,
-  Resource,
-  Role,
-  TicketDependency,
+import { append } from '../collections.ts';
+import {
+  type Colocation,
+  type Location,
+  type Node,
+  type Order,
+  type OrderedAction,
+  type Primitive,
+  promoted,
+  type Resource,
+  type Role,
+  type TicketDependency,
 } from '../model.ts';
-import { promoted } from '../model.ts';
-import { enclosingClone } from '../report/state-tables.ts';
-import { untouchableReason } from '../resource-queries.ts';
-import { append } from './attribute-sets.ts';
+import { enclosingClone, untouchableReason } from '../resource-queries.ts';
 import { type CibReader, optional } from './cib-reader.ts';
 import { rolesByName } from './operations.ts';
 import { type RuleContext, resolveRule, ruleHolds } from './rules.ts';

@@ -1,6 +1,6 @@
 /** Records of resources by name, and a first look at whether they leave something running. */
 import { parseInteger } from '../../cib/values.ts';
-import { append } from './attribute-sets.ts';
+import { append } from '../collections.ts';
 import type { CibReader } from './cib-reader.ts';
 import type { HistoryRecord } from './history.ts';
 import { isRemote, type NodeDraft } from './nodes.ts';

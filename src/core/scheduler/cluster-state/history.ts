@@ -1,66 +1,87 @@
-/** From the operations that a node has recorded of a resource to what it does there. */
+/**
+ * Replays the recorded operations of one resource on one node (`<lrm_rsc_op>` in the status section), in the order of their calls.
+ * The result is the resource's role there, its unresolved failure and its running monitors. `primitive-status.ts` combines the
+ * results of all nodes.
+ *
+ * For example, a successful start followed by a monitor that returns 7 (not running) gives the role `started` with a failure: the
+ * resource counts as active until it has been stopped.
+ */
+
 import type { Attributes, RecordedOperation, ResourceHistory } from '../../cib/model.ts';
 import { parseInteger } from '../../cib/values.ts';
-import type { Failure, NodeHistory, OnFail, Reason, Role } from '../model.ts';
-import { promoted, started, stopped } from '../model.ts';
-import { sortedBy } from './attribute-sets.ts';
+import { sortedBy } from '../collections.ts';
+import {
+  type Failure,
+  type NodeHistory,
+  type OnFail,
+  promoted,
+  type Reason,
+  type Role,
+  started,
+  stopped,
+} from '../model.ts';
+import { ocfExit } from '../ocf-exit-text.ts';
 import { reason } from './cib-reader.ts';
 import type { HistoryRules } from './history-rules.ts';
 import { markForFencing, type NodeDraft } from './nodes.ts';
 import { interpretResult, type ResultMeaning } from './operation-results.ts';
 
-/** The record of one resource on one node. */
+/** The recorded history of one resource on one node. */
 export interface HistoryRecord {
   readonly node: NodeDraft;
   readonly history: ResourceHistory;
-  /** Of the instance, where the record has one (`web:1`). */
+  /** The instance number, if the record's ID has one (`web:1`). */
   readonly number?: number;
-  /** Read for what is remembered there only; the resource itself is on another node or on none. */
-  readonly bystander?: true;
+  /** The record belongs to another instance of the same anonymous clone. It shows only what the node knows of the clone. */
+  readonly ofOtherInstance?: true;
 }
 
 export interface HistorySummary {
   role: Role;
   failure?: Failure;
-  /** A stop that found nothing installed: it blocks even when its failure is ignored or has expired. */
-  openStop?: Failure;
-  /** A failure is recorded that no longer counts. */
+  /** A stop that returned "not installed". It blocks the resource even if the failure is ignored or has expired. */
+  unresolvedStop?: Failure;
+  /** The history contains a failure that has expired. */
   expired?: true;
+  /** The pending operation, if it changes the resource's state on this node. */
   pending?: string;
-  /** A live migration of which this node knows the beginning (`to`) or the end (`from`). */
+  /** The latest `migrate_to` or `migrate_from` on this node. */
   migration?: {
     readonly operation: string;
     readonly source: string;
     readonly target: string;
     readonly failed: boolean;
     readonly endedS: number;
-    /** A monitor has looked at it there since. */
-    isWatched?: true;
+    /** A monitor has run on this node since. */
+    isMonitoredSince?: true;
   };
   refused?: NonNullable<NodeHistory['refused']>;
   definition: NodeHistory['definition'];
   recurring: NodeHistory['recurring'][number][];
-  /** Whether anything is recorded that tells whether it runs. */
+  /** Whether the history shows if the resource runs. If not, a probe is needed. */
   known: boolean;
-  /** An operation of any kind that is under way. */
-  underWay?: string;
+  /** The pending operation of any kind, including a monitor. */
+  anyPending?: string;
+  /** A failure was ignored because of `on-fail=ignore`. */
   ignored?: true;
-  /** A failure with on-fail=stop: whatever was done since, it is not to run until the record is gone. */
+  /** A failure with `on-fail=stop`. The resource stays stopped until the record is cleared, whatever has happened since. */
   halted?: Reason;
-  /** A failure with on-fail=standby, and no monitor has found it stopped since. */
+  /** There is a failure with `on-fail=standby`, and no monitor has found the resource stopped since. */
   standby?: boolean;
+  /** The exit code of a failed probe. */
   probeFailure?: number;
-  /** A failure with other parameters than today's: what is counted there tells nothing of the resource as it is. */
+  /** The last failure happened with parameters that have since changed, so the fail count no longer applies. */
   outdated?: boolean;
-  /** It was started, and nobody has asked for its role since. */
-  plain?: boolean;
-  /** When it was last started, stopped or found stopped. */
+  /** The resource was started, and no operation has shown its role since. */
+  onlyStarted?: boolean;
+  /** The time of the last operation other than a monitor, or of the last monitor that found the resource stopped. */
   sinceS?: number;
-  /** When it was stopped, if that is the last that was done with it. */
+  /** The time of a successful stop, if only monitors have run since. */
   stoppedS?: number;
 }
 
-const changesRole: Readonly<Record<string, Role>> = {
+/** The role after each successful operation. */
+const roleAfter: Readonly<Record<string, Role>> = {
   start: started,
   migrate_to: started,
   migrate_from: started,
@@ -68,167 +89,263 @@ const changesRole: Readonly<Record<string, Role>> = {
   promote: promoted,
   demote: started,
 };
-/** What takes a resource down or away says nothing of the parameters with which it runs. */
-const takesUp = ['start', 'promote', 'migrate_from', 'reload', 'reload-agent'];
-const isRung = { stopped, started, promoted } as const;
 
-/** Operations in the order in which they happened, each one changing what is known. */
-export function summarizeHistory({ node, history }: HistoryRecord, expectations: HistoryRules): HistorySummary {
-  const found: HistorySummary = { role: stopped, definition: 'current', recurring: [], known: false };
-  for (const { id, attributes } of inOrder(history.operations)) {
-    const operation = attributes['operation'] ?? '';
-    const intervalMs = parseInteger(attributes['interval']) ?? 0;
-    const code = parseInteger(attributes['rc-code']) ?? 0;
-    const endedS = parseInteger(attributes['last-rc-change']) ?? 0;
-    const probe = operation === 'monitor' && intervalMs === 0;
-    const meaning = interpretResult(code, parseInteger(attributes['op-status']) ?? 0, probe);
-    if (meaning === 'cancelled') continue;
-    if (meaning === 'pending') {
-      notePending(found, operation);
-      if (takesUp.includes(operation)) found.definition = definitionOf(attributes, node, expectations);
-      // An agent that is still starting cannot take in anything new.
-      if (operation === 'start' && found.definition === 'reload') found.definition = 'restart';
-      continue;
-    }
-    const asked = expectedCode(attributes['transition-key'], operation, intervalMs);
-    const isExpected =
-      !meaning.isError && (code === asked || sameState(meaning, asked) || (probe && meaning.state !== undefined));
-    const outcome: Outcome = { operation, intervalMs, code, meaning, probe, isExpected };
-    const said = isExpected ? 'ignore' : expectations.onFailOf(operation, intervalMs, found.role);
-    // A stop that nobody could carry out stays open, unless fencing or a container ends it.
-    const isOpen =
-      operation === 'stop' && code === 5 && (expectations.hasFencing ? said === 'block' : said !== 'restart-container');
-    const remedy = isOpen ? 'block' : said;
-    if (id.endsWith('_last_failure_0') && ['start', 'monitor'].includes(operation) && 'op-digest' in attributes)
-      found.outdated ||= !expectations.isCurrent(attributes, node, intervalMs, operation);
-    // Whoever looks after it may have stopped it.
-    const wasStopped = !isExpected && meaning.state === 'stopped' && expectations.isUnmanaged;
-    // As long as failures there are counted the last of them is not over, however old its record is.
-    const isOver = expectations.overdueS(endedS) >= 0 && !expectations.failuresOn(node)?.failCount;
-    if (isOpen) found.openStop = { node, operation, intervalMs, code, onFail: remedy };
-    else if (operation === 'stop' || operation === 'start') delete found.openStop;
-    if (!isExpected && !wasStopped && isOver && !(probe && code === 0)) {
-      found.expired = true;
-      // The failure is forgotten, but not the role that it has told of.
-      if (meaning.state === 'promoted') Object.assign(found, { role: promoted, known: true });
-      continue;
-    }
-    found.known = true;
-    delete found.pending;
-    delete found.underWay;
-    if (!isExpected && remedy === 'ignore') found.ignored = true;
-    if (!isExpected && outcome.probe) found.probeFailure = code;
-    if (operation !== 'monitor' || meaning.state === 'stopped') found.sinceS = endedS;
-    if (operation !== 'monitor') found.stoppedS = operation === 'stop' && isExpected ? endedS : 0;
-    // An agent that does not know how to monitor is no reason to leave the node.
-    const refusal = operation === 'monitor' && !probe && code === 3 ? undefined : meaning.hardError;
-    const isAbsent = probe && (code === 2 || code === 5);
-    if (refusal !== undefined && (isAbsent || (remedy !== 'ignore' && (probe || remedy !== 'restart-container'))))
-      found.refused = { where: refusal, why: reason('refused', history.id, { node: node.name, operation, code }) };
-    if (wasStopped) found.role = stopped;
-    else if (isExpected || remedy === 'ignore') noteSuccess(found, outcome);
-    else noteFailure(found, outcome, node, remedy, history.id);
-    if (isOpen && said === 'ignore') found.role = stopped;
-    if (probe || takesUp.includes(operation))
-      found.definition = found.role === stopped ? 'current' : definitionOf(attributes, node, expectations);
-    // A monitor goes on after it has failed.
-    const stale = intervalMs > 0 && !expectations.isCurrent(attributes, node, intervalMs, operation);
-    if (intervalMs > 0) found.recurring.push({ name: operation, intervalMs, stale });
-    if (operation.startsWith('migrate_'))
-      found.migration = {
-        operation,
-        source: attributes['migrate_source'] ?? '',
-        target: attributes['migrate_target'] ?? '',
-        failed: !isExpected && (remedy !== 'ignore' || operation !== 'migrate_to'),
-        endedS,
-      };
-    else if (operation === 'start' && found.migration?.operation === 'migrate_to') delete found.migration;
-    else if (operation === 'monitor' && found.migration !== undefined) found.migration.isWatched = true;
-  }
-  if (found.standby && (node.online || !expectations.hasFencing))
-    Object.assign(node, { standby: true, standbyOnFail: true });
-  return found;
-}
+/** The operations whose digest shows the parameters with which a resource runs. A stop or demotion does not. */
+const appliesParameters = ['start', 'promote', 'migrate_from', 'reload', 'reload-agent'];
 
-/** By the number that each call has; what has not ended has none and is the latest. */
-function inOrder(operations: readonly RecordedOperation[]): readonly RecordedOperation[] {
-  return sortedBy(operations, ({ attributes }) => {
-    const call = parseInteger(attributes['call-id']) ?? 0;
-    return [call < 0 ? Number.MAX_SAFE_INTEGER : call, parseInteger(attributes['last-rc-change']) ?? 0];
-  });
-}
+const rolesByState = { stopped, started, promoted } as const;
 
-/** The third part of `3:12:7:...` is the code that was expected. */
-function expectedCode(key: string | undefined, operation: string, intervalMs: number): number {
-  const expected = parseInteger(key?.split(':', 3)[2]);
-  if (expected !== undefined && expected >= 0) return expected;
-  return operation === 'monitor' && intervalMs === 0 ? 7 : 0;
-}
-
-function sameState(meaning: ResultMeaning, asked: number): boolean {
-  const wanted = interpretResult(asked, 0);
-  return meaning.state !== undefined && typeof wanted === 'object' && wanted.state === meaning.state;
-}
-
-interface Outcome {
+/** A completed operation. */
+interface CompletedOperation {
+  readonly id: string;
+  readonly attributes: Attributes;
   readonly operation: string;
   readonly intervalMs: number;
   readonly code: number;
+  readonly endedS: number;
   readonly meaning: ResultMeaning;
-  readonly probe: boolean;
+  readonly isProbe: boolean;
+  /** Whether the result is the one that the cluster expected. Any other result is a failure. */
   readonly isExpected: boolean;
 }
 
-function noteSuccess(found: HistorySummary, { operation, intervalMs, meaning, probe, isExpected }: Outcome): void {
-  if (probe || operation in changesRole) {
-    if (!probe || found.role === stopped) found.plain = operation === 'start';
-    found.role = probe ? isRung[meaning.state ?? 'stopped'] : changesRole[operation]!;
-    // A demotion mends only what has asked for no more than that.
-    if (operation !== 'demote' || found.failure?.onFail === 'demote') delete found.failure;
-    if (operation !== 'promote' && operation !== 'demote' && !probe) found.recurring = [];
+/** Summarizes one record. A failure can also change its node: `on-fail=fence` marks it for fencing, `standby` puts it in standby. */
+export function summarizeHistory(record: HistoryRecord, rules: HistoryRules): HistorySummary {
+  const { node, history } = record;
+  const summary: HistorySummary = { role: stopped, definition: 'current', recurring: [], known: false };
+  for (const recorded of inCallOrder(history.operations)) {
+    const completed = parseOperation(recorded);
+    if (completed === 'pending') applyPending(summary, recorded.attributes, node, rules);
+    else if (completed !== 'cancelled') applyCompleted(summary, completed, record, rules);
+  }
+  if (summary.standby && (node.online || !rules.hasFencing)) {
+    node.standby = true;
+    node.standbyOnFail = true;
+  }
+  return summary;
+}
+
+/** Sorts operations by call ID. A pending operation has a negative ID, and comes last. */
+function inCallOrder(operations: readonly RecordedOperation[]): readonly RecordedOperation[] {
+  return sortedBy(operations, ({ attributes }) => {
+    const callId = parseInteger(attributes['call-id']) ?? 0;
+    return [callId < 0 ? Number.MAX_SAFE_INTEGER : callId, parseInteger(attributes['last-rc-change']) ?? 0];
+  });
+}
+
+function parseOperation({ id, attributes }: RecordedOperation): CompletedOperation | 'pending' | 'cancelled' {
+  const operation = attributes['operation'] ?? '';
+  const intervalMs = parseInteger(attributes['interval']) ?? 0;
+  const code = parseInteger(attributes['rc-code']) ?? 0;
+  const isProbe = operation === 'monitor' && intervalMs === 0;
+  const meaning = interpretResult(code, parseInteger(attributes['op-status']) ?? 0, isProbe);
+  if (typeof meaning === 'string') return meaning;
+
+  const endedS = parseInteger(attributes['last-rc-change']) ?? 0;
+  const expected = expectedCode(attributes['transition-key'], isProbe);
+  const isAcceptable =
+    code === expected || showsSameState(meaning, expected) || (isProbe && meaning.state !== undefined);
+  return {
+    id,
+    attributes,
+    operation,
+    intervalMs,
+    code,
+    endedS,
+    meaning,
+    isProbe,
+    isExpected: !meaning.isError && isAcceptable,
+  };
+}
+
+/** Returns the exit code that the cluster expected. It is the third field of the transition key, such as 7 in `3:12:7:...`. */
+function expectedCode(transitionKey: string | undefined, isProbe: boolean): number {
+  const expected = parseInteger(transitionKey?.split(':', 3)[2]);
+  if (expected !== undefined && expected >= 0) return expected;
+  return isProbe ? ocfExit.notRunning : ocfExit.success;
+}
+
+/** Returns whether a result shows the same state as the expected code, as 190 (degraded) does for 0. */
+function showsSameState(meaning: ResultMeaning, expected: number): boolean {
+  const expectedMeaning = interpretResult(expected, 0);
+  return meaning.state !== undefined && typeof expectedMeaning === 'object' && expectedMeaning.state === meaning.state;
+}
+
+function applyPending(summary: HistorySummary, attributes: Attributes, node: NodeDraft, rules: HistoryRules): void {
+  const operation = attributes['operation'] ?? '';
+  summary.anyPending = operation;
+  // A monitor changes nothing, and a resource that is migrating to this node has not arrived yet.
+  if (operation !== 'monitor' && operation !== 'migrate_from') summary.pending = operation;
+  if (operation === 'start' || operation === 'promote') {
+    summary.known = true;
+    summary.role = roleAfter[operation]!;
+  }
+  if (operation === 'promote') summary.onlyStarted = false;
+  if (appliesParameters.includes(operation)) summary.definition = definitionOf(attributes, node, rules);
+  // An agent that is still starting cannot reload.
+  if (operation === 'start' && summary.definition === 'reload') summary.definition = 'restart';
+}
+
+function applyCompleted(
+  summary: HistorySummary,
+  completed: CompletedOperation,
+  record: HistoryRecord,
+  rules: HistoryRules,
+): void {
+  const { id, attributes, operation, intervalMs, code, meaning, isProbe, isExpected } = completed;
+  const { node } = record;
+  const configuredOnFail = isExpected ? 'ignore' : rules.onFailOf(operation, intervalMs, summary.role);
+  const isUnresolvedStop = staysUnresolved(completed, configuredOnFail, rules);
+  const onFail = isUnresolvedStop ? 'block' : configuredOnFail;
+  if (isUnresolvedStop) summary.unresolvedStop = { node, operation, intervalMs, code, onFail };
+  else if (operation === 'stop' || operation === 'start') delete summary.unresolvedStop;
+
+  if (id.endsWith('_last_failure_0') && ['start', 'monitor'].includes(operation) && 'op-digest' in attributes)
+    summary.outdated ||= !rules.isCurrent(attributes, node, intervalMs, operation);
+
+  // An administrator may stop an unmanaged resource, so that is no failure.
+  const wasStoppedManually = !isExpected && meaning.state === 'stopped' && rules.isUnmanaged;
+  if (!isExpected && !wasStoppedManually && hasExpired(completed, node, rules)) {
+    summary.expired = true;
+    // The failure no longer counts, but the promoted role that it shows does.
+    if (meaning.state === 'promoted') {
+      summary.role = promoted;
+      summary.known = true;
+    }
+    return;
+  }
+
+  noteCompletion(summary, completed, onFail);
+  noteHardError(summary, completed, onFail, record);
+  if (wasStoppedManually) summary.role = stopped;
+  else if (isExpected || onFail === 'ignore') applySuccess(summary, completed);
+  else applyFailure(summary, completed, onFail, record);
+  if (isUnresolvedStop && configuredOnFail === 'ignore') summary.role = stopped;
+
+  if (isProbe || appliesParameters.includes(operation))
+    summary.definition = summary.role === stopped ? 'current' : definitionOf(attributes, node, rules);
+  // A recurring monitor keeps running after it has failed.
+  if (intervalMs > 0)
+    summary.recurring.push({
+      name: operation,
+      intervalMs,
+      stale: !rules.isCurrent(attributes, node, intervalMs, operation),
+    });
+  noteMigration(summary, completed, onFail);
+}
+
+/** A stop whose agent is not installed can never succeed. It blocks the resource, unless fencing or a container ends it. */
+function staysUnresolved({ operation, code }: CompletedOperation, onFail: OnFail, rules: HistoryRules): boolean {
+  if (operation !== 'stop' || code !== ocfExit.notInstalled) return false;
+  return rules.hasFencing ? onFail === 'block' : onFail !== 'restart-container';
+}
+
+/**
+ * Returns whether a failure is older than `failure-timeout`. No failure expires while the node still has a fail count, and a
+ * probe that found the resource running never does.
+ */
+function hasExpired({ endedS, isProbe, code }: CompletedOperation, node: NodeDraft, rules: HistoryRules): boolean {
+  if (isProbe && code === ocfExit.success) return false;
+  return rules.overdueS(endedS) >= 0 && !rules.failuresOn(node)?.failCount;
+}
+
+/** Updates the fields that every completed operation affects, whatever its result. */
+function noteCompletion(summary: HistorySummary, completed: CompletedOperation, onFail: OnFail): void {
+  const { operation, code, endedS, meaning, isProbe, isExpected } = completed;
+  summary.known = true;
+  delete summary.pending;
+  delete summary.anyPending;
+  if (!isExpected && onFail === 'ignore') summary.ignored = true;
+  if (!isExpected && isProbe) summary.probeFailure = code;
+  if (operation !== 'monitor' || meaning.state === 'stopped') summary.sinceS = endedS;
+  if (operation !== 'monitor') summary.stoppedS = operation === 'stop' && isExpected ? endedS : 0;
+}
+
+/** Records an error that a retry cannot fix, which bans the resource from this node or from all nodes. */
+function noteHardError(
+  summary: HistorySummary,
+  { operation, code, meaning, isProbe }: CompletedOperation,
+  onFail: OnFail,
+  { node, history }: HistoryRecord,
+): void {
+  if (meaning.hardError === undefined) return;
+  // An agent that does not implement `monitor` is no reason to leave the node.
+  if (operation === 'monitor' && !isProbe && code === ocfExit.unimplemented) return;
+  const isAbsent = isProbe && (code === ocfExit.invalidParameter || code === ocfExit.notInstalled);
+  const isHandledOtherwise = onFail === 'ignore' || (!isProbe && onFail === 'restart-container');
+  if (isAbsent || !isHandledOtherwise)
+    summary.refused = {
+      where: meaning.hardError,
+      why: reason('refused', history.id, { node: node.name, operation, code }),
+    };
+}
+
+function noteMigration(
+  summary: HistorySummary,
+  { operation, attributes, endedS, isExpected }: CompletedOperation,
+  onFail: OnFail,
+): void {
+  if (operation.startsWith('migrate_'))
+    summary.migration = {
+      operation,
+      source: attributes['migrate_source'] ?? '',
+      target: attributes['migrate_target'] ?? '',
+      failed: !isExpected && (onFail !== 'ignore' || operation !== 'migrate_to'),
+      endedS,
+    };
+  else if (operation === 'start' && summary.migration?.operation === 'migrate_to') delete summary.migration;
+  else if (operation === 'monitor' && summary.migration !== undefined) summary.migration.isMonitoredSince = true;
+}
+
+/** Applies an operation that succeeded, or whose failure is ignored. */
+function applySuccess(
+  summary: HistorySummary,
+  { operation, intervalMs, meaning, isProbe, isExpected }: CompletedOperation,
+): void {
+  if (isProbe || operation in roleAfter) {
+    if (!isProbe || summary.role === stopped) summary.onlyStarted = operation === 'start';
+    summary.role = isProbe ? rolesByState[meaning.state ?? 'stopped'] : roleAfter[operation]!;
+    // A demotion resolves only a failure with on-fail=demote.
+    if (operation !== 'demote' || summary.failure?.onFail === 'demote') delete summary.failure;
+    if (operation !== 'promote' && operation !== 'demote' && !isProbe) summary.recurring = [];
   } else if (operation === 'monitor' || operation.startsWith('reload')) {
-    // A recurring monitor keeps an eye on what is so: also on what has been started by somebody else.
-    if (meaning.state === 'stopped' && isExpected) Object.assign(found, { role: stopped, standby: false });
-    else found.role = Math.max(found.role, isRung[meaning.state ?? 'started']) as Role;
-    if (isExpected && found.failure?.intervalMs === intervalMs && found.failure.onFail === 'restart')
-      delete found.failure;
+    // A recurring monitor shows the actual state, even if the resource was started outside the cluster.
+    if (meaning.state === 'stopped' && isExpected) {
+      summary.role = stopped;
+      summary.standby = false;
+    } else summary.role = Math.max(summary.role, rolesByState[meaning.state ?? 'started']) as Role;
+    // A monitor that succeeds again cancels the restart that its failure called for.
+    if (isExpected && summary.failure?.intervalMs === intervalMs && summary.failure.onFail === 'restart')
+      delete summary.failure;
   }
 }
 
-function noteFailure(
-  found: HistorySummary,
-  { operation, intervalMs, code, meaning, probe }: Outcome,
-  node: NodeDraft,
-  remedy: OnFail,
-  resource: string,
+function applyFailure(
+  summary: HistorySummary,
+  { operation, intervalMs, code, meaning, isProbe }: CompletedOperation,
+  onFail: OnFail,
+  { node, history }: HistoryRecord,
 ): void {
-  // Not installed: it cannot run there, and so it does not.
-  if (probe && meaning.hardError === 'here' && code !== 3 && code !== 4) return;
-  if (operation === 'demote') found.role = remedy === 'block' ? promoted : started;
-  else if (meaning.state === 'promoted' || operation === 'promote') found.role = promoted;
-  else if (found.role === stopped) found.role = started;
-  if (found.role === promoted || (operation !== 'monitor' && operation !== 'stop')) found.plain = false;
-  found.failure = { node, operation, intervalMs, code, onFail: remedy };
-  if (remedy === 'stop') found.halted = reason('failure', resource, { operation, code });
-  // What a failure does to its node lasts as long as its record.
-  if (remedy === 'fence') markForFencing(node, reason('failed-there', resource.replace(/:\d+$/, '')));
-  if (remedy === 'standby') found.standby = !node.unclean;
+  // A probe that shows that the resource cannot run on this node also shows that it is not running.
+  const isInconclusive = code === ocfExit.unimplemented || code === ocfExit.insufficientPrivileges;
+  if (isProbe && meaning.hardError === 'here' && !isInconclusive) return;
+
+  if (operation === 'demote') summary.role = onFail === 'block' ? promoted : started;
+  else if (meaning.state === 'promoted' || operation === 'promote') summary.role = promoted;
+  else if (summary.role === stopped) summary.role = started;
+  if (summary.role === promoted || (operation !== 'monitor' && operation !== 'stop')) summary.onlyStarted = false;
+
+  summary.failure = { node, operation, intervalMs, code, onFail };
+  if (onFail === 'stop') summary.halted = reason('failure', history.id, { operation, code });
+  // The effect of a failure on its node lasts as long as the failure is recorded.
+  if (onFail === 'fence') markForFencing(node, reason('failed-there', history.id.replace(/:\d+$/, '')));
+  if (onFail === 'standby') summary.standby = !node.unclean;
 }
 
-function notePending(found: HistorySummary, operation: string): void {
-  found.underWay = operation;
-  // What is on its way to a node is not there yet.
-  if (operation === 'monitor' || operation === 'migrate_from') return;
-  found.known ||= operation === 'start' || operation === 'promote';
-  found.pending = operation;
-  if (operation === 'start') found.role = started;
-  if (operation === 'promote') Object.assign(found, { role: promoted, plain: false });
-}
-
-/** Parameters that the agent can take over while it runs make a reload enough. */
-function definitionOf(attributes: Attributes, node: NodeDraft, expectations: HistoryRules): NodeHistory['definition'] {
-  if (expectations.isCurrent(attributes, node, 0, 'start')) return 'current';
-  const fixed = attributes['op-force-restart'];
-  if (fixed === undefined) return 'restart';
-  return attributes['op-restart-digest'] === expectations.digestOf(node, 0, 'start', fixed) ? 'reload' : 'restart';
+/** Compares an operation's parameters with the configured ones. A reload is enough if only reloadable parameters differ. */
+function definitionOf(attributes: Attributes, node: NodeDraft, rules: HistoryRules): NodeHistory['definition'] {
+  if (rules.isCurrent(attributes, node, 0, 'start')) return 'current';
+  const nonReloadable = attributes['op-force-restart'];
+  if (nonReloadable === undefined) return 'restart';
+  return attributes['op-restart-digest'] === rules.digestOf(node, 0, 'start', nonReloadable) ? 'reload' : 'restart';
 }

@@ -1,206 +1,230 @@
-/** Where a resource runs according to all nodes together, what is remembered of it, and what its failures do to the nodes. */
-import type { RecordedOperation } from '../../cib/model.ts';
-import type {
-  ClusterOptions,
-  FailCount,
-  Failure,
-  NodeHistory,
-  Presence,
-  Primitive,
-  Reason,
-  ResourceOptions,
-  Role,
+/**
+ * Combines the histories of one primitive on all nodes into its status: where it is active, its fail counts, whether it is blocked,
+ * and its shutdown lock. `resources.ts` calls this for each primitive while the scheduler reads the CIB.
+ *
+ * Reading a status can change a node. For example, if a managed primitive is still active on a node that has left, that node is
+ * marked for fencing.
+ */
+
+import type { RecordedOperation, ResourceHistory } from '../../cib/model.ts';
+import { sortedBy } from '../collections.ts';
+import {
+  type ClusterOptions,
+  type FailCount,
+  type Failure,
+  type Node,
+  type NodeHistory,
+  type Presence,
+  type Primitive,
+  type Reason,
+  type ResourceOptions,
+  stopped,
 } from '../model.ts';
-import { started, stopped } from '../model.ts';
-import { isDisregarded, needsFencing } from '../report/state-tables.ts';
+import { isDisregarded, needsFencing } from '../resource-queries.ts';
 import { type CibReader, optional, reason } from './cib-reader.ts';
 import { type HistoryRecord, type HistorySummary, summarizeHistory } from './history.ts';
 import { HistoryRules, type PrimitiveConfiguration } from './history-rules.ts';
 import { markForFencing, type NodeDraft } from './nodes.ts';
+import { findPartialMigrations, type PartialMigrations } from './partial-migrations.ts';
+
+export type PrimitiveStatus = Pick<
+  Primitive,
+  | 'records'
+  | 'failures'
+  | 'digestOf'
+  | 'failureIgnored'
+  | 'probeFailures'
+  | 'pending'
+  | 'halted'
+  | 'active'
+  | 'blocked'
+  | 'lockedTo'
+>;
 
 export function readPrimitiveStatus(
-  subject: PrimitiveConfiguration,
-  traces: readonly HistoryRecord[],
+  primitive: PrimitiveConfiguration,
+  records: readonly HistoryRecord[],
   nodes: readonly NodeDraft[],
   cibReader: CibReader,
-) {
-  const clusterOptions = cibReader.options;
-  const expectations = new HistoryRules(subject, cibReader);
-  const records = new Map<NodeDraft, NodeHistory>();
-  const found = new Map<NodeDraft, HistorySummary>();
-  const seen = new Map<NodeDraft, { readonly findings: HistorySummary; readonly history: HistoryRecord['history'] }>();
-  const failures = new Map<NodeDraft, FailCount>();
-  for (const node of nodes) {
-    const found = expectations.failuresOn(node);
-    if (found !== undefined) failures.set(node, found);
-  }
-  for (const trace of traces) {
-    const { node, history } = trace;
-    // Without fencing nobody can know better: what is gone counts as stopped, whatever it did.
-    if (!node.online && !node.pending && !clusterOptions.fencing && !clusterOptions.shutdownLock) {
-      // That it has taken in a migration stays true for the source.
-      const arrival = { ...history, operations: history.operations.filter(isArrival) };
-      if (arrival.operations.length > 0)
-        found.set(node, { ...summarizeHistory({ node, history: arrival }, expectations), role: stopped });
-      continue;
-    }
-    const findings = summarizeHistory(trace, expectations);
-    if (trace.bystander) for (const ofAnother of ['underWay', 'openStop'] as const) delete findings[ofAnother];
-    const counted = failures.get(node);
-    const failCount = subject.isCloned && !subject.isUnique ? (counted?.failCount ?? 0) : 0;
-    if (findings.outdated && counted !== undefined) failures.set(node, { ...counted, failCount, expired: true });
-    const known = found.get(node);
-    // An anonymous clone can have several records on a node; one that runs says more, and its own the most.
-    if (known?.known && (known.role >= findings.role || (trace.bystander && known.role > stopped))) continue;
-    if (trace.bystander !== true || findings.role === stopped) found.set(node, findings);
-    seen.set(node, { findings, history });
-  }
-  const migrations = followMigrations(found, nodes, subject.options);
-  for (const [node, { findings, history }] of seen) {
-    const isReplaced = isOfAnotherAgent(history, subject.agent);
-    if (!findings.known && !isReplaced && !subject.removed) continue;
-    records.set(node, {
-      id: history.id,
-      recurring: findings.recurring,
-      definition: isReplaced && findings.role > stopped ? 'restart' : findings.definition,
-      obsolete: (subject.removed && clusterOptions.stopRemovedResources) || isReplaced,
-      ...(findings.refused === undefined ? {} : { refused: findings.refused }),
-    });
-  }
-  const all = [...found];
-  const running = runningOf(subject, found, migrations, clusterOptions);
+): PrimitiveStatus {
+  const { options } = cibReader;
+  const rules = new HistoryRules(primitive, cibReader);
+  const { own, seen, failures } = summarizeNodes(primitive, records, nodes, rules, options);
+  const migrations = findPartialMigrations(own, nodes, primitive.options);
+  const histories = nodeHistories(primitive, seen, options);
+  const running = findPresences(primitive, own, migrations, options);
+
+  const summaries = [...own.values()];
+  const probeFailures = new Map<Node, number>();
+  for (const [node, { probeFailure }] of own) if (probeFailure !== undefined) probeFailures.set(node, probeFailure);
   return {
-    records,
+    records: histories,
     failures,
-    digestOf: expectations.digestOf.bind(expectations),
-    failureIgnored: all.some(([, { ignored }]) => ignored === true),
-    probeFailures: new Map(
-      all.flatMap(([node, { probeFailure }]) => (probeFailure === undefined ? [] : [[node, probeFailure]])),
-    ),
-    ...optional('pending', all.find(([, { underWay }]) => underWay !== undefined)?.[1].underWay),
-    ...optional('halted', all.find(([, { halted }]) => halted !== undefined)?.[1].halted),
+    digestOf: rules.digestOf.bind(rules),
+    failureIgnored: summaries.some(({ ignored }) => ignored === true),
+    probeFailures,
+    ...optional('pending', summaries.find(({ anyPending }) => anyPending !== undefined)?.anyPending),
+    ...optional('halted', summaries.find(({ halted }) => halted !== undefined)?.halted),
     ...running,
-    ...optional('lockedTo', lockOf(subject, traces, running.active, cibReader)),
+    ...optional('lockedTo', shutdownLockNode(primitive, records, running.active, cibReader)),
   };
 }
 
-const isArrival = ({ attributes }: RecordedOperation): boolean =>
+interface NodeSummaries {
+  /** The summaries that show the state of this primitive. */
+  readonly own: Map<NodeDraft, HistorySummary>;
+  /** What each node knows. For an anonymous clone, this includes the records of other instances. */
+  readonly seen: Map<NodeDraft, { readonly summary: HistorySummary; readonly history: ResourceHistory }>;
+  readonly failures: Map<NodeDraft, FailCount>;
+}
+
+function summarizeNodes(
+  primitive: PrimitiveConfiguration,
+  records: readonly HistoryRecord[],
+  nodes: readonly NodeDraft[],
+  rules: HistoryRules,
+  options: ClusterOptions,
+): NodeSummaries {
+  const { own, seen, failures }: NodeSummaries = { own: new Map(), seen: new Map(), failures: new Map() };
+  for (const node of nodes) {
+    const failCount = rules.failuresOn(node);
+    if (failCount !== undefined) failures.set(node, failCount);
+  }
+  for (const record of records) {
+    const { node, history, ofOtherInstance } = record;
+    // Without fencing, resources on an offline node count as stopped, whatever their history says.
+    if (!node.online && !node.pending && !options.fencing && !options.shutdownLock) {
+      // A completed migration to that node still matters to its source.
+      const arrivals = { ...history, operations: history.operations.filter(isSuccessfulMigrateFrom) };
+      if (arrivals.operations.length > 0)
+        own.set(node, { ...summarizeHistory({ node, history: arrivals }, rules), role: stopped });
+      continue;
+    }
+
+    const summary = summarizeHistory(record, rules);
+    if (ofOtherInstance) {
+      delete summary.anyPending;
+      delete summary.unresolvedStop;
+    }
+    // Changed parameters clear the failures. An anonymous clone keeps its fail count until they have been cleared.
+    const counted = failures.get(node);
+    if (summary.outdated && counted !== undefined) {
+      const isAnonymous = primitive.isCloned && !primitive.isUnique;
+      failures.set(node, { ...counted, failCount: isAnonymous ? counted.failCount : 0, expired: true });
+    }
+
+    // An anonymous clone can have several records on a node. The higher role wins, and the instance's own record if it is active.
+    const previous = own.get(node);
+    if (previous?.known && (previous.role >= summary.role || (ofOtherInstance && previous.role > stopped))) continue;
+    if (!ofOtherInstance || summary.role === stopped) own.set(node, summary);
+    seen.set(node, { summary, history });
+  }
+  return { own, seen, failures };
+}
+
+const isSuccessfulMigrateFrom = ({ attributes }: RecordedOperation): boolean =>
   attributes['operation'] === 'migrate_from' && attributes['rc-code'] === '0';
 
-function isOfAnotherAgent(history: HistoryRecord['history'], agent: PrimitiveConfiguration['agent']): boolean {
+function nodeHistories(
+  primitive: PrimitiveConfiguration,
+  seen: NodeSummaries['seen'],
+  options: ClusterOptions,
+): Map<NodeDraft, NodeHistory> {
+  const histories = new Map<NodeDraft, NodeHistory>();
+  for (const [node, { summary, history }] of seen) {
+    const hasAgentChanged = isOfAnotherAgent(history, primitive.agent);
+    if (!summary.known && !hasAgentChanged && !primitive.removed) continue;
+    histories.set(node, {
+      id: history.id,
+      recurring: summary.recurring,
+      definition: hasAgentChanged && summary.role > stopped ? 'restart' : summary.definition,
+      obsolete: (primitive.removed && options.stopRemovedResources) || hasAgentChanged,
+      ...(summary.refused === undefined ? {} : { refused: summary.refused }),
+    });
+  }
+  return histories;
+}
+
+function isOfAnotherAgent(history: ResourceHistory, agent: PrimitiveConfiguration['agent']): boolean {
   if (history.class === undefined || history.type === undefined) return false;
   return history.class !== agent.class || history.provider !== agent.provider || history.type !== agent.type;
 }
 
-type Migrations = ReadonlyMap<NodeDraft, NonNullable<Presence['migrating']>>;
-
-/**
- * Live migrations that have begun and not ended, by the node they leave. What has left and was not seen again since may have
- * arrived: then it is active on both nodes.
- */
-function followMigrations(
-  found: ReadonlyMap<NodeDraft, HistorySummary>,
-  nodes: readonly NodeDraft[],
-  { allowMigrate, unmanaged }: ResourceOptions,
-): Migrations {
-  const migrations = new Map<NodeDraft, NonNullable<Presence['migrating']>>();
-  for (const [from, source] of found) {
-    const { migration, role } = source;
-    if (migration?.operation !== 'migrate_to' || migration.source !== from.name) continue;
-    const to = nodes.find(({ name }) => name === migration.target);
-    if (to === undefined) continue;
-    const there = found.get(to);
-    const end = there?.migration?.operation === 'migrate_from' ? there.migration : undefined;
-    // One without a date has ended before the stop on its source, and so before any on the target since.
-    const isStoppedSince = (there?.stoppedS ?? 0) >= (source.stoppedS || Number.POSITIVE_INFINITY);
-    const isLater = migration.endedS > 0 ? (there?.sinceS ?? 0) > migration.endedS : isStoppedSince;
-    const wasFoundStopped = migration.failed && role === stopped && unmanaged !== undefined;
-    // Nobody has to look for it on a target that knows nothing of it, or starts it anew.
-    const isUnexpected =
-      to.online && (!(there?.known || there?.expired) || there.pending === 'start' || wasFoundStopped);
-    // Its target is gone, has given it up, or it was something else there later on: it cannot have arrived.
-    const isLost = end === undefined ? !isUnexpected && (!to.online || isLater) : end.failed && there?.role === stopped;
-    if (isLost || (end?.failed && unmanaged === undefined))
-      source.failure ??= { node: from, operation: 'migrate_to', intervalMs: 0, code: 1, onFail: 'restart' };
-    if (there === undefined || isLost || (end === undefined ? isUnexpected : !end.failed && migration.isWatched)) {
-      delete source.migration;
-      continue;
-    }
-    if (end === undefined) {
-      there.role = Math.max(role, there.role, started) as Role;
-      // Nobody has seen it there: it cannot go on from what it may be doing.
-      if (migration.failed || role === stopped) there.definition = 'unseen';
-    }
-    // Only what may migrate can go on with it; anything else runs on both nodes.
-    if (role > stopped && !migration.failed && end?.failed !== true && (allowMigrate || end !== undefined))
-      migrations.set(from, { from, to, arrived: end !== undefined });
-  }
-  return migrations;
-}
-
-function runningOf(
-  subject: PrimitiveConfiguration,
-  found: ReadonlyMap<NodeDraft, HistorySummary>,
-  migrations: Migrations,
+/** Returns the nodes on which the primitive is active, and why it is blocked, if it is. */
+function findPresences(
+  primitive: PrimitiveConfiguration,
+  summaries: ReadonlyMap<NodeDraft, HistorySummary>,
+  migrations: PartialMigrations,
   clusterOptions: ClusterOptions,
 ): Pick<Primitive, 'active' | 'blocked'> {
-  const { options } = subject;
-  const active: Presence[] = [];
+  const { options, name } = primitive;
+  const presences: Presence[] = [];
   let blocked: Reason | undefined;
-  const blockedBy = ({ operation, code }: Failure): Reason => reason('failure', subject.name, { operation, code });
-  for (const [node, findings] of found) {
-    const { role, failure, openStop, pending, plain } = findings;
-    if (openStop !== undefined && (role === stopped || failure === undefined)) blocked = blockedBy(openStop);
+  const blockedBy = ({ operation, code }: Failure): Reason => reason('failure', name, { operation, code });
+  for (const [node, { role, failure, unresolvedStop, pending, onlyStarted }] of summaries) {
+    if (unresolvedStop !== undefined && (role === stopped || failure === undefined))
+      blocked = blockedBy(unresolvedStop);
     if (role === stopped) continue;
-    const isOursAndGone = !node.online && !node.pending && options.unmanaged === undefined;
-    if (isOursAndGone && clusterOptions.fencing && !node.unclean && (!node.maintenance || failure !== undefined))
-      markForFencing(node, reason('active-there', subject.name));
-    // Of a node that was lost before nobody knows what else has failed there.
-    const isTold = !node.unclean || (node.fence?.rule === 'failed-there' && node.fence.by === subject.name);
-    // A node that may come back to what it has (shutdown-lock) did not leave well if something is to restart there.
-    if (isOursAndGone && !clusterOptions.fencing && failure?.onFail.startsWith('restart')) node.unclean = true;
-    if (isTold && failure?.onFail === 'block') blocked = blockedBy(failure);
-    active.push({
+
+    const isManagedOnOfflineNode = !node.online && !node.pending && options.unmanaged === undefined;
+    if (
+      isManagedOnOfflineNode &&
+      clusterOptions.fencing &&
+      !node.unclean &&
+      (!node.maintenance || failure !== undefined)
+    )
+      markForFencing(node, reason('active-there', name));
+    // A failure on an unclean node is disregarded, unless it is the reason why the node is fenced.
+    const failureCounts = !node.unclean || (node.fence?.rule === 'failed-there' && node.fence.by === name);
+    // With shutdown-lock and without fencing, a node has not left cleanly if a resource has to restart there.
+    if (isManagedOnOfflineNode && !clusterOptions.fencing && failure?.onFail.startsWith('restart')) node.unclean = true;
+    if (failureCounts && failure?.onFail === 'block') blocked = blockedBy(failure);
+
+    presences.push({
       node,
       role,
       ...optional('pending', pending),
-      ...optional('plain', plain === true ? plain : undefined),
-      ...optional('failure', isTold ? failure : undefined),
+      ...optional('onlyStarted', onlyStarted === true ? onlyStarted : undefined),
+      ...optional('failure', failureCounts ? failure : undefined),
       ...optional('migrating', migrations.get(node)),
     });
   }
-  // Where something is going, or works without fencing, says more than where it comes from; least says where it failed to arrive.
-  const leaves = ({ node }: Presence): number => {
-    const { failure, migration } = found.get(node as NodeDraft)!;
-    if (failure?.operation === 'migrate_from') return 2;
-    return Number(migration?.source === node.name || (!needsFencing(options) && node.unclean));
-  };
-  active.sort((one, other) => leaves(one) - leaves(other));
-  const homes = active.filter(({ node, migrating }) => !isDisregarded(node, options) && migrating?.arrived !== true);
-  if (homes.length > 1 && options.multipleActive === 'block') blocked ??= reason('multiple-active', subject.name);
+
+  const active = sortedBy(presences, ({ node }) => [presenceRank(node, summaries.get(node as NodeDraft)!, options)]);
+  const counted = active.filter(({ node, migrating }) => !isDisregarded(node, options) && migrating?.arrived !== true);
+  if (counted.length > 1 && options.multipleActive === 'block') blocked ??= reason('multiple-active', name);
   return { active, ...(blocked === undefined ? {} : { blocked }) };
 }
 
 /**
- * What ran on a node that was shut down cleanly waits for it, as long as shutdown-lock-limit allows. Clones and fence devices
- * never do.
+ * Returns a sort key that puts the most relevant node first. The source of a migration comes later, and so does an unclean node if
+ * the resource requires no fencing. A target on which `migrate_from` failed comes last.
  */
-function lockOf(
+function presenceRank(node: Node, { failure, migration }: HistorySummary, options: ResourceOptions): number {
+  if (failure?.operation === 'migrate_from') return 2;
+  return migration?.source === node.name || (!needsFencing(options) && node.unclean) ? 1 : 0;
+}
+
+/**
+ * Returns the node to which `shutdown-lock` ties the primitive: one that is shutting down, or that shut down cleanly less than
+ * `shutdown-lock-limit` ago. Clones and fence devices are never locked.
+ */
+function shutdownLockNode(
   { agent, isCloned }: PrimitiveConfiguration,
-  traces: readonly HistoryRecord[],
+  records: readonly HistoryRecord[],
   active: readonly Presence[],
   cibReader: CibReader,
-): NodeDraft | undefined {
+): Node | undefined {
   const { shutdownLock, shutdownLockLimitS } = cibReader.options;
   if (!shutdownLock || isCloned || agent.class === 'stonith') return undefined;
-  for (const { node, history } of traces) {
+  for (const { node, history } of records) {
     const sinceS = Number(history.attributes['shutdown-lock'] ?? 0);
     const untilS = shutdownLockLimitS === 0 ? Number.POSITIVE_INFINITY : sinceS + shutdownLockLimitS;
     if (!(sinceS > 0) || untilS <= cibReader.environment.nowS || active.length > 0) continue;
     if (Number.isFinite(untilS)) cibReader.recheck(untilS);
     return node;
   }
-  const [home, another] = active.flatMap(({ node, migrating }) => (migrating?.arrived ? [] : (node as NodeDraft)));
-  if (home === undefined || another !== undefined) return undefined;
-  return home.leaving && home.online ? home : undefined;
+  const [node, secondNode] = active.flatMap((presence) => (presence.migrating?.arrived ? [] : presence.node));
+  if (node === undefined || secondNode !== undefined) return undefined;
+  return node.leaving && node.online ? node : undefined;
 }

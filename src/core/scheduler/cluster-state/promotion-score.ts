@@ -1,35 +1,44 @@
-/** The agent's word: how fit for promotion it has found an instance on a node. */
+/**
+ * Reads the promotion score that a resource agent has set for an instance of a promotable clone. Agents set it with `crm_master`
+ * or `crm_attribute --promotion`, which write the node attribute `master-RESOURCE`. The placement stage uses it to choose the nodes
+ * of instances, and the instances to promote.
+ */
+
 import { parseScore } from '../../cib/values.ts';
 import type { Node, Primitive, Resource } from '../model.ts';
-import { enclosingClone } from '../report/state-tables.ts';
-import { primitivesOf } from '../resource-queries.ts';
+import { enclosingClone, isActiveOn, primitivesOf } from '../resource-queries.ts';
 
-/** Of a group the members' scores are added up, as plain numbers. */
+/** Returns the agent's score for `instance` on `node`, if it has set one. For a group, this is the plain sum over its members. */
 export function agentPromotionScore(instance: Resource, node: Node): number | undefined {
-  const scores = primitivesOf(instance).flatMap((primitive) => fitness(primitive, node) ?? []);
+  const scores = primitivesOf(instance).flatMap((primitive) => scoreOfPrimitive(primitive, node) ?? []);
   return scores.length === 0 ? undefined : scores.reduce((sum, score) => sum + score);
 }
 
 /**
- * What its agent has said about a member of a promotable clone. Of an instance that runs elsewhere, or is known
- * to be stopped somewhere, it counts only where the resource is known and no other instance runs.
+ * Returns the attribute if it can apply to this instance. For an instance that is new, it applies on any node. Otherwise it
+ * applies where the instance runs, and on nodes that have a history of the resource and run no other instance.
  */
-function fitness(primitive: Primitive, node: Node): number | undefined {
+function scoreOfPrimitive(primitive: Primitive, node: Node): number | undefined {
   const clone = enclosingClone(primitive);
   if (clone?.promotable !== true) return undefined;
-  const others = clone.unique ? [primitive] : primitivesOf(clone).filter(({ name }) => name === primitive.name);
-  const isIdle = (each: Node): boolean => !others.some(({ active }) => active.some(({ node }) => node === each));
-  const isNew = primitive.active.length === 0 && (isIdle(node) || ![...primitive.records.keys()].some(isIdle));
-  const isFree = clone.unique ? primitive.records.size === 0 : isNew;
-  const isKnown = isIdle(node) ? primitive.records.has(node) : primitive.active.some((each) => each.node === node);
-  return isFree || isKnown ? promotionAttribute(primitive, node) : undefined;
+  const interchangeable = clone.unique
+    ? [primitive]
+    : primitivesOf(clone).filter(({ name }) => name === primitive.name);
+  const isVacant = (candidate: Node): boolean => !interchangeable.some((instance) => isActiveOn(instance, candidate));
+  const isKnownStoppedSomewhere = [...primitive.records.keys()].some(isVacant);
+  const isNew = clone.unique
+    ? primitive.records.size === 0
+    : primitive.active.length === 0 && (isVacant(node) || !isKnownStoppedSomewhere);
+  const belongsToNode = isVacant(node) ? primitive.records.has(node) : isActiveOn(primitive, node);
+  return isNew || belongsToNode ? promotionAttribute(primitive, node) : undefined;
 }
 
-/** The agent says how fit it is with `crm_master`; of an anonymous instance old ones name any number. */
+/** Reads `master-ID`. For an anonymous instance, old versions added an arbitrary instance number, so any number is accepted. */
 function promotionAttribute(primitive: Primitive, node: Node): number | undefined {
   const { id, name, records } = primitive;
-  const own = node.attributes.get(`master-${records.get(node)?.id ?? id}`);
-  if (own !== undefined || enclosingClone(primitive)?.unique) return parseScore(own);
-  const numbered = () => [...node.attributes].find(([attribute]) => attribute.startsWith(`master-${name}:`))?.[1];
-  return parseScore(node.attributes.get(`master-${name}`) ?? numbered());
+  const exact = node.attributes.get(`master-${records.get(node)?.id ?? id}`);
+  if (exact !== undefined || enclosingClone(primitive)?.unique) return parseScore(exact);
+  const withAnyNumber = (): string | undefined =>
+    [...node.attributes].find(([attribute]) => attribute.startsWith(`master-${name}:`))?.[1];
+  return parseScore(node.attributes.get(`master-${name}`) ?? withAnyNumber());
 }

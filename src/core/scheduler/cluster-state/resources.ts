@@ -244,7 +244,7 @@ export class ResourceTreeReader {
     if (instance === undefined || instance.unique) return records;
     const onNode = records.filter(({ node }) => node === instance.node);
     const own = onNode.filter(mayBeRunning)[instance.nth ?? 0] ?? onNode.find((each) => !mayBeRunning(each));
-    return records.map((record) => (record === own ? record : { ...record, bystander: true }));
+    return records.map((record) => (record === own ? record : { ...record, ofOtherInstance: true }));
   }
 
   /** What is recorded without being configured is read as if it were, with nothing but its agent. */

@@ -1,15 +1,40 @@
-/** Which instances of a promotable clone are promoted. */
+/**
+ * Chooses which instances of a promotable clone are promoted, after all its instances have been assigned to nodes.
+ *
+ * Each instance starts with the score that its agent has set (`crm_attribute --promotion`), plus the constraints on the promoted
+ * role. An instance with a negative score is never promoted. For the others, the scores of the clone and of colocated resources on
+ * that node are added, and the best are promoted, up to `promoted-max`.
+ *
+ * For example, the agent has set 10 on node1 and 5 on node2. With a location constraint of 100 for the promoted role on node2, the
+ * scores are 10 and 105, and the instance on node2 is promoted.
+ */
+
 import { addScores, infinity } from '../../cib/values.ts';
-import { sortedBy } from '../cluster-state/attribute-sets.ts';
-import { optional } from '../cluster-state/cib-reader.ts';
 import { agentPromotionScore } from '../cluster-state/promotion-score.ts';
-import type { Assignment, Clone, Group, Node, Primitive, Reason, Resource } from '../model.ts';
-import { promoted, started } from '../model.ts';
-import { hasFailed } from '../report/state-tables.ts';
+import { sortedBy } from '../collections.ts';
+import {
+  type Assignment,
+  type Clone,
+  type ClusterState,
+  type Group,
+  type Node,
+  type Primitive,
+  promoted,
+  type Reason,
+  type Resource,
+  started,
+  stopped,
+} from '../model.ts';
 import { primitivesOf, untouchableReason } from '../resource-queries.ts';
-import type { Offer, Table } from './assign.ts';
-import { ruled } from './base-scores.ts';
 import { isAboutPromotion } from './colocation-sets.ts';
+import {
+  type CloneContext,
+  currentRoleOf,
+  type PlacementState,
+  primaryLocations,
+  promotionRank,
+} from './placement-state.ts';
+import { restrictionOn } from './restrictions.ts';
 import { addNodeScores, isEligible, type NodeScores } from './score-table.ts';
 
 interface Candidate {
@@ -18,115 +43,145 @@ interface Candidate {
   readonly score: number;
 }
 
-/** The highest promotion score first, then whoever is promoted already, then who has not failed. */
-export const promotionRank = (instance: Resource, score?: number): number[] =>
-  score === undefined ? [0, 0, 0] : [-score, -rungOf(instance), Number(hasFailed(instance))];
+/** Sets the role in the assignments of all instances. `cloneScores` are the clone's scores including its dependents. */
+export function choosePromotions(state: PlacementState, context: CloneContext, cloneScores: NodeScores): void {
+  const { clone } = context;
+  const promotedByNode = new Map<Node, number>();
+  let promotedCount = 0;
+  for (const candidate of rankedCandidates(state, context, cloneScores)) {
+    const { instance, node } = candidate;
+    const promotedOnNode = promotedByNode.get(node) ?? 0;
+    const obstacle =
+      restrictionOn(state.tickets.unpromoted, clone) ??
+      reasonNotToPromote(clone, candidate, promotedCount, promotedOnNode);
+    const why = quorumObstacle(instance, state.cluster) ?? obstacle;
+    assignRole(state, candidate, why);
 
-/** As many as may be, by their rank; nobody whose score is negative. */
-export function promote(offer: Offer, wanted: NodeScores, table: Table): void {
-  const { clone } = offer;
-  const words = clone.instances.flatMap((instance): Candidate[] => {
-    const node = table.seats.get(primitivesOf(instance)[0]!)?.node;
-    return node === undefined ? [] : [{ instance, node, score: wordFor(offer, instance, node, table) }];
-  });
-  const points = standings(clone, wanted, words, table);
-  // Of equal sums the better word comes first.
-  const candidates = sortedBy(words, ({ score }) => [-score]).map((each) =>
-    each.score < 0 ? each : { ...each, score: points[table.board.nodeIndexes.get(each.node)!]! },
-  );
-  const byNode = new Map<Node, number>();
-  let count = 0;
-  const rank = ({ instance, score }: Candidate) => [!isLeftPromoted(instance), ...promotionRank(instance, score)];
-  for (const candidate of sortedBy(candidates, rank)) {
-    const { instance, node, score } = candidate;
-    const there = byNode.get(node) ?? 0;
-    const against = ruled(table.tickets.unpromoted, clone) ?? reasonAgainst(clone, candidate, count, there);
-    const why = quorumKeepsDown(instance, table) ?? against;
-    const assignment: Assignment = { node, role: why === undefined ? promoted : started, ...optional('why', why) };
-    for (const primitive of primitivesOf(instance)) {
-      table.promotionScores.set(primitive, score);
-      if (table.seats.get(primitive)?.node !== undefined && !untouchableReason(primitive))
-        table.seats.set(primitive, assignment);
-    }
-    // Who is demoted for want of quorum leaves its role to nobody.
-    if ((table.facts.options.noQuorumPolicy === 'demote' ? against : why) && !isLeftPromoted(instance)) continue;
-    byNode.set(node, there + 1);
-    count += 1;
+    // An instance that only no-quorum-policy=demote keeps demoted still counts, so that no other is promoted instead.
+    const isChosen = (state.cluster.options.noQuorumPolicy === 'demote' ? obstacle : why) === undefined;
+    if (!isChosen && !isUntouchablyPromoted(instance)) continue;
+    promotedByNode.set(node, promotedOnNode + 1);
+    promotedCount += 1;
   }
 }
 
-/** Without quorum nobody rises under `freeze`, and whoever runs goes down under `demote`. */
-function quorumKeepsDown(instance: Resource, { facts: { quorum, options } }: Table): Reason | undefined {
-  if (quorum || primitivesOf(instance).every(({ options: { requires } }) => requires === 'nothing')) return undefined;
-  const role = rungOf(instance);
-  const isDown = options.noQuorumPolicy === 'freeze' ? role < promoted : role > 0;
-  return isDown && ['freeze', 'demote'].includes(options.noQuorumPolicy) ? { rule: 'no-quorum' } : undefined;
+/** Returns the instances that have a node, with their final promotion scores, best first. */
+function rankedCandidates(state: PlacementState, context: CloneContext, cloneScores: NodeScores): Candidate[] {
+  const initial = context.clone.instances.flatMap((instance): Candidate[] => {
+    const node = state.assignments.get(primitivesOf(instance)[0]!)?.node;
+    return node === undefined ? [] : [{ instance, node, score: instanceScore(state, context, instance, node) }];
+  });
+  const totals = nodeTotals(state, context.clone, cloneScores, initial);
+  // Sorting by the initial score first lets that score decide between equal totals.
+  const candidates = sortedBy(initial, ({ score }) => [-score]).map((candidate) =>
+    candidate.score < 0 ? candidate : { ...candidate, score: totals[state.table.nodeIndexes.get(candidate.node)!]! },
+  );
+  return sortedBy(candidates, ({ instance, score }) => [
+    !isUntouchablyPromoted(instance),
+    ...promotionRank(instance, score),
+  ]);
 }
 
-function reasonAgainst(clone: Clone, { instance, score }: Candidate, count: number, there: number): Reason | undefined {
-  // What one member of a group may not, none does.
+/** Promotes the members of an instance, or leaves them unpromoted if `why` gives a reason. */
+function assignRole(state: PlacementState, { instance, node, score }: Candidate, why: Reason | undefined): void {
+  const assignment: Assignment = why === undefined ? { node, role: promoted } : { node, role: started, why };
+  for (const primitive of primitivesOf(instance)) {
+    state.promotionScores.set(primitive, score);
+    const hasNode = state.assignments.get(primitive)?.node !== undefined;
+    if (hasNode && untouchableReason(primitive) === undefined) state.assignments.set(primitive, assignment);
+  }
+}
+
+/** Without quorum, `no-quorum-policy=freeze` prevents new promotions, and `demote` keeps every running instance unpromoted. */
+function quorumObstacle(instance: Resource, { quorum, options }: ClusterState): Reason | undefined {
+  if (quorum || primitivesOf(instance).every((primitive) => primitive.options.requires === 'nothing')) return undefined;
+  const role = currentRoleOf(instance);
+  const isFrozen = options.noQuorumPolicy === 'freeze' && role < promoted;
+  const isDemoted = options.noQuorumPolicy === 'demote' && role > stopped;
+  return isFrozen || isDemoted ? { rule: 'no-quorum' } : undefined;
+}
+
+function reasonNotToPromote(
+  clone: Clone,
+  { instance, score }: Candidate,
+  promotedCount: number,
+  promotedOnNode: number,
+): Reason | undefined {
+  // The target-role of one member applies to the whole group.
   if (primitivesOf(instance).some(({ options }) => (options.targetRole ?? promoted) < promoted))
     return { rule: 'target-role', by: clone.id, fields: { role: 'Unpromoted' } };
   if (score < 0) return { rule: 'promotion-score', fields: { score } };
-  if (count >= clone.promotedMax) return { rule: 'promoted-max', by: clone.id };
-  return there >= clone.promotedNodeMax ? { rule: 'promoted-node-max', by: clone.id } : undefined;
+  if (promotedCount >= clone.promotedMax) return { rule: 'promoted-max', by: clone.id };
+  return promotedOnNode >= clone.promotedNodeMax ? { rule: 'promoted-node-max', by: clone.id } : undefined;
 }
 
-const isLeftPromoted = (instance: Resource): boolean =>
-  primitivesOf(instance).some((each) => untouchableReason(each) && rungOf(each) === promoted);
+/** Returns whether the instance is promoted and cannot be demoted, because it is unmanaged or blocked. */
+const isUntouchablyPromoted = (instance: Resource): boolean =>
+  primitivesOf(instance).some(
+    (primitive) => untouchableReason(primitive) !== undefined && currentRoleOf(primitive) === promoted,
+  );
 
-const rungOf = (instance: Resource): number =>
-  Math.max(0, ...primitivesOf(instance).map(({ active }) => active[0]?.role ?? 0));
-
-/** The agent's word, and what constraints say about the role. What could not be promoted is not until somebody cleans up. */
-function wordFor({ clone, ties }: Offer, instance: Primitive | Group, node: Node, table: Table): number {
-  const { board, seats: assignments } = table;
+/** Returns the agent's score plus the constraints on the promoted role. A failed promotion gives -INFINITY until a cleanup. */
+function instanceScore(
+  state: PlacementState,
+  { clone, primaries }: CloneContext,
+  instance: Primitive | Group,
+  node: Node,
+): number {
   const members = primitivesOf(instance);
   if (members.some(({ active }) => active.some(({ failure }) => failure?.operation === 'promote'))) return -infinity;
-  if (members.some((each) => assignments.get(each)?.node === undefined)) return -infinity;
-  if (members.some(untouchableReason)) return isLeftPromoted(instance) ? infinity : -infinity;
+  if (members.some((member) => state.assignments.get(member)?.node === undefined)) return -infinity;
+  if (members.some(untouchableReason)) return isUntouchablyPromoted(instance) ? infinity : -infinity;
+
   let score = agentPromotionScore(instance, node) ?? -1;
-  for (const wish of board.promotionEntriesOf(clone)) if (wish.node === node) score = addScores(score, wish.score);
-  for (const colocation of ties.filter(isAboutPromotion)) {
+  for (const entry of state.table.promotionEntriesOf(clone))
+    if (entry.node === node) score = addScores(score, entry.score);
+
+  for (const colocation of primaries.filter(isAboutPromotion)) {
     if (instance.kind === 'group' && colocation.dependentRole !== promoted) continue;
-    const near = table.placesOf(colocation).flat();
-    const pull = colocation.dependentRole === promoted ? colocation.score : -colocation.score;
-    // A clone may be anywhere: being with it is a matter of more or less, unless a role or an instance of it is meant.
-    const isLoose = colocation.primary.kind === 'clone' && colocation.primaryRole === undefined && !clone.interleave;
-    if (pull >= infinity && isLoose && near.length > 0) continue;
-    const isNear = near.includes(board.nodeIndexes.get(node)!);
-    if (isNear ? pull <= -infinity : pull >= infinity) return -infinity;
-    if (isNear && instance.kind !== 'group') score = addScores(score, pull);
+    const primaryNodes = primaryLocations(state, colocation).flat();
+    // A colocation of the unpromoted role counts for promotion with the opposite sign.
+    const weight = colocation.dependentRole === promoted ? colocation.score : -colocation.score;
+    // A whole clone that runs anywhere satisfies a mandatory colocation, unless a role is given or `interleave` is set.
+    const isWithWholeClone =
+      colocation.primary.kind === 'clone' && colocation.primaryRole === undefined && !clone.interleave;
+    if (weight >= infinity && isWithWholeClone && primaryNodes.length > 0) continue;
+    const isWithPrimary = primaryNodes.includes(state.table.nodeIndexes.get(node)!);
+    if (isWithPrimary ? weight <= -infinity : weight >= infinity) return -infinity;
+    if (isWithPrimary && instance.kind !== 'group') score = addScores(score, weight);
   }
   return score;
 }
 
 /**
- * For each node: what speaks for the clone and for promoting an instance there, with what those want that the promoted one is to
- * be with, and those that want to be with it.
+ * Returns the total promotion score of each node: the clone's scores, those of the instances on the node, and the weighted scores
+ * of the primaries and dependents of the promoted role.
  */
-function standings(
+function nodeTotals(
+  { table, colocations }: PlacementState,
   clone: Clone,
-  wanted: NodeScores,
-  words: readonly Candidate[],
-  { board, parties }: Table,
+  cloneScores: NodeScores,
+  candidates: readonly Candidate[],
 ): NodeScores {
-  let points = [...wanted];
-  for (const { node, score } of words) {
-    const place = board.nodeIndexes.get(node)!;
-    points[place] = addScores(points[place]!, Math.max(0, score));
+  let totals = [...cloneScores];
+  for (const { node, score } of candidates) {
+    const nodeIndex = table.nodeIndexes.get(node)!;
+    totals[nodeIndex] = addScores(totals[nodeIndex]!, Math.max(0, score));
   }
-  for (const colocation of parties.leadersOf(clone)) {
-    const changed = addNodeScores(points, parties.handedUp(colocation, parties.prospect(colocation.primary)));
-    if (colocation.dependentRole === promoted && board.withUnavailableBanned(changed).some(isEligible))
-      points = changed;
+  for (const colocation of colocations.primariesOf(clone)) {
+    if (colocation.dependentRole !== promoted) continue;
+    const changed = addNodeScores(
+      totals,
+      colocations.weighted(colocation, colocations.currentScores(colocation.primary)),
+    );
+    if (table.withUnavailableBanned(changed).some(isEligible)) totals = changed;
   }
-  const nothing = wanted.map(() => 0);
-  for (const colocation of parties.dependentsOf(clone)) {
+  const zeros = cloneScores.map(() => 0);
+  for (const colocation of colocations.dependentsOf(clone)) {
     if (colocation.primaryRole !== promoted) continue;
-    const changed = addNodeScores(points, parties.heard(colocation, nothing, clone.instances.slice(0, 1)));
-    // Whoever cannot come along makes it the last choice, not an impossible one.
-    points = changed.map((each, place) => (each < 0 ? Math.min(points[place]!, 1) : each));
+    const changed = addNodeScores(totals, colocations.addColocated(colocation, zeros, clone.instances.slice(0, 1)));
+    // A node on which the dependent cannot run becomes the last choice, but stays possible.
+    totals = changed.map((score, nodeIndex) => (score < 0 ? Math.min(totals[nodeIndex]!, 1) : score));
   }
-  return points;
+  return totals;
 }

@@ -1,7 +1,7 @@
 /** The state of a cluster in words: nodes, and where each resource has which role. */
 import { infinity, parseScore } from '../../cib/values.ts';
 import { type ClusterState, type Node, type Primitive, promoted, type Resource } from '../model.ts';
-import { primitivesOf, topLevelOf } from '../resource-queries.ts';
+import { enclosingClone, hasFailed, hasLeft, historyName, primitivesOf, topLevelOf } from '../resource-queries.ts';
 import type { ResourceTable } from './report.ts';
 
 export function nodeStates(cluster: ClusterState): Record<string, string> {
@@ -85,29 +85,6 @@ function isOutOfSight(top: Resource): boolean {
   if (top.kind === 'primitive')
     return top.removed && top.options.unmanaged === undefined && active.every(({ node }) => hasLeft(node));
   return parts.every(({ options }) => !['no-fence-device', undefined].includes(options.unmanaged?.rule));
-}
-
-/** It is gone, and nobody has to ask what it does. */
-export const hasLeft = ({ online, pending, unclean }: Node): boolean => !online && !pending && !unclean;
-
-export const needsFencing = ({ requires }: Resource['options']): boolean =>
-  requires !== 'nothing' && requires !== 'quorum';
-
-/** What ran there does not make a resource run twice: the node has left, or is lost to one that needs no fencing. */
-export const isDisregarded = (node: Node, options: Resource['options']): boolean =>
-  hasLeft(node) || (node.unclean && !needsFencing(options));
-
-export const hasFailed = (resource: Resource): boolean =>
-  primitivesOf(resource).some(({ active }) => active.some(({ failure }) => failure !== undefined));
-
-export function historyName(resource: Resource): string {
-  const clone = enclosingClone(resource);
-  return clone === undefined || clone.unique ? resource.id : resource.name;
-}
-
-export function enclosingClone({ parent }: Resource): Extract<Resource, { kind: 'clone' }> | undefined {
-  if (parent === undefined) return undefined;
-  return parent.kind === 'clone' ? parent : enclosingClone(parent);
 }
 
 function flagsOf({ active, blocked, options, removed }: Primitive): string[] {

@@ -2,7 +2,7 @@
 import type { Cib } from '../../cib/model.ts';
 import { fenceActionOf } from '../actions/fencing.ts';
 import { type Action, type Decision, type Primitive, promoted } from '../model.ts';
-import { historyName } from '../report/state-tables.ts';
+import { historyName } from '../resource-queries.ts';
 import type { OperationSpec } from './operation-spec.ts';
 import { StatusEditor } from './status-editor.ts';
 

@@ -1,9 +1,9 @@
 /** Where one must be with another, it does not start while the other is held back, and stops when the other has to. */
 import { infinity } from '../../cib/values.ts';
 import { beginningOf, completionOf, undoActionsOf } from '../actions/endpoints.ts';
-import { addDependency, type GraphBuilder, leavesOf } from '../actions/graph-builder.ts';
+import { addDependency, type GraphBuilder } from '../actions/graph-builder.ts';
 import { type Action, type Colocation, type Dependency, promoted, type Resolution, type Role } from '../model.ts';
-import { topLevelOf, untouchableReason } from '../resource-queries.ts';
+import { primitivesOf, topLevelOf, untouchableReason } from '../resource-queries.ts';
 
 export function addColocationDependencies(graph: GraphBuilder): void {
   for (const colocation of graph.cluster.colocations)
@@ -20,7 +20,7 @@ function addMandatoryColocation(
   const task = taskFor(dependentRole);
   // Without a place it has had its say when places were given. Of a clone the first member of one instance is enough.
   const instances = primary.kind === 'clone' ? primary.instances : [primary];
-  const firstMembers = instances.flatMap((member) => leavesOf(member).slice(0, 1));
+  const firstMembers = instances.flatMap((member) => primitivesOf(member).slice(0, 1));
   // With one that runs and may not be touched others can be.
   if (firstMembers.some(untouchableReason)) return;
   const primaryActions = firstMembers.flatMap((member) => completionOf(graph, member, taskFor(primaryRole)));

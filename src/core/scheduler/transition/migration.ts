@@ -9,7 +9,6 @@ import {
   addDependencyOnEach,
   type GraphBuilder,
   type Lifecycle,
-  leavesOf,
 } from '../actions/graph-builder.ts';
 import {
   type Action,
@@ -20,6 +19,7 @@ import {
   type Resource,
   started,
 } from '../model.ts';
+import { primitivesOf } from '../resource-queries.ts';
 
 const migration: Reason = { rule: 'migration' };
 
@@ -58,8 +58,8 @@ export const restartTriggerOf = (graph: GraphBuilder, { primitive, start }: Life
 /** `then` cannot migrate while a part of `first` is stopped and started. One that migrates itself is no hindrance. */
 export function blockMigrationOnRestart(graph: GraphBuilder, then: Resource, first: Resource, why: Reason): void {
   if (graph.migrations.size === 0) return;
-  for (const ownMigration of leavesOf(then).flatMap((member) => graph.migrations.get(member) ?? [])) {
-    for (const firstPrimitive of leavesOf(first)) {
+  for (const ownMigration of primitivesOf(then).flatMap((member) => graph.migrations.get(member) ?? [])) {
+    for (const firstPrimitive of primitivesOf(first)) {
       const firstLifecycle = graph.lifecycles.get(firstPrimitive) as Lifecycle;
       const otherMigration = graph.migrations.get(firstPrimitive);
       if (otherMigration !== undefined)

@@ -1,117 +1,174 @@
-/** Order constraints, as rows: what has to be over before something else begins, and what falls or begins anew with it. */
+/**
+ * Translates order constraints into dependencies between actions, in the scheduler's fourth stage. For example,
+ * `order o Mandatory: db web` arrives as two orders, the second being the reverse, and gives:
+ *
+ *     start web  requires      start db    (web waits for db, and cannot start without it)
+ *     stop web   if-blocked    start db    (web stops if db cannot run)
+ *     stop web   triggered-by  start db    (web restarts when db does)
+ *     stop db    requires      stop web    (from the reverse order)
+ *
+ * Between interleaved clones, the same applies to each pair of instances on one node.
+ */
 
 import { beginningOf, completionOf, isStartOrPromote, undoActionsOf } from '../actions/endpoints.ts';
-import {
-  addDependency,
-  addDependencyOnEach,
-  cloneOf,
-  type GraphBuilder,
-  type Lifecycle,
-  leavesOf,
-} from '../actions/graph-builder.ts';
+import { addDependency, addDependencyOnEach, type GraphBuilder, type Lifecycle } from '../actions/graph-builder.ts';
 import type { Action, Clone, Node, Order, OrderedAction, Reason, Resource } from '../model.ts';
+import { enclosingClone, primitivesOf } from '../resource-queries.ts';
 import { blockMigrationOnRestart, restartTriggerOf } from './migration.ts';
 
 export function addOrderDependencies(graph: GraphBuilder): void {
   const { orders } = graph.cluster;
-  const symmetrical = new Set(orders.filter(({ reverse }) => reverse).map(({ id }) => id));
-  const settled = new Set<string>();
+  const symmetricalIds = new Set(orders.filter(({ reverse }) => reverse).map(({ id }) => id));
+  const seenPairs = new Set<string>();
   for (const order of orders) {
-    // Whatever was said first of the same two actions holds; that some of several are enough is another matter.
-    const subject = [...order.first, order.then].map(({ id }) => id).join(' ');
-    const pair = `${subject} ${order.firstAction} ${order.thenAction} ${order.anyOf}`;
-    if (settled.has(pair)) continue;
-    settled.add(pair);
-    const isBothWays = symmetrical.has(order.id) || (order.anyOf && order.firstAction === 'start');
-    const binds = order.kind === 'mandatory' && !order.reverse && isBothWays;
+    // Only the first order between the same two actions counts. One with require-all=false or clone-min counts in addition.
+    const resourceIds = [...order.first, order.then].map(({ id }) => id).join(' ');
+    const pair = `${resourceIds} ${order.firstAction} ${order.thenAction} ${order.anyOf}`;
+    if (seenPairs.has(pair)) continue;
+    seenPairs.add(pair);
+
+    const isSymmetrical = symmetricalIds.has(order.id) || (order.anyOf && order.firstAction === 'start');
+    const affectsRunning = order.kind === 'mandatory' && !order.reverse && isSymmetrical;
     const [first] = order.first;
-    const isOfClones = first?.kind === 'clone' && order.then.kind === 'clone' && !order.anyOf;
-    // The clone that stands on the other says whether they are interleaved: on the way down that is the first.
-    if (isOfClones && (isStartOrPromote(order.thenAction) ? order.then : first).interleave)
-      addNeighbours(graph, order, first, binds);
-    else relate(graph, order, order.first, order.then, binds);
+    const { then } = order;
+    if (first?.kind === 'clone' && then.kind === 'clone' && isInterleaved(order, first, then))
+      addInterleavedOrder(graph, order, first, then, affectsRunning);
+    else addOrder(graph, order, order.first, then, affectsRunning);
   }
 }
 
-/** Interleaved: each instance has to do with the one beside it. The marks of both clones keep their order, and that is all. */
-function addNeighbours(graph: GraphBuilder, order: Order, first: Clone, binds: boolean): void {
-  const { then, firstAction, thenAction } = order;
-  for (const instance of (then as Clone).instances) {
+/** The `interleave` option of the dependent clone decides. For a stop or demotion, the dependent clone is the first. */
+const isInterleaved = (order: Order, first: Clone, then: Clone): boolean =>
+  !order.anyOf && (isStartOrPromote(order.thenAction) ? then : first).interleave;
+
+/** Orders each instance of `then` after the instance of `first` on its node. The clones' pseudo-actions are only sequenced. */
+function addInterleavedOrder(
+  graph: GraphBuilder,
+  order: Order,
+  first: Clone,
+  then: Clone,
+  affectsRunning: boolean,
+): void {
+  const { firstAction, thenAction } = order;
+  for (const instance of then.instances) {
     const node = isStartOrPromote(firstAction)
-      ? placeOf(graph, instance)
-      : (homeOf(instance) ?? seatOf(graph, instance));
-    const [beside] = instancesOn(graph, first, firstAction, node);
-    if (beside !== undefined) relate(graph, order, [beside], instance, binds);
-    else if (binds && isStartOrPromote(firstAction) && isStartOrPromote(thenAction))
-      for (const each of new Set([instance, ...leavesOf(instance)])) relate(graph, order, [], each, binds);
+      ? assignedOrCurrentNode(graph, instance)
+      : (currentNode(instance) ?? assignedNode(graph, instance));
+    const [partner] = instancesOn(graph, first, firstAction, node);
+    if (partner !== undefined) addOrder(graph, order, [partner], instance, affectsRunning);
+    else if (affectsRunning && isStartOrPromote(firstAction) && isStartOrPromote(thenAction)) {
+      // An order after an empty list can never be satisfied, so an instance without a partner does not run.
+      for (const resource of new Set([instance, ...primitivesOf(instance)]))
+        addOrder(graph, order, [], resource, affectsRunning);
+    }
   }
-  const ends = completionOf(graph, first, firstAction);
-  for (const begin of beginningOf(graph, then, thenAction))
-    addDependencyOnEach(graph, begin, 'after', ends, reasonOf(order));
+  const completions = completionOf(graph, first, firstAction);
+  for (const beginning of beginningOf(graph, then, thenAction))
+    addDependencyOnEach(graph, beginning, 'after', completions, reasonOf(order));
 }
 
 const reasonOf = ({ id }: Order): Reason => ({ rule: 'order', by: id });
 
-function relate(graph: GraphBuilder, order: Order, firsts: readonly Resource[], then: Resource, binds: boolean): void {
-  const { kind, firstAction, thenAction, reverse } = order;
+/**
+ * Adds the dependencies of one order between `firsts`, which are alternatives, and `then`.
+ *
+ * @param affectsRunning - whether the order also stops or restarts a running `then`, as a mandatory symmetrical order does.
+ */
+function addOrder(
+  graph: GraphBuilder,
+  order: Order,
+  firsts: readonly Resource[],
+  then: Resource,
+  affectsRunning: boolean,
+): void {
+  const { firstAction, thenAction } = order;
   const why = reasonOf(order);
-  const cloneMin = (firstAction !== 'promote' && order.cloneMin) || 1;
-  const parts = cloneMin > 1 ? firsts.flatMap(regularOf) : firsts;
-  const ends = parts.flatMap((first) => completionOf(graph, first, firstAction));
-  // What one resource has to do it has to do everywhere. Nothing comes after the promotion of what has no such role.
-  const demands =
-    firsts.length === 1 && cloneMin === 1 && firstAction !== 'promote' ? ends.map((end) => [end]) : [ends];
-  // A stop waits for one that is held back only if that is the stop of a single resource, and ours to do.
-  const isOfStops = firstAction === 'stop' && thenAction === 'stop';
-  const isLoose = isOfStops ? (reverse || binds) && !firsts.every(isOurs) : reverse;
-  const bond = kind === 'mandatory' && !isLoose ? 'requires' : 'after';
-  for (const begin of beginningOf(graph, then, thenAction))
-    for (const any of demands) addDependency(graph, begin, bond, any, why, cloneMin);
-  // A promotion that has come about is not taken back.
-  if (!binds || thenAction === 'promote') return;
+  const minimum = (firstAction !== 'promote' && order.cloneMin) || 1;
+  const prerequisites = prerequisitesOf(graph, firsts, firstAction, minimum);
+  const kind = blocksThen(order, firsts, affectsRunning) ? 'requires' : 'after';
+  for (const beginning of beginningOf(graph, then, thenAction))
+    for (const alternatives of prerequisites) addDependency(graph, beginning, kind, alternatives, why, minimum);
+
+  // An order never reverts a promotion that has already happened.
+  if (!affectsRunning || thenAction === 'promote') return;
   const [first] = firsts;
   for (const undo of undoActionsOf(graph, then, thenAction)) {
     if (isStartOrPromote(thenAction))
-      for (const any of demands) addDependency(graph, undo, 'if-blocked', any, why, cloneMin);
+      for (const alternatives of prerequisites) addDependency(graph, undo, 'if-blocked', alternatives, why, minimum);
     if (first === undefined || order.anyOf) continue;
-    // What is only to stop after the first has no reason to when that cannot be done.
-    const causes = causesFor(graph, first, firstAction, undo, then);
-    const isVain =
-      !isStartOrPromote(thenAction) &&
-      leavesOf(first).every((member) => completionOf(graph, member, firstAction).some((end) => end.impossible));
-    if (!isVain) addDependency(graph, undo, 'triggered-by', causes, why);
+    // A resource does not stop merely because its stop is ordered after an impossible action.
+    if (!isStartOrPromote(thenAction) && isImpossibleForAll(graph, first, firstAction)) continue;
+    addDependency(graph, undo, 'triggered-by', triggersOf(graph, first, firstAction, undo, then), why);
   }
   if (then.kind === 'primitive' && thenAction === 'start' && firstAction === 'start')
-    for (const below of firsts) blockMigrationOnRestart(graph, then, below, why);
+    for (const resource of firsts) blockMigrationOnRestart(graph, then, resource, why);
 }
 
-/** What a lost ticket freezes is still ours, and so is what has failed to stop. */
-const isOurs = ({ kind, options }: Resource): boolean =>
-  kind === 'primitive' && (options.unmanaged?.rule ?? 'ticket') === 'ticket';
+/**
+ * Returns lists of actions. Of each list, `minimum` actions must be possible. A single resource must complete the task on every
+ * node, so each of its actions is a list of its own. A promotion always gives one list, which is empty, and so unsatisfiable, for
+ * a resource without a promoted role.
+ */
+function prerequisitesOf(
+  graph: GraphBuilder,
+  firsts: readonly Resource[],
+  task: OrderedAction,
+  minimum: number,
+): Action[][] {
+  const resources = minimum > 1 ? firsts.flatMap(regularInstancesOf) : firsts;
+  const completions = resources.flatMap((resource) => completionOf(graph, resource, task));
+  const needsEveryAction = firsts.length === 1 && minimum === 1 && task !== 'promote';
+  return needsEveryAction ? completions.map((completion) => [completion]) : [completions];
+}
 
-/** Nothing stands on an instance beyond clone-max. */
-const regularOf = (each: Resource): Resource[] => (each.kind === 'clone' ? each.instances.slice(0, each.max) : []);
+/** Returns whether a blocked first action blocks the second action too. */
+function blocksThen(
+  { kind, firstAction, thenAction, reverse }: Order,
+  firsts: readonly Resource[],
+  affectsRunning: boolean,
+): boolean {
+  if (kind !== 'mandatory') return false;
+  if (firstAction !== 'stop' || thenAction !== 'stop') return !reverse;
+  // In a symmetrical order of two stops, only the stop of a managed primitive blocks the other stop.
+  const isSymmetrical = reverse || affectsRunning;
+  return !isSymmetrical || firsts.every(isManagedPrimitive);
+}
 
-/** The instances that would do it on that node: on the way up those that are to be there, on the way down those that are. */
-const instancesOn = (graph: GraphBuilder, clone: Clone, task: OrderedAction, node?: Node): readonly Resource[] => {
+/** A primitive that is frozen by a lost ticket, or blocked by a failed stop, still counts as managed here. */
+const isManagedPrimitive = ({ kind, options }: Resource): boolean =>
+  kind === 'primitive' && (options.unmanaged === undefined || options.unmanaged.rule === 'ticket');
+
+const isImpossibleForAll = (graph: GraphBuilder, resource: Resource, task: OrderedAction): boolean =>
+  primitivesOf(resource).every((primitive) =>
+    completionOf(graph, primitive, task).some(({ impossible }) => impossible),
+  );
+
+/** Returns the instances within `clone-max`. Surplus instances satisfy no order. */
+const regularInstancesOf = (resource: Resource): Resource[] =>
+  resource.kind === 'clone' ? resource.instances.slice(0, resource.max) : [];
+
+/** Returns the instances that would perform `task` on `node`: those assigned to it for a start, those running there for a stop. */
+function instancesOn(graph: GraphBuilder, clone: Clone, task: OrderedAction, node?: Node): readonly Resource[] {
   if (node === undefined) return [];
-  if (isStartOrPromote(task)) return regularOf(clone).filter((each) => seatOf(graph, each) === node);
-  return clone.instances.filter((each) => homeOf(each) === node);
-};
+  if (isStartOrPromote(task))
+    return regularInstancesOf(clone).filter((instance) => assignedNode(graph, instance) === node);
+  return clone.instances.filter((instance) => currentNode(instance) === node);
+}
 
-const seatOf = ({ lifecycles }: GraphBuilder, resource: Resource): Node | undefined =>
-  leavesOf(resource).flatMap((member) => lifecycles.get(member)?.assignment.node ?? [])[0];
+const assignedNode = ({ lifecycles }: GraphBuilder, resource: Resource): Node | undefined =>
+  primitivesOf(resource).flatMap((primitive) => lifecycles.get(primitive)?.assignment.node ?? [])[0];
 
-const homeOf = (resource: Resource): Node | undefined => leavesOf(resource).flatMap(({ active }) => active)[0]?.node;
+const currentNode = (resource: Resource): Node | undefined =>
+  primitivesOf(resource).flatMap(({ active }) => active)[0]?.node;
 
-const placeOf = (graph: GraphBuilder, resource: Resource): Node | undefined =>
-  seatOf(graph, resource) ?? homeOf(resource);
+const assignedOrCurrentNode = (graph: GraphBuilder, resource: Resource): Node | undefined =>
+  assignedNode(graph, resource) ?? currentNode(resource);
 
 /**
- * The steps of `first` that make `then` begin anew. A clone as a whole concerns another clone; anything else cares only
- * for the instance on its own node.
+ * Returns the actions of `first` that trigger `undo`, and so restart `then`. If `first` is a clone, it affects another clone as a
+ * whole. Any other resource is affected only by the instance on its own node.
  */
-function causesFor(
+function triggersOf(
   graph: GraphBuilder,
   first: Resource,
   task: OrderedAction,
@@ -120,8 +177,9 @@ function causesFor(
 ): readonly Action[] {
   if (first.kind === 'primitive' && task === 'start')
     return [restartTriggerOf(graph, graph.lifecycles.get(first) as Lifecycle)];
-  if (first.kind !== 'clone' || then.kind === 'clone' || cloneOf(then) !== undefined)
+  if (first.kind !== 'clone' || then.kind === 'clone' || enclosingClone(then) !== undefined)
     return completionOf(graph, first, task);
-  const beside = instancesOn(graph, first, task, undo.node ?? placeOf(graph, then));
-  return beside.flatMap((each) => completionOf(graph, each, task)).filter(({ impossible }) => impossible === undefined);
+  return instancesOn(graph, first, task, undo.node ?? assignedOrCurrentNode(graph, then))
+    .flatMap((instance) => completionOf(graph, instance, task))
+    .filter(({ impossible }) => impossible === undefined);
 }

@@ -1,38 +1,48 @@
 /**
- * Which steps are needed and which are held back. Both are only ever found out, never taken back: the work ends after each
- * row has spoken at most once for each step it names, and the order of rows changes no verdict. Causes are settled in
- * rounds: the first round in which a row spoke counts, and within a round the smallest key.
+ * Decides which actions of the graph are scheduled, by propagating two flags along the dependencies (see `Dependency`).
+ *
+ * An action is *needed* if it is required or a dependency triggers it. It is *prevented* if it is impossible or a dependency rules
+ * it out. A needed action is scheduled, unless it is also prevented; then it is blocked. For example, `web` is ordered after `db`,
+ * and `db` has no node. The start of `db` is needed and prevented, so it is blocked. That prevents the start of `web`
+ * (`requires`), and makes the stop of `web` needed (`if-blocked`).
+ *
+ * Flags are only ever set, so the computation terminates, and the order of the dependencies does not matter. Flags spread in
+ * rounds. The recorded cause of a flag is the one from the earliest round, and within a round the one with the smallest key.
  */
+
 import type { Action, Dependency, Reason, Resolution } from '../model.ts';
+
+type Flag = 'needed' | 'prevented';
 
 type Cause = Dependency | Reason | undefined;
 
-/** Something that became known of a step, and in which round. */
-interface Finding {
+interface FlagSetting {
   readonly round: number;
   cause: Cause;
 }
 
-interface Standing {
-  readonly step: Action;
-  needed?: Finding;
-  barred?: Finding;
-  /** Rows that speak when this step becomes needed, and those that listen for its being held back. */
-  readonly whenNeeded: Row[];
-  readonly whenHeld: Row[];
+interface ActionState {
+  readonly action: Action;
+  needed?: FlagSetting;
+  prevented?: FlagSetting;
+  /** The watchers to notify when this action becomes needed. */
+  readonly whenNeeded: Watcher[];
+  /** The watchers to notify when this action becomes blocked, that is, both needed and prevented. */
+  readonly whenBlocked: Watcher[];
 }
 
-interface Row {
-  readonly need: Dependency;
-  readonly target: Standing;
-  readonly says: 'needed' | 'barred';
-  /** How many of the others may still be held back before the row speaks. */
-  spare: number;
+/** A dependency that waits for its `others` to change, and then sets `flag` on `target`. */
+interface Watcher {
+  readonly dependency: Dependency;
+  readonly target: ActionState;
+  readonly flag: Flag;
+  /** How many more of the other actions may be blocked before the dependency fires. */
+  tolerance: number;
 }
 
-interface News {
-  readonly about: Standing;
-  readonly what: 'needed' | 'barred';
+interface FlagUpdate {
+  readonly target: ActionState;
+  readonly flag: Flag;
   readonly cause: Cause;
 }
 
@@ -40,58 +50,58 @@ export function resolveActions(
   actions: readonly Action[],
   dependencies: readonly Dependency[],
 ): Map<Action, Resolution> {
-  const standings = new Map<Action, Standing>();
-  for (const action of actions) standings.set(action, { step: action, whenNeeded: [], whenHeld: [] });
-  let news: News[] = [];
-  for (const dependency of dependencies) if (dependency.kind !== 'after') connect(dependency, standings, news);
-  for (const about of standings.values()) {
-    const { required, impossible, why } = about.step;
-    if (required) news.push({ about, what: 'needed', cause: why });
-    if (impossible !== undefined) news.push({ about, what: 'barred', cause: impossible });
+  const states = new Map<Action, ActionState>();
+  for (const action of actions) states.set(action, { action, whenNeeded: [], whenBlocked: [] });
+  let updates: FlagUpdate[] = [];
+  for (const dependency of dependencies) if (dependency.kind !== 'after') addWatcher(dependency, states, updates);
+  for (const target of states.values()) {
+    const { required, impossible, why } = target.action;
+    if (required) updates.push({ target, flag: 'needed', cause: why });
+    if (impossible !== undefined) updates.push({ target, flag: 'prevented', cause: impossible });
   }
-  for (let round = 0; news.length > 0; round += 1) news = hear(news, round);
-  return new Map(actions.map((action) => [action, verdictOf(standings.get(action) as Standing)]));
+  for (let round = 0; updates.length > 0; round += 1) updates = applyUpdates(updates, round);
+  return new Map(actions.map((action) => [action, resolutionOf(states.get(action) as ActionState)]));
 }
 
-/** Lets the row listen to the steps it depends on. It speaks at once when nothing could satisfy it. */
-function connect(dependency: Dependency, standings: ReadonlyMap<Action, Standing>, news: News[]): void {
+/** Registers a dependency with the actions that it watches. It fires at once if it has fewer `others` than its `minimum`. */
+function addWatcher(dependency: Dependency, states: ReadonlyMap<Action, ActionState>, updates: FlagUpdate[]): void {
   const { kind, others, minimum = 1 } = dependency;
-  const says = kind === 'triggered-by' || kind === 'if-blocked' ? 'needed' : 'barred';
-  const row: Row = {
-    need: dependency,
-    target: standings.get(dependency.action) as Standing,
-    says,
-    spare: others.length - minimum,
-  };
-  const listensForHeld = kind !== 'triggered-by' && kind !== 'unless';
+  const flag = kind === 'triggered-by' || kind === 'if-blocked' ? 'needed' : 'prevented';
+  const target = states.get(dependency.action) as ActionState;
+  const watcher: Watcher = { dependency, target, flag, tolerance: others.length - minimum };
+  const watchesBlocked = kind !== 'triggered-by' && kind !== 'unless';
   for (const other of others) {
-    const standing = standings.get(other) as Standing;
-    (listensForHeld ? standing.whenHeld : standing.whenNeeded).push(row);
+    const state = states.get(other) as ActionState;
+    (watchesBlocked ? state.whenBlocked : state.whenNeeded).push(watcher);
   }
-  if (listensForHeld && row.spare < 0) news.push(spoken(row));
+  if (watchesBlocked && watcher.tolerance < 0) updates.push(updateFrom(watcher));
 }
 
-const spoken = ({ target, says, need: dependency }: Row): News => ({ about: target, what: says, cause: dependency });
+const updateFrom = ({ target, flag, dependency }: Watcher): FlagUpdate => ({ target, flag, cause: dependency });
 
-/** Takes down what is new; what follows from it is the next round's news. */
-function hear(news: readonly News[], round: number): News[] {
-  const changed = new Set<Standing>();
-  for (const { about, what, cause } of news) {
-    const known = about[what];
-    if (known === undefined) {
-      about[what] = { round, cause };
-      changed.add(about);
-    } else if (known.round === round && causeKey(cause) < causeKey(known.cause)) known.cause = cause;
+/** Sets the flags of one round, and returns the updates that follow from them. */
+function applyUpdates(updates: readonly FlagUpdate[], round: number): FlagUpdate[] {
+  const changed = new Set<ActionState>();
+  for (const { target, flag, cause } of updates) {
+    const existing = target[flag];
+    if (existing === undefined) {
+      target[flag] = { round, cause };
+      changed.add(target);
+    } else if (existing.round === round && causeKey(cause) < causeKey(existing.cause)) existing.cause = cause;
   }
-  const next: News[] = [];
-  for (const { needed, barred, whenNeeded, whenHeld } of changed) {
-    if (needed?.round === round) next.push(...whenNeeded.map(spoken));
-    if (needed === undefined || barred === undefined) continue;
-    for (const row of whenHeld) if (--row.spare < 0) next.push(spoken(row));
+  const next: FlagUpdate[] = [];
+  for (const { needed, prevented, whenNeeded, whenBlocked } of changed) {
+    if (needed?.round === round) next.push(...whenNeeded.map(updateFrom));
+    if (needed === undefined || prevented === undefined) continue;
+    for (const watcher of whenBlocked) {
+      watcher.tolerance -= 1;
+      if (watcher.tolerance < 0) next.push(updateFrom(watcher));
+    }
   }
   return next;
 }
 
+/** Returns a sort key that makes the choice among simultaneous causes independent of the order of the dependencies. */
 function causeKey(cause: Cause): string {
   if (cause === undefined) return '';
   if ('rule' in cause) return `0 ${cause.rule} ${cause.by ?? ''}`;
@@ -99,12 +109,20 @@ function causeKey(cause: Cause): string {
   return `1 ${cause.others.map(({ key }) => key).join(' ')} ${cause.kind} ${cause.why.rule} ${cause.why.by ?? ''}`;
 }
 
-function verdictOf({ needed, barred, step: action }: Standing): Resolution {
-  const cause = barred?.cause ?? needed?.cause;
-  // What gives way to another step is not missed, nor what has nothing to stand on where it would be.
-  const row = barred?.cause !== undefined && 'kind' in barred.cause ? barred.cause : undefined;
-  const givesWay = row?.kind === 'unless' || (row?.others.length === 0 && action.task !== 'pseudo');
-  if (needed === undefined && !givesWay) return { outcome: 'unneeded' };
-  const outcome = givesWay ? 'unneeded' : barred === undefined ? 'scheduled' : 'blocked';
-  return cause === undefined ? { outcome } : { outcome, cause };
+function resolutionOf({ needed, prevented, action }: ActionState): Resolution {
+  const cause = prevented?.cause ?? needed?.cause;
+  const resolved = (outcome: Resolution['outcome']): Resolution =>
+    cause === undefined ? { outcome } : { outcome, cause };
+  if (isDropped(action, prevented?.cause)) return resolved('unneeded');
+  if (needed === undefined) return { outcome: 'unneeded' };
+  return resolved(prevented === undefined ? 'scheduled' : 'blocked');
+}
+
+/**
+ * Returns whether a prevented action is dropped silently rather than reported as blocked. That is so if another action replaces
+ * it, or if it requires an action that does not exist, such as the start of an interleaved instance on its node.
+ */
+function isDropped(action: Action, cause: Cause): boolean {
+  if (cause === undefined || !('kind' in cause)) return false;
+  return cause.kind === 'unless' || (cause.others.length === 0 && action.task !== 'pseudo');
 }

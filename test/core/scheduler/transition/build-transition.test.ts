@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Clone } from '../../../../src/core/scheduler/model.ts';
-import { actionEntries, transitionEntries } from '../../../../src/core/scheduler/report/action-entries.ts';
+import { actionEntries } from '../../../../src/core/scheduler/report/action-entries.ts';
+import { transitionEntries } from '../../../../src/core/scheduler/report/transition-entries.ts';
 import { buildTransition } from '../../../../src/core/scheduler/transition/build-transition.ts';
 import { Scene, type Situation } from '../situation.ts';
 
