@@ -1,8 +1,18 @@
 /** What `crm_simulate` shows of a cluster: plain data, taken before a decision changes the working set. */
 
-import { type ClusterState, type Clone, type Group, type Node, type Primitive, promoted, type Resource, started } from '../core/scheduler/model.ts';
+import {
+  type Clone,
+  type ClusterState,
+  type Group,
+  type Node,
+  type Primitive,
+  promoted,
+  type Resource,
+  started,
+} from '../core/scheduler/model.ts';
 import { ocfExitText } from '../core/scheduler/ocf-exit-text.ts';
-import { enclosingClone, historyName, isLost, nodeHealth, showsStandby } from '../core/scheduler/report/state-tables.ts';
+import { isLost, nodeHealth, showsStandby } from '../core/scheduler/report/state-tables.ts';
+import { enclosingClone, historyName } from '../core/scheduler/resource-queries.ts';
 
 export interface NodeView {
   readonly name: string;

@@ -121,7 +121,11 @@ describe('somebody is told', () => {
 
 describe('the cause of what does not run, in words', () => {
   it.each<[string, Written, RegExp]>([
-    ['unmanaged', { resources: vip(meta(pair('is-managed', 'false'))) }, /is left alone: .*is-managed=false/],
+    [
+      'unmanaged',
+      { resources: vip(meta(pair('is-managed', 'false'))) },
+      /the cluster does not act on it: .*is-managed=false/,
+    ],
     ['in maintenance', { options: pair('maintenance-mode', 'true') }, /maintenance-mode=true/],
     ['disabled', { resources: vip(meta(pair('target-role', 'Stopped'))) }, /stays stopped: its target-role is Stopped/],
     ['opt-in', { options: pair('symmetric-cluster', 'false') }, /opt-in/],

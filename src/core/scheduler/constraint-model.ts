@@ -1,48 +1,58 @@
-/** Constraints as rows about two resources, or about one and the nodes: part of the facts. */
+/**
+ * The constraints as the scheduler's later stages see them, as part of `ClusterState`. `cluster-state/constraints.ts`
+ * has already expanded resource sets, tags and patterns and evaluated rules, so each constraint here refers directly to
+ * resources and nodes.
+ */
 import type { Node, Resource, Role } from './model.ts';
 
-/** One resource on the nodes that a constraint names; rules and patterns are worked out already. */
+/** The scores that one location constraint gives one resource. */
 export interface Location {
   readonly id: string;
   readonly resource: Resource;
-  /** Counts only for promotion. */
+  /** The scores count only for the promoted role. */
   readonly promotedOnly: boolean;
   readonly scores: ReadonlyMap<Node, number>;
-  /** Whether it may be probed: `exclusive` only on the nodes named, `never` not on them. */
+  /** `resource-discovery`: `exclusive` allows probes only on the nodes in `scores`, and `never` forbids them there. */
   readonly discovery: 'always' | 'never' | 'exclusive';
 }
 
-/** `dependent` wants to be where `primary` is (points above 0) or is not (below). Sets are pairs here. */
+/** Places `dependent` with `primary` if the score is positive, or away from it if the score is negative. */
 export interface Colocation {
   readonly id: string;
   readonly dependent: Resource;
   readonly primary: Resource;
-  /** Counts only when the end has this role; undefined: any. */
+  /** The roles to which the colocation is limited. Undefined means any role. */
   readonly dependentRole?: Role;
   readonly primaryRole?: Role;
   readonly score: number;
-  /** Nodes with the same value of this attribute count as the same place. */
+  /** `node-attribute`: nodes with the same value of this attribute count as one location. */
   readonly attribute: string;
-  /** Whether the dependent has a say in where the primary goes. */
+  /** Whether the dependent's scores affect a primary that is already running. */
   readonly influence: boolean;
 }
 
 export type OrderedAction = 'start' | 'stop' | 'promote' | 'demote';
 
-/** `then` after `first`. The reverse of a symmetrical order is a row of its own. */
+/**
+ * Orders an action of `then` after an action of `first`. A symmetrical constraint gives two orders, the second with
+ * `reverse` set.
+ */
 export interface Order {
   readonly id: string;
   readonly first: readonly Resource[];
-  /** Any of `first` is enough (require-all=false), or so many instances of a clone (clone-min). */
+  /** Any one of `first` is enough (`require-all=false`), or `cloneMin` instances of a clone are. */
   readonly anyOf: boolean;
-  /** The clone-min that counts, if any. */
+  /** The `clone-min` of `first`, if it applies. */
   readonly cloneMin?: number;
   readonly firstAction: OrderedAction;
   readonly then: Resource;
   readonly thenAction: OrderedAction;
-  /** optional: only if both happen; serialize: never at the same time, in any order. */
+  /**
+   * An `optional` or `serialize` order only sets the sequence if both actions happen. A `mandatory` one can also block
+   * `then`.
+   */
   readonly kind: 'mandatory' | 'optional' | 'serialize';
-  /** The row is the reverse that a symmetrical constraint brings: stops in the opposite order. */
+  /** This is the reverse half of a symmetrical constraint, which orders the opposite actions, such as the stops. */
   readonly reverse: boolean;
 }
 

@@ -1,62 +1,75 @@
 /**
- * The shapes between the four layers of the policy: facts, wishes, steps, needs (docs/internals/scheduler-rules.md). Each layer is a pure
- * function of the ones before it and leaves its reasons behind as data.
+ * The types that pass between the four stages of the scheduler (docs/internals/scheduler-rules.md):
  *
- * Resources and nodes are compared by identity and may be keys of maps. Lists are in the order of the configuration;
- * where that means nothing (nodes), in the order of names. So the same situation gives the same bytes, however it is written.
+ *  1. `cluster-state/` reads the CIB into a `ClusterState`.
+ *  2. `placement/` assigns a node and a role to each primitive (`Placement`).
+ *  3. `actions/` creates the `Action`s that could lead from the current state to that placement.
+ *  4. `transition/` completes the `Dependency`s between them, and resolves which actions run, and in which order (`Decision`).
+ *
+ * Each stage is a pure function of the previous ones, and records its reasons as data. Resources and nodes are compared
+ * by identity, and can be map keys. Lists are in configuration order, except that nodes are sorted by name, so
+ * equivalent CIBs give identical results.
  */
 import type { Cib } from '../cib/model.ts';
 import type { Colocation, Location, Order, TicketDependency } from './constraint-model.ts';
 
 export type { Colocation, Location, Order, OrderedAction, TicketDependency } from './constraint-model.ts';
 
-/** What the core does not have of its own. */
+/** The inputs that the pure core cannot obtain itself. */
 export interface Environment {
-  /** What counts as now, in seconds since 1970. */
+  /** The current time, in seconds since 1970. */
   readonly nowS: number;
-  /** MD5 in hexadecimal: the digest that recorded operations carry of their parameters. */
+  /** Returns an MD5 digest in hexadecimal. Recorded operations carry such a digest of their parameters. */
   readonly md5: (text: string) => string;
 }
 
-/** The ladder of roles. Each step of a transition goes up or down by one. */
+/** The role of a resource, as a number so that roles can be compared. An unpromoted instance has the role `started`. */
 export type Role = 0 | 1 | 2;
 export const stopped = 0;
 export const started = 1;
 export const promoted = 2;
 
-/** Why something is so, for people and programs. `explain/` has the words; `rule` is stable. */
+/**
+ * The reason for a score, an action or a state. `explain/reason-texts.ts` has the texts. `rule` appears in `--json`
+ * output.
+ */
 export interface Reason {
   /** Such as `location`, `stickiness`, `colocation`, `failures`, `standby`, `no-quorum`, `target-role`. */
   readonly rule: string;
-  /** Id of the constraint, resource, node, ticket or attribute that is behind it. */
+  /** The ID of the constraint, resource, node, ticket or attribute that is responsible. */
   readonly by?: string;
-  /** Figures and names for the sentence: a fail count and its limit, the value of an attribute. */
+  /** Values for the text, such as a fail count and its limit. */
   readonly fields?: Readonly<Record<string, string | number | boolean>>;
 }
 
-// ---- Layer 1: facts ---------------------------------------------------------------------------------------------------
+// ---- Stage 1: cluster state ----
 
 export interface ClusterState {
   readonly cib: Cib;
   readonly environment: Environment;
   readonly options: ClusterOptions;
   readonly quorum: boolean;
-  /** Cluster nodes by name; remote nodes are not among them. */
+  /** The cluster nodes, sorted by name. Remote nodes are not included. */
   readonly nodes: readonly Node[];
-  /** At the top of the configuration, then what still runs or is remembered without being configured (`removed`). */
+  /**
+   * The top-level resources, followed by orphans: resources that have a history but are no longer configured
+   * (`removed`).
+   */
   readonly resources: readonly Resource[];
-  /** All primitives at the leaves of `resources`, instances of clones each for itself, depth first. */
+  /** All primitives inside `resources`, depth first, with one entry for each clone instance. */
   readonly primitives: readonly Primitive[];
-  /** By id: what is configured, and instances with their number (`web`, `web:0`, `web-clone`). */
+  /** All resources by ID. Clone instances have their number: `ip`, `web-clone`, `web:0`. */
   readonly resourceById: ReadonlyMap<string, Resource>;
   readonly locations: readonly Location[];
   readonly colocations: readonly Colocation[];
   readonly orders: readonly Order[];
   readonly tickets: readonly TicketDependency[];
-  /** Is there a configured fence device that may run? Without one nothing that requires fencing starts. */
+  /**
+   * Whether fencing is enabled and has a device or a watchdog. Otherwise no resource that requires fencing can start.
+   */
   readonly canFence: boolean;
   readonly warnings: readonly Warning[];
-  /** When a rule, a failure or a shutdown lock will next change by itself, in seconds since 1970. */
+  /** The next time at which a date rule or a shutdown lock changes the result, in seconds since 1970. */
   readonly recheckAtS?: number;
 }
 
@@ -86,51 +99,53 @@ export interface ClusterOptions {
 export interface Node {
   readonly id: string;
   readonly name: string;
-  /** Takes part: steps can be carried out here now. */
+  /** The node is a cluster member. */
   readonly online: boolean;
-  /** Nobody knows what it does: what ran there counts as stopped only after fencing. */
+  /** The node's state is unknown. Its resources count as stopped only after it has been fenced. */
   readonly unclean: boolean;
-  /** Half joined: it runs what it runs, and gets nothing new. */
+  /** The node has partly joined. It keeps its resources, and gets no new ones. */
   readonly pending: boolean;
   readonly standby: boolean;
-  /** In standby because a failure asked for it (on-fail=standby). */
+  /** The node is in standby because of a failure with `on-fail=standby`. */
   readonly standbyOnFail?: true;
   readonly maintenance: boolean;
-  /** Wants to leave: stop everything, then let it go. */
+  /** The node is shutting down, and leaves once all its resources have stopped. */
   readonly leaving: boolean;
-  /** Must be fenced, and why. Present on nodes that are unclean and on those that a failure condemns. */
+  /** Why the node must be fenced, if it must. */
   readonly fence?: Reason;
-  /** Was fenced or seen down for good at some time; false: never seen. */
+  /** Whether the status section has an entry for the node. */
   readonly seen: boolean;
-  /** Permanent and transient attributes together; `#uname`, `#id` and the like too. */
+  /** The permanent and transient attributes, and built-in ones such as `#uname` and `#id`. */
   readonly attributes: ReadonlyMap<string, string>;
   readonly capacity: ReadonlyMap<string, number>;
-  /** What the health attributes add to every score here, after the strategy. */
+  /** The score that the health attributes add for every resource, according to `node-health-strategy`. */
   readonly health: number;
-  /** Why no resource can be placed here; undefined where one can. */
+  /** Why no resource can be assigned to the node (offline, standby ...). Undefined if it is available. */
   readonly unavailable?: Reason;
 }
 
 export type Resource = Primitive | Group | Clone;
 
 interface ResourceBase {
-  /** Unique: `web`, `web:0` for an instance, `grp:1` for a copy of a group. */
+  /** The unique ID: `web`, or `web:0` and `grp:1` inside a clone. */
   readonly id: string;
-  /** As configured, without the number of an instance. */
+  /** The configured ID, without an instance number. */
   readonly name: string;
   readonly parent?: Group | Clone;
   readonly options: ResourceOptions;
-  /** No longer configured, or a unique instance beyond clone-max: to be stopped and forgotten. */
+  /** The resource is an orphan: no longer configured, or a unique instance beyond `clone-max`. */
   readonly removed: boolean;
 }
 
 export interface ResourceOptions {
   readonly priority: number;
   readonly critical: boolean;
-  /** How high it may go; undefined: nothing is said. */
+  /** The highest role that `target-role` allows. Undefined if there is no limit. */
   readonly targetRole?: Role;
   readonly stickiness: number;
-  /** Hands off, and why: nothing is started, stopped or promoted. In maintenance nothing is monitored either. */
+  /**
+   * Why the cluster must not start, stop or promote the resource. It is still monitored, unless `maintenance` is set.
+   */
   readonly unmanaged?: Reason;
   readonly maintenance: boolean;
   readonly requires: 'nothing' | 'quorum' | 'fencing' | 'unfencing';
@@ -139,53 +154,62 @@ export interface ResourceOptions {
   readonly multipleActive: 'block' | 'stop_only' | 'stop_start' | 'stop_unexpected';
   readonly allowMigrate: boolean;
   readonly allowUnhealthy: boolean;
-  /** All meta attributes that hold, by the names that were written, for what has no field here. */
+  /** All meta attributes that apply, under their configured names, including those without a field here. */
   readonly meta: ReadonlyMap<string, string>;
 }
 
-/** Something that runs: a primitive, or one instance of a cloned one. */
+/** A resource that an agent runs: a configured primitive, or one instance of a cloned one. */
 export interface Primitive extends ResourceBase {
   readonly kind: 'primitive';
   readonly class: string;
   readonly provider?: string;
   readonly type: string;
-  /** A fence device. */
+  /** The agent class is `stonith`. */
   readonly fenceDevice: boolean;
   readonly utilization: ReadonlyMap<string, number>;
   readonly operations: readonly OperationSetting[];
-  /** Where it runs, by node name. More than one: it is active where it must not be, or is moving. */
+  /** Where the primitive is active. More than one entry means that it is multiply active, or migrating. */
   readonly active: readonly Presence[];
-  /** By node: what is remembered of it there. No entry: nothing; it must be probed before it starts anywhere. */
+  /**
+   * What each node knows about the primitive. A node without an entry must be probed before the primitive starts
+   * anywhere.
+   */
   readonly records: ReadonlyMap<Node, NodeHistory>;
-  /** By node: failures that count against it, or that were forgotten and are to be cleared. */
+  /** The fail count on each node, including expired failures that have yet to be cleared. */
   readonly failures: ReadonlyMap<Node, FailCount>;
-  /** What was begun on a node and has not ended: `start`, `stop`, `monitor`, ... */
+  /** An operation that has begun on some node and has no result yet, such as `start` or `monitor`. */
   readonly pending?: string;
-  /** It failed, and on-fail=ignore says that this does not matter. */
+  /** A failure was ignored because of `on-fail=ignore`. */
   readonly failureIgnored: boolean;
-  /** Exit codes of probes that failed. */
+  /** The exit codes of failed probes. */
   readonly probeFailures: ReadonlyMap<Node, number>;
-  /** The digest that an operation leaves in its record on that node. */
+  /** Returns the parameter digest that an operation would record on that node. */
   readonly digestOf: (node: Node, intervalMs: number, operation: string) => string;
-  /** It waits for this node, which is shut down or shutting down, to come back (shutdown-lock). */
+  /** The node for whose return the primitive waits, because of `shutdown-lock`. */
   readonly lockedTo?: Node;
-  /** It failed in a way that nothing may be done with it until somebody cleans up. */
+  /** Why the cluster must not act on the primitive until a cleanup, such as a failed stop without fencing. */
   readonly blocked?: Reason;
-  /** It failed with on-fail=stop, and is not to run anywhere until somebody cleans up. */
+  /** A failure with `on-fail=stop`, which keeps the primitive stopped on all nodes until a cleanup. */
   readonly halted?: Reason;
 }
 
 export interface Group extends ResourceBase {
   readonly kind: 'group';
   readonly members: readonly Primitive[];
-  /** The old options: whether members wait for one another, and whether they must be together. */
+  /**
+   * The deprecated options `ordered` and `collocated`: whether members start in sequence, and whether they share a
+   * node.
+   */
   readonly ordered: boolean;
   readonly collocated: boolean;
 }
 
 export interface Clone extends ResourceBase {
   readonly kind: 'clone';
-  /** By number. An instance that runs keeps its node, so an anonymous one may bear another number than its record. */
+  /**
+   * The instances; those from index `max` on are surplus. An anonymous instance can have another number than its
+   * history record.
+   */
   readonly instances: readonly (Primitive | Group)[];
   readonly max: number;
   readonly nodeMax: number;
@@ -204,33 +228,37 @@ export interface OperationSetting {
   readonly intervalMs: number;
   readonly timeoutMs: number;
   readonly enabled: boolean;
-  /** Only where the resource has this role; undefined: where it runs (a recurring one at `started`, on any rung above 0). */
+  /** The role to which the operation applies. A recurring operation without one applies to the role `started`. */
   readonly role?: Role;
   readonly onFail: OnFail;
-  /** The word that somebody wrote; `onFail` is another one where that is not possible for the operation. */
+  /** The configured `on-fail`. `onFail` differs from it if that value is not possible for the operation. */
   readonly writtenOnFail?: string;
-  /** The operation itself says on-fail=block, not a default: its counted failures are for a person to release. */
+  /**
+   * The operation itself, not `op_defaults`, has `on-fail=block`. Its failures then ignore `failure-timeout`, except in
+   * a clone.
+   */
   readonly failuresNeverExpire?: boolean;
 }
 
-/** What a failure asks for, from the mildest to the strongest. */
+/** The reaction to a failure (`on-fail`), from the mildest to the strongest. */
 export type OnFail = 'ignore' | 'demote' | 'restart' | 'restart-container' | 'stop' | 'block' | 'standby' | 'fence';
 
+/** The state of a primitive on one node where it is active. */
 export interface Presence {
   readonly node: Node;
   readonly role: Role;
-  /** A failure that has not been dealt with; `remedy` is never `ignore`. */
+  /** A failure that still needs recovery. Its `onFail` is never `ignore`. */
   readonly failure?: Failure;
-  /** A live migration is under way or was broken off: where it came from or went to. */
+  /** An unfinished live migration from this node. */
   readonly migrating?: {
     readonly from: Node;
     readonly to: Node;
-    /** The target has it: only the source is left to stop. */
+    /** The target has received the resource, so only the stop on the source remains. */
     readonly arrived: boolean;
   };
-  /** An operation that was begun and has not ended: `start`, `stop`, ... */
+  /** An operation that has begun on this node and has no result yet, such as `start` or `stop`. */
   readonly pending?: string;
-  /** It was started, and nobody has asked for its role since. */
+  /** The resource was started, and no operation has shown its role since. */
   readonly onlyStarted?: true;
 }
 
@@ -243,59 +271,73 @@ export interface Failure {
 }
 
 export interface FailCount {
-  /** Those that still count, over all operations. */
+  /** The number of failures that count towards `migration-threshold`, over all operations. */
   readonly failCount: number;
-  /** Those that status displays show: new parameters end their effect at once, but they stand until cleared. */
+  /**
+   * The number that status commands show. Changed parameters reset `failCount` at once, but this stays until it is
+   * cleared.
+   */
   readonly shownCount: number;
   readonly lastFailureS?: number;
-  /** They are so old that they no longer count: their record is to be cleared. */
+  /** The failures no longer count, and their records are to be cleared. */
   readonly expired: boolean;
 }
 
-/** What a node remembers of a resource. */
+/** What one node's history shows about a resource. */
 export interface NodeHistory {
-  /** What the record is called: old ones of anonymous instances have numbers. */
+  /** The ID of the history record. In old CIBs, that of an anonymous instance has a number. */
   readonly id?: string;
-  /** Recurring operations that run there, `name` and `intervalMs`; `stale`: with parameters that are no longer valid. */
+  /**
+   * The recurring operations that are running. `stale` means that one was started with parameters that have since
+   * changed.
+   */
   readonly recurring: readonly { readonly name: string; readonly intervalMs: number; readonly stale: boolean }[];
-  /** Whether it runs with the parameters as they are configured; if not, what makes it so. `unseen`: nobody knows how it runs. */
+  /**
+   * Whether the resource runs with the configured parameters, or needs a reload or restart. `unseen`: a broken
+   * migration has left its state unknown.
+   */
   readonly definition: 'current' | 'reload' | 'restart' | 'unseen';
-  /** The record is of no use any more and is to be deleted (another agent, a resource that is gone). */
+  /** The history is to be deleted, because the agent has changed or the resource has been removed. */
   readonly obsolete: boolean;
-  /** An answer that nothing but a change of the machine can mend: it is of no use to try `here`, or `anywhere`. */
+  /**
+   * A hard error, such as "not installed", which bans the resource from this node (`here`) or from all nodes
+   * (`anywhere`).
+   */
   readonly refused?: { readonly where: 'here' | 'anywhere'; readonly why: Reason };
 }
 
-// ---- Layer 2: wishes --------------------------------------------------------------------------------------------------
+// ---- Stage 2: placement ----
 
-/** One contribution to the placement of one resource. Minus infinity is a ban. */
+/** One contribution to the score of a resource on a node. -INFINITY is a ban. */
 export interface ScoreEntry {
   readonly resource: Resource;
   readonly node: Node;
   readonly score: number;
-  /** Counts only for promotion. */
+  /** The score counts only for the promoted role. */
   readonly promotedOnly?: true;
   readonly why: Reason;
 }
 
-/** Where a primitive is to be, and how high. Without a node it is to be stopped. */
+/** The node and role that a primitive should have. Without a node, it should be stopped. */
 export interface Assignment {
   readonly node?: Node;
   readonly role: Role;
-  /** Why it has no node, or is not promoted although it could be; undefined when it has all it may have. */
+  /**
+   * Why the primitive has no node, is not promoted, or must not be touched. Undefined if there is no such limitation.
+   */
   readonly why?: Reason;
 }
 
 export interface Placement {
-  /** An entry for every primitive of `facts.primitives`. */
+  /** The assignment of every primitive in `ClusterState.primitives`. */
   readonly assignments: ReadonlyMap<Primitive, Assignment>;
   readonly scoreEntries: readonly ScoreEntry[];
-  /** The sums that decided, by resource (groups and clones too) and node. */
+  /** The final scores, by resource (including groups and clones) and node. */
   readonly scores: ReadonlyMap<Resource, ReadonlyMap<Node, number>>;
   readonly promotionScores: ReadonlyMap<Primitive, number>;
 }
 
-// ---- Layer 3: steps ---------------------------------------------------------------------------------------------------
+// ---- Stage 3: actions ----
 
 export type Task =
   | 'monitor'
@@ -312,62 +354,72 @@ export type Task =
   | 'clear_failcount'
   | 'fence'
   | 'shutdown'
-  /** Nothing is done: a mark that others can wait for, such as `grp_running_0`. */
+  /** A pseudo-action calls no agent. It marks a point that other actions can wait for, such as `grp_running_0`. */
   | 'pseudo';
 
-/** Something that may have to be done in this transition. */
+/** An action that may be part of the transition. Its `Resolution` says whether it is. */
 export interface Action {
-  /** Unique and stable: `web_start_0 node1`, `grp_running_0`. */
+  /** A unique and stable name, such as `web_start_0 node1` or `grp_running_0`. */
   readonly key: string;
   readonly task: Task;
   readonly resource?: Resource | undefined;
   readonly node?: Node | undefined;
-  /** Above 0: recurring. A probe is a `monitor` with 0. */
+  /** The interval of a recurring operation, otherwise 0. A probe is a `monitor` with interval 0. */
   readonly intervalMs: number;
-  /** Wanted for its own sake; otherwise it is done only when a need asks for it. */
+  /** The action is needed in any case. Otherwise it is needed only if a dependency triggers it. */
   readonly required: boolean;
-  /** Carried out by something else (a stop by fencing): it counts, but no node is asked. */
+  /**
+   * Another action has the same effect, as fencing has for a stop. This one takes part in the ordering, but calls no
+   * agent.
+   */
   readonly implied: boolean;
-  /** Why it cannot be done at all, whatever the others do. */
+  /** Why the action cannot be executed, regardless of other actions. */
   readonly impossible?: Reason | undefined;
   readonly why?: Reason | undefined;
 }
 
-// ---- Layer 4: needs ---------------------------------------------------------------------------------------------------
+// ---- Stage 4: transition ----
 
 /**
- * One row: what `step` has to do with the others.
- * - `after`: if both are done, `step` comes after them.
- * - `given`: it is held back when they are; `only-if`: and comes after them.
- * - `unless`: it is held back when they are needed.
- * - `together`: it is needed when they are; `instead`: when they are held back.
+ * How `action` depends on `others`. The kinds are:
+ *
+ *  - `after`: if both are scheduled, it comes after them.
+ *  - `blocked-with`: it is blocked if they are blocked.
+ *  - `requires`: both of the above.
+ *  - `triggered-by`: it is needed if any of them is needed.
+ *  - `if-blocked`: it is needed if they are blocked.
+ *  - `unless`: it is dropped if any of them is needed.
  */
 export interface Dependency {
   readonly action: Action;
   readonly others: readonly Action[];
-  /** How many of the others must remain possible; one without a word. */
+  /** The others count as blocked if fewer than this number of them remain unblocked. The default is 1. */
   readonly minimum?: number;
   readonly kind: 'after' | 'blocked-with' | 'requires' | 'unless' | 'triggered-by' | 'if-blocked';
   readonly why: Reason;
 }
 
+/** The outcome for one action: it runs, is not needed, or is needed but cannot run. */
 export interface Resolution {
   readonly outcome: 'scheduled' | 'unneeded' | 'blocked';
-  /** The row that decided, or what the step brought along itself. */
+  /** The dependency that decided the outcome, or the action's own reason. */
   readonly cause?: Dependency | Reason;
 }
 
-/** What the policy says about a situation: all four layers, and the transition that comes out of them. */
+/** The scheduler's result for one CIB: the output of all four stages. */
 export interface Decision {
   readonly cluster: ClusterState;
   readonly placement: Placement;
   readonly actions: readonly Action[];
   readonly dependencies: readonly Dependency[];
   readonly resolutions: ReadonlyMap<Action, Resolution>;
-  /** What is done, in one order that keeps to every need; what may run at the same time is by key. */
+  /**
+   * The scheduled actions, in an order that satisfies every dependency. Actions that can run in parallel are sorted by
+   * key.
+   */
   readonly transition: readonly Action[];
-  /** For each step of the transition those that must be over before it begins. */
+  /** For each scheduled action, the actions that must complete before it begins. */
   readonly after: ReadonlyMap<Action, readonly Action[]>;
-  /** Orders that contradict one another: the steps of each circle. None of them is done. */
+  /** The actions of each cycle of contradictory orders. None of them is in the transition. */
   readonly cycles: readonly (readonly Action[])[];
 }

@@ -1,4 +1,7 @@
-/** The exit codes of an OCF agent in the words that Pacemaker's tools have for them. */
+/**
+ * The exit codes of OCF resource agents, and the texts that Pacemaker's tools print for them. The scheduler's
+ * explanations and the status commands use the texts, so they must stay as they are.
+ */
 const exitTexts: Readonly<Record<number, string>> = {
   0: 'ok',
   1: 'error',

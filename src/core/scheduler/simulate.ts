@@ -1,4 +1,9 @@
-/** The entry of the policy: a CIB and its surroundings in, what would be done and why out, and how it would be then. */
+/**
+ * The entry points of the scheduler, which decides in crm mode where resources run and which actions get them there.
+ * `decide` runs the four stages (see `model.ts`) on a CIB with its status section; the planner calls it for a running
+ * cluster. `simulate` also applies the transition and builds a report, for `crm_simulate`, `pairbeat simulate` and the
+ * previews of the crm shell.
+ */
 import type { Cib } from '../cib/model.ts';
 import { readClusterState } from './cluster-state/read-cluster-state.ts';
 import { withReasons } from './explain/due-to.ts';
@@ -16,17 +21,17 @@ export interface Simulation {
   readonly decision: Decision;
   readonly report: SimulationReport;
   readonly applied: AppliedTransition;
-  /** The played CIB as the next decision would find it. */
+  /** The cluster state after the transition. */
   readonly after: ClusterState;
 }
 
-/** Changes nothing and remembers nothing: the same CIB and the same time give the same decision. */
+/** A pure function: the same CIB and the same time always give the same decision. */
 export function decide(cib: Cib, environment: Environment): Decision {
   const cluster = readClusterState(cib, environment);
   return buildTransition(cluster, assignResources(cluster));
 }
 
-/** @param failures - operations that are to fail on the way. */
+/** @param failures - operations that are to fail during the simulated transition. */
 export function simulate(cib: Cib, environment: Environment, failures: readonly OperationSpec[] = []): Simulation {
   const decision = decide(cib, environment);
   const applied = applyTransition(decision, failures);

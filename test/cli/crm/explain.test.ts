@@ -111,7 +111,7 @@ it.each<[string, Parameters<typeof why>, RegExp]>([
   [
     'The program is installed on one node only',
     [[], ['vip_start_0@alpha=5'], 'vip', 'alpha'],
-    /its agent says that it cannot run on alpha/,
+    /its agent reports that it cannot run on alpha/,
   ],
   [
     'Why does it not go back to its preferred node',

@@ -3,8 +3,8 @@
 import type { Cib, RecordedOperation, ResourceHistory } from '../../../core/cib/model.ts';
 import type { ClusterState, Primitive } from '../../../core/scheduler/model.ts';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
-import { ctime, failcountsIn, operationStatusNames, operationsInCallOrder } from '../pacemaker/operation-history.ts';
 import { historyName } from '../../../core/scheduler/resource-queries.ts';
+import { ctime, failcountsIn, operationStatusNames, operationsInCallOrder } from '../pacemaker/operation-history.ts';
 
 export interface NodeHistory {
   readonly node: string;

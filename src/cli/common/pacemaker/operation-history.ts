@@ -1,6 +1,6 @@
 import type { RecordedOperation, ResourceHistory } from '../../../core/cib/model.ts';
 import type { ClusterState } from '../../../core/scheduler/model.ts';
-import { historyName } from '../../../core/scheduler/report/state-tables.ts';
+import { historyName } from '../../../core/scheduler/resource-queries.ts';
 
 export interface FailcountLine {
   readonly node: string;

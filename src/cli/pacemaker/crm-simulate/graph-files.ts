@@ -2,8 +2,8 @@
 import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import type { Action, Decision } from '../../../core/scheduler/model.ts';
-import { element } from '../../common/pacemaker/element.ts';
 import { historyName } from '../../../core/scheduler/resource-queries.ts';
+import { element } from '../../common/pacemaker/element.ts';
 
 interface Numbered {
   readonly step: Action;

@@ -1,18 +1,22 @@
-/** Where rows take hold of a resource: the steps at which an action of it begins and ends, whether it is one or many. */
+/**
+ * Finds the actions to which a constraint attaches, so that the code for orders and colocations can treat all kinds of
+ * resources alike. For a primitive, these are its own actions. For a group or clone, they are pseudo-actions: its start
+ * begins with `grp_start_0` and completes with `grp_running_0`.
+ */
 import type { Action, OrderedAction, Primitive, Resource } from '../model.ts';
 import { primitivesOf } from '../resource-queries.ts';
 import { addAction, addDependency, type GraphBuilder, type Lifecycle, type PseudoActions } from './graph-builder.ts';
 
-/** What a resource is when it has done it. */
+/** The name of the pseudo-action that completes each task. */
 export const completionNames = { start: 'running', stop: 'stopped', promote: 'promoted', demote: 'demoted' } as const;
 
 export const isStartOrPromote = (task: OrderedAction): boolean => task === 'start' || task === 'promote';
 
-/** The steps after which the resource has done it. */
+/** Returns the actions after which `resource` has completed `task`. */
 export const completionOf = (graph: GraphBuilder, resource: Resource, task: OrderedAction): readonly Action[] =>
   actionsOf(graph, resource, task, completionNames[task]);
 
-/** The steps that have to wait when the resource has to. */
+/** Returns the actions that must wait if `resource` may not begin `task` yet. */
 export const beginningOf = (graph: GraphBuilder, resource: Resource, task: OrderedAction): readonly Action[] =>
   actionsOf(graph, resource, task, task);
 
@@ -30,7 +34,10 @@ function actionsOf(
 
 const asList = (action: Action | undefined): readonly Action[] => (action === undefined ? [] : [action]);
 
-/** What has to be undone before the action can be done once more. For a whole group or clone one mark speaks for all. */
+/**
+ * Returns the actions that make `resource` go through `task` again: its stops, or its demotions if `task` is a
+ * demotion. If a group or clone has several, one new pseudo-action that triggers them all is returned.
+ */
 export function undoActionsOf(graph: GraphBuilder, resource: Resource, task: OrderedAction): readonly Action[] {
   const undoActionsOfPrimitive = (member: Primitive): readonly Action[] => {
     const { demotes, stops } = graph.lifecycles.get(member) as Lifecycle;

@@ -1,6 +1,7 @@
 /**
- * Fencing: the nodes that are to be fenced, and who has to wait until that is done. Where nothing is managed nobody is
- * fenced either.
+ * Creates the fencing and unfencing actions in the scheduler's third stage, and makes resources wait for them. An
+ * unclean node may still run resources, so a resource that requires fencing starts only after every such node has been
+ * fenced. No node is fenced while no resource is managed.
  */
 import type { Action, ClusterOptions, Node, Primitive, Reason } from '../model.ts';
 import { needsFencing } from '../resource-queries.ts';
@@ -11,33 +12,35 @@ export function addFencing(graph: GraphBuilder): void {
   if (primitives.every(({ options: { unmanaged } }) => unmanaged !== undefined)) return;
   for (const node of nodes) {
     if (node.fence === undefined) continue;
-    const impossible = !canFence
-      ? { rule: 'no-fence-device' }
-      : !quorum && options.noQuorumPolicy !== 'ignore' && !node.online
-        ? { rule: 'no-quorum' }
-        : undefined;
+    let impossible: Reason | undefined;
+    if (!canFence) impossible = { rule: 'no-fence-device' };
+    else if (!quorum && options.noQuorumPolicy !== 'ignore' && !node.online) impossible = { rule: 'no-quorum' };
     graph.fences.set(node, addAction(graph, { task: 'fence', node, required: true, impossible, why: node.fence }));
   }
 }
 
-/** Nobody can be sure of a resource that requires fencing until every lost node is fenced. */
+/** Makes a start or promotion wait until all unclean nodes are fenced, if the resource requires fencing. */
 export function requireFencingBefore(graph: GraphBuilder, action: Action, { options }: Primitive): void {
   if (!needsFencing(options)) return;
-  // Without quorum only what runs already starts, and that may begin anew.
+  // Without quorum, the only starts are restarts of running resources. They need not wait for a fencing that cannot
+  // happen.
   for (const [node, fence] of graph.fences)
     if (fence.impossible?.rule !== 'no-quorum')
       addDependency(graph, action, 'requires', [fence], { rule: 'fencing', by: node.name });
 }
 
-/** A node stops everything by being fenced. Only what requires fencing has to wait until that is over. */
+/**
+ * Ties a stop or demotion to the fencing of its node, which implies it. Only a resource that requires fencing waits for
+ * that to complete.
+ */
 export function implyByFencing(graph: GraphBuilder, stop: Action, { options }: Primitive, node: Node): void {
   const kind = needsFencing(options) ? 'requires' : 'blocked-with';
   addDependency(graph, stop, kind, [graph.fences.get(node) as Action], { rule: 'fencing', by: node.name });
 }
 
 /**
- * Unfencing: where a resource requires it, a node is let at the shared devices before anything that relies on fencing runs
- * there. What runs there already begins anew.
+ * Adds unfencing, which gives a node access to shared devices, if any resource has `requires=unfencing`. Resources that
+ * rely on fencing start after it, and affected resources that already run on the node are restarted.
  */
 export function addUnfencing(graph: GraphBuilder): void {
   const { nodes, canFence, primitives } = graph.cluster;
@@ -60,7 +63,7 @@ export function addUnfencing(graph: GraphBuilder): void {
   }
 }
 
-/** Also a look at the shared devices needs them. */
+/** A probe needs access to the shared devices too. */
 const needsUnfencedNode = ({ task, resource, intervalMs }: Action): boolean =>
   resource?.kind === 'primitive' &&
   isAffectedByUnfencing(resource) &&
@@ -68,12 +71,12 @@ const needsUnfencedNode = ({ task, resource, intervalMs }: Action): boolean =>
 
 const requiresUnfencing = ({ options, removed }: Primitive): boolean => options.requires === 'unfencing' && !removed;
 
-/** Whatever does not say what it requires requires unfencing as soon as anything does. */
+/** If any resource requires unfencing, so does every resource without a `requires` of its own. */
 const isAffectedByUnfencing = ({ options: { requires, meta } }: Primitive): boolean =>
   requires === 'unfencing' || !meta.has('requires');
 
 const reliesOnFencing = ({ fenceDevice, options }: Primitive): boolean => fenceDevice || needsFencing(options);
 
-/** What the devices are asked to do. */
+/** Returns the action that the fence device is to perform. */
 export const fenceActionOf = ({ why }: Action, { fencingAction }: ClusterOptions): 'on' | 'off' | 'reboot' =>
   why?.rule === 'unfencing' ? 'on' : fencingAction;

@@ -1,4 +1,8 @@
-/** A transition while it is being collected: every step that may have to be done, and the rows that bind them. */
+/**
+ * The graph of actions and dependencies while the scheduler's third and fourth stages build it, with the functions that
+ * add to it. The graph holds every action that might be needed; `transition/resolve.ts` later decides which are
+ * scheduled. It also indexes the actions by resource and node, so that constraints can refer to them.
+ */
 import type {
   Action,
   Assignment,
@@ -13,20 +17,22 @@ import type {
   Resource,
 } from '../model.ts';
 
-/** The steps by which one primitive gets from where it is to where it is wanted. */
+/** The actions that take one primitive from its current state to its assignment. */
 export interface Lifecycle {
   readonly primitive: Primitive;
   readonly assignment: Assignment;
-  /** Where it runs now, one for each node. */
+  /** One stop for each node on which the primitive is active. */
   readonly stops: Action[];
   readonly demotes: readonly Action[];
-  /** Without a seat it is wanted and impossible: what builds on this primitive falls with it. */
+  /**
+   * If the primitive has no node, its start is required and impossible, which blocks the resources that depend on it.
+   */
   readonly start: Action;
-  /** Of members of promotable clones. */
+  /** Present only for members of promotable clones. */
   readonly promote?: Action | undefined;
 }
 
-/** What others can wait for when they wait for a whole group or clone. */
+/** The pseudo-actions that mark the beginning and completion of each task for a whole group or clone. */
 export interface PseudoActions {
   readonly start: Action;
   readonly running: Action;
@@ -46,7 +52,10 @@ export interface GraphBuilder {
   readonly lifecycles: Map<Primitive, Lifecycle>;
   readonly pseudoActions: Map<Group | Clone, PseudoActions>;
   readonly fences: Map<Node, Action>;
-  /** Of what may move while it runs. */
+  /**
+   * The actions of each possible live migration. `fullRestart` is a pseudo-action that is needed if the migration is
+   * blocked.
+   */
   readonly migrations: Map<
     Primitive,
     { readonly migrateTo: Action; readonly migrateFrom: Action; readonly fullRestart: Action }
@@ -60,7 +69,7 @@ export function createGraphBuilder(cluster: ClusterState, placement: Placement):
 
 type ActionFields = Pick<Action, 'task'> & Partial<Action>;
 
-/** The key is made from resource, task, interval and node unless one is given. */
+/** Adds an action. By default it is optional, and its key consists of resource, task, interval and node. */
 export function addAction(graph: GraphBuilder, fields: ActionFields): Action {
   const { task, resource, node, intervalMs = 0 } = fields;
   const key = `${resource?.id ?? task}_${task}_${intervalMs} ${node?.name ?? ''}`;
@@ -73,7 +82,10 @@ export function addPseudoAction(graph: GraphBuilder, resource: Resource, name: s
   return addAction(graph, { task: 'pseudo', resource, key: `${resource.id}_${name}_0` });
 }
 
-/** One row: `step` `bond` `others`. */
+/**
+ * Adds one dependency, in which `others` are alternatives. The arguments read as a sentence: `start` `requires`
+ * `[fence]`.
+ */
 export function addDependency(
   graph: GraphBuilder,
   action: Action,
@@ -87,7 +99,7 @@ export function addDependency(
   );
 }
 
-/** The same row for each of `others`: all of them count. */
+/** Adds a separate dependency on each of `others`, so that all of them count. */
 export function addDependencyOnEach(
   graph: GraphBuilder,
   action: Action,

@@ -1,4 +1,7 @@
-/** What goes on beside the resources: records that are deleted, failures that are forgotten, nodes that leave. */
+/**
+ * Creates the actions that call no resource agent, in the scheduler's third stage: clearing expired fail counts,
+ * deleting obsolete histories, and shutting down nodes that are leaving.
+ */
 import { addAction, addDependency, addDependencyOnEach, type GraphBuilder, type Lifecycle } from './graph-builder.ts';
 
 export function addHistoryCleanup(graph: GraphBuilder, { primitive, stops, start }: Lifecycle): void {
@@ -9,7 +12,8 @@ export function addHistoryCleanup(graph: GraphBuilder, { primitive, stops, start
     addDependency(graph, start, 'after', [clear], why);
   }
   for (const [node, { obsolete }] of primitive.records) {
-    // The record may be what keeps its node in standby.
+    // The history is kept if it may hold the failure that keeps the node in standby, or shows that an unmanaged
+    // resource runs.
     if (
       !obsolete ||
       !node.online ||
@@ -24,7 +28,7 @@ export function addHistoryCleanup(graph: GraphBuilder, { primitive, stops, start
   }
 }
 
-/** A node that leaves goes when everything on it has stopped. */
+/** Adds the shutdown of each leaving node, after all stops on it. */
 export function addShutdowns(graph: GraphBuilder): void {
   for (const node of graph.cluster.nodes) {
     if (!node.leaving || !node.online || graph.fences.has(node)) continue;

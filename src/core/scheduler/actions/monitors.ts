@@ -1,4 +1,8 @@
-/** Recurring operations: each role has its own, they begin when the role is reached and end with it. */
+/**
+ * Starts and cancels the recurring operations of one primitive, in the scheduler's third stage. Each role has its own
+ * monitors, which start when the primitive reaches the role and are cancelled when it leaves it. For example, a
+ * promotion cancels the monitor of the unpromoted role, and is followed by that of the promoted role.
+ */
 import {
   type Action,
   type Node,
@@ -8,6 +12,7 @@ import {
   promoted,
   type Role,
   started,
+  stopped,
 } from '../model.ts';
 import { enclosingClone, untouchableReason } from '../resource-queries.ts';
 import { addAction, addDependency, type GraphBuilder, type Lifecycle } from './graph-builder.ts';
@@ -28,24 +33,32 @@ export function addMonitors(graph: GraphBuilder, lifecycle: Lifecycle): void {
   }
 }
 
-/** What a node remembers of an anonymous clone is the matter of the instance that runs there, or will. */
+/** For an anonymous clone, the monitors on a node belong to the instance that runs there or is assigned there. */
 const belongsToOtherInstance = ({ primitive, assignment }: Lifecycle, node: Node): boolean =>
   enclosingClone(primitive)?.unique === false &&
   assignment.node !== node &&
-  primitive.active.every((activity) => activity.node !== node);
+  primitive.active.every((presence) => presence.node !== node);
 
-/** On any node but that of its seat it will be stopped, unless nobody may do that. */
+/**
+ * Returns the role on a node other than the assigned one: stopped, unless the primitive is unmanaged and so stays as it
+ * is.
+ */
 const remainingRole = ({ options, active }: Primitive, node: Node): Role =>
-  options.unmanaged === undefined ? 0 : (active.find((activity) => activity.node === node)?.role ?? 0);
+  options.unmanaged === undefined ? stopped : (active.find((presence) => presence.node === node)?.role ?? stopped);
 
-/** In maintenance nobody looks, and an anonymous instance, or what nobody may touch, is watched only where it belongs. */
+/**
+ * Nothing is monitored in maintenance. An anonymous instance or an untouchable primitive is monitored only on its
+ * assigned node.
+ */
 const isMonitored = ({ cluster }: GraphBuilder, { primitive, assignment }: Lifecycle, node: Node): boolean =>
   (enclosingClone(primitive)?.unique !== false || assignment.node === node) &&
   ![primitive.options, node, cluster.options].some(({ maintenance }) => maintenance) &&
   !primitive.removed &&
   (untouchableReason(primitive) === undefined || assignment.node === node);
 
-/** One without a role belongs to `started`: a promoted instance has its own, and so has one that is stopped. */
+/**
+ * An operation without a role applies only to `started`. The promoted and stopped roles need operations of their own.
+ */
 const appliesToRole = ({ enabled, intervalMs, role: operationRole = started }: OperationSetting, role: Role): boolean =>
   enabled && intervalMs > 0 && operationRole === role;
 
@@ -58,17 +71,18 @@ function addMonitor(
 ): void {
   const { primitive, start, promote, stops, demotes } = lifecycle;
   const { name, intervalMs } = operation;
-  const runs = primitive.active.some((activity) => activity.node === node);
-  const isUpToDate = runs === role > 0 && isAlreadyRecurring(primitive.records.get(node), operation);
-  // A new look would hide the failure for which its node is in standby or unclean.
-  const required = !isUpToDate && !(role > 0 && (node.standbyOnFail || node.unclean));
+  const runs = primitive.active.some((presence) => presence.node === node);
+  const isUpToDate = runs === (role !== stopped) && isAlreadyRecurring(primitive.records.get(node), operation);
+  // A new monitor would overwrite the failure that has put the node in standby or made it unclean.
+  const required = !isUpToDate && !(role !== stopped && (node.standbyOnFail || node.unclean));
   const key = `${primitive.id}_${name}_${intervalMs} ${node.name}`;
   const monitor = addAction(graph, { task: 'monitor', resource: primitive, node, intervalMs, required, key });
-  const startActions = role === 0 ? [] : [start, ...(role === promoted && promote !== undefined ? [promote] : [])];
+  const startActions =
+    role === stopped ? [] : [start, ...(role === promoted && promote !== undefined ? [promote] : [])];
   const stopActions = actionsOn(node, [...stops, ...demotes]);
   for (const change of startActions) addDependency(graph, monitor, 'requires', [change], monitoring);
   for (const change of stopActions)
-    addDependency(graph, monitor, role === 0 ? 'requires' : 'after', [change], monitoring);
+    addDependency(graph, monitor, role === stopped ? 'requires' : 'after', [change], monitoring);
   addDependency(graph, monitor, 'triggered-by', [...startActions, ...stopActions], monitoring);
 }
 
@@ -80,7 +94,10 @@ const isAlreadyRecurring = (record: NodeHistory | undefined, { name, intervalMs 
     (candidate) => candidate.name === name && candidate.intervalMs === intervalMs && !candidate.stale,
   ) === true;
 
-/** What runs there and is not due any more. A stop ends it anyway. */
+/**
+ * Cancels the recurring operations on `node` that no longer apply. A stop cancels them anyway, and so replaces the
+ * cancellation.
+ */
 function addCancellations(
   graph: GraphBuilder,
   lifecycle: Lifecycle,

@@ -1,4 +1,8 @@
-/** Clones with notify=true: every instance that runs is told before and after something happens to any of them. */
+/**
+ * Creates the notify actions for clones with `notify=true`, in the scheduler's third stage. Every active instance is
+ * notified before and after any instance is demoted, stopped, started or promoted. For example, starting `db:1` gives:
+ * a pre-notification to `db:0`, the start, and post-notifications to both.
+ */
 import type { Action, Clone, Reason } from '../model.ts';
 import { primitivesOf } from '../resource-queries.ts';
 import {
@@ -11,7 +15,10 @@ import {
   type PseudoActions,
 } from './graph-builder.ts';
 
-/** Who runs at that moment: all that ran before, those that do not stop, or those that are up in the end. */
+/**
+ * The instances to notify: those active before the transition, those of them that do not stop, or those active
+ * afterwards.
+ */
 type Recipients = 'before' | 'staying' | 'afterwards';
 
 const phases = [
@@ -37,7 +44,7 @@ export function addNotifications(graph: GraphBuilder, clone: Clone, pseudoAction
   }
 }
 
-/** A round of calls between two marks, when `occasion` comes about. */
+/** Adds one notification for each recipient, between two pseudo-actions. All of them happen only if `trigger` does. */
 function addNotificationRound(
   graph: GraphBuilder,
   clone: Clone,

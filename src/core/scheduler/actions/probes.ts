@@ -1,4 +1,8 @@
-/** Probes: before a resource starts anywhere, every node is asked whether it already runs there. */
+/**
+ * Creates probes, in the scheduler's third stage. A probe is a one-time monitor that checks whether a resource is
+ * already running on a node that has no history for it. A resource starts only after its probes on all nodes, so that
+ * it cannot end up running twice.
+ */
 
 import { append } from '../collections.ts';
 import type { Action, Node, Primitive, Resource } from '../model.ts';
@@ -12,7 +16,7 @@ export function addProbes(graph: GraphBuilder): void {
   if (!cluster.options.startupProbes) return;
   const probedNodes = cluster.nodes.filter(({ online, pending, unclean }) => (online || pending) && !unclean);
   const forbidden = discoveryFilter(graph);
-  // One answer does for all anonymous instances of a clone.
+  // One probe for each node serves all instances of an anonymous clone.
   const shared = new Map<string, Action>();
   for (const { primitive, start } of lifecycles.values()) {
     if (primitive.removed) continue;
@@ -27,13 +31,19 @@ export function addProbes(graph: GraphBuilder): void {
   }
 }
 
-/** A node that has not joined yet gives no answer, and what runs nowhere else may run there: it does not start until it has. */
+/**
+ * A pending node cannot be probed. A stopped resource might be running there, so its start is blocked until the node
+ * has joined.
+ */
 function addProbe(graph: GraphBuilder, resource: Primitive, node: Node): Action {
   const impossible = node.pending ? { rule: 'pending', by: node.name } : undefined;
   return addAction(graph, { task: 'monitor', resource, node, required: true, impossible, why: unknownState });
 }
 
-/** Locations may forbid to look for a resource on a node: `never` on those they name, `exclusive` on all others. */
+/**
+ * Returns a test for whether `resource-discovery` forbids a probe: `never` on the nodes of the constraint, `exclusive`
+ * on all others.
+ */
 function discoveryFilter({ cluster, placement }: GraphBuilder): (resource: Resource, node: Node) => boolean {
   const forbidden = new Map<Resource, Node[]>();
   for (const { resource, node, why } of placement.scoreEntries)

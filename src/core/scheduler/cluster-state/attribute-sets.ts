@@ -1,10 +1,17 @@
-/** Sets of name-value pairs: which of them hold, and which value wins. */
+/**
+ * Evaluates the CIB's sets of name-value pairs (`<meta_attributes>`, `<instance_attributes>` and others) for
+ * `CibReader`. It resolves `id-ref`, skips sets whose rule does not hold, and decides which value wins if several sets
+ * define a name.
+ */
 import type { Cib, NvPair, NvSet, Rule } from '../../cib/model.ts';
 import { parseScore } from '../../cib/values.ts';
 import { sortedBy } from '../collections.ts';
 import { type RuleContext, ruleHolds } from './rules.ts';
 
-/** What `id-ref` may point at, anywhere in the configuration. Found only when somebody asks: most never do. */
+/**
+ * Finds the target of an `id-ref` anywhere in the configuration. The index is built on first use, because most CIBs
+ * have no references.
+ */
 export class References {
   readonly #cib: Cib;
   #index: Map<string, object> | undefined;
@@ -31,8 +38,8 @@ function indexed(root: object): Map<string, object> {
 }
 
 /**
- * Adds what the sets say to `values`, without replacing what is there: the set with the highest score counts first, of
- * equal ones the first.
+ * Adds the pairs of `sets` to `values`, without replacing existing entries. The set with the highest score comes first,
+ * and sets with equal scores keep their order.
  */
 export function addPairs(
   values: Map<string, string>,
@@ -52,5 +59,5 @@ export function addPairs(
   }
 }
 
-/** An old way to say that the default holds. */
+/** An old way to ask for the default value. */
 const unset = '#default';

@@ -1,10 +1,11 @@
 /**
- * Lost carriers as the status section has them: one transient attribute for each address that clients cannot reach on a node. So the
- * planner and every tool that reads the cluster come to the same placement.
+ * Defines how a lost network carrier appears in the CIB's status section: as the transient node attribute
+ * `#no-carrier-RESOURCE`, for each service address that clients cannot reach on that node. The planner writes it and
+ * the scheduler reads it, so every tool that runs the scheduler on the live CIB gets the same placement.
  */
 import type { Node, Primitive } from '../model.ts';
 
-/** `avoided`: the address must not run on that node. `lost`: it may, because no other node can take it. */
+/** `avoided`: the address must not run on that node. `lost`: it may, because no other node can take it over. */
 export type NoCarrier = 'avoided' | 'lost';
 
 export const noCarrierAttribute = (resource: string): string => `#no-carrier-${resource}`;

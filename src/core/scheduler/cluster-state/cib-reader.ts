@@ -1,4 +1,8 @@
-/** What every part of reading a configuration needs, and how an option is found under whichever of its names. */
+/**
+ * The shared context for reading one CIB, used by the scheduler's first stage and by the planner. `CibReader` evaluates
+ * sets of name-value pairs with their rules, holds the cluster options, and collects warnings and the next time at
+ * which a rule changes. `OptionReader` looks up typed options with their defaults.
+ */
 import type { Cib, NvSet, Rule } from '../../cib/model.ts';
 import { canonicalValue, namesOf, type OptionScope, optionNamed } from '../../cib/options.ts';
 import { parseBoolean, parseDurationMs, parseInteger, parseScore } from '../../cib/values.ts';
@@ -11,12 +15,12 @@ export class CibReader {
   readonly environment: Environment;
   readonly references: References;
   readonly warnings: Warning[] = [];
-  /** By the text that was digested: many resources have the same parameters. */
+  /** Caches parameter digests by their input, because many resources have the same parameters. */
   readonly digests = new Map<string, string>();
   recheckAtS: number | undefined;
-  /** A rule without a node, a resource or an operation. */
+  /** The context for rules that refer to no node, resource or operation. */
   readonly context: RuleContext;
-  /** The options of the cluster, as they were written and as they are understood. */
+  /** Reads any cluster option by name. `options` has the parsed values that the scheduler uses. */
   readonly clusterOptionReader: OptionReader;
   readonly options: ClusterOptions;
 
@@ -39,7 +43,7 @@ export class CibReader {
     if (atS > this.environment.nowS && atS < (this.recheckAtS ?? Number.POSITIVE_INFINITY)) this.recheckAtS = atS;
   }
 
-  /** The first set that says something about a name wins, within one call and over calls with the same `values`. */
+  /** Evaluates `sets` into `values`. The first value for a name wins, also across calls with the same map. */
   pairs(
     sets: readonly NvSet[],
     about: Partial<RuleContext> = {},
@@ -50,7 +54,9 @@ export class CibReader {
   }
 }
 
-/** Options of one scope, with the defaults of the vocabulary where nothing or nonsense is said. */
+/**
+ * Reads the options of one scope, under current or former names. A missing or invalid value gives the option's default.
+ */
 export class OptionReader {
   readonly #scope: OptionScope;
   readonly #values: ReadonlyMap<string, string>;
@@ -60,7 +66,7 @@ export class OptionReader {
     this.#values = values;
   }
 
-  /** What was written; undefined when nothing was. */
+  /** Returns the configured value, or undefined if there is none. */
   raw(name: string): string | undefined {
     if (this.#values.size === 0) return undefined;
     const option = optionNamed(this.#scope, name);
@@ -113,10 +119,10 @@ export function reason(rule: string, by?: string, fields?: Reason['fields']): Re
   return { rule, ...(by === undefined ? {} : { by }), ...(fields === undefined ? {} : { fields }) };
 }
 
-/** A field only where there is a value. */
+/** Returns `{ [key]: value }`, or `{}` if the value is undefined, for spreading into an object with optional fields. */
 export function optional<Key extends string, Value>(key: Key, value: Value | undefined): { [Name in Key]?: Value } {
   return (value === undefined ? {} : { [key]: value }) as { [Name in Key]?: Value };
 }
 
-/** Facts are put together piece by piece and read-only for everybody else. */
+/** A writable view of a type, used only while the cluster state is being built. */
 export type Mutable<Type> = { -readonly [Key in keyof Type]: Type[Key] };

@@ -1,4 +1,8 @@
-/** Constraints with their sets, tags, patterns and rules worked out: rows about two resources, or one and the nodes. */
+/**
+ * Reads the CIB's constraints into the simple forms of `constraint-model.ts`, as part of the scheduler's first stage.
+ * Resource sets, tags, templates and patterns are expanded, and rules are evaluated. For example, an ordered set `a b
+ * c` becomes the orders `a` then `b` and `b` then `c`, each followed by its reverse for stopping.
+ */
 
 import { primitivesIn } from '../../cib/ignored-settings.ts';
 import type {
@@ -43,14 +47,15 @@ export function readConstraints(
 ): Constraints {
   const reader = new ConstraintReader(cibReader, nodes, resourceById);
   for (const constraint of cibReader.cib.configuration.constraints) reader.read(constraint);
-  for (const resource of resourceById.values()) if (resource.kind === 'primitive') reader.contain(resource);
-  return reader.rows;
+  for (const resource of resourceById.values())
+    if (resource.kind === 'primitive') reader.colocateWithContainer(resource);
+  return reader.constraints;
 }
 
 type ResolvedSet = ResourceSet & { readonly resources: readonly Resource[] };
 
 class ConstraintReader {
-  readonly rows: Constraints = { locations: [], colocations: [], orders: [], tickets: [] };
+  readonly constraints: Constraints = { locations: [], colocations: [], orders: [], tickets: [] };
   readonly #cibReader: CibReader;
   readonly #nodes: readonly Node[];
   readonly #resourceById: ReadonlyMap<string, Resource>;
@@ -62,7 +67,7 @@ class ConstraintReader {
     this.#resourceById = resourceById;
     const { tags, resources } = cibReader.cib.configuration;
     const named = new Map(tags.map(({ id, references }) => [id, [...references]]));
-    // A template stands for every primitive that is made from it.
+    // A reference to a template stands for every primitive that uses it.
     for (const { id, template } of resources.flatMap(primitivesIn))
       if (template !== undefined) append(named, template, id);
     this.#tags = named;
@@ -77,15 +82,15 @@ class ConstraintReader {
     else this.#readTicket(constraint);
   }
 
-  /** What runs inside a container is where the container is. */
-  contain(resource: Primitive): void {
+  /** Colocates a resource with the container that its meta attribute `container` names. */
+  colocateWithContainer(resource: Primitive): void {
     const container = this.#find(resource.options.meta.get('container') ?? '');
     if (container === undefined || untouchableReason(resource) !== undefined) return;
     const about = { kind: 'colocation', id: `${resource.id}-container`, influence: 'true', sets: [] } as const;
     this.#addColocation(about, resource, undefined, container, undefined, infinity);
   }
 
-  /** The resources that a reference stands for: one, or those of a tag or template. */
+  /** Returns the resources that an ID refers to: one resource, or those of a tag or template. */
   #resolve(reference: string | undefined): readonly Resource[] {
     if (reference === undefined) return [];
     const resource = this.#find(reference);
@@ -93,7 +98,7 @@ class ConstraintReader {
     return (this.#tags.get(reference) ?? []).flatMap((id) => this.#find(id) ?? []);
   }
 
-  /** What stands inside a clone is meant as the whole clone. */
+  /** Returns the resource with this ID. A reference to a resource inside a clone means the whole clone. */
   #find(id: string): Resource | undefined {
     const resource = this.#resourceById.get(id) ?? this.#resourceById.get(`${id}:0`);
     if (resource === undefined || resource.removed) return undefined;
@@ -129,10 +134,10 @@ class ConstraintReader {
   #addLocation(constraint: LocationConstraint, resource: Resource, roleName: string | undefined): void {
     const { id, node, score, rules, resourceDiscovery } = constraint;
     const discovery = resourceDiscovery === 'never' || resourceDiscovery === 'exclusive' ? resourceDiscovery : 'always';
-    const add = (score: Map<Node, number>, locationRole: string | undefined): void => {
+    const add = (scores: Map<Node, number>, locationRole: string | undefined): void => {
       const promotedOnly = parseRole(locationRole) === 'Promoted';
-      if (score.size > 0 || discovery === 'exclusive')
-        this.rows.locations.push({ id, resource, promotedOnly, scores: score, discovery });
+      if (scores.size > 0 || discovery === 'exclusive')
+        this.constraints.locations.push({ id, resource, promotedOnly, scores, discovery });
     };
     if (rules.length === 0) {
       const wanted = this.#nodes.filter(({ name }) => name.toLowerCase() === node?.toLowerCase());
@@ -141,22 +146,22 @@ class ConstraintReader {
     }
     const readParams = (): ReadonlyMap<string, string> => this.#params(resource);
     for (const rule of rules.map((written) => resolveRule(written, this.#cibReader.context))) {
-      // Instances with roles are promoted or unpromoted, never just started.
+      // Instances of a promotable clone are promoted or unpromoted, so a rule for the role Started never applies.
       if (rule.role === 'Started' && resource.kind === 'clone' && resource.promotable) continue;
-      const score = new Map<Node, number>();
+      const scores = new Map<Node, number>();
       for (const each of this.#nodes) {
         const about: RuleContext = {
           ...this.#cibReader.context,
           attributes: each.attributes,
           meta: resource.options.meta,
-          // Hardly any rule asks for them.
+          // Few rules use parameters, so they are read on demand.
           get params() {
             return readParams();
           },
         };
-        if (ruleHolds(rule, about)) score.set(each, ruleScore(rule, about));
+        if (ruleHolds(rule, about)) scores.set(each, ruleScore(rule, about));
       }
-      add(score, rule.role ?? roleName);
+      add(scores, rule.role ?? roleName);
     }
   }
 
@@ -172,7 +177,7 @@ class ConstraintReader {
     if (constraint.sets.length === 0) {
       const dependents = this.#resolve(constraint.dependent);
       const primaries = this.#resolve(constraint.primary);
-      // Several with several would be everything with everything: for that there are sets.
+      // A colocation between two tags or templates is ambiguous, and is ignored. Resource sets express that.
       if (dependents.length > 1 && primaries.length > 1) return;
       for (const dependent of dependents)
         for (const primary of primaries)
@@ -185,7 +190,7 @@ class ConstraintReader {
       if (set.sequential !== undefined && parseBoolean(set.sequential) === false) continue;
       for (const [index, resource] of set.resources.entries()) {
         const before = set.resources[index - 1];
-        // The first of a set is the one that the others follow; what must not be together must not be in any pair.
+        // Within a set, each resource depends on the previous one. A negative score applies to every pair.
         if (within < 0)
           for (const other of set.resources.slice(0, index))
             this.#addColocation(constraint, resource, set.role, other, set.role, within);
@@ -195,7 +200,7 @@ class ConstraintReader {
     for (const [index, set] of sets.entries()) {
       const next = sets[index + 1];
       if (next === undefined) continue;
-      // The later set is the one that must be there first.
+      // Between sets, the earlier set depends on the later one.
       for (const dependent of membersAtEnd(set, 'first'))
         for (const primary of membersAtEnd(next, 'last'))
           this.#addColocation(constraint, dependent, set.role, primary, next.role, score);
@@ -205,18 +210,18 @@ class ConstraintReader {
   #addColocation(
     constraint: ColocationConstraint,
     dependent: Resource,
-    dependentRole: string | undefined,
+    dependentRoleName: string | undefined,
     primary: Resource,
-    primaryRole: string | undefined,
+    primaryRoleName: string | undefined,
     score: number,
   ): void {
     if (dependent === primary || score === 0) return;
-    this.rows.colocations.push({
+    this.constraints.colocations.push({
       id: constraint.id,
       dependent,
       primary,
-      ...optional('dependentRole', roleLimitOf(dependentRole)),
-      ...optional('primaryRole', roleLimitOf(primaryRole)),
+      ...optional('dependentRole', roleLimitOf(dependentRoleName)),
+      ...optional('primaryRole', roleLimitOf(primaryRoleName)),
       score,
       attribute: constraint.nodeAttribute ?? '#uname',
       influence: parseBoolean(constraint.influence) ?? dependent.options.critical,
@@ -252,10 +257,12 @@ class ConstraintReader {
       if (before === undefined) continue;
       const earlierAction = actionOf(before.action) ?? 'start';
       const anyOf = parseBoolean(before.requireAll) === false;
-      const firsts = !anyOf && parseBoolean(before.sequential) ? before.resources.slice(-1) : before.resources;
-      for (const then of !anyOf && parseBoolean(set.sequential) ? set.resources.slice(0, 1) : set.resources)
-        for (const first of anyOf ? [firsts] : firsts.map((each) => [each]))
-          this.#addOrder({ ...about, anyOf }, first, earlierAction, then, action);
+      const earlierMembers = !anyOf && parseBoolean(before.sequential) ? before.resources.slice(-1) : before.resources;
+      const laterMembers = !anyOf && parseBoolean(set.sequential) ? set.resources.slice(0, 1) : set.resources;
+      // With require-all=false, the earlier members are alternatives in one order. Otherwise each gets an order of its own.
+      const alternatives = anyOf ? [earlierMembers] : earlierMembers.map((member) => [member]);
+      for (const then of laterMembers)
+        for (const first of alternatives) this.#addOrder({ ...about, anyOf }, first, earlierAction, then, action);
     }
   }
 
@@ -266,13 +273,14 @@ class ConstraintReader {
     then: Resource,
     thenAction: OrderedAction,
   ): void {
-    // Where so many are enough they must be there, whatever else the order says; only a group always is enough.
-    const bound = first.some(isGroup) ? 'optional' : 'mandatory';
-    const kind = about.anyOf && firstAction === 'start' ? bound : about.kind;
-    this.rows.orders.push({ ...about, kind, first, firstAction, then, thenAction, reverse: false });
+    // With require-all=false or clone-min, the start is mandatory whatever `kind` says. A group always counts as
+    // enough.
+    const anyOfKind = first.some(isGroup) ? 'optional' : 'mandatory';
+    const kind = about.anyOf && firstAction === 'start' ? anyOfKind : about.kind;
+    this.constraints.orders.push({ ...about, kind, first, firstAction, then, thenAction, reverse: false });
     if (!symmetrical) return;
     for (const each of first)
-      this.rows.orders.push({
+      this.constraints.orders.push({
         id: about.id,
         first: [then],
         firstAction: opposite[thenAction],
@@ -293,7 +301,7 @@ class ConstraintReader {
       const policy = constraint.lossPolicy?.toLowerCase();
       const canFence = policy === 'fence' && this.#cibReader.options.fencing;
       const onLoss = canFence || policy === 'freeze' || policy === 'demote' ? policy : 'stop';
-      this.rows.tickets.push({
+      this.constraints.tickets.push({
         id: constraint.id,
         ticket: constraint.ticket,
         resource,
@@ -332,7 +340,9 @@ function ruleScore({ score, scoreAttribute }: Rule, about: RuleContext): number 
   return value === undefined ? -infinity : (parseScore(value) ?? 0);
 }
 
-/** Resources of a sequential set that touch the next one; of another set all do. */
+/**
+ * Returns the members that connect a set to its neighbour: one end of a sequential set, or all members of any other.
+ */
 function membersAtEnd(set: ResolvedSet, end: 'first' | 'last'): readonly Resource[] {
   if (parseBoolean(set.sequential) === false) return set.resources;
   return end === 'first' ? set.resources.slice(0, 1) : set.resources.slice(-1);
@@ -341,7 +351,7 @@ function membersAtEnd(set: ResolvedSet, end: 'first' | 'last'): readonly Resourc
 const isGroup = (resource: Resource): boolean =>
   resource.kind === 'clone' ? resource.instances.some(isGroup) : resource.kind === 'group';
 
-/** `Started` limits nothing. */
+/** Returns the role to which a colocation is limited. `Started` means any role. */
 function roleLimitOf(roleName: string | undefined): Role | undefined {
   const known = parseRole(roleName);
   return known === undefined || known === 'Started' ? undefined : rolesByName[known];

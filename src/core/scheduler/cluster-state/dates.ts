@@ -1,4 +1,7 @@
-/** ISO 8601 dates and the parts of a date that rules ask for. All in UTC. */
+/**
+ * Parses ISO 8601 dates and does the calendar arithmetic for date expressions in CIB rules (`rules.ts`). Times are
+ * seconds since 1970, and all calendar fields are in UTC.
+ */
 
 const dayS = 86_400;
 
@@ -13,7 +16,10 @@ const dateForms: readonly { readonly pattern: RegExp; readonly dayOf: (parts: re
   },
 ];
 
-/** `2026-12-21`, `2005-020`, `2026-W01-1 10:30:00Z`, `20261221T103000+01:00`, `@1700000000`. @returns seconds since 1970. */
+/**
+ * Returns seconds since 1970 for a date such as `2026-12-21`, `2005-020`, `2026-W01-1 10:30:00Z`,
+ * `20261221T103000+01:00` or `@1700000000`.
+ */
 export function parseDateS(text: string | undefined): number | undefined {
   const trimmed = text?.trim() ?? '';
   if (/^@?\d{9,11}$/.test(trimmed)) return Number(trimmed.replace('@', ''));
@@ -40,7 +46,10 @@ function zoneS(zone: string | undefined): number {
   return match[1] === '-' ? -size : size;
 }
 
-/** Days since 1970. Years begin in March here, so that the leap day comes last; months may run over. */
+/**
+ * Returns days since 1970. The formula starts each year in March, so that the leap day comes last. `month` may exceed
+ * 12.
+ */
 function dayNumber(year: number, month: number, day: number): number {
   const months = year * 12 + month - 3;
   const whole = Math.floor(months / 12);
@@ -58,7 +67,7 @@ function calendarOf(day: number): { readonly year: number; readonly month: numbe
   return { year, month, monthday: day - dayNumber(year, month, 1) + 1 };
 }
 
-/** Monday is 1; the first week is that of the first Thursday. */
+/** Returns the day number of an ISO week date. Monday is day 1, and week 1 contains the year's first Thursday. */
 function weekDay(year: number, week: number, day: number): number {
   return firstMonday(year) + (week - 1) * 7 + day - 1;
 }
@@ -70,7 +79,7 @@ function firstMonday(year: number): number {
 
 const weekdayOf = (day: number): number => ((((day + 3) % 7) + 7) % 7) + 1;
 
-/** What a `<date_spec>` can name, of one moment. */
+/** Returns the calendar fields of a time, under the attribute names of `<date_spec>`. */
 export function partsOfDate(atS: number): Readonly<Record<string, number>> {
   const day = Math.floor(atS / dayS);
   const { year, month, monthday } = calendarOf(day);
@@ -90,7 +99,7 @@ export function partsOfDate(atS: number): Readonly<Record<string, number>> {
   };
 }
 
-/** `start` and a `<duration>` of years, months, weeks, days, hours, minutes and seconds. */
+/** Returns `startS` plus a `<duration>` of years, months, weeks, days, hours, minutes and seconds. */
 export function addDurationS(startS: number, duration: Readonly<Record<string, string>>): number {
   const day = Math.floor(startS / dayS);
   const { year, month, monthday } = calendarOf(day);

@@ -1,4 +1,8 @@
-/** Records of resources by name, and a first look at whether they leave something running. */
+/**
+ * Indexes the resource histories of the CIB's status section by resource name, for `resources.ts`. It also estimates
+ * whether a history leaves its resource running. That estimate is needed to match anonymous clone instances to nodes,
+ * before `history.ts` can read their histories in full.
+ */
 import { parseInteger } from '../../cib/values.ts';
 import { append } from '../collections.ts';
 import type { CibReader } from './cib-reader.ts';
@@ -26,7 +30,7 @@ export function resourcesOnRemoteNodes(cibReader: CibReader): ReadonlyMap<string
   return found;
 }
 
-/** A first look, before anything is known of the resource: whether the last thing recorded leaves it running. */
+/** Returns whether the latest recorded operation leaves the resource running, without regard to its configuration. */
 export function mayBeRunning({ history: { operations } }: Pick<HistoryRecord, 'history'>): boolean {
   let running = false;
   let latest = -1;
@@ -35,7 +39,7 @@ export function mayBeRunning({ history: { operations } }: Pick<HistoryRecord, 'h
     const operation = attributes['operation'];
     const code = attributes['rc-code'];
     const isProbe = operation === 'monitor' && (attributes['interval'] ?? '0') === '0';
-    // A probe without an answer says nothing.
+    // A pending probe shows nothing.
     if ((call !== -1 && call < latest) || (isProbe && attributes['op-status'] === '-1')) continue;
     latest = call === -1 ? Number.MAX_SAFE_INTEGER : call;
     if (operation === 'stop') running = code !== '0';

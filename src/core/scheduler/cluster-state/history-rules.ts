@@ -1,4 +1,9 @@
-/** What a resource is expected to do according to its configuration, and what it means when it does not. */
+/**
+ * Provides the configuration that is needed to interpret one primitive's history: the `on-fail` of each operation, the
+ * expiry of failures (`failure-timeout`), and the digest of the current parameters. `history.ts` uses it while
+ * replaying the recorded operations. Each operation records a digest of its parameters, so a different digest shows
+ * that they have changed since.
+ */
 import type { Attributes, NvSet } from '../../cib/model.ts';
 import { addScores } from '../../cib/values.ts';
 import type { FailCount, OnFail, OperationSetting, Primitive, ResourceOptions, Role } from '../model.ts';
@@ -7,7 +12,7 @@ import type { CibReader } from './cib-reader.ts';
 import type { NodeDraft } from './nodes.ts';
 import { defaultOnFail, readOperations } from './operations.ts';
 
-/** A primitive as far as its history must know it. */
+/** The parts of a primitive's configuration that affect how its history is read. */
 export interface PrimitiveConfiguration {
   readonly id: string;
   readonly name: string;
@@ -20,9 +25,8 @@ export interface PrimitiveConfiguration {
   readonly isUnique: boolean;
 }
 
-/** What the configuration says about the resource whose history is read. */
 export class HistoryRules {
-  /** Nobody but the monitor knows whether it runs. */
+  /** An unmanaged resource may be stopped by an administrator, which is no failure. */
   readonly isUnmanaged: boolean;
   readonly hasFencing: boolean;
   readonly #primitive: PrimitiveConfiguration;
@@ -38,18 +42,18 @@ export class HistoryRules {
     this.#perNode = primitive.params.some(({ rule, idRef }) => rule !== undefined || idRef !== undefined);
   }
 
-  /** What is to happen when that operation fails there. */
-  onFailOf(operation: string, intervalMs: number, rung: Role): OnFail {
-    const setting = this.#settingOf(operation, intervalMs, rung);
+  /** Returns the reaction to a failure of this operation in this role. */
+  onFailOf(operation: string, intervalMs: number, currentRole: Role): OnFail {
+    const setting = this.#settingOf(operation, intervalMs, currentRole);
     const configured = setting?.writtenOnFail === undefined ? this.#onFailOfDemote(operation) : setting.onFail;
     const onFail = configured ?? defaultOnFail(operation, this.#cibReader.options.fencing);
-    // Whatever does not stop inside a container stops with it, unless something else was asked for.
+    // By default, a resource that fails to stop inside a container is stopped by restarting the container.
     const isContained = operation === 'stop' && this.#primitive.options.meta.has('container');
     const isDefault = (onFail === 'block' || onFail === 'fence') && onFail !== setting?.writtenOnFail;
     return isContained && isDefault ? 'restart-container' : onFail;
   }
 
-  /** A failed demote is dealt with as the monitor of the promoted role says. */
+  /** A demote without an `on-fail` of its own uses that of the promoted role's monitor. */
   #onFailOfDemote(operation: string): OnFail | undefined {
     const promotedMonitor = this.#primitive.operations.find(
       ({ name, role }) => name === 'monitor' && role === promoted,
@@ -57,7 +61,10 @@ export class HistoryRules {
     return operation === 'demote' && promotedMonitor?.onFail !== 'demote' ? promotedMonitor?.onFail : undefined;
   }
 
-  /** They are forgotten all together, once the last of them is old enough. */
+  /**
+   * Returns the fail count on `node`. All failures there expire together, when the last one is older than
+   * `failure-timeout`.
+   */
   failuresOn(node: NodeDraft): FailCount | undefined {
     const counters = node.failures.get(this.#primitive.isUnique ? this.#primitive.id : this.#primitive.name);
     if (counters === undefined) return undefined;
@@ -71,26 +78,29 @@ export class HistoryRules {
     return { failCount, shownCount: failCount, expired, ...(lastS > 0 ? { lastFailureS: lastS } : {}) };
   }
 
-  /** For how long the failure-timeout of something that happened then has been over; negative while it is not. */
+  /**
+   * Returns how many seconds ago a failure at time `atS` expired. The result is negative if it has not expired, or
+   * never does.
+   */
   overdueS(atS: number): number {
     const { failureTimeoutMs } = this.#primitive.options;
     return failureTimeoutMs > 0 && atS > 0 ? this.#cibReader.environment.nowS - atS - failureTimeoutMs / 1000 : -1;
   }
 
-  #settingOf(operation: string, intervalMs: number, rung: Role): OperationSetting | undefined {
+  #settingOf(operation: string, intervalMs: number, currentRole: Role): OperationSetting | undefined {
     const candidates = this.#primitive.operations.filter(
       (setting) => setting.name === operation && setting.intervalMs === intervalMs,
     );
-    const written = candidates.find(({ role }) => role === undefined || role === rung) ?? candidates[0];
+    const written = candidates.find(({ role }) => role === undefined || role === currentRole) ?? candidates[0];
     if (written !== undefined || this.#cibReader.cib.configuration.operationDefaults.length === 0) return written;
-    // Defaults of operations hold for those that nobody configured too.
+    // `op_defaults` also apply to operations that are not configured.
     const implicit = { name: operation, interval: `${intervalMs}ms`, attributes: {}, meta: [], params: [] };
     return readOperations([implicit], this.#cibReader)[0];
   }
 
   /**
-   * Whether it was done with the present parameters. In a report passwords are masked; then only what is no secret
-   * could tell, and nobody has changed that.
+   * Returns whether a recorded operation used the current parameters. In a CIB from a support report, passwords are
+   * masked, so the digest cannot match. The parameters then count as unchanged if the record has a secure digest.
    */
   isCurrent(recorded: Attributes, node: NodeDraft, intervalMs: number, operation: string): boolean {
     if (recorded['op-digest'] === this.digestOf(node, intervalMs, operation)) return true;
@@ -98,7 +108,10 @@ export class HistoryRules {
     return isMasked && recorded['op-secure-digest'] !== undefined;
   }
 
-  /** The digest that an operation with the present parameters would leave; of a recurring one its timeout is a part. */
+  /**
+   * Returns the digest that an operation with the current parameters would record. For a recurring operation, it
+   * includes the timeout. `onlyNames` limits it to a space-separated list of parameters.
+   */
   digestOf(
     node: Pick<NodeDraft, 'name' | 'attributes'>,
     intervalMs: number,

@@ -1,17 +1,24 @@
-/** What each node is to the cluster: there, gone, on its way, lost. */
+/**
+ * Reads the cluster nodes from the CIB, as part of the scheduler's first stage: whether each is online, pending or
+ * unclean, and its attributes, capacity, health and fail counts. An unclean node has disappeared unexpectedly and may
+ * still run resources, so it must be fenced. Remote nodes are left out.
+ */
 import type { NodeDefinition, NodeState } from '../../cib/model.ts';
 import { addScores, compareVersions, infinity, parseBoolean, parseInteger, parseScore } from '../../cib/values.ts';
 import type { ClusterOptions, Node, Reason } from '../model.ts';
 import { type CibReader, type Mutable, reason } from './cib-reader.ts';
 
-/** A cluster node while the facts are being collected: what resources did there can still change it. */
+/**
+ * A node while the cluster state is being read. A resource's failure can still put it in standby, or mark it for
+ * fencing.
+ */
 export type NodeDraft = Mutable<Node> & {
   readonly state?: NodeState;
-  /** By resource. */
+  /** The failure counters, by resource name. */
   readonly failures: ReadonlyMap<string, readonly FailureCounter[]>;
 };
 
-/** Failures of one operation. */
+/** The fail count of one operation, and the time of its last failure. */
 export interface FailureCounter {
   readonly operation: string;
   readonly intervalMs: number;
@@ -26,7 +33,7 @@ export function readNodes(cibReader: CibReader): NodeDraft[] {
   const { nodes: defined } = cibReader.cib.configuration;
   const states = cibReader.cib.status.nodes.filter((state) => !isRemote(state));
   const known = new Set(defined.flatMap(({ id, uname }) => [id, uname]));
-  // A node that joined before it was written down.
+  // A node can appear in the status section before it is added to the configuration.
   const unconfigured = states
     .filter(({ id, uname }) => !known.has(id) && !known.has(uname ?? id))
     .map(({ id, uname }): NodeDefinition => ({ id, uname: uname ?? id, attributes: [], utilization: [] }));
@@ -93,15 +100,16 @@ function readNode(definition: NodeDefinition, state: NodeState | undefined, cibR
 interface Membership {
   readonly online: boolean;
   readonly pending?: true;
-  /** It must be assumed that it still runs what it ran. */
+  /** Why the node is unclean. Its resources must be assumed to be still running. */
   readonly lost?: Reason;
 }
 
 const offline: Membership = { online: false };
 
 /**
- * A node is there when membership, controller and join say so. Without fencing that is all; with it a node that should be
- * there and is not, or was never seen, is lost, and one that is half there is pending.
+ * Derives a node's membership from `in_ccm`, `crmd`, `join` and `expected` in its `<node_state>`. With fencing, a node
+ * is lost if it is expected to be a member and is not, or was never seen. A node that has only partly joined is
+ * pending.
  */
 function membershipOf(
   state: NodeState | undefined,
@@ -129,7 +137,7 @@ function membershipOf(
   return join === 'member' ? { online: true } : { online: true, lost: reason('unknown-state') };
 }
 
-/** Newer versions record since when instead of whether. */
+/** Newer versions of Pacemaker record a timestamp instead of a boolean. */
 function isTrueOrTime(text: string): boolean {
   return parseBoolean(text) ?? isSet(text);
 }
@@ -138,14 +146,17 @@ function isSet(text: string | undefined): boolean {
   return (parseInteger(text) ?? 0) > 0;
 }
 
-/** `fail-count-web#monitor_10000` and `last-failure-...`; only old versions do not tell operations apart. */
+/**
+ * Parses attributes such as `fail-count-web#monitor_10000` and `last-failure-...`. Only an old CIB may omit the
+ * operation.
+ */
 function failureCountersOf(attributes: ReadonlyMap<string, string>, isOld: boolean): Map<string, FailureCounter[]> {
   const counters = new Map<string, FailureCounter[]>();
   for (const [name, value] of attributes) {
     const [, kind, resource = '', operation = '', interval] =
       /^(fail-count|last-failure)-([^#]+)(?:#(.+)_(\d+))?$/.exec(name) ?? [];
     if (kind === undefined || (interval === undefined && !isOld)) continue;
-    // What is known of an instance with a number counts for an anonymous clone as well.
+    // A counter with an instance number also counts for an anonymous clone.
     for (const resourceName of new Set([resource, resource.replace(/:\d+$/, '')])) {
       const known = counters.get(resourceName) ?? [];
       counters.set(resourceName, known);
@@ -162,7 +173,7 @@ function failureCountersOf(attributes: ReadonlyMap<string, string>, isOld: boole
 
 const colours = ['green', 'yellow', 'red'];
 
-/** The sum of what the attributes `#health...` say: a colour or a number. */
+/** Returns the sum of the `#health...` attributes, each a colour or a score, according to `node-health-strategy`. */
 function healthOf(
   attributes: ReadonlyMap<string, string>,
   { clusterOptionReader, options: { healthStrategy } }: CibReader,
@@ -178,7 +189,7 @@ function healthOf(
   return scores.reduce(addScores, healthStrategy === 'progressive' ? clusterOptionReader.score('node-health-base') : 0);
 }
 
-/** Why nothing can be placed on a node. */
+/** Returns why no resource can be assigned to a node, or undefined if the node is available. */
 export function unavailableReason(node: Node): Reason | undefined {
   if (node.unclean) return reason('unclean', node.name);
   if (!node.online) return reason('offline', node.name);
@@ -188,7 +199,7 @@ export function unavailableReason(node: Node): Reason | undefined {
   return node.maintenance ? reason('node-maintenance', node.name) : undefined;
 }
 
-/** It must be fenced; until then nobody knows what it does. The first reason is the one that is told. */
+/** Marks a node as unclean and to be fenced. The first reason is the one that is reported. */
 export function markForFencing(node: NodeDraft, why: Reason): void {
   node.fence ??= why;
   node.unclean = true;

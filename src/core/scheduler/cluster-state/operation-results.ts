@@ -1,17 +1,22 @@
-/** What the answer of an operation says about a resource, whatever was asked. */
+/**
+ * Interprets the result of a recorded operation, which consists of the agent's OCF exit code (`rc-code`) and the
+ * executor's status (`op-status`). For example, exit code 7 means that the resource is stopped, and 5 (not installed)
+ * is a hard error on that node. `history.ts` compares this with the expected result to decide whether the operation
+ * failed.
+ */
 
 export interface ResultMeaning {
-  /** What the resource does there, when the answer tells. */
+  /** The state of the resource, if the result shows it. */
   readonly state?: 'stopped' | 'started' | 'promoted';
-  /** The answer is a complaint even where that state was expected. */
+  /** The result is a failure, even if that state was expected. */
   readonly isError?: true;
-  /** No use to try again without a change to the machine (`here`) or to the configuration (`anywhere`). */
+  /** A retry is useless until the node (`here`) or the configuration (`anywhere`) is fixed. */
   readonly hardError?: 'here' | 'anywhere';
 }
 
 const genericError: ResultMeaning = { isError: true };
 
-/** Exit codes of resource agents. What is not listed is a failure that another attempt may mend. */
+/** The meaning of each OCF exit code. An unlisted code is a soft error, which a retry may fix. */
 export const byExitCode: Readonly<Record<number, ResultMeaning>> = {
   0: { state: 'started' },
   2: { isError: true, hardError: 'here' },
@@ -26,7 +31,7 @@ export const byExitCode: Readonly<Record<number, ResultMeaning>> = {
   191: { state: 'promoted' },
 };
 
-/** How an operation came to its end, where that says more than the exit code. */
+/** The values of `op-status` that override the exit code, such as -1 (pending) and 2 (timed out). */
 const byOperationStatus: Readonly<Record<number, ResultMeaning | 'pending' | 'cancelled'>> = {
   [-1]: 'pending',
   1: 'cancelled',
@@ -39,7 +44,10 @@ const byOperationStatus: Readonly<Record<number, ResultMeaning | 'pending' | 'ca
   9: genericError,
 };
 
-/** A probe that cannot find the program, or may not, has its answer however it ended. */
+/**
+ * Returns the meaning of a result. For a probe, "invalid parameter" and "not installed" count even if the status shows
+ * an error.
+ */
 export function interpretResult(
   code: number,
   operationStatus: number,

@@ -1,4 +1,8 @@
-/** The configured operations of a resource, and what their failures ask for. */
+/**
+ * Reads the `<op>` elements of a primitive: intervals, timeouts, roles and `on-fail`, with `op_defaults` applied. The
+ * scheduler uses the result to plan monitors and to react to failures. The planner uses it for the timeouts that it
+ * sends to the daemon.
+ */
 import type { Operation } from '../../cib/model.ts';
 import { optionNamed } from '../../cib/options.ts';
 import { parseBoolean, parseDurationMs, parseRole } from '../../cib/values.ts';
@@ -32,7 +36,7 @@ export function readOperations(operations: readonly Operation[], cibReader: CibR
   });
 }
 
-/** Of an operation that nobody configured. */
+/** Returns the reaction to a failure if `on-fail` is not set. */
 export function defaultOnFail(name: string, fencing: boolean): OnFail {
   if (name !== 'stop') return 'restart';
   return fencing ? 'fence' : 'block';
@@ -40,7 +44,10 @@ export function defaultOnFail(name: string, fencing: boolean): OnFail {
 
 const onFailValues = optionNamed('operation', 'on-fail')?.values ?? [];
 
-/** A node that cannot be fenced is not: the resource stops. Only what is promoted can be demoted, and a failed stop is no stop. */
+/**
+ * Returns the `on-fail` that applies. `fence` becomes `stop` if fencing is disabled. The default replaces `stop` and
+ * `standby` for a stop, and `demote` for anything but a promotion or the promoted role.
+ */
 function effectiveOnFail(value: string | undefined, name: string, role: Role | undefined, fencing: boolean): OnFail {
   if (value === undefined || !onFailValues.includes(value)) return defaultOnFail(name, fencing);
   if (value === 'fence' && !fencing) return 'stop';
@@ -49,7 +56,10 @@ function effectiveOnFail(value: string | undefined, name: string, role: Role | u
   return value as OnFail;
 }
 
-/** Settings that a primitive shares with others: templates give operations, a primitive's own replace them. */
+/**
+ * Returns a primitive's operations plus those of its template. An operation with the same name and interval replaces
+ * the template's.
+ */
 export function mergedOperations(own: readonly Operation[], inherited: readonly Operation[]): readonly Operation[] {
   if (inherited.length === 0) return own;
   const key = ({ name, interval }: Operation): string => `${name} ${parseDurationMs(interval) ?? 0}`;

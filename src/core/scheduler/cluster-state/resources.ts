@@ -1,4 +1,8 @@
-/** The tree of resources: groups with their members, clones with their instances, and what runs without being configured. */
+/**
+ * Builds the tree of resources in the scheduler's first stage: primitives, groups with their members, and clones with
+ * their instances (`web:0`, `web:1`). Each primitive gets its options and its status. A resource that has a history but
+ * is no longer configured, an orphan, is added at the end so that it can be stopped.
+ */
 
 import { primitivesIn } from '../../cib/ignored-settings.ts';
 import type {
@@ -28,22 +32,22 @@ import { formerNodeAttribute } from './nodes.ts';
 import { mergedOperations, readOperations, rolesByName } from './operations.ts';
 import { readPrimitiveStatus } from './primitive-status.ts';
 
-/** What an instance of a clone adds to the names inside it. */
+/** Identifies the clone instance that is being built. */
 interface InstanceSlot {
   readonly number: number;
   readonly unique: boolean;
-  /** An anonymous instance is whatever runs on this node; undefined: it runs nowhere. */
+  /** The node on which an anonymous instance runs, whose record it takes. Undefined if the instance is stopped. */
   readonly node?: NodeDraft;
-  /** Which of several that run there, from 0. */
+  /** The position among several instances on that node, from 0. */
   readonly nth?: number;
 }
 
-/** Values and options as they apply to what stands inside an element. */
+/** The context that a group or clone passes to the resources inside it. */
 interface Enclosing {
   readonly meta: ReadonlyMap<string, string>;
   readonly parent?: Group | Clone;
   readonly instance?: InstanceSlot;
-  /** Nothing of it is configured any more. */
+  /** The resource is an orphan. */
   readonly removed?: boolean;
 }
 
@@ -52,7 +56,7 @@ export class ResourceTreeReader {
   readonly #nodes: readonly NodeDraft[];
   readonly #nodesInStatusOrder: readonly NodeDraft[];
   readonly #records: Map<string, HistoryRecord[]>;
-  /** What runs on nodes that are no cluster nodes. */
+  /** The names of remote nodes, by the ID of a resource that runs there. */
   readonly #onRemoteNode: ReadonlyMap<string, string>;
   readonly #templates: ReadonlyMap<string, Template>;
   readonly #primitives: Primitive[] = [];
@@ -83,7 +87,7 @@ export class ResourceTreeReader {
       }
     }
     for (const [name, records] of this.#records) {
-      // Containers and addresses of a bundle are called after it.
+      // The containers and addresses of a bundle are named after it, and are not orphans.
       if ([...bundleIds].some((bundle) => name === bundle || name.startsWith(`${bundle}-`))) continue;
       resources.push(...this.#orphans(name, records));
     }
@@ -135,7 +139,8 @@ export class ResourceTreeReader {
     const remoteNode = this.#onRemoteNode.get(written.id);
     const effectiveOptions =
       remoteNode === undefined ? options : { ...options, unmanaged: reason('remote-node', remoteNode) };
-    // Not the spread first: V8 would give each resource a shape of its own, and every later look at one would be slow.
+    // The literal must not begin with a spread: V8 would give each primitive its own hidden class, which slows every
+    // later access.
     const primitive: Mutable<Primitive> = {
       kind: 'primitive',
       ...this.#base(id, written.id, enclosing, effectiveOptions),
@@ -182,7 +187,7 @@ export class ResourceTreeReader {
     const options = this.#options(meta, undefined, { meta, instance: anyInstance });
     const reader = new OptionReader('clone', options.meta);
     const nodeMax = Math.max(0, reader.count('clone-node-max'));
-    // Only agents with parameters can tell one instance on a node from another.
+    // Only agents that take parameters can distinguish several instances on one node.
     const canBeUnique = (child.kind === 'group' ? child.members : [child]).every(
       (each) => !withoutParameters.includes(each.class ?? this.#templates.get(each.template ?? '')?.class ?? ''),
     );
@@ -221,8 +226,9 @@ export class ResourceTreeReader {
   }
 
   /**
-   * The instances of a clone: first those that run, in the order in which their nodes have reported, then as many more as there
-   * may be. Numbers in old records of anonymous ones mean nothing: a second one on a node is one too many.
+   * Returns the instances of a clone: first the running ones, in the order of their nodes in the status section, then
+   * stopped ones up to `clone-max`. Instance numbers in an anonymous clone's history mean nothing. A second instance on
+   * one node comes last, as surplus.
    */
   #instanceSlots(child: PrimitiveDefinition | GroupDefinition, max: number, unique: boolean): InstanceSlot[] {
     const members = child.kind === 'group' ? child.members : [child];
@@ -236,7 +242,10 @@ export class ResourceTreeReader {
     return [...regular, ...slots.filter(({ nth }) => nth > 0)].map((slot, number) => ({ number, unique, ...slot }));
   }
 
-  /** The records of a resource; what nobody has taken at the end belongs to nothing that is configured. */
+  /**
+   * Returns the history records of a resource or instance, and marks them as used. Records that stay unused belong to
+   * orphans.
+   */
   #takeRecords(name: string, instance: InstanceSlot | undefined): readonly HistoryRecord[] {
     const all = this.#records.get(name) ?? [];
     const records = instance?.unique ? all.filter(({ number }) => (number ?? 0) === instance.number) : all;
@@ -247,7 +256,7 @@ export class ResourceTreeReader {
     return records.map((record) => (record === own ? record : { ...record, ofOtherInstance: true }));
   }
 
-  /** What is recorded without being configured is read as if it were, with nothing but its agent. */
+  /** Builds a primitive for each unused record, with the agent from the record and no other configuration. */
   #orphans(name: string, all: readonly HistoryRecord[]): Primitive[] {
     const records = all.filter((record) => !this.#usedRecords.has(record));
     const emptyDefinition = { meta: [], params: [], utilization: [], operations: [] };
@@ -266,7 +275,8 @@ export class ResourceTreeReader {
     enclosing: Enclosing,
   ): ResourceOptions {
     const defaults = this.#cibReader.cib.configuration.resourceDefaults;
-    // A group or clone has no agent; what holds for it holds inside it, after what is said of the agent there.
+    // `rsc_defaults` can select by agent. A group or clone has none, and its defaults apply to a member after those for
+    // the member's agent.
     const agents = agent === undefined ? [{}] : enclosing.parent === undefined ? [agent] : [agent, {}];
     const all = new Map(meta);
     for (const each of agents) this.#cibReader.pairs(defaults, { agent: each }, all);
@@ -298,7 +308,7 @@ export class ResourceTreeReader {
 
 const noUtilization: ReadonlyMap<string, number> = new Map();
 const withoutParameters: readonly string[] = ['lsb', 'systemd', 'upstart', 'service'];
-/** More than anybody runs on a few nodes; each costs time and memory. */
+/** The limit on `clone-max`. Each instance costs time and memory, and no small cluster needs more. */
 const instancesMax = 1000;
 const anyInstance: InstanceSlot = { number: 0, unique: false };
 
@@ -308,7 +318,7 @@ function unmanagedReason(clusterOptions: ClusterOptions, reader: OptionReader): 
   return reader.flag('is-managed') ? undefined : reason('is-managed');
 }
 
-/** Options of the element itself before those of what is around it. */
+/** Adds the enclosing resource's meta attributes to `own`, which takes precedence. */
 function inherit(own: Map<string, string>, outer: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   if (own.size === 0) return outer;
   for (const [name, value] of outer) if (!own.has(name)) own.set(name, value);

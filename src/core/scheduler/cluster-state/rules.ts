@@ -1,9 +1,13 @@
-/** Whether a rule holds, for a node, a resource, an operation, at a moment. */
+/**
+ * Evaluates the `<rule>` elements of a CIB. A rule combines expressions about node attributes, the date, a resource's
+ * agent or an operation, such as `pingd gt 0`. Location constraints and sets of name-value pairs apply only where their
+ * rule holds.
+ */
 import type { AttributeExpression, Attributes, DateExpression, Rule, RuleExpression } from '../../cib/model.ts';
 import { compareVersions, parseDurationMs } from '../../cib/values.ts';
 import { addDurationS, parseDateS, partsOfDate } from './dates.ts';
 
-/** What a rule may ask about. What is absent is unknown: an expression about it does not hold. */
+/** The values that expressions can test. An expression about an absent node, agent or operation is false. */
 export interface RuleContext {
   readonly nowS: number;
   readonly ruleById: { get(id: string): Rule | undefined };
@@ -14,7 +18,7 @@ export interface RuleContext {
   readonly meta?: ReadonlyMap<string, string>;
   readonly agent?: { readonly class?: string; readonly provider?: string; readonly type?: string };
   readonly operation?: { readonly name: string; readonly intervalMs: number };
-  /** Told of each later moment at which the answer may be another one. */
+  /** Is called with each future time at which the result may change. */
   readonly recheck?: (atS: number) => void;
 }
 
@@ -25,7 +29,7 @@ export function ruleHolds(rule: Rule, context: RuleContext): boolean {
   return booleanOp?.toLowerCase() === 'or' ? expressions.some(holds) : expressions.every(holds);
 }
 
-/** The rule itself, or the one it refers to. */
+/** Returns the rule that `id-ref` points to, or else the rule itself. */
 export function resolveRule(rule: Rule, { ruleById }: Pick<RuleContext, 'ruleById'>): Rule {
   return rule.idRef === undefined ? rule : (ruleById.get(rule.idRef) ?? rule);
 }
@@ -45,7 +49,7 @@ function expressionHolds(expression: RuleExpression, context: RuleContext): bool
       return (
         agent !== undefined &&
         matches(expression.class, agent.class) &&
-        // Without a provider agents are meant that have none.
+        // An expression without a provider matches only agents that have none.
         expression.provider === agent.provider &&
         matches(expression.type, agent.type)
       );
@@ -86,13 +90,15 @@ function wantedValue({ value, valueSource }: AttributeExpression, context: RuleC
   return (valueSource === 'param' ? context.params : context.meta)?.get(value);
 }
 
-/** Only "more" and "less" compare numbers without being told to. */
+/** Without an explicit type, `eq` and `ne` compare strings, and the other operations compare numbers. */
 function defaultType(operation: string, left: string, right: string): string {
   if (operation === 'eq' || operation === 'ne') return 'string';
   return left.includes('.') || right.includes('.') ? 'number' : 'integer';
 }
 
-/** What is no number is compared as text. */
+/**
+ * Returns a negative number, 0 or a positive number. Values that are not numeric are compared as text, ignoring case.
+ */
 function compareAs(type: string, left: string, right: string): number {
   if (type === 'version') return compareVersions(left, right);
   if (type === 'integer' || type === 'number') {
@@ -124,7 +130,9 @@ function dateHolds(expression: DateExpression, { nowS, recheck }: RuleContext): 
   }
 }
 
-/** `hours="9-16" weekdays="1-5" years="2026-"`: all of them. */
+/**
+ * Returns whether the time matches all fields of a `<date_spec>`, such as `hours="9-16" weekdays="1-5" years="2026-"`.
+ */
 function matchesSpec(spec: Attributes, nowS: number): boolean {
   const now = partsOfDate(nowS);
   return Object.entries(spec).every(([part, range]) => {

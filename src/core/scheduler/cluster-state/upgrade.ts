@@ -1,8 +1,12 @@
-/** Configurations of older schemas say some things in other places; Pacemaker carries them over when it loads one, and so do we. */
+/**
+ * Converts cluster options of CIB schemas before 3.0 to their current form, as Pacemaker does when it loads such a CIB.
+ * For example, `default-resource-stickiness` becomes a resource default. The scheduler applies this to its input; the
+ * stored CIB is not changed.
+ */
 import type { Cib, NvPair, NvSet } from '../../cib/model.ts';
 import { compareVersions } from '../../cib/values.ts';
 
-/** Cluster properties that became defaults of resources. */
+/** Cluster options that have become resource defaults. */
 const movedToResourceDefaults: Readonly<Record<string, (value: string) => NvPair | undefined>> = {
   'default-resource-stickiness': (value) => ({ name: 'resource-stickiness', value }),
   'is-managed-default': (value) => ({ name: 'is-managed', value }),
@@ -26,7 +30,7 @@ export function upgradeOldOptions(cib: Cib): Cib {
   return { ...cib, configuration: { ...configuration, properties, resourceDefaults } };
 }
 
-/** `stonith_enabled` is `stonith-enabled`. */
+/** Replaces underscores in option names, so that `stonith_enabled` becomes `stonith-enabled`. */
 function withDashes(set: NvSet): NvSet {
   const dashed = (pair: NvPair): NvPair => (pair.name ? { ...pair, name: pair.name.replaceAll('_', '-') } : pair);
   return { ...set, pairs: set.pairs.map(dashed) };

@@ -1,9 +1,15 @@
-/** The sentences that name a lost carrier as the reason why a resource is where it is. */
+/**
+ * Adds sentences to an explanation (`explain.ts`) when the network device of a service address has lost its carrier,
+ * for example because a cable was pulled. A lost carrier moves every resource that is colocated with the address, so
+ * those resources get the sentence too.
+ */
 import { noCarrierOf } from '../cluster-state/carrier.ts';
 import type { ClusterState, Primitive, Resource } from '../model.ts';
 import { primitivesOf, topLevelOf } from '../resource-queries.ts';
 
-/** One for each address without a carrier that is `resource` itself, in its group, or colocated with it. */
+/**
+ * Returns one sentence for each affected address that is `resource` itself, is in its group, or is colocated with it.
+ */
 export function carrierSentences(cluster: ClusterState, resource: Resource): readonly string[] {
   const isAffected = (primitive: Primitive): boolean => cluster.nodes.some((node) => noCarrierOf(primitive, node));
   if (!cluster.primitives.some(isAffected)) return [];

@@ -1,4 +1,8 @@
-/** `due to ...`: why something is done or held back, in the words that readers of crm_simulate know. */
+/**
+ * Produces the "due to ..." texts of the transition summary, which say why a resource stops or restarts, or why an
+ * action is blocked. The texts imitate `crm_simulate`, because scripts and administrators know them. For example:
+ * `required db start`, or `unrunnable db start`.
+ */
 
 import type { Action, Decision } from '../model.ts';
 import type { ActionEntry } from '../report/report.ts';
@@ -16,10 +20,10 @@ const fencingTexts: Readonly<Record<string, string>> = {
   'controller-lost': 'peer process is no longer available',
 };
 
-/** Everything that speaks against a place; which it is says `--why`. */
+/** The text for any reason that comes from scores. `pairbeat simulate --why` gives the details. */
 const noNodeText = 'node availability';
 
-/** Starts and moves speak for themselves; who stops, restarts or is held back wants to know why. */
+/** Adds `reason` to the entries for fencing, stops, restarts and blocked starts. Ordinary starts and moves get none. */
 export function withReasons(decision: Decision, entries: readonly ActionEntry[]): ActionEntry[] {
   const actions = new Map<string, Action>();
   for (const action of decision.actions)
@@ -40,7 +44,7 @@ export function withReasons(decision: Decision, entries: readonly ActionEntry[])
   });
 }
 
-/** Undefined where a step is done for its own sake, such as the start of something that is to run. */
+/** Returns the text for one action, or undefined if nothing else causes it, as with the start of a stopped resource. */
 export function dueTo({ resolutions, cluster }: Decision, action: Action): string | undefined {
   let cause = resolutions.get(action)?.cause ?? action.why;
   const seen = new Set<object>();
@@ -59,7 +63,7 @@ export function dueTo({ resolutions, cluster }: Decision, action: Action): strin
   return ruleTexts[cause.rule] ?? noNodeText;
 }
 
-/** `web start`, `web-clone running`; undefined for a mark that only serves the solver. */
+/** Returns a text such as `web start` or `web-clone running`, or undefined for an internal pseudo-action. */
 function describeAction({ key, task, resource }: Action): string | undefined {
   if (task !== 'pseudo') return `${resource?.id ?? key} ${task}`;
   const [, name, event] = /^(\S+)_([a-z]+)_0$/.exec(key) ?? [];

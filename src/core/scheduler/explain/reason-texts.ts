@@ -1,4 +1,8 @@
-/** Each rule as the end of a sentence (`vip stays stopped: ...`) and what can be done about it. `{name}` comes from the reason. */
+/**
+ * The English text for each `Reason.rule` of the scheduler, with advice where an administrator can act. A text
+ * completes a sentence such as "vip stays stopped: ...". Placeholders such as `{by}` are filled from the reason, and a
+ * part in square brackets is left out if its placeholder has no value.
+ */
 import { infinity } from '../../cib/values.ts';
 import type { Reason } from '../model.ts';
 import { ocfExitText } from '../ocf-exit-text.ts';
@@ -8,12 +12,12 @@ interface ReasonText {
   readonly advice?: string;
 }
 
-const cleanupAdvice = 'Mend the cause, then run "crm resource cleanup {by}".';
+const cleanupAdvice = 'Fix the cause, then run "crm resource cleanup {by}".';
 const fenceDeviceAdvice =
-  'Configure a fence device. Without one nobody can be sure that a lost node has stopped its resources.';
+  'Configure a fence device. Without one, the cluster cannot be sure that a lost node has stopped its resources.';
 
 const reasonTexts: Readonly<Record<string, ReasonText>> = {
-  // What keeps hands off.
+  // Reasons why the cluster does not act on a resource.
   'is-managed': {
     cause: 'it is not managed (is-managed=false)',
     advice: 'Set is-managed=true when the cluster may act again.',
@@ -27,36 +31,36 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
   failure: { cause: 'its {operation} failed[ on {node}][ with exit code {code}]', advice: cleanupAdvice },
   'multiple-active': {
     cause: 'it is active on more than one node',
-    advice: 'Stop it by hand where it does not belong.',
+    advice: 'Stop it manually on the node where it should not run.',
   },
-  // What is true of a node.
+  // States of a node.
   standby: { cause: '{by} is in standby', advice: 'Run "crm node online {by}" to use it again.' },
   offline: { cause: '{by} is offline' },
   unclean: { cause: '{by} is lost and has not been fenced yet' },
   pending: { cause: '{by} is still joining the cluster' },
   leaving: { cause: '{by} is shutting down' },
-  // What is true of the cluster.
+  // States of the cluster.
   'no-quorum': { cause: 'the cluster has no quorum', advice: 'Bring the other node back, or see no-quorum-policy.' },
   'no-fence-device': {
     cause: 'fencing is on (stonith-enabled), but no fence device can be used',
     advice: fenceDeviceAdvice,
   },
   'stop-all': {
-    cause: 'everything is to be stopped (stop-all-resources=true)',
+    cause: 'all resources are to be stopped (stop-all-resources=true)',
     advice: 'Set stop-all-resources=false.',
   },
   fencing: { cause: 'a node must be fenced first' },
-  'fencing-off': { cause: 'fencing is switched off', advice: fenceDeviceAdvice },
-  // What speaks for or against a place.
-  'remote-node': { cause: 'it runs on {by}, and remote nodes are not supported here' },
+  'fencing-off': { cause: 'fencing is disabled', advice: fenceDeviceAdvice },
+  // Reasons for scores and bans.
+  'remote-node': { cause: 'it runs on {by}, and Pairbeat does not support remote nodes' },
   'opt-in': {
     cause: 'the cluster is opt-in (symmetric-cluster=false), and no location constraint allows it there',
     advice: 'Add a location constraint with a score of 0 or more, or set symmetric-cluster=true.',
   },
-  'target-role': { cause: 'its target-role is {role}', advice: 'Run "crm resource start {by}" to have it started.' },
+  'target-role': { cause: 'its target-role is {role}', advice: 'Run "crm resource start {by}" to start it.' },
   location: {
     cause: 'the location constraint {by} forbids it',
-    advice: 'Remove the constraint {by} if it is left over ("crm configure delete {by}").',
+    advice: 'Remove the constraint {by} if it is no longer needed ("crm configure delete {by}").',
   },
   colocation: { cause: 'the colocation {by} forbids it' },
   failures: {
@@ -68,18 +72,21 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
     advice: cleanupAdvice,
   },
   refused: {
-    cause: 'its agent says that it cannot run on {node}[ (exit code {code}, {codeWords})]',
+    cause: 'its agent reports that it cannot run on {node}[ (exit code {code}, {codeText})]',
     advice: cleanupAdvice,
   },
   'no-carrier': {
     cause: 'its network device on {by} has lost its carrier',
     advice: 'Check the cable of {by} and the switch port at its other end.',
   },
-  health: { cause: 'the health of {by} is too bad' },
-  capacity: { cause: 'no node has enough capacity left', advice: 'See the utilization of nodes and resources.' },
+  health: { cause: 'the health score of {by} is too low' },
+  capacity: {
+    cause: 'no node has enough capacity left',
+    advice: 'Check the utilization attributes of the nodes and resources.',
+  },
   'shutdown-lock': { cause: 'it waits for {by} to come back (shutdown-lock)' },
-  'clone-node-max': { cause: 'there are as many instances on a node as clone-node-max allows' },
-  discovery: { cause: '{by} keeps it from being looked for there (resource-discovery)' },
+  'clone-node-max': { cause: 'the nodes already have as many instances as clone-node-max allows' },
+  discovery: { cause: 'resource-discovery=exclusive limits it to other nodes' },
   'ticket-standby': { cause: 'the ticket {by} is in standby' },
   ticket: { cause: 'the ticket {by} is not granted here' },
   removed: { cause: 'it is no longer in the configuration' },
@@ -87,18 +94,18 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
   'no-node': { cause: 'no node can run it' },
   'not-promoted': { cause: 'no node has a promotion score of 0 or more for it' },
   'promotion-score': { cause: 'its agent has set no promotion score (crm_attribute --promotion)' },
-  // Why a node has to be fenced.
-  'membership-lost': { cause: 'it has left the cluster without a word' },
-  'controller-lost': { cause: 'its cluster manager no longer answers' },
+  // Reasons for fencing a node.
+  'membership-lost': { cause: 'it has left the cluster unexpectedly' },
+  'controller-lost': { cause: 'its cluster manager no longer responds' },
   'never-seen': { cause: 'it has not been seen since this cluster started' },
-  'unknown-state': { cause: 'nobody can tell what it is doing' },
-  terminate: { cause: 'somebody asked for it (terminate)' },
+  'unknown-state': { cause: 'its state is unknown' },
+  terminate: { cause: 'fencing was requested with the node attribute terminate' },
   'active-there': { cause: '{by} may still run there' },
   'failed-there': { cause: '{by} failed there' },
 };
 
 export function describeReason(reason: Reason): string {
-  // Some failures count as INFINITY, which is 1,000,000: nobody has seen a service fail that often.
+  // Some failures set the fail count to INFINITY (1,000,000). Printing that number would be misleading.
   const rule =
     reason.rule === 'failures' && Number(reason.fields?.['count']) >= infinity ? 'failed-for-good' : reason.rule;
   return fillTemplate(reasonTexts[rule]?.cause ?? `${reason.rule.replaceAll('-', ' ')}[ ({by})]`, reason);
@@ -109,7 +116,7 @@ export function adviceFor(reason: Reason): string | undefined {
   return advice === undefined ? undefined : fillTemplate(advice, reason);
 }
 
-/** `[ on {node}]` is left out where there is no node. */
+/** Fills the placeholders. A part such as `[ on {node}]` is left out if the reason has no node. */
 function fillTemplate(template: string, { by, fields }: Reason): string {
   const { count, limit, code } = fields ?? {};
   const values: Readonly<Record<string, unknown>> = {
@@ -117,7 +124,7 @@ function fillTemplate(template: string, { by, fields }: Reason): string {
     ...fields,
     times: count === 1 ? 'once' : `${count} times`,
     allowed: limit === 1 ? '1 is' : `${limit} are`,
-    codeWords: code === undefined ? undefined : ocfExitText(Number(code)),
+    codeText: code === undefined ? undefined : ocfExitText(Number(code)),
   };
   const hasAllValues = (part: string): boolean =>
     [...part.matchAll(/\{(\w+)\}/g)].every(([, name]) => values[name ?? ''] !== undefined);

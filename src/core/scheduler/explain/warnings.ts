@@ -1,4 +1,8 @@
-/** What somebody should be told about the situation as a whole, whatever was asked. */
+/**
+ * Collects the warnings that `pairbeat simulate` prints about a cluster as a whole: a missing status section or fence
+ * device, ignored settings, nodes that must be fenced, orphans, and blocked or multiply active resources. Each warning
+ * is a problem code with fields; `src/messages` has the texts.
+ */
 import { ignoredSettingsIn } from '../../cib/ignored-settings.ts';
 import { optionNamed } from '../../cib/options.ts';
 import { parseBoolean, parseInteger } from '../../cib/values.ts';
@@ -45,7 +49,7 @@ function rejectedOnFailCode(onFail: string): string {
   return isKnown ? 'on-fail-not-for-operation' : 'on-fail-not-understood';
 }
 
-/** Options of a clone and its operations that cannot be had, or anything else. */
+/** Returns warnings about `on-fail` values and clone options that cannot be applied as configured. */
 function ignoredOptionWarnings(resource: Resource): Warning[] {
   const operations = primitivesOf(resource.kind === 'clone' ? (resource.instances[0] ?? resource) : resource).flatMap(
     ({ name, operations }) =>

@@ -1,4 +1,8 @@
-/** What nodes have room for, where the placement strategy asks for that. */
+/**
+ * Tracks the free capacity of each node during placement, when `placement-strategy` is not `default`. Nodes and
+ * resources declare amounts, such as `cpu=4`, as utilization attributes. A node without enough left for a resource is
+ * ineligible for it. Nodes are identified by their index in `ClusterState.nodes`.
+ */
 import { infinity } from '../../cib/values.ts';
 import type { ClusterState, Placement, Primitive } from '../model.ts';
 import { primitivesOf } from '../resource-queries.ts';
@@ -27,8 +31,9 @@ export class Capacity {
   }
 
   /**
-   * The places without room for a resource and all that must be with it. Where none has room for all, those without room for
-   * itself, and the place with the most capacity is its first choice.
+   * Returns in `full` the eligible nodes that lack the capacity for `colocated`, which is a resource followed by its
+   * mandatory dependents. If no node can take them all, only the resource itself must fit, and `first` is the node with
+   * the most free capacity.
    */
   check(colocated: readonly Primitive[], scores: NodeScores): { full: readonly number[]; first?: number | undefined } {
     const nodeIndexes = [...scores.keys()].filter((nodeIndex) => isEligible(scores[nodeIndex]!));
@@ -38,7 +43,7 @@ export class Capacity {
     return { full: nodeIndexes.filter((nodeIndex) => !this.#fits(nodeIndex, colocated.slice(0, 1))), first };
   }
 
-  /** For sorting places: first the one that has more left of more kinds. */
+  /** Compares two nodes for sorting. The node that has more left of more kinds of capacity comes first. */
   readonly mostFreeFirst = (one: number, other: number): number => {
     const [left, right] = [this.#free[one]!, this.#free[other]!];
     const kinds = [...new Set([...left.keys(), ...right.keys()])];
@@ -46,7 +51,7 @@ export class Capacity {
   };
 }
 
-/** A resource and those that must be where it is and have no seat yet. */
+/** Returns `primary` and its direct and indirect mandatory dependents that have no assignment yet. */
 export function colocatedUnassigned(
   primary: Primitive,
   colocations: ColocationSets,
@@ -56,7 +61,7 @@ export function colocatedUnassigned(
   for (const member of colocated)
     for (const { dependent, score: scores, dependentRole, attribute } of colocations.dependentsOf(member)) {
       const isMandatory = scores >= infinity && dependentRole === undefined && attribute === '#uname';
-      // Of a clone one instance comes along.
+      // A clone or group counts with its first primitive.
       const [first] = primitivesOf(dependent);
       if (first !== undefined && isMandatory && !assignments.has(first)) colocated.add(first);
     }

@@ -1,43 +1,43 @@
 /**
- * What the policy answers about a CIB, as plain data: the form of `pairbeat simulate --json`, in which different schedulers
- * can be compared too.
+ * The result of a simulation as plain data. `pairbeat simulate --json` prints it, so the field names are fixed. The
+ * tests convert the output of Pacemaker's `crm_simulate` to the same form, in order to compare the two schedulers.
  */
 
 export interface SimulationReport {
-  /** By node: `online` or `offline`, then what else is true of it: `online+standby`. */
+  /** The state of each node before the transition: `online` or `offline`, followed by flags, as in `online+standby`. */
   nodesBefore: Record<string, string>;
   nodes: Record<string, string>;
   actions: ActionEntry[];
   current: ResourceTable;
-  /** As it would be when all is done. */
+  /** The resources after the transition. */
   revised: ResourceTable;
-  /** In an order in which it can be done. */
+  /** The actions, in an order in which they can be executed. */
   transition: TransitionEntry[];
 }
 
-/** What becomes of one instance, or of a node (`fence`, with `op` and `node`). */
+/** One line of the transition summary: what happens to one instance, or to a node (`fence`, with `op` and `node`). */
 export interface ActionEntry {
-  /** start, stop, move, migrate, restart, recover, reload, promote, demote, re-promote; fence */
+  /** One of start, stop, move, migrate, restart, recover, reload, promote, demote, re-promote and fence. */
   action: string;
   op?: string;
   node?: string;
-  /** The configured name; an instance of an anonymous clone has its number in `instance` only. */
+  /** The configured name. For an anonymous clone, only `instance` has the instance number. */
   resource?: string;
   instance?: string;
   from?: string | null;
   to?: string | null;
-  /** Of members of promotable clones only. */
+  /** The roles are given only for members of promotable clones. */
   fromRole?: string;
   toRole?: string;
   reason?: string;
-  /** It would be done if something did not stand in its way. */
+  /** The action is needed, but cannot be executed. */
   blocked?: boolean;
 }
 
 export interface ResourceTable {
-  /** By configured name: the role on each node where it is active; nothing for what is stopped. */
+  /** The role on each node where a resource is active, by configured name. A stopped resource has no nodes. */
   resources: Record<string, Record<string, string>>;
-  /** failed, blocked, unmanaged, orphan */
+  /** The flags of each resource: failed, blocked, unmanaged or orphan. */
   flags: Record<string, string[]>;
 }
 
@@ -48,8 +48,8 @@ export type TransitionEntry =
       resource?: string;
       instance?: string;
       node?: string;
-      /** Milliseconds, of recurring operations. */
+      /** The interval of a recurring operation, in milliseconds. */
       interval?: number;
-      /** `off` or `reboot`, of fencing. */
+      /** The fencing action: `off`, `reboot`, or `on` for unfencing. */
       how?: string;
     };

@@ -1,4 +1,8 @@
-/** The state of a cluster in words: nodes, and where each resource has which role. */
+/**
+ * Describes a cluster state in the terms of Pacemaker's status output: the state of each node, such as
+ * `online+standby`, and the role of each resource on each node. `simulate.ts` builds these tables before and after a
+ * transition. The status commands share the rules for nodes.
+ */
 import { infinity, parseScore } from '../../cib/values.ts';
 import { type ClusterState, type Node, type Primitive, promoted, type Resource } from '../model.ts';
 import { enclosingClone, hasFailed, hasLeft, historyName, primitivesOf, topLevelOf } from '../resource-queries.ts';
@@ -10,7 +14,7 @@ export function nodeStates(cluster: ClusterState): Record<string, string> {
 
 function stateOf(cluster: ClusterState, node: Node): string {
   const health = nodeHealth(cluster, node);
-  const pseudoActions = [
+  const stateFlags = [
     [showsStandby(node), 'standby'],
     [node.standbyOnFail === true, 'standby_onfail'],
     [node.maintenance && node.seen, 'maintenance'],
@@ -18,67 +22,76 @@ function stateOf(cluster: ClusterState, node: Node): string {
     [isLost(node), 'unclean'],
     [health !== 'green', `health-${health}`],
   ] as const;
-  return [node.online ? 'online' : 'offline', ...pseudoActions.flatMap(([holds, word]) => (holds ? [word] : []))].join(
+  return [node.online ? 'online' : 'offline', ...stateFlags.flatMap(([holds, flag]) => (holds ? [flag] : []))].join(
     '+',
   );
 }
 
-/** One that is still joining takes nothing new either. Of a node that was never seen no more is known than that. */
+/**
+ * A pending node is shown as in standby, because it takes no new resources either. A node that was never seen is not.
+ */
 export const showsStandby = ({ standby, pending, seen }: Node): boolean => (standby && seen) || pending;
 
-/** Who is fenced for a lost ticket is no stranger. */
+/** Returns whether a node is shown as unclean. A node that is fenced only because of a lost ticket is not. */
 export const isLost = ({ unclean, fence }: Node): boolean => unclean && fence?.rule !== 'ticket';
 
-/** The worst of what its `#health...` attributes say; a number counts as the colour whose score it does not exceed. */
+/**
+ * Returns the worst colour among a node's `#health...` attributes. A number counts as the worst colour whose score it
+ * does not exceed.
+ */
 export function nodeHealth({ options, cib }: ClusterState, { attributes }: Node): 'green' | 'yellow' | 'red' {
   const { healthStrategy } = options;
-  const said = [...attributes].flatMap(([name, value]) => (name.startsWith('#health') ? [value.toLowerCase()] : []));
-  if (healthStrategy === 'none' || said.length === 0) return 'green';
-  const given = new Map(
+  const values = [...attributes].flatMap(([name, value]) => (name.startsWith('#health') ? [value.toLowerCase()] : []));
+  if (healthStrategy === 'none' || values.length === 0) return 'green';
+  const properties = new Map(
     cib.configuration.properties.flatMap(({ pairs }) => pairs.map(({ name, value }) => [name, value])),
   );
   const isScored = healthStrategy === 'progressive' || healthStrategy === 'custom';
   const limit = (colour: string): number | undefined =>
-    isScored ? parseScore(given.get(`node-health-${colour}`)) : undefined;
+    isScored ? parseScore(properties.get(`node-health-${colour}`)) : undefined;
   const [red = -infinity, yellow = 0, green = 0] = [limit('red'), limit('yellow'), limit('green')];
-  const scores = said.flatMap((value) => parseScore(value) ?? (value === 'green' && isScored ? green : []));
-  if (said.includes('red') || scores.some((score) => score <= red)) return 'red';
-  return said.includes('yellow') || (yellow !== green && scores.some((score) => score <= yellow)) ? 'yellow' : 'green';
+  const scores = values.flatMap((value) => parseScore(value) ?? (value === 'green' && isScored ? green : []));
+  if (values.includes('red') || scores.some((score) => score <= red)) return 'red';
+  return values.includes('yellow') || (yellow !== green && scores.some((score) => score <= yellow))
+    ? 'yellow'
+    : 'green';
 }
 
 /**
- * By the name that people know: instances that are all alike together, others with their number.
- * @param isPlayed - after a transition nothing is under way any more.
+ * Returns the roles and flags of all resources. Anonymous instances are listed together under their name, unique ones
+ * with their number.
+ *
+ * @param isAfterTransition - if true, pending operations are not shown.
  */
-export function resourceTable({ primitives }: ClusterState, isPlayed = false): ResourceTable {
+export function resourceTable({ primitives }: ClusterState, isAfterTransition = false): ResourceTable {
   const resources: Record<string, Record<string, string>> = {};
   const flags: Record<string, Set<string>> = {};
   for (const primitive of primitives) {
     const { active, parent } = primitive;
     if (primitive.removed && active.length === 0) continue;
-    if (isOutOfSight(topLevelOf(primitive)) || (parent?.kind === 'group' && isOutOfSight(parent))) continue;
+    if (isHidden(topLevelOf(primitive)) || (parent?.kind === 'group' && isHidden(parent))) continue;
     const name = historyName(primitive);
     resources[name] ??= {};
     flags[name] ??= new Set();
-    const underWay = isPlayed ? undefined : pendingRoles[primitive.pending ?? ''];
-    // What a migration has left behind is as good as stopped, unless that has failed.
+    const pendingRole = isAfterTransition ? undefined : pendingRoles[primitive.pending ?? ''];
+    // The source of a completed migration is shown as stopped, unless it has a failure.
     for (const activity of active)
       if (activity.migrating?.arrived !== true || activity.failure !== undefined)
-        resources[name][activity.node.name] = underWay ?? roleWord(primitive, activity.node);
+        resources[name][activity.node.name] = pendingRole ?? roleName(primitive, activity.node);
     for (const flag of flagsOf(primitive)) flags[name].add(flag);
   }
-  const marked = Object.entries(flags).filter(([, found]) => found.size > 0);
+  const flagged = Object.entries(flags).filter(([, found]) => found.size > 0);
   return {
     resources: sorted(resources),
-    flags: sorted(Object.fromEntries(marked.map(([name, found]) => [name, [...found].sort()]))),
+    flags: sorted(Object.fromEntries(flagged.map(([name, found]) => [name, [...found].sort()]))),
   };
 }
 
 /**
- * What runs on no node that is there is passed over where it is a group or clone that nobody manages, or a primitive that is
- * no longer configured and would be stopped.
+ * Returns whether a resource that is active only on offline nodes is left out of the table. That applies to an
+ * unmanaged group or clone, and to an orphan that would be stopped.
  */
-function isOutOfSight(top: Resource): boolean {
+function isHidden(top: Resource): boolean {
   const parts = primitivesOf(top).filter(({ active }) => active.length > 0);
   const active = parts.flatMap((each) => each.active);
   if (active.length === 0 || active.some(({ node }) => node.online)) return false;
@@ -108,10 +121,10 @@ export const pendingRoles: Readonly<Record<string, string>> = {
 };
 
 /**
- * What runs on several nodes has its highest role on all of them. Of a group that is well as a whole the highest role of its
- * members is shown, and of what failed anywhere no more than that it runs.
+ * Returns the role to show. A multiply active primitive has its highest role on all nodes. A healthy cloned group has
+ * the highest role of its members. An unpromoted instance that has failed anywhere is shown as Started.
  */
-function roleWord(primitive: Primitive, node: Node): string {
+function roleName(primitive: Primitive, node: Node): string {
   const isPromoted = primitive.active.some(({ role }) => role === promoted);
   if (isPromoted || isPartOfPromoted(primitive, node)) return 'Promoted';
   return enclosingClone(primitive)?.promotable === true && !hasFailed(primitive) ? 'Unpromoted' : 'Started';
@@ -120,12 +133,12 @@ function roleWord(primitive: Primitive, node: Node): string {
 function isPartOfPromoted({ parent }: Primitive, node: Node): boolean {
   const clone = parent?.parent;
   if (parent?.kind !== 'group' || clone?.kind !== 'clone' || !clone.promotable || clone.unique) return false;
-  const isWell = (member: Primitive): boolean =>
+  const isHealthy = (member: Primitive): boolean =>
     member.active.every((each) => each.node === node) &&
     flagsOf(member).every((flag) => flag === 'unmanaged' && member.options.unmanaged?.rule === 'no-fence-device');
   const { members } = parent;
   return (
-    members.every((member) => member.active.length === 1 && isWell(member)) &&
+    members.every((member) => member.active.length === 1 && isHealthy(member)) &&
     members.some(({ active }) => active[0]?.role === promoted)
   );
 }

@@ -1,4 +1,8 @@
-/** The transition played on paper: the CIB as its status section would be afterwards, with the failures that a user wants to see. */
+/**
+ * Simulates the execution of a transition, and returns the CIB with the resulting status section. No agent is called:
+ * each action is recorded as successful, unless the caller asks for it to fail (`--op-fail`). `simulate.ts` reads the
+ * result to show the revised cluster status.
+ */
 import type { Cib } from '../../cib/model.ts';
 import { fenceActionOf } from '../actions/fencing.ts';
 import { type Action, type Decision, type Primitive, promoted } from '../model.ts';
@@ -9,11 +13,11 @@ import { StatusEditor } from './status-editor.ts';
 export interface AppliedTransition {
   readonly cib: Cib;
   readonly failed: readonly Action[];
-  /** Not done, because something before it failed. */
+  /** The actions that were not executed because an earlier one failed. */
   readonly skipped: readonly Action[];
 }
 
-/** Agents answer a probe with "not running" and a look at a promoted instance with "promoted": both are as expected. */
+/** The expected exit codes of a probe on a stopped resource, and of a monitor on a promoted instance. */
 const notRunning = 7;
 const runningPromoted = 8;
 
@@ -23,7 +27,7 @@ export function applyTransition(decision: Decision, failures: readonly Operation
   for (const [index, action] of transition.entries()) {
     const failure = failures.find((each) => matchesAction(each, action));
     applyAction(status, decision, action, failure?.rc);
-    // After a failure the cluster thinks anew.
+    // A failure aborts the transition. A real cluster would run the scheduler again.
     if (failure !== undefined) return { cib: status.finish(), failed: [action], skipped: transition.slice(index + 1) };
   }
   return { cib: status.finish(), failed: [], skipped: [] };
@@ -37,7 +41,7 @@ function matchesAction({ resource, task, intervalMs, node }: OperationSpec, acti
 
 function applyAction(status: StatusEditor, decision: Decision, action: Action, rc: number | undefined): void {
   const { task, resource, node, intervalMs, implied } = action;
-  // What a monitor has seen stays true when it ends.
+  // These leave no record. The last result of a cancelled monitor stays valid.
   if (node === undefined || task === 'pseudo' || task === 'notify' || task === 'cancel') return;
   if (task === 'fence') {
     if (fenceActionOf(action, decision.cluster.options) !== 'on') status.nodeDown(node.name);
@@ -48,7 +52,8 @@ function applyAction(status: StatusEditor, decision: Decision, action: Action, r
   const name = (runs ? resource.records.get(node)?.id : undefined) ?? historyName(resource);
   if (task === 'delete') status.deleteHistory(node.name, name);
   else if (task === 'clear_failcount') status.clearFailures(node.name, name);
-  // What fencing has stopped is gone with the records of its node; a migration has started what it brought.
+  // An implied action needs no record: fencing has removed the node's history, or `migrate_from` has recorded the
+  // start.
   else if (!implied) {
     const event = { node: node.name, resource: name, task, intervalMs };
     const expected = expectedExitCode(decision, action, resource);

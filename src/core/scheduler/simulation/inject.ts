@@ -1,4 +1,8 @@
-/** What-if: the same CIB with something else having happened in the cluster. */
+/**
+ * Changes the status of a CIB as if something had happened: a node joins, leaves or fails, quorum or a ticket changes,
+ * or an operation returns a result. What-if commands, such as `crm_simulate --node-fail`, call this before they run the
+ * scheduler.
+ */
 
 import { failure, type Result, success } from '../../base/result.ts';
 import { primitivesIn } from '../../cib/ignored-settings.ts';
@@ -13,7 +17,7 @@ export type Injection =
   | { readonly kind: 'ticket'; readonly ticket: string; readonly attributes: Attributes }
   | { readonly kind: 'operation'; readonly operation: OperationSpec };
 
-/** Problem codes `simulate-no-such-node` and `simulate-no-such-resource`. */
+/** Returns the changed CIB, or the problem `simulate-no-such-node` or `simulate-no-such-resource`. */
 export function inject(cib: Cib, injections: readonly Injection[], nowS: number): Result<Cib> {
   const status = new StatusEditor(cib, nowS);
   const known = nodeNames(cib);
@@ -46,7 +50,7 @@ function nodeNames({ configuration, status }: Cib): string[] {
 }
 
 function injectNodeState(status: StatusEditor, node: string, state: 'up' | 'down' | 'failed'): void {
-  // Whoever left in order has stopped everything before. The last words of one that failed still hold.
+  // A node that left cleanly has stopped its resources. A failed node keeps its last recorded history.
   if (state === 'down') status.nodeDown(node);
   else
     status.setNodeAttributes(node, {
@@ -63,7 +67,7 @@ function injectOperation(cib: Cib, status: StatusEditor, operation: OperationSpe
   if (found === undefined) return failure('simulate-no-such-resource', { resource });
   const event = { node, resource: found.recordedAs, task, intervalMs };
   status.record({ ...event, rc, agent: found.agent });
-  // That a probe or a stop finds nothing running is a result, not a failure.
+  // "Not running" is no failure for a non-recurring operation, such as a probe or a stop.
   if (rc !== 0 && !(rc === 7 && intervalMs === 0)) status.countFailure(event);
   return success(undefined);
 }
@@ -73,7 +77,7 @@ interface Definition {
   readonly agent: OperationResult['agent'];
 }
 
-/** By its id, or as `NAME:0` where it is cloned: only instances that differ are recorded with their number. */
+/** Finds a primitive by its ID, or by `ID:0` if it is cloned. Only unique instances are recorded with their number. */
 function definitionOf({ configuration }: Cib, name: string): Definition | undefined {
   const id = name.replace(/:\d+$/, '');
   for (const resource of configuration.resources) {

@@ -1,4 +1,7 @@
-/** An operation in one word, as `--op-inject` and `--op-fail` take it: `web_monitor_10000@node1=7`. */
+/**
+ * Parses the argument of `--op-inject` and `--op-fail`, which has the form `RESOURCE_TASK_INTERVAL@NODE=EXITCODE`. For
+ * example, `web_monitor_10000@node1=7` is the 10-second monitor of `web` returning "not running" on node1.
+ */
 import { failure, type Result, success } from '../../base/result.ts';
 
 export interface OperationSpec {
@@ -9,11 +12,11 @@ export interface OperationSpec {
   readonly rc: number;
 }
 
-/** Both tasks and names of resources have underscores, so that the known tasks are looked for. */
+/** Both task names and resource IDs can contain underscores, so the pattern lists the known tasks. */
 const specPattern =
   /^(.+)_(monitor|start|stop|promote|demote|notify|migrate_to|migrate_from|reload|reload-agent)_(\d+)(?:ms)?@(.+)=(\d+)$/;
 
-/** Problem code `simulate-operation-malformed`. */
+/** Returns the parsed operation, or the problem `simulate-operation-malformed`. */
 export function parseOperationSpec(text: string): Result<OperationSpec> {
   const [, resource, task, interval, node, rc] = specPattern.exec(text) ?? [];
   if (resource === undefined || task === undefined || node === undefined)

@@ -1,31 +1,36 @@
 /**
- * The status section of a CIB while something happens to it: results of operations come in, nodes come and go, failures are
- * counted and forgotten. What has not changed stays the same object.
+ * Edits the status section of a CIB in Pacemaker's format: it records operation results, changes node states, and
+ * counts or clears failures. Simulations use it to apply events and transitions, and the planner uses it to build the
+ * status from the daemon's data. The original CIB is not modified; `finish` returns a new one that shares the unchanged
+ * parts.
  */
 import { pairId } from '../../cib/ids.ts';
 import type { Attributes, Cib, NodeState, RecordedOperation, ResourceHistory } from '../../cib/model.ts';
 
 export interface OperationResult {
-  /** Name of the node. */
+  /** The name of the node. */
   readonly node: string;
-  /** Under which name the node knows the resource: an instance of an anonymous clone without its number. */
+  /** The name under which the node records the resource. An anonymous instance has no number. */
   readonly resource: string;
   readonly agent: { readonly class?: string; readonly provider?: string; readonly type?: string };
   readonly task: string;
   readonly intervalMs: number;
   readonly rc: number;
-  /** What the cluster expects: another result is a failure. 0 unless said. */
+  /** The exit code that the cluster expects, 0 by default. Any other is a failure. */
   readonly expected?: number;
-  /** It has begun, and `rc` means nothing yet. */
+  /** The operation has begun and has no result yet, so `rc` is ignored. */
   readonly isPending?: boolean;
-  /** More attributes of the record, such as `op-digest` or `migrate_target`. */
+  /** Further attributes of the record, such as `op-digest` or `migrate_target`. */
   readonly extraAttributes?: Attributes;
 }
 
-/** In records of steps that were played; real ones name the transition that asked for them. */
+/**
+ * The end of the transition key of a generated record. In Pacemaker, it identifies the transition that requested the
+ * operation.
+ */
 const transitionKeySuffix = (expected: number): string => `-1:${expected}:00000000-0000-0000-0000-000000000000`;
 
-/** As Pacemaker records an operation before its result is there. */
+/** The status and exit code with which Pacemaker records a pending operation. */
 const pendingStatus = -1;
 const noResult = 193;
 
@@ -37,7 +42,7 @@ interface EditableHistory {
 
 interface EditableNode {
   state: NodeState;
-  /** Taken apart as soon as something is recorded there. */
+  /** The histories by resource. They are copied from `state` on the first change. */
   histories?: Map<string, EditableHistory>;
 }
 
@@ -53,13 +58,13 @@ export class StatusEditor {
     for (const state of cib.status.nodes) this.#nodes.set(state.uname ?? names.get(state.id) ?? state.id, { state });
   }
 
-  /** The node says of itself what is in `attributes` (`in_ccm`, `crmd`, ...). */
+  /** Sets attributes of the `<node_state>`, such as `in_ccm` and `crmd`. */
   setNodeAttributes(name: string, attributes: Attributes): void {
     const editable = this.#node(name);
     editable.state = { ...editable.state, attributes: { ...editable.state.attributes, ...attributes } };
   }
 
-  /** It is down for good: what was known of what it runs, and what holds until it starts anew, is gone. */
+  /** Marks a node as cleanly down, and drops its history and transient attributes. */
   nodeDown(name: string): void {
     this.setNodeAttributes(name, { in_ccm: 'false', crmd: 'offline', join: 'down', expected: 'down' });
     const editable = this.#node(name);
@@ -95,7 +100,7 @@ export class StatusEditor {
       ...extraAttributes,
     };
     const put = (id: string): unknown => known.operations.set(id, { id, attributes });
-    // What it was before stays known until the result is there.
+    // A pending operation gets its own record, so that the previous result stays known.
     if (isPending) return void put(`${resource}_${task}_${intervalMs}`);
     if (rc !== expected) put(`${resource}_last_failure_0`);
     if (intervalMs === 0) put(`${resource}_last_0`);
@@ -115,13 +120,13 @@ export class StatusEditor {
     this.#setTransient(node, { [`fail-count-${name}`]: count, [`last-failure-${name}`]: String(this.#nowS) });
   }
 
-  /** As after a cleanup: counts and the record of the last failure. */
+  /** Removes the fail counts and the record of the last failure, as a cleanup does. */
   clearFailures(node: string, resource: string): void {
     this.#dropTransient(node, (name) => /^(?:fail-count|last-failure)-(.*?)(?:#.*)?$/.exec(name)?.[1] === resource);
     this.#histories(node).get(resource)?.operations.delete(`${resource}_last_failure_0`);
   }
 
-  /** Everything that the node remembers of it. */
+  /** Removes the resource's whole history on that node. */
   deleteHistory(node: string, resource: string): void {
     this.#histories(node).delete(resource);
   }

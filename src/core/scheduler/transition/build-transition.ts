@@ -1,4 +1,9 @@
-/** Layers 3 and 4 together: from what is and what is wanted to the transition between them. */
+/**
+ * Runs the scheduler's third and fourth stages, which turn a placement into a transition. It creates all candidate
+ * actions (`../actions`), adds the dependencies from groups and constraints, resolves which actions are scheduled or
+ * blocked, and sorts the scheduled ones. The order of the calls matters: later steps refer to the actions of earlier
+ * ones.
+ */
 
 import { addFencing, addUnfencing } from '../actions/fencing.ts';
 import { createGraphBuilder, type GraphBuilder } from '../actions/graph-builder.ts';

@@ -1,4 +1,8 @@
-/** Where one must be with another, it does not start while the other is held back, and stops when the other has to. */
+/**
+ * Enforces mandatory colocations within a transition, in the scheduler's fourth stage. Placement has already put
+ * dependent and primary on one node, but the primary's start can still be blocked, for example by missing quorum. The
+ * dependent then does not start either, and stops if it is running.
+ */
 import { infinity } from '../../cib/values.ts';
 import { beginningOf, completionOf, undoActionsOf } from '../actions/endpoints.ts';
 import { addDependency, type GraphBuilder } from '../actions/graph-builder.ts';
@@ -14,14 +18,14 @@ function addMandatoryColocation(
   graph: GraphBuilder,
   { id, dependent, primary, primaryRole, dependentRole }: Colocation,
 ): void {
-  // Of a group only the place counts; its members have rows of their own.
+  // For a primary in an uncloned group, only its location counts.
   if (topLevelOf(primary).kind === 'group') return;
   const why = { rule: 'colocation', by: id };
   const task = taskFor(dependentRole);
-  // Without a place it has had its say when places were given. Of a clone the first member of one instance is enough.
+  // For a clone, it is enough that the first member of one instance can start.
   const instances = primary.kind === 'clone' ? primary.instances : [primary];
   const firstMembers = instances.flatMap((member) => primitivesOf(member).slice(0, 1));
-  // With one that runs and may not be touched others can be.
+  // An untouchable primary stays where it is, so the dependent can run there.
   if (firstMembers.some(untouchableReason)) return;
   const primaryActions = firstMembers.flatMap((member) => completionOf(graph, member, taskFor(primaryRole)));
   if (primaryActions.length === 0) return;
@@ -35,8 +39,8 @@ function addMandatoryColocation(
 const taskFor = (role: Role | undefined): 'start' | 'promote' => (role === promoted ? 'promote' : 'start');
 
 /**
- * The rows that stop a dependent although its primary stays on the node: the primary's restart is held back because it cannot
- * be stopped there.
+ * Returns the dependencies that would stop a dependent although its primary stays on the node. That happens when the
+ * primary's restart is blocked because it cannot be stopped there.
  */
 export function unnecessaryStopDependencies(
   { dependencies, lifecycles }: GraphBuilder,

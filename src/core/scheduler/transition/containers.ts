@@ -1,4 +1,8 @@
-/** A resource inside a container starts after it and stops before it; where its failure says so, the container restarts. */
+/**
+ * Adds the dependencies for the meta attribute `container`, which names the resource (such as a virtual machine) inside
+ * which a primitive runs. The primitive starts after its container and stops before it. If the primitive fails and
+ * needs a restart, the container is restarted. This is part of the scheduler's fourth stage.
+ */
 
 import { addDependency, addDependencyOnEach, type GraphBuilder, type Lifecycle } from '../actions/graph-builder.ts';
 import { addStopOrDemote } from '../actions/lifecycle.ts';
@@ -18,7 +22,7 @@ function addContainment(graph: GraphBuilder, outer: Lifecycle, content: Lifecycl
   addDependency(graph, content.start, 'requires', [outer.start], why);
   const failed = content.primitive.active.find(mustRestart);
   if (failed !== undefined && outer.stops.length === 0 && outer.assignment.node !== undefined) {
-    // Something has failed inside it, so it may be there after all.
+    // A resource has failed inside the container, so the container may be running although its history says otherwise.
     outer.stops.push(addStopOrDemote(graph, outer.primitive, failed.node, 'stop', why));
     addDependency(graph, outer.start, 'requires', outer.stops, why);
   }
@@ -26,7 +30,8 @@ function addContainment(graph: GraphBuilder, outer: Lifecycle, content: Lifecycl
     addDependency(graph, stop, 'triggered-by', [outer.start], why);
     if (failed !== undefined) for (const other of outer.stops) addDependency(graph, other, 'triggered-by', [stop], why);
   }
-  // What did not stop ends with its container. It is asked once more only after that, and holds back nothing but its own start.
+  // A resource that failed to stop ends with its container. Its stop is retried only afterwards, and blocks nothing but
+  // its own start.
   const failedStopIndex = content.stops.findIndex(
     ({ node }) => node === failed?.node && failed?.failure?.operation === 'stop',
   );
@@ -42,5 +47,5 @@ function addContainment(graph: GraphBuilder, outer: Lifecycle, content: Lifecycl
   for (const stop of outer.stops) addDependencyOnEach(graph, stop, kind, content.stops, why);
 }
 
-/** That is what `restart` means inside a container. */
+/** Inside a container, `on-fail=restart` also restarts the container. */
 const mustRestart = ({ failure }: Presence): boolean => failure?.onFail.startsWith('restart') === true;

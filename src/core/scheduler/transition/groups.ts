@@ -1,4 +1,8 @@
-/** Members of a group start one after the other, stop the other way round, and stand on the ones before them. */
+/**
+ * Orders the members of a group, in the scheduler's fourth stage. Members start in sequence and stop in reverse. A
+ * member restarts when the previous one does, and stops if the previous one cannot run. For `group g ip web`, a restart
+ * of `ip` gives: stop web, stop ip, start ip, start web.
+ */
 
 import { addDependency, addDependencyOnEach, type GraphBuilder, type Lifecycle } from '../actions/graph-builder.ts';
 import type { Group, Reason } from '../model.ts';
@@ -15,7 +19,7 @@ export function addGroupOrder(graph: GraphBuilder, group: Group): void {
   }
 }
 
-/** `upper` needs `lower` below it. */
+/** Makes `later` depend on `earlier`, the member before it. */
 function addMemberOrder(graph: GraphBuilder, later: Lifecycle, earlier: Lifecycle, why: Reason): void {
   addDependency(graph, later.start, 'requires', [earlier.start], why);
   blockMigrationOnRestart(graph, later.primitive, earlier.primitive, why);

@@ -1,6 +1,10 @@
 /**
- * Live migration: a resource that may moves while it runs, unless something it is ordered after is itself stopped and
- * started on the way. Then it has to stop first.
+ * Plans live migrations for resources with `allow-migrate=true`. A move then becomes `migrate_to` on the source,
+ * `migrate_from` on the target, and a stop on the source that only cleans up.
+ *
+ * The migration is added in addition to the ordinary stop and start, because constraints can still rule it out. For
+ * example, a virtual machine cannot migrate if the file system that it is ordered after must itself stop and start. It
+ * is then stopped and started as usual.
  */
 
 import {
@@ -34,7 +38,7 @@ export function addMigration(graph: GraphBuilder, lifecycle: Lifecycle): void {
   if (inProgress === undefined ? !canMigrateFrom(lifecycle, source) : inProgress.migrating?.arrived) return;
   const migrateFrom = addAction(graph, { task: 'migrate_from', resource: primitive, node: target, required: true });
   for (const action of [...stops, start]) addDependency(graph, action, 'after', [migrateFrom], migration);
-  // What has left its node already has only to be taken in on the other.
+  // If `migrate_to` has already succeeded, only `migrate_from` remains.
   const migrateTo = inProgress
     ? migrateFrom
     : addAction(graph, { task: 'migrate_to', resource: primitive, node: source.node, required: true });
@@ -51,11 +55,17 @@ function canMigrateFrom({ primitive, assignment }: Lifecycle, { node, role, pend
   return primitive.records.get(node)?.definition !== 'unseen';
 }
 
-/** What makes others begin anew: the start of a resource, unless it only moves while it runs. */
+/**
+ * Returns the action that restarts a resource's dependents: its start, or a pseudo-action that is needed only if it
+ * cannot migrate.
+ */
 export const restartTriggerOf = (graph: GraphBuilder, { primitive, start }: Lifecycle): Action =>
   graph.migrations.get(primitive)?.fullRestart ?? start;
 
-/** `then` cannot migrate while a part of `first` is stopped and started. One that migrates itself is no hindrance. */
+/**
+ * Prevents `then` from migrating if a primitive of `first` stops and starts. A primitive that migrates too is no
+ * obstacle.
+ */
 export function blockMigrationOnRestart(graph: GraphBuilder, then: Resource, first: Resource, why: Reason): void {
   if (graph.migrations.size === 0) return;
   for (const ownMigration of primitivesOf(then).flatMap((member) => graph.migrations.get(member) ?? [])) {
@@ -71,9 +81,9 @@ export function blockMigrationOnRestart(graph: GraphBuilder, then: Resource, fir
 }
 
 /**
- * The rows with those that migration changes. What has to be over before a migrating resource starts or stops has to be
- * over before it sets out. Its start itself is no action any more, and an optional order does not make it leave earlier.
- * To be asked when it is settled who migrates.
+ * Returns the dependencies, adjusted for the migrations that are scheduled. Actions that must precede the start or stop
+ * of a migrating resource must now precede its `migrate_to`. An optional order no longer makes other actions wait for
+ * its stop. Call this after the actions have been resolved.
  */
 export function withMigrationOrdering(
   graph: GraphBuilder,

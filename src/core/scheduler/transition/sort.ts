@@ -1,4 +1,8 @@
-/** What is done, in an order that keeps to every row; and the circles of rows that contradict one another. */
+/**
+ * The scheduler's last step: sorts the scheduled actions topologically by their `after` and `requires` dependencies.
+ * Contradictory orders, such as `a` before `b` and `b` before `a`, form a cycle. The actions in and behind a cycle are
+ * left out of the transition, and the cycle is reported.
+ */
 import type { Action, Decision, Dependency, Resolution } from '../model.ts';
 
 type SortedTransition = Pick<Decision, 'transition' | 'after' | 'cycles'>;
@@ -19,7 +23,10 @@ export function sortTransition(
   return sortTopologically(scheduled, prerequisites);
 }
 
-/** The smallest key goes first among those that wait for nothing. What is left over in the end waits for itself. */
+/**
+ * Takes the actions in rounds: all whose prerequisites are complete, sorted by key. Actions that remain are in or
+ * behind a cycle.
+ */
 function sortTopologically(
   scheduled: readonly Action[],
   prerequisites: ReadonlyMap<Action, ReadonlySet<Action>>,
@@ -53,7 +60,10 @@ function sortTopologically(
 
 const byKey = (one: Action, other: Action): number => (one.key < other.key ? -1 : one.key > other.key ? 1 : 0);
 
-/** From each step that is stuck back along what it waits for, until one comes twice: the way between is a circle. */
+/**
+ * Follows the prerequisites of each unsorted action until an action repeats. The path between the two visits is a
+ * cycle.
+ */
 function findCycles(
   unsorted: ReadonlySet<Action>,
   prerequisites: ReadonlyMap<Action, ReadonlySet<Action>>,
