@@ -138,14 +138,12 @@ function changeAttributeOn(
     const changed = changeAttribute(state, change);
     return replyToCommand(state, requestId, changed.ok ? undefined : changed.problem);
   }
-  const problem: Problem | undefined =
-    node !== peer
-      ? { code: 'node-unknown', fields: { node, nodes: `${self} ${peer}` } }
-      : state.peer.presence !== 'up'
-        ? { code: 'attribute-node-not-there', fields: { node, name: change.name } }
-        : undefined;
-  if (problem === undefined) askPeerToChange(state, change);
-  replyToCommand(state, requestId, problem);
+  if (node !== peer)
+    return replyToCommand(state, requestId, { code: 'node-unknown', fields: { node, nodes: `${self} ${peer}` } });
+  if (state.peer.presence !== 'up')
+    return replyToCommand(state, requestId, { code: 'attribute-node-not-there', fields: { node, name: change.name } });
+  askPeerToChange(state, change);
+  replyToCommand(state, requestId, undefined);
 }
 
 function acknowledgeSplit(state: NodeState, requestId: number): void {

@@ -6,15 +6,24 @@
  */
 
 import type { Problem } from '../base/result.ts';
+import type { Message } from '../transport/codec/message.ts';
 import type { Operation, OperationResult } from './agents.ts';
-import type { NodeCommand } from './events.ts';
+import type { NodeCommand, NodeEvent } from './events.ts';
 import type { GroupState } from './groups/group-state.ts';
 import type { ManagerTraits } from './manager-traits.ts';
 import type { CrmReport } from './ownership/report-state.ts';
 import type { NodeState } from './state.ts';
 
 export interface Manager extends ManagerTraits {
-  /** Applies the manager's rules. This runs in every round of a step, until a round changes nothing. */
+  /** Handles a message of the peer whose type has no shared handler (peer-messages.ts). It ignores unknown types. */
+  readonly message: (state: NodeState, message: Message) => void;
+  /** Handles a plan, or the loss of the planner. */
+  readonly plannerEvent: (state: NodeState, event: Extract<NodeEvent, { type: 'planned' | 'plannerLost' }>) => void;
+  /** Called after a reload has been applied to the groups. */
+  readonly reconfigured: (state: NodeState) => void;
+  /** Called at the end of a step, to write the manager's own records if they have changed. */
+  readonly persist: (state: NodeState) => void;
+  /** Its rules, in every round; they end when nothing follows any more. */
   readonly settle: (state: NodeState) => void;
   /**
    * Applies the manager's rule for one group, such as starting it. This runs for each group in every round, before

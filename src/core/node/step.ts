@@ -9,30 +9,20 @@ import { assert, unreachable } from '../base/assert.ts';
 import { arm, earliest, takeDue } from '../base/timers.ts';
 import { type Microseconds, usPerSecond } from '../base/types.ts';
 import type { NetworkReachability } from '../network/reachability.ts';
-import { textOf } from '../transport/codec/message.ts';
 import { endAlarm, raiseAlarm } from './alarms.ts';
-import { attributeMessage, publishAttributes } from './attributes/attribute-exchange.ts';
-import { readAttributes, settleAttributes } from './attributes/attributes.ts';
-import { clientMessage } from './clients/client-queries.ts';
-import { dopdHostLost, dopdMessage, outdateDone, settleDopd } from './clients/dopd.ts';
-import { noteNodeList } from './clients/node-list-messages.ts';
-import { emitLinkChange, emitOwnMessages, emitPeerMessage, emitStatusChanges } from './cluster-events.ts';
-import { cleanup, runCommand } from './commands.ts';
-import { readCleanupRequest } from './crm/cleanup.ts';
-import { finishCleanups, recordFailures } from './crm/failures.ts';
-import { handlePlan, handlePlannerLost } from './crm/manager.ts';
-import { handleFailCountRequest } from './crm/set-failures.ts';
-import { clearShutdownLocks } from './crm/shutdown-lock.ts';
+import { publishAttributes } from './attributes/attribute-exchange.ts';
+import { settleAttributes } from './attributes/attributes.ts';
+import { dopdHostLost, outdateDone, settleDopd } from './clients/dopd.ts';
+import { emitLinkChange, emitOwnMessages, emitStatusChanges } from './cluster-events.ts';
+import { runCommand } from './commands.ts';
 import type { NodeEffect } from './effects.ts';
 import type { NodeEvent } from './events.ts';
 import { fenceDeviceProbed, fenceDevicesChanged, probeFenceDevices } from './fencing/devices.ts';
-import { receiveFenceRequest } from './fencing/order.ts';
-import { keepRule, readFencingReport, recordRule } from './fencing/pair-rule.ts';
+import { keepRule, recordRule } from './fencing/pair-rule.ts';
 import { recordContact } from './fencing/predecessor.ts';
-import { heardFencedPeer, isOfFencedIncarnation, namesUsAsFenced, recordProof } from './fencing/proof.ts';
+import { heardFencedPeer, isOfFencedIncarnation, recordProof } from './fencing/proof.ts';
 import { fenceRecordWritten, fenceResult, settleFencing } from './fencing/workflow.ts';
 import { announceAddresses, armPeriodicAnnounce } from './groups/addresses.ts';
-import type { StandbyScope } from './groups/command-types.ts';
 import { findGroup } from './groups/find-group.ts';
 import { sendToGroup } from './groups/group-driver.ts';
 import { checkResourceNow, settleMonitoring } from './groups/monitor.ts';
@@ -43,15 +33,10 @@ import { reprobeManagedAgain } from './groups/reprobe.ts';
 import { announceAfterReconnect, handlePeerGone, settleGroups } from './groups/settle.ts';
 import { republishHolds, settleDisputes } from './groups/split-brain.ts';
 import { recordUnmanaged, settleUnmanaged } from './groups/unmanage.ts';
-import { askStandby, handoverMessage, handoverTimer } from './haresources/handover.ts';
-import { askedGroups } from './haresources/handover-scope.ts';
-import { settleHeartbeat3Peer } from './haresources/heartbeat3/join.ts';
-import { readHeartbeat3Message } from './haresources/heartbeat3/messages.ts';
-import { settleHeartbeat3Split } from './haresources/heartbeat3/split.ts';
+import { handoverTimer, settleHeartbeat3Peer, settleHeartbeat3Split } from './heartbeat-protocol.ts';
 import {
   addressConflict,
   boot,
-  fencedAlive,
   guardianActed,
   handleStall,
   hostLost,
@@ -64,28 +49,20 @@ import { handleWhileIdle, updateIdleState } from './idle.ts';
 import { linger, settleLeaving, stopRequested } from './leave.ts';
 import type { Manager } from './manager.ts';
 import { managerOf } from './managers.ts';
-import { configurationMessage } from './membership/configuration-difference.ts';
-import {
-  heardByDetour,
-  peerDoesNotHearUs,
-  peerHeard,
-  peerLeft,
-  peerMessage,
-  peerSilent,
-  settleMembership,
-} from './membership/membership.ts';
+import { heardByDetour, peerDoesNotHearUs, peerHeard, peerSilent, settleMembership } from './membership/membership.ts';
 import { refusedHere, refusedPeer, settleRefusal } from './membership/stale-incarnation.ts';
 import { noteOwnAddresses } from './own-addresses.ts';
 import { handleGuardianReport, settleGuardian } from './ownership/peer-guardian.ts';
 import { recordUnmanagedAtPeer } from './ownership/unmanaged-at-peer.ts';
 import { cancelNextStep, scheduleNextStep, settleDelayUs } from './pace.ts';
+import { handlePeerMessage } from './peer-messages.ts';
 import { networkChanged } from './ping/carrier-view.ts';
-import { ipfailMessage, publishIpfailCount } from './ping/ipfail-messages.ts';
+import { publishIpfailCount } from './ping/ipfail-messages.ts';
 import { pingDeadline } from './ping/ping-nodes.ts';
 import { settlePingd } from './ping/pingd.ts';
 import { askPingNodes, beginReach, pingNodeAnswered } from './ping/reach.ts';
 import { publish } from './publish.ts';
-import { isHeartbeat3Peer, type NodeState, stageOf } from './state.ts';
+import { type NodeState, stageOf } from './state.ts';
 
 /** How long a disk that failed is left alone. */
 const writeAgainUs = usPerSecond;
@@ -122,7 +99,7 @@ export function stepInFull(state: NodeState, event: NodeEvent): NodeEffect[] {
   persistGroupFlags(state);
   recordUnmanaged(state);
   recordUnmanagedAtPeer(state);
-  recordFailures(state);
+  manager.persist(state);
   recordProof(state);
   recordRule(state);
   recordContact(state);
@@ -159,7 +136,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       return;
     case 'message': {
       const { report } = state.peer;
-      message(state, event);
+      handlePeerMessage(state, event, manager);
       if (state.peer.report !== report) resolveFailedStops(state);
       return;
     }
@@ -201,9 +178,8 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
     case 'pingAnswer':
       return pingNodeAnswered(state, event);
     case 'planned':
-      return handlePlan(state, event.plan);
     case 'plannerLost':
-      return handlePlannerLost(state);
+      return manager.plannerEvent(state, event);
     case 'network':
       networkChanged(state, event.outlook);
       return recheckMissingAddresses(state, event.outlook);
@@ -218,7 +194,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       const before = state.options.crm;
       keepRule(state);
       reconfigure(state, event.settings);
-      finishCleanups(state);
+      manager.reconfigured(state);
       reprobeManagedAgain(state, before);
       return fenceDevicesChanged(state);
     }
@@ -255,40 +231,6 @@ function outlineOf(state: NodeState, manager: Manager): string {
   let states = '';
   for (const { ownership, probe: found } of state.groups) states += found === undefined ? ownership : `${ownership}?`;
   return `${states} ${stageOf(state)} ${manager.decisionSummary(state)}`;
-}
-
-function message(state: NodeState, event: Extract<NodeEvent, { type: 'message' }>): void {
-  if (namesUsAsFenced(state, event.message) && fencedAlive(state)) return;
-  if (isOfFencedIncarnation(state, event.generation)) return heardFencedPeer(state);
-  if (!peerMessage(state, event)) return;
-  if (isHeartbeat3Peer(state)) readHeartbeat3Message(state, event);
-  if (configurationMessage(state, event) || attributeMessage(state, event)) return;
-  if (receiveFenceRequest(state, event.message) || handleFailCountRequest(state, event.message)) return;
-  const wish = readCleanupRequest(state, event.message);
-  if (wish !== undefined) {
-    if (wish.looks === true) clearShutdownLocks(state, wish.group);
-    return wish.node === undefined ? cleanup(state, wish, 0, state.options.peer, managerOf(state)) : undefined;
-  }
-  emitPeerMessage(state, event.message, event.from);
-  const type = textOf(event.message, 't');
-  if (type === 'ask_resources') handoverMessage(state, event);
-  if (type === 'hb_takeover') {
-    const scope = mirrored(textOf(event.message, 'rsc_hold'));
-    askStandby(state, scope, 'standby', undefined, askedGroups(event.message));
-  }
-  clientMessage(state, event);
-  if (type === 'addnode' || type === 'delnode') noteNodeList(state, event.message);
-  if (type === 'shutdone' && peerLeft(state, event.message)) handlePeerGone(state);
-  ipfailMessage(state, event.message);
-  dopdMessage(state, event.message);
-  if (type !== 'status') return;
-  readAttributes(state, event.message);
-  readFencingReport(state, event.message);
-}
-
-/** The other node's `local` is our `foreign`. */
-function mirrored(scope: string | undefined): StandbyScope {
-  return scope === 'local' ? 'foreign' : scope === 'foreign' ? 'local' : 'all';
 }
 
 function timer(state: NodeState): void {

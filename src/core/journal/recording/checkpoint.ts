@@ -68,7 +68,8 @@ export function digestInFormerNames(state: NodeState, namesVersion: number): str
 export function settingsInPresentNames(settings: NodeSettings, namesVersion: number): NodeSettings {
   const options = restoreGraph(dumpGraph(settings)) as NodeSettings;
   applyRenames({ options }, formerNames.slice(namesVersion));
-  return options;
+  // JSON drops an `undefined` field. A reload that removes the last fence device must still replace the former settings.
+  return { fencing: undefined, ...options };
 }
 
 type RecordedNode = Omit<NodeState, 'effects' | 'groups'> & { groups: RecordedGroup[]; namesVersion: number };

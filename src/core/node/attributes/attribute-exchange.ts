@@ -8,7 +8,6 @@ import { type BackOff, pauseAfter } from '../../base/back-off.ts';
 import { arm, disarm } from '../../base/timers.ts';
 import { type NodeName, usPerSecond } from '../../base/types.ts';
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
-import type { NodeEvent } from '../events.ts';
 import { quorumOf } from '../quorum.ts';
 import { isHeartbeat3Peer, type NodeState } from '../state.ts';
 import { applyOwnPending, changeAttribute, isAttributeName } from './attributes.ts';
@@ -56,21 +55,9 @@ export function publishAttributes(state: NodeState): void {
   if (telling.said <= telling.confirmed || !isWaiting) sendUpdates(state);
 }
 
-/** True: the message was one of these. */
-export function attributeMessage(state: NodeState, { message }: Extract<NodeEvent, { type: 'message' }>): boolean {
-  switch (textOf(message, 't')) {
-    case 'pbattrs':
-      receiveUpdates(state, message);
-      return true;
-    case 'pbattrsheard':
-      receiveAcknowledgement(state, numberOf(message, 'upto'));
-      return true;
-    case 'pbattrset':
-      receiveChangeRequest(state, message);
-      return true;
-    default:
-      return false;
-  }
+/** Handles a `pbattrsheard` message, in which the peer acknowledges changes. */
+export function receiveAttributeAcknowledgement(state: NodeState, message: Message): void {
+  receiveAcknowledgement(state, numberOf(message, 'upto'));
 }
 
 /** Each node writes its own attributes: the peer is asked to. */
@@ -79,7 +66,8 @@ export function askPeerToChange(state: NodeState, change: AttributeChange): void
   state.effects.push({ type: 'send', message, dest: state.options.peer });
 }
 
-function receiveChangeRequest(state: NodeState, message: Message): void {
+/** Handles a `pbattrset` message, in which the peer asks this node to change one of its own attributes. */
+export function receiveChangeRequest(state: NodeState, message: Message): void {
   const change = parsed(textOf(message, 'wish')) as Partial<AttributeChange> | undefined;
   const { name, value, delayMs, keepsDelay, isHidden } = change ?? {};
   if (typeof name !== 'string' || !(value === undefined || typeof value === 'string')) return;
@@ -141,7 +129,8 @@ function receiveAcknowledgement(state: NodeState, upTo: number): void {
       telling.changes.delete(name);
 }
 
-function receiveUpdates(state: NodeState, message: Message): void {
+/** Handles a `pbattrs` message, which carries changes of the peer's attributes. */
+export function receiveUpdates(state: NodeState, message: Message): void {
   const { attributes, peer } = state;
   if (attributes.incoming.generation !== peer.generation) forgetPeer(state, peer.generation);
   const after = numberOf(message, 'after');

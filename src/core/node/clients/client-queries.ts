@@ -6,7 +6,6 @@
 
 import { usPerSecond } from '../../base/types.ts';
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
-import type { NodeEvent } from '../events.ts';
 import { type NodeState, stageOf } from '../state.ts';
 
 /** Nobody waits any longer than a tool does. */
@@ -35,20 +34,14 @@ export function queryPeerClient(state: NodeState, client: string, requestId: num
   state.effects.push({ type: 'send', message, dest: options.peer });
 }
 
-export function clientMessage(state: NodeState, { message }: Extract<NodeEvent, { type: 'message' }>): void {
-  const type = textOf(message, 't');
-  if (type === 'query-cstatus') answerPeer(state, message);
-  if (type === 'respond-cstatus') receiveAnswer(state, message);
-}
-
-function answerPeer(state: NodeState, message: Message): void {
+export function answerClientQuery(state: NodeState, message: Message): void {
   const client = textOf(message, 'cn') ?? '';
   const cs = hasClient(state, client) ? 'online' : 'offline';
   const answer = { result: 'OK', cn: client.slice(0, 128), to_id: (textOf(message, 'from_id') ?? '').slice(0, 32), cs };
   state.effects.push({ type: 'send', message: messageOf('respond-cstatus', answer), dest: state.options.peer });
 }
 
-function receiveAnswer(state: NodeState, message: Message): void {
+export function receiveClientStatus(state: NodeState, message: Message): void {
   const id = textOf(message, 'to_id') ?? '';
   const query = state.questions.waiting.get(id);
   if (query === undefined) return;

@@ -8,6 +8,7 @@
 import { setOf } from '../../base/derived.ts';
 import { arm, disarm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
+import { cleanup } from '../commands.ts';
 import type { CrmPlan } from '../crm-plan.ts';
 import { sendToGroup } from '../groups/group-driver.ts';
 import { isUnmanaged } from '../groups/maintenance.ts';
@@ -22,6 +23,7 @@ import { isStepFull } from '../pace.ts';
 import { settleCutOff } from '../ping/cut-off.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { settleCarriers } from './carrier.ts';
+import { readCleanupRequest } from './cleanup.ts';
 import { settleConfigurationDifference } from './configuration-difference.ts';
 import { canCoordinate, peerCrmReport, settleCoordinator } from './coordinator.ts';
 import type { CrmState } from './crm-state.ts';
@@ -30,8 +32,10 @@ import {
   countFailure,
   degradedResults,
   dropExpired,
+  finishCleanups,
   markRecovered,
   noteProbe,
+  recordFailures,
   trackPeerFailures,
 } from './failures.ts';
 import { requestsOwnFencing, settleLivePeerFencing } from './fence-live-peer.ts';
@@ -49,7 +53,8 @@ import {
   withdrawOffers,
 } from './plan-runner.ts';
 import { basisOf, isQuiet, questionFor, situationOf } from './question.ts';
-import { settleShutdownLocks } from './shutdown-lock.ts';
+import { handleFailCountRequest } from './set-failures.ts';
+import { clearShutdownLocks, settleShutdownLocks } from './shutdown-lock.ts';
 import { setStandby } from './standby.ts';
 import { instancesToSuspend, suspendedMonitorsOn, suspendMonitors } from './suspended-monitors.ts';
 import { crmTraits } from './traits.ts';
@@ -62,6 +67,16 @@ const genericError = 1;
 export const crm: Manager = {
   ...crmTraits,
   settle,
+  message(state, message) {
+    handleFailCountRequest(state, message);
+    const request = readCleanupRequest(state, message);
+    if (request === undefined) return;
+    if (request.looks === true) clearShutdownLocks(state, request.group);
+    if (request.node === undefined) cleanup(state, request, 0, state.options.peer, crm);
+  },
+  plannerEvent: (state, event) => (event.type === 'planned' ? handlePlan(state, event.plan) : handlePlannerLost(state)),
+  reconfigured: finishCleanups,
+  persist: recordFailures,
   settleGroup: () => {},
   decisionSummary,
   operationFinished(state, operation, result) {

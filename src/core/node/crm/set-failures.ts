@@ -37,13 +37,12 @@ export function setFailures(
   return undefined;
 }
 
-/** Applies a fail count that the peer has forwarded. Returns false for any other message. */
-export function handleFailCountRequest(state: NodeState, message: Message): boolean {
-  if (textOf(message, 't') !== messageType) return false;
+/** Handles a `pbfailures` message, in which the peer asks this node to set a fail count. Ignores other messages. */
+export function handleFailCountRequest(state: NodeState, message: Message): void {
+  if (textOf(message, 't') !== messageType) return;
   const [resource, count] = [textOf(message, 'resource'), textOf(message, 'count')];
   if (resource !== undefined && count !== undefined && /^\d{1,7}$/.test(count))
     setFailCount(state, resource, Number(count));
-  return true;
 }
 
 /**

@@ -68,20 +68,18 @@ export function endOrderOnPeerReturn(state: NodeState): void {
   else endOrder(state, { code: 'fence-order-came-back', fields: { node: options.peer } });
 }
 
-/** True: the message was the peer's wish to be fenced, or why nothing came of ours. */
-export function receiveFenceRequest(state: NodeState, message: Message): boolean {
-  if (textOf(message, 't') !== messageType) return false;
+/** Handles a `pbfence` message: the peer asks to be fenced, or reports why this node's request to be fenced has failed. */
+export function receiveFenceRequest(state: NodeState, message: Message): void {
   const why = textOf(message, 'why');
   if (why !== undefined) {
-    const { selfFenceRequestId: wishId } = state.fencing;
+    const { selfFenceRequestId } = state.fencing;
     state.fencing.selfFenceRequestId = undefined;
     const problem = { code: 'fence-order-failed', fields: { node: state.options.self, detail: why } };
-    if (wishId !== undefined) replyToCommand(state, wishId, problem);
-    return true;
+    if (selfFenceRequestId !== undefined) replyToCommand(state, selfFenceRequestId, problem);
+    return;
   }
   const action = textOf(message, 'action') === 'off' ? 'off' : 'reset';
   orderFencing(state, { node: state.options.peer, action }, undefined, textOf(message, 'who') ?? state.options.peer);
-  return true;
 }
 
 function askPeer(state: NodeState, action: FenceAction, requestId: number | undefined, who: string): void {

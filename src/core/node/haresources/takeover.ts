@@ -64,20 +64,7 @@ export function askTakeover(
     (group) => peerStatementOf(state, group)?.ownership === 'running',
   );
   const wanted = there.filter((group) => peerStatementOf(state, group)?.unmanaged !== true);
-  const code =
-    stageOf(state) !== 'member'
-      ? 'not-a-member'
-      : isHandingOver(state) || state.pendingTakeover !== undefined
-        ? 'handover-in-progress'
-        : state.peer.presence !== 'up'
-          ? 'peer-not-there'
-          : !state.peer.fresh
-            ? 'peer-not-ready'
-            : wanted.length === 0
-              ? there.length > 0
-                ? 'unmanaged-at-peer'
-                : 'nothing-to-take'
-              : undefined;
+  const code = refusalOfTakeover(state, there.length, wanted.length);
   if (code !== undefined) {
     replyToCommand(state, requestId, { code, fields });
     return;
@@ -89,6 +76,16 @@ export function askTakeover(
   arm(state.timers, 'takeover limit', state.nowUs + takeoverLimitUs);
   for (const group of wanted) if (group.ownership === 'startFailed') sendToGroup(state, group, { type: 'cleanup' });
   state.effects.push({ type: 'reply', requestId, ok: true, final: false });
+}
+
+/** Returns the problem code if a takeover cannot be requested now. The counts are of the requested groups that run on the peer. */
+function refusalOfTakeover(state: NodeState, runningCount: number, managedCount: number): string | undefined {
+  if (stageOf(state) !== 'member') return 'not-a-member';
+  if (isHandingOver(state) || state.pendingTakeover !== undefined) return 'handover-in-progress';
+  if (state.peer.presence !== 'up') return 'peer-not-there';
+  if (!state.peer.fresh) return 'peer-not-ready';
+  if (managedCount > 0) return undefined;
+  return runningCount > 0 ? 'unmanaged-at-peer' : 'nothing-to-take';
 }
 
 export function answerTakeover(state: NodeState, problem: Problem | undefined): void {

@@ -12,7 +12,6 @@ import { usPerSecond } from '../../base/types.ts';
 import { crcOf } from '../../transport/auth/mac.ts';
 import { parseDecimalNumber } from '../../transport/codec/bytes.ts';
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
-import type { NodeEvent } from '../events.ts';
 import type { NodeState } from '../state.ts';
 import type { ConfigurationDifference, ConfigurationExchange } from './exchange-state.ts';
 import { createConfigurationExchange } from './exchange-state.ts';
@@ -51,15 +50,6 @@ export function followDifference(state: NodeState, digest: string, differs: bool
   ask(state);
 }
 
-/** True: it was one of these messages, and is dealt with. */
-export function configurationMessage(state: NodeState, { message }: Extract<NodeEvent, { type: 'message' }>): boolean {
-  const type = textOf(message, 't');
-  if (type === 'pbask') answer(state, message);
-  else if (type === 'pbmeaning') receive(state, message);
-  else return false;
-  return true;
-}
-
 /** A reload: what the peer has told stays true, and is compared with other lines of our own. */
 export function ownConfigurationChanged({ exchange, options }: NodeState): void {
   if (exchange.theirs === undefined) return;
@@ -81,7 +71,8 @@ function ask(state: NodeState): void {
   });
 }
 
-function answer(state: NodeState, message: Message): void {
+/** Handles a `pbask` message: sends the requested part of this node's configuration. */
+export function answerConfigurationRequest(state: NodeState, message: Message): void {
   const { exchange, options, nowUs } = state;
   if (nowUs - exchange.answers.sinceUs >= usPerSecond) exchange.answers = { sinceUs: nowUs, count: 0 };
   const digest = options.configurationDigest.slice(0, digestDigits);
@@ -97,7 +88,8 @@ function answer(state: NodeState, message: Message): void {
   state.effects.push({ type: 'send', message: messageOf('pbmeaning', fields), dest: options.peer });
 }
 
-function receive(state: NodeState, message: Message): void {
+/** Handles a `pbmeaning` message, which carries one part of the peer's configuration. */
+export function receiveConfigurationPart(state: NodeState, message: Message): void {
   const { exchange } = state;
   if (!exchange.isOpen || textOf(message, 'digest') !== exchange.digest) return;
   const part = parseDecimalNumber(textOf(message, 'part')) ?? 0;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { attributeMessage } from '../../../../src/core/node/attributes/attribute-exchange.ts';
+import { receiveUpdates } from '../../../../src/core/node/attributes/attribute-exchange.ts';
 import { messageOf } from '../../../../src/core/transport/codec/message.ts';
 import { TwoNodes } from '../two-nodes.ts';
 
@@ -56,9 +56,7 @@ describe('the exchange of attributes', () => {
     const answersTo = (number: number): number => {
       node.effects = [];
       const message = messageOf('pbattrs', { after: String(number), upto: String(number), told: '[]' });
-      const { nowUs, options, peer } = node;
-      const { generation, linkViewVersion } = peer;
-      attributeMessage(node, { type: 'message', nowUs, from: options.peer, generation, message, linkViewVersion });
+      receiveUpdates(node, message);
       return node.effects.length;
     };
     expect(answersTo(node.attributes.incoming.upTo)).toBe(0);

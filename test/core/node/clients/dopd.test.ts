@@ -20,7 +20,7 @@ describe('dopd', () => {
   });
 
   it('answers as a real one for every exit code of drbdadm that was observed', () => {
-    const text = readFileSync(join(import.meta.dirname, '../../../data/heartbeat-3.0.6/ipfail.json'), 'utf8');
+    const text = readFileSync(join(import.meta.dirname, '../../../../data/heartbeat-3.0.6/ipfail.json'), 'utf8');
     const { said } = JSON.parse(text) as { said: { when: string; fields: Record<string, string> }[] };
     const observed = said.filter(({ fields }) => fields['t'] === 'outdate_rc');
     expect(observed.length).toBeGreaterThan(5);

@@ -141,7 +141,7 @@ describe("an operator's word", () => {
 
 describe('nothing is asked of a device', () => {
   it('by a node that manages nothing', () => {
-    for (const changes of [{ groups: [] }, { unmanaged: true }]) {
+    for (const changes of [{ groups: [] }, { awaitsCib: true }]) {
       const node = LoneNode.settled({ fencing, ...changes })
         .silent()
         .pass(5000);

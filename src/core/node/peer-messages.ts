@@ -1,0 +1,89 @@
+/**
+ * Dispatches a verified message of the peer by its type, in the first phase of a step (step.ts). A message of a fenced or unknown
+ * incarnation is dropped. Any other message updates the membership, is passed to the hooks unless it is private, and goes to the
+ * handler of its type, or else to the resource manager. Handlers return nothing, and leave decisions to the settle phase.
+ */
+import { type Message, textOf } from '../transport/codec/message.ts';
+import {
+  receiveAttributeAcknowledgement,
+  receiveChangeRequest,
+  receiveUpdates,
+} from './attributes/attribute-exchange.ts';
+import { readAttributes } from './attributes/attributes.ts';
+import { answerClientQuery, receiveClientStatus } from './clients/client-queries.ts';
+import { dopdMessage } from './clients/dopd.ts';
+import { noteNodeList } from './clients/node-list-messages.ts';
+import { emitPeerMessage } from './cluster-events.ts';
+import type { NodeEvent } from './events.ts';
+import { receiveFenceRequest } from './fencing/order.ts';
+import { readFencingReport } from './fencing/pair-rule.ts';
+import { heardFencedPeer, isOfFencedIncarnation, namesUsAsFenced } from './fencing/proof.ts';
+import { handlePeerGone } from './groups/settle.ts';
+import { handoverMessage, readHeartbeat3Message, receiveTakeoverRequest } from './heartbeat-protocol.ts';
+import { fencedAlive } from './host-events.ts';
+import type { Manager } from './manager.ts';
+import { answerConfigurationRequest, receiveConfigurationPart } from './membership/configuration-difference.ts';
+import { peerLeft, peerMessage } from './membership/membership.ts';
+import { ipfailMessage } from './ping/ipfail-messages.ts';
+import { isHeartbeat3Peer, type NodeState } from './state.ts';
+
+type MessageEvent = Extract<NodeEvent, { type: 'message' }>;
+type MessageHandler = (state: NodeState, message: Message, event: MessageEvent) => void;
+
+const handlers = new Map<string, MessageHandler>([
+  ['status', receiveStatus],
+  ['shutdone', receiveShutdone],
+  ['ask_resources', (state, _, event) => handoverMessage(state, event)],
+  ['hb_takeover', receiveTakeoverRequest],
+  ['addnode', noteNodeList],
+  ['delnode', noteNodeList],
+  ['query-cstatus', answerClientQuery],
+  ['respond-cstatus', receiveClientStatus],
+  ['num_ping_nodes', ipfailMessage],
+  ['you_are_dead', ipfailMessage],
+  ['abort_giveup', ipfailMessage],
+  ['hbapi-clstat', ipfailMessage],
+  ['start_outdate', dopdMessage],
+  ['outdate_rc', dopdMessage],
+  ['pbask', answerConfigurationRequest],
+  ['pbmeaning', receiveConfigurationPart],
+  ['pbattrs', receiveUpdates],
+  ['pbattrsheard', receiveAttributeAcknowledgement],
+  ['pbattrset', receiveChangeRequest],
+  ['pbfence', receiveFenceRequest],
+]);
+
+/** Pairbeat's own message types, which the administrator's hooks do not receive. */
+const privateTypes: ReadonlySet<string> = new Set([
+  'pbask',
+  'pbmeaning',
+  'pbattrs',
+  'pbattrsheard',
+  'pbattrset',
+  'pbfence',
+  'pbfailures',
+  'pbcleanup',
+]);
+
+export function handlePeerMessage(state: NodeState, event: MessageEvent, manager: Manager): void {
+  const { message } = event;
+  if (namesUsAsFenced(state, message) && fencedAlive(state)) return;
+  if (isOfFencedIncarnation(state, event.generation)) return heardFencedPeer(state);
+  if (!peerMessage(state, event)) return;
+  if (isHeartbeat3Peer(state)) readHeartbeat3Message(state, event);
+
+  const type = textOf(message, 't') ?? '';
+  if (!privateTypes.has(type)) emitPeerMessage(state, message, event.from);
+  const handler = handlers.get(type);
+  if (handler === undefined) manager.message(state, message);
+  else handler(state, message, event);
+}
+
+function receiveStatus(state: NodeState, status: Message): void {
+  readAttributes(state, status);
+  readFencingReport(state, status);
+}
+
+function receiveShutdone(state: NodeState, shutdone: Message): void {
+  if (peerLeft(state, shutdone)) handlePeerGone(state);
+}
