@@ -38,13 +38,13 @@ export const ledger: readonly LedgerEntry[] = [
     what: "a service that was started at boot and exited before the node decided about it stayed in the agent host's inventory (seed 233 with restored disks)",
     found: 'simulator',
     test: 'test/core/node/groups/probe.test.ts',
-    named: 'is stopped as well: the guardian was told of it, and would go on holding it',
+    named: 'is stopped anyway, because it would otherwise stay in the inventory of the guardian',
   },
   {
     what: "both nodes found the same service running at boot and both stopped it, because the owner mistook the peer's stop for ownership",
     found: 'lab',
     test: 'test/core/node/groups/probe.test.ts',
-    named: 'is kept by the owner whose peer was faster, and is letting go of it already',
+    named: 'the owner keeps a group that its faster peer is already releasing',
   },
   {
     what: 'a group failed back while its owner was still stopping what the boot had started, and was down for that time',
@@ -62,14 +62,13 @@ export const ledger: readonly LedgerEntry[] = [
     what: 'over a one-way link, a node ignored the reports of a peer that an operator had falsely confirmed as off, and both ran the address until the link recovered (seed 20006772 of the long run)',
     found: 'simulator',
     test: 'test/core/node/groups/split-brain.test.ts',
-    named: 'and holds us for off: what it says aloud since counts as well, what it said before to us does not',
+    named: 'that believes us to be off counts by its unaddressed reports since then, not by earlier ones',
   },
   {
     what: 'an address ran on both nodes despite fencing: a reload moved it into a group of the live node while the peer was silent and not yet fenced (seed 10009236 of the long run)',
     found: 'simulator',
     test: 'test/core/node/groups/reconfigure.test.ts',
-    named:
-      'with fencing a resource that is new to a group is not started beside a peer that is gone and not proven off',
+    named: 'with fencing, an added resource is not started while the absent peer is not confirmed to be off',
   },
   {
     what: "a daemon that was suspended for an hour after fencing its peer trusted the old confirmation, although the peer had returned and taken over with an operator's confirmation",
@@ -81,7 +80,7 @@ export const ledger: readonly LedgerEntry[] = [
     what: 'two nodes that had just joined both started a group: a reload made one its owner while the other, still the owner by its own file, started it on an earlier report (seed 10001792 of the long run)',
     found: 'simulator',
     test: 'test/core/node/groups/reconfigure.test.ts',
-    named: 'may have been started by the peer, on what this node said before: it must have read the change first',
+    named: 'waits for the peer to acknowledge the change, because earlier reports may have permitted a start there',
     mutant: "a change of a group's owner needs no acknowledgement from the peer",
   },
   {
@@ -266,7 +265,7 @@ export const ledger: readonly LedgerEntry[] = [
     what: 'a group waited forever for a resource that another group could not stop',
     found: 'simulator',
     test: 'test/core/node/groups/reconfigure.test.ts',
-    named: 'a group does not wait for a resource that another group could not let go of',
+    named: 'a group starts without a resource that another group failed to stop',
   },
   {
     what: 'a booting node declared a peer dead that was sending keepalives but not receiving them',
@@ -433,13 +432,13 @@ export const ledger: readonly LedgerEntry[] = [
     what: 'a promoted instance was demoted while it was unmanaged',
     found: 'simulator',
     test: 'test/core/node/crm/changed-clones.test.ts',
-    named: 'keeps instance and role until it is given back',
+    named: 'and unmanaged as %s keeps its instance and role until it is managed again',
   },
   {
     what: 'a renamed resource kept running although the peer, behind a one-way link, had started it under its old name',
     found: 'simulator',
     test: 'test/core/node/groups/renaming/rename-group.test.ts',
-    named: 'renamed beside a node that was started again and does not hear it',
+    named: 'a resource that is renamed while a restarted peer does not receive this node %s',
   },
   {
     what: 'a generation that a failing disk had not stored locked out the peer forever after a restore from backup',
@@ -451,6 +450,6 @@ export const ledger: readonly LedgerEntry[] = [
     what: 'a daemon without a configuration stopped a resource before its dependent, because an agent host had died long before',
     found: 'simulator',
     test: 'test/core/node/crm/manager.test.ts',
-    named: 'what has run since before an earlier host died',
+    named: 'probes a resource that has run since before an earlier agent host died, and does not stop it (S10)',
   },
 ];

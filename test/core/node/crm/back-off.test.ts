@@ -1,4 +1,7 @@
-/** Whatever an agent answers, an action that keeps failing is repeated at growing intervals, and succeeds once the agent does. */
+/**
+ * Whatever an agent returns, an action that keeps failing is repeated at growing intervals, and succeeds once the agent
+ * does.
+ */
 import { describe, expect, it } from 'vitest';
 import type { Operation, OperationOutcome } from '../../../../src/core/node/agents.ts';
 import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
@@ -73,7 +76,7 @@ describe.each(['node1', 'node2'] as const)('in crm mode on %s', (at) => {
 });
 
 describe('in haresources mode', () => {
-  it('a start without a result is retried with a delay that grows up to 15 s, also behind a resource that starts', () => {
+  it('a start without a result is retried with a delay that grows up to 15 s, also after a resource that starts', () => {
     const node = new LoneNode().boot();
     const calledUs = failing(node, 'unknown', 'start vip#1');
     node.pass(47_000);

@@ -46,7 +46,7 @@ class Cables {
     return operations.filter(({ operation }) => operation.action === 'stop').length;
   }
 
-  /** What a tool on that node derives from the status section. */
+  /** Returns what a tool on that node derives from the status section. */
   seenOn(node: Name) {
     const situation = situationNow(this.pair.nodes[node].state)!;
     return decide(new PlanService(this.#cib, environment).withStatus(this.#cib, situation, nowS), environment);
@@ -179,7 +179,7 @@ it('the address returns to the node without a carrier when its peer is gone', ()
   expect(cables.pair.held.node1).toEqual(['vip']);
 });
 
-it('an infinite stickiness does not keep a group behind a pulled cable', () => {
+it('an infinite stickiness does not keep a group on a node whose cable is pulled', () => {
   const group = `<group id="g">${meta('g', 'resource-stickiness', 'INFINITY')}${dummy('fs')}${vip}</group>`;
   const cables = new Cables(cibOf(group));
   expect(cables.pair.held.node1).toEqual(['fs', 'vip']);

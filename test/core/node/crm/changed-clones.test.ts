@@ -1,4 +1,4 @@
-/** A clone that runs on both nodes, one of them promoted, and then the configuration says something else. */
+/** Configuration changes for a clone that runs on both nodes and is promoted on one. */
 import { describe, expect, it } from 'vitest';
 import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
@@ -7,7 +7,7 @@ import { type Name, Pair } from './pair.ts';
 
 const role = 'db#promoted';
 const state = '<instance_attributes id="p"><nvpair id="p1" name="state" value="other"/></instance_attributes>';
-/** `beside` has the parameters of `db`, none at all: only its name tells it apart. */
+/** `beside` has no parameters, like `db`, so only its name tells it apart. */
 const withBeside = (resources: string) => cibOf(`${resources}${dummy('beside')}`);
 function clone(meta: Record<string, string>, instance = dummy('db')) {
   const pairs = Object.entries(meta).map(([name, value]) => `<nvpair id="m-${name}" name="${name}" value="${value}"/>`);
@@ -23,7 +23,7 @@ function promotedOn(home: Name, cib = clone(promotable)): Pair {
   return pair;
 }
 
-/** As many agents do: no stop of what is promoted. */
+/** Makes the agent refuse to stop a promoted instance, as many do. */
 function refuseToStopPromoted(pair: Pair): string[] {
   const refused: string[] = [];
   for (const node of Object.values(pair.nodes)) {
@@ -49,7 +49,7 @@ const later = {
   'is globally unique': { cib: clone({ 'globally-unique': 'true' }), count: 0 },
 };
 
-it('an instance that was taken in hand while its promotion was being planned is not promoted', () => {
+it('an instance that was unmanaged while its promotion was being planned is not promoted', () => {
   const pair = new Pair(clone(promotable));
   const [coordinator, node] = [pair.nodes.node1, pair.nodes.node2.forget()];
   setDampenedAttribute(node.state, 'master-db', '10', 0);
@@ -64,7 +64,7 @@ it('an instance that was taken in hand while its promotion was being planned is 
 
 describe.each(['node1', 'node2'] as const)('a clone that is promoted on %s', (home) => {
   it.each(Object.entries(later))(
-    '%s: it is demoted before it stops, and what is beside it goes on',
+    '%s: it is demoted before it stops, and other resources keep running',
     (_, { cib, count }) => {
       const pair = promotedOn(home);
       const refused = refuseToStopPromoted(pair);
@@ -76,7 +76,7 @@ describe.each(['node1', 'node2'] as const)('a clone that is promoted on %s', (ho
     },
   );
 
-  it.each(['db', role])('and taken in hand as %s keeps instance and role until it is given back', (group) => {
+  it.each(['db', role])('and unmanaged as %s keeps its instance and role until it is managed again', (group) => {
     const pair = promotedOn(home);
     const node = pair.nodes[home].forget();
     node.command({ verb: 'unmanage', group, at: 'now' });
@@ -87,7 +87,7 @@ describe.each(['node1', 'node2'] as const)('a clone that is promoted on %s', (ho
     expect(node.changes).toEqual([`stop ${role}#0`, 'stop db#0']);
   });
 
-  it('is restarted with other parameters there too', () => {
+  it('is also restarted there when its parameters change', () => {
     const pair = promotedOn(home);
     const cib = clone(promotable, dummy('db', state));
     pair.nodes[home].forget();
@@ -97,7 +97,7 @@ describe.each(['node1', 'node2'] as const)('a clone that is promoted on %s', (ho
   });
 });
 
-it('two that were promoted become one when promoted-max is lowered', () => {
+it('one of two promoted instances is demoted when promoted-max is lowered', () => {
   const pair = promotedOn('node1', clone({ ...promotable, 'promoted-max': '2' }));
   setDampenedAttribute(pair.nodes.node2.state, 'master-db', '10', 0);
   pair.nodes.node2.heard();
@@ -107,7 +107,7 @@ it('two that were promoted become one when promoted-max is lowered', () => {
   expect([...pair.held.node1, ...pair.held.node2].filter((key) => key === role)).toHaveLength(1);
 });
 
-it('a role that an earlier daemon has left is given up before its instance, also where no configuration names it', () => {
+it('a role that an earlier daemon left is demoted before its instance stops, even if it is no longer configured', () => {
   const { groups } = new Pair(clone(promotable)).nodes.node1.state;
   const inventory = groups.flatMap(({ configuration: { key, resources } }) =>
     resources.map((resource, index) => ({ group: key, index, resource, state: 'running' as const })),

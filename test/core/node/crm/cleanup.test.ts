@@ -1,4 +1,4 @@
-/** Failures are forgotten on both nodes, whichever is asked, and by the name of the group or clone as well. */
+/** A cleanup on either node clears the failures on both, also by the name of a group or clone. */
 
 import { describe, expect, it } from 'vitest';
 import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
@@ -51,23 +51,23 @@ const asked = (node: LoneNode): (string | undefined)[] =>
 const cleanup = (node: LoneNode, more: Omit<Extract<NodeCommand, { verb: 'cleanup' }>, 'verb'>): LoneNode =>
   node.command({ verb: 'cleanup', ...more });
 
-it('asks the other node too', () => {
+it('is forwarded to the peer', () => {
   const node = cleanup(withFailures(), { group: 'web' });
   expect([failed(node), asked(node)]).toEqual([['db'], ['web']]);
 });
 
-it('leaves alone what is on the node that was not named', () => {
+it('does not touch the node that was not named', () => {
   const there = cleanup(withFailures(), { group: 'web', node: 'node2' });
   expect([failed(there), asked(there)]).toEqual([['db', 'web'], ['web']]);
   const here = cleanup(withFailures(), { group: 'web', node: 'node1' });
   expect([failed(here), asked(here)]).toEqual([['db'], []]);
 });
 
-it('knows a resource by the group that it is in', () => {
+it('finds a resource by the name of its group', () => {
   expect(failed(cleanup(withFailures(), { group: 'store' }))).toEqual(['web']);
 });
 
-it('does what the other node asks, and asks nobody in turn', () => {
+it('carries out a forwarded cleanup, and does not forward it again', () => {
   const node = withFailures();
   node.message(messageOf('pbcleanup', { group: 'db' }));
   expect([failed(node), asked(node)]).toEqual([['web'], []]);
@@ -89,7 +89,7 @@ describe('after a failed stop', () => {
     cleanup(node, { group: 'db' });
     const [question] = node.held;
     expect(question).toMatchObject({ action: 'status', endsHold: true });
-    // It may run, and the other node must not start it, until the agent has said otherwise.
+    // It may run, and the peer must not start it, until the agent has reported otherwise.
     expect(node.state.groups[0]!.ownership).toBe('unknown');
     const { outcome, ...more } = status;
     node.result(question!, outcome, more);
@@ -100,7 +100,7 @@ describe('after a failed stop', () => {
   it.each([
     ['it does not run', { outcome: 'not-running', exitCode: 7 }],
     ['it is not installed', { outcome: 'failed', exitCode: 5 }],
-  ] as const)('ends the matter when the agent says that %s', (_, status) => {
+  ] as const)('ends the failure if the probe says that %s', (_, status) => {
     expect(stuck(status)).toBe('stopped no stop');
   });
 
@@ -108,12 +108,12 @@ describe('after a failed stop', () => {
     ['it runs', { outcome: 'running', exitCode: 0 }],
     ['it is broken', { outcome: 'failed', exitCode: 1 }],
     ['nothing in time', { outcome: 'timeout' }],
-  ] as const)('stops it again when the agent says %s', (_, status) => {
+  ] as const)('stops it again if the probe says %s', (_, status) => {
     expect(stuck(status)).toMatch(/^(stopping|stopFailed) stopped again$/);
   });
 });
 
-it.each(['present', 'former', 'node2'])('finds what could not be stopped before it was renamed: %s', (how) => {
+it.each(['present', 'former', 'node2'])('finds a resource whose stop failed before it was renamed: %s', (how) => {
   const at = (name: string, node: string) => `<rsc_location id="l" rsc="${name}" node="${node}" score="100"/>`;
   const pair = new Pair(cibOf(dummy('former'), {}, at('former', 'node1')));
   const { node1: stuck, node2: other } = pair.nodes;

@@ -1,4 +1,4 @@
-/** Clones on a pair with the real planner: instances on both nodes, and a role that one of them has. */
+/** Clones on a pair with the real planner: instances on both nodes, and a Promoted role on one of them. */
 import { describe, expect, it } from 'vitest';
 import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
@@ -8,7 +8,7 @@ const meta = (name: string, value: string): string =>
   `<meta_attributes id="m"><nvpair id="m1" name="${name}" value="${value}"/></meta_attributes>`;
 const promotable = cibOf(`<clone id="all">${meta('promotable', 'true')}${dummy('db')}</clone>`);
 
-/** The agents have said how fit they are, as `crm_attribute -p` does. */
+/** Sets a promotion score, as an agent does with `crm_attribute -p`. */
 function score(pair: Pair, at: Name, value: string): Pair {
   setDampenedAttribute(pair.nodes[at].state, 'master-db', value, 0);
   pair.nodes[at].heard();
@@ -19,7 +19,7 @@ const role = 'db#promoted';
 const isPromoted = (pair: Pair, at: Name): boolean => pair.held[at].includes(role);
 
 describe('an anonymous clone', () => {
-  it('runs on both nodes, and goes on where it is when the other node is lost', () => {
+  it('runs on both nodes, and keeps running on the survivor when one is lost', () => {
     const pair = new Pair(cibOf(`<clone id="all">${dummy('web')}</clone>`));
     expect(pair.held).toEqual({ node1: ['web'], node2: ['web'] });
     pair.nodes.node1.forget().silent().pass(10);
@@ -31,7 +31,7 @@ describe('an anonymous clone', () => {
     expect([...pair.held.node1, ...pair.held.node2]).toEqual(['web']);
   });
 
-  it('becomes a single resource: one of the two lets go', () => {
+  it('stops on one node when it becomes a single resource', () => {
     const pair = new Pair(cibOf(`<clone id="all">${dummy('web')}</clone>`));
     const alone = cibOf(dummy('web'));
     pair.reload('node1', alone).reload('node2', alone).rounds(20);
@@ -40,7 +40,7 @@ describe('an anonymous clone', () => {
 });
 
 describe('a promotable clone', () => {
-  it.each(['node1', 'node2'] as const)('is promoted on %s when its agent says so there', (home) => {
+  it.each(['node1', 'node2'] as const)('is promoted on %s when its agent sets a promotion score there', (home) => {
     const pair = new Pair(promotable);
     expect(pair.held).toEqual({ node1: ['db'], node2: ['db'] });
     score(pair, home, '10');
@@ -70,21 +70,21 @@ describe('a promotable clone', () => {
     expect(node.changes).toEqual([`stop ${role}#0`, 'stop db#0']);
   });
 
-  it('is demoted before it stops when its node has slept', () => {
+  it('is demoted before it stops when its node has stalled', () => {
     const pair = score(new Pair(promotable), 'node1', '10');
     const node = pair.nodes.node1.forget();
     node.give({ type: 'ownPause', gapUs: 10_000_000 });
     expect(node.changes).toEqual([`stop ${role}#0`, 'stop db#0']);
   });
 
-  it('is asked at once what it is fit for when the other node is lost', () => {
+  it('is monitored at once for its promotion score when the peer is lost', () => {
     const pair = score(new Pair(promotable), 'node1', '10');
     const node = pair.nodes.node2.forget();
     pair.cutPower('node1');
     expect(node.operations).toContain('status db#0');
   });
 
-  it('that could not be demoted is stopped, and the other one is promoted once that is done', () => {
+  it('that could not be demoted is stopped, and then the other instance is promoted', () => {
     const pair = score(new Pair(promotable), 'node1', '10');
     const { node1, node2 } = pair.nodes;
     let stopped = false;
@@ -102,27 +102,27 @@ describe('a promotable clone', () => {
   });
 });
 
-describe('a database that ends with its demotion', () => {
+describe('a database that exits when it is demoted', () => {
   const operations = '<operations><op id="op" name="monitor" interval="400ms" timeout="5s"/></operations>';
   const notified = meta('promotable', 'true').replace(
     '/></meta',
     '/><nvpair id="m2" name="notify" value="true"/></meta',
   );
 
-  it.each(['node1', 'node2'] as const)('has not failed on %s when it was to stop there anyway', (home) => {
+  it.each(['node1', 'node2'] as const)('does not count as failed on %s if it was to stop there anyway', (home) => {
     const pair = score(new Pair(cibOf(`<clone id="all">${notified}${dummy('db', operations)}</clone>`)), home, '10');
     const node = pair.nodes[home];
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
     pair.rounds(120);
     node.forget().answer = ({ action, group }) => {
-      // As agents do, it tells of its end by an attribute, so that the plan is made anew in the middle.
+      // Like real agents, it sets an attribute when it exits, which aborts the plan.
       if (action === 'stop' && group === role) setDampenedAttribute(node.state, 'db-status', 'STOP', 0);
       if (action === 'status') return isPromoted(pair, home) ? 'running' : 'not-running';
       return action === 'notify' ? 'hold' : 'done';
     };
     setDampenedAttribute(node.state, 'standby', 'on', 0);
     for (let call = 0; call < 10; call++) {
-      // An agent takes its time: a monitor is due in the middle.
+      // The agent is slow, so a monitor becomes due in the middle.
       pair.rounds(45);
       for (const operation of node.held) node.result(operation, 'done');
     }
@@ -131,7 +131,7 @@ describe('a database that ends with its demotion', () => {
     expect(pair.held[home]).toEqual([]);
   });
 
-  it('is asked again once the plan is over', () => {
+  it('is monitored again once the plan has ended', () => {
     const pair = score(new Pair(cibOf(`<clone id="all">${notified}${dummy('db', operations)}</clone>`)), 'node1', '10');
     const node = pair.nodes.node1;
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
@@ -141,7 +141,7 @@ describe('a database that ends with its demotion', () => {
     expect(node.operations).toContain('status db#0');
   });
 
-  it('is asked again where no other plan is to come: the nodes go by different configurations', () => {
+  it('is monitored again if no further plan will come because the configurations differ', () => {
     const clone = `<clone id="all">${notified}${dummy('db', operations)}</clone>`;
     const pair = score(new Pair(cibOf(clone)), 'node1', '10');
     const node = pair.nodes.node1;
@@ -161,7 +161,7 @@ describe('a clone with notify=true', () => {
     `<clone id="all"><meta_attributes id="m"><nvpair id="m1" name="promotable" value="true"/>
      <nvpair id="m2" name="notify" value="true"/></meta_attributes>${dummy('db')}</clone>`,
   );
-  /** What the agent on this node was called with, in order: notifications with their occasion and lists. */
+  /** Returns the agent calls on this node in order, and for notifications their type and lists. */
   const calls = (pair: Pair, at: Name): string[] =>
     pair.nodes[at]
       .ofType('operation')
@@ -171,7 +171,7 @@ describe('a clone with notify=true', () => {
           : `${action} ${group}`,
       );
 
-  it.each(['node1', 'node2'] as const)('tells both instances before and after %s is promoted, once', (home) => {
+  it.each(['node1', 'node2'] as const)('notifies both instances once before and once after %s is promoted', (home) => {
     const pair = new Pair(notified);
     const before = { node1: calls(pair, 'node1').length, node2: calls(pair, 'node2').length };
     score(pair, home, '10').rounds(20);
@@ -187,7 +187,7 @@ describe('a clone with notify=true', () => {
     ]);
   });
 
-  it('keeps no record of notifications that are over, whoever coordinates', () => {
+  it('keeps no record of finished notifications, whichever node coordinates', () => {
     const pair = new Pair(notified);
     for (const value of ['10', '0', '10', '0', '10', '0']) {
       score(pair, 'node1', value);
@@ -197,26 +197,29 @@ describe('a clone with notify=true', () => {
     expect(Math.max(...kept)).toBeLessThanOrEqual(8);
   });
 
-  it.each(['node1', 'node2'] as const)('tells %s once, though attributes change while its agent is busy', (home) => {
-    const pair = new Pair(notified);
-    const node = pair.nodes[home];
-    const before = calls(pair, home).length;
-    node.answer = ({ action }) => (action === 'notify' ? 'hold' : 'done');
-    score(pair, home, '10');
-    for (const place of ['7', '8']) {
-      setDampenedAttribute(node.state, 'db-xlog-loc', place, 0);
-      node.heard();
-      pair.rounds(14);
-    }
-    expect(calls(pair, home).slice(before)).toEqual([`pre-promote ${home}`]);
-    node.answer = () => 'done';
-    for (const operation of node.held) node.result(operation, 'done');
-    pair.rounds(20);
-    expect(calls(pair, home).slice(before)).toEqual([`pre-promote ${home}`, `start ${role}`, `post-promote ${home}`]);
-  });
+  it.each(['node1', 'node2'] as const)(
+    'notifies %s once, although attributes change while its agent is busy',
+    (home) => {
+      const pair = new Pair(notified);
+      const node = pair.nodes[home];
+      const before = calls(pair, home).length;
+      node.answer = ({ action }) => (action === 'notify' ? 'hold' : 'done');
+      score(pair, home, '10');
+      for (const place of ['7', '8']) {
+        setDampenedAttribute(node.state, 'db-xlog-loc', place, 0);
+        node.heard();
+        pair.rounds(14);
+      }
+      expect(calls(pair, home).slice(before)).toEqual([`pre-promote ${home}`]);
+      node.answer = () => 'done';
+      for (const operation of node.held) node.result(operation, 'done');
+      pair.rounds(20);
+      expect(calls(pair, home).slice(before)).toEqual([`pre-promote ${home}`, `start ${role}`, `post-promote ${home}`]);
+    },
+  );
 
   it.each(['node1', 'node2'] as const)(
-    'tells both that %s is promoted, though an attribute changes meanwhile',
+    'notifies both that %s is promoted, although an attribute changes meanwhile',
     (home) => {
       const pair = new Pair(notified);
       const before = { node1: calls(pair, 'node1').length, node2: calls(pair, 'node2').length };
@@ -238,7 +241,7 @@ describe('a clone with notify=true', () => {
     },
   );
 
-  it('does not wait for a monitor to tell an instance, and takes its end for no failure', () => {
+  it('does not wait for a monitor before a notification, and does not count the cancelled monitor as a failure', () => {
     const operations = '<operations><op id="op" name="monitor" interval="400ms" timeout="5s"/></operations>';
     const text = `<clone id="all"><meta_attributes id="m"><nvpair id="m1" name="promotable" value="true"/>
       <nvpair id="m2" name="notify" value="true"/></meta_attributes>${dummy('db', operations)}</clone>`;
@@ -255,7 +258,7 @@ describe('a clone with notify=true', () => {
     expect(node1.state.crm?.failures).toEqual([]);
   });
 
-  it('tells the agent that is promoted who the others are, in old words and new', () => {
+  it('passes the other instances to the agent that is promoted, under old and new role names', () => {
     const pair = score(new Pair(notified), 'node2', '10').rounds(20);
     const operations = pair.nodes.node2.ofType('operation').map(({ operation }) => operation);
     const promote = operations.find(({ group, action }) => group === role && action === 'start');
@@ -269,7 +272,7 @@ describe('a clone with notify=true', () => {
     });
   });
 
-  it('names the occasion as Pacemaker does', () => {
+  it('names the notification as Pacemaker does', () => {
     const pair = score(new Pair(notified), 'node1', '10').rounds(20);
     const keys = pair.nodes.node2
       .ofType('operation')
@@ -277,7 +280,7 @@ describe('a clone with notify=true', () => {
     expect(keys.filter((key) => key.includes('promote'))).toEqual(['pre promote', 'post promoted']);
   });
 
-  it('speaks of no roles where there are none', () => {
+  it('lists no roles for a clone that is not promotable', () => {
     const plain = cibOf(`<clone id="all">${meta('notify', 'true')}${dummy('web')}</clone>`);
     const pair = new Pair(plain).rounds(20);
     pair.nodes.node1.give({ type: 'stopRequested' });

@@ -1,9 +1,9 @@
-/** A node of crm mode that had no carrier when the other one fell silent. */
+/** A node in crm mode that had no carrier when its peer fell silent. */
 import { expect, it } from 'vitest';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { Pair } from './pair.ts';
 
-it('says why it takes nothing over, and does so by itself once the other one has had initdead to be heard', () => {
+it('reports why it takes nothing over, and takes over once the peer has had initdead to appear', () => {
   const pair = new Pair(cibOf(dummy('web'), {}, '<rsc_location id="l" rsc="web" node="node1" score="9"/>'));
   const { node2 } = pair.nodes;
   node2.give({ type: 'network', outlook: { groups: [], cutOff: ['eth0'] } });

@@ -1,4 +1,4 @@
-/** Instances that differ, and one Promoted role for all of them: `db:0#promoted` and `db:1#promoted` rule each other out. */
+/** A globally unique clone with one Promoted role: `db:0#promoted` and `db:1#promoted` exclude each other. */
 
 import { expect, it } from 'vitest';
 import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
@@ -22,7 +22,7 @@ function want(pair: Pair, at: Name, score: string): void {
   for (const number of [0, 1]) {
     const name = `master-db:${number}`;
     setDampenedAttribute(pair.nodes[at].state, name, score, 0);
-    // In messages of their own, which this pair does not carry.
+    // Attributes travel in their own messages, which this pair does not deliver.
     const { attributes, peer } = pair.nodes[other(at)].state;
     Object.assign(attributes.incoming, { generation: peer.generation, upTo: 1 });
     attributes.peer = new Map([...attributes.peer, [name, score]]);
@@ -30,7 +30,7 @@ function want(pair: Pair, at: Name, score: string): void {
   for (const node of Object.values(pair.nodes)) node.heard();
 }
 
-it('runs each of them on a node of its own, and promotes one at a time, whatever the scores say', () => {
+it('runs each instance on its own node, and promotes one at a time whatever the scores are', () => {
   const pair = new Pair(cib);
   expect([...pair.held.node1, ...pair.held.node2].sort()).toEqual(['db:0', 'db:1']);
   let moves = 0;
@@ -48,12 +48,12 @@ it('runs each of them on a node of its own, and promotes one at a time, whatever
   expect(moves).toBe(4);
 });
 
-it('starts the role of an instance here only when that of the other one is not held there', () => {
+it('promotes an instance here only if the peer does not hold the role of the other one', () => {
   const pair = new Pair(cib);
   want(pair, 'node2', '100');
   pair.rounds(30);
   expect(pair.held.node2.some((key) => key.endsWith('#promoted'))).toBe(true);
-  // It cannot give up its role: nobody else gets one.
+  // Its demotion fails, so no other instance is promoted.
   pair.nodes.node2.answer = ({ action, group }) =>
     action === 'status' ? 'running' : action === 'stop' && group.endsWith('#promoted') ? 'hold' : 'done';
   want(pair, 'node1', '1000');
@@ -62,7 +62,7 @@ it('starts the role of an instance here only when that of the other one is not h
   expect(pair.held.node1.some((key) => key.endsWith('#promoted'))).toBe(false);
 });
 
-/** Statuses tell what is. */
+/** Returns a pair whose status checks report the real state. */
 function promotedOn(at: Name): Pair {
   const pair = new Pair(cib);
   for (const node of Object.values(pair.nodes))
@@ -78,49 +78,49 @@ function promotedOn(at: Name): Pair {
   return pair;
 }
 
-it.each(['node1', 'node2'] as const)('goes on where it was before a split, without any plan: %s', (first) => {
-  const pair = promotedOn(first);
-  const [role] = promotedIn(pair);
-  // Both go on, and do not hear each other.
-  pair.off.add('neither' as Name);
-  for (const node of Object.values(pair.nodes)) node.pass(300).silent();
-  pair.rounds(30);
-  expect(promotedIn(pair)).toHaveLength(2);
-  pair.answers.clear();
-  pair.off.clear();
-  for (const node of Object.values(pair.nodes)) node.heard(true);
-  pair.rounds(20);
-  expect(promotedIn(pair)).toEqual([role]);
-});
-
 it.each(['node1', 'node2'] as const)(
-  'waits until the guardian of %s has ended the role of the other instance',
-  (lost) => {
-    const pair = promotedOn(lost);
-    const held = pair.held[lost];
-    expect(held.some((key) => key.endsWith('#promoted'))).toBe(true);
-    const left = pair.nodes[other(lost)];
-    const word = (number: number, keys: readonly string[]): void => {
-      const said = { generation: left.peerGeneration, incarnation: 'a', number, certain: true };
-      const holds = keys.map((key) => holdOf(key, 'stopping'));
-      left.give({ type: 'guardianSaid', node: left.state.options.peer, ...said, holds });
-    };
-    pair.off.add(lost);
-    word(1, held);
-    left.silent();
-    for (let number = 2; number < 12; number += 1) {
-      word(number, held);
-      pair.rounds(6);
-    }
-    const isPromoted = (): boolean => pair.held[other(lost)].some((key) => key.endsWith('#promoted'));
-    expect(isPromoted()).toBe(false);
-    word(12, []);
+  'keeps the role where it was before a split brain, without a plan: %s',
+  (first) => {
+    const pair = promotedOn(first);
+    const [role] = promotedIn(pair);
+    // Both nodes keep running, but exchange no reports.
+    pair.off.add('neither' as Name);
+    for (const node of Object.values(pair.nodes)) node.pass(300).silent();
     pair.rounds(30);
-    expect(isPromoted()).toBe(true);
+    expect(promotedIn(pair)).toHaveLength(2);
+    pair.answers.clear();
+    pair.off.clear();
+    for (const node of Object.values(pair.nodes)) node.heard(true);
+    pair.rounds(20);
+    expect(promotedIn(pair)).toEqual([role]);
   },
 );
 
-it('gives up its role to a node that was started again, does not hear it, and has promoted the other instance', () => {
+it.each(['node1', 'node2'] as const)('waits until the guardian of %s has demoted the other instance', (lost) => {
+  const pair = promotedOn(lost);
+  const held = pair.held[lost];
+  expect(held.some((key) => key.endsWith('#promoted'))).toBe(true);
+  const left = pair.nodes[other(lost)];
+  const word = (number: number, keys: readonly string[]): void => {
+    const said = { generation: left.peerGeneration, incarnation: 'a', number, certain: true };
+    const holds = keys.map((key) => holdOf(key, 'stopping'));
+    left.give({ type: 'guardianSaid', node: left.state.options.peer, ...said, holds });
+  };
+  pair.off.add(lost);
+  word(1, held);
+  left.silent();
+  for (let number = 2; number < 12; number += 1) {
+    word(number, held);
+    pair.rounds(6);
+  }
+  const isPromoted = (): boolean => pair.held[other(lost)].some((key) => key.endsWith('#promoted'));
+  expect(isPromoted()).toBe(false);
+  word(12, []);
+  pair.rounds(30);
+  expect(isPromoted()).toBe(true);
+});
+
+it('yields its role over a one-way link to a restarted peer that has promoted the other instance', () => {
   const pair = new Pair(cib);
   want(pair, 'node1', '100');
   const [own] = promotedIn(pair.rounds(30));

@@ -1,4 +1,4 @@
-/** What has failed here outlives a daemon whose host goes on, and no other. */
+/** Failures survive a restart of the daemon only if the agent host keeps running. */
 import { expect, it } from 'vitest';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import { countFailure } from '../../../../src/core/node/crm/failures.ts';
@@ -18,19 +18,19 @@ const restarted = (adopted: boolean): LoneNode => {
   return new LoneNode(options, 'node1').boot({ adopted }, { crmFailures: [failure] });
 };
 
-it('knows what failed under the daemon before it, and has no need to write it down again', () => {
+it('restores the failures of the previous daemon without writing them again', () => {
   const node = restarted(true);
   expect(node.state.crm!.failures).toEqual([failure]);
   expect(recorded(node)).toEqual([]);
 });
 
-it('forgets it after a real end, also on the disk: the daemon after it must not count it again', () => {
+it('drops them after a full stop, also from the disk, so that no later daemon counts them', () => {
   const node = restarted(false);
   expect(node.state.crm!.failures).toEqual([]);
   expect(recorded(node)).toEqual(['{"failures":[]}']);
 });
 
-it('forgets what was removed: a resource that is configured by that name later begins anew', () => {
+it('drops those of a removed resource, so that a later one with that name begins without failures', () => {
   const [both, one] = [cibOf(dummy('web') + dummy('beside')), cibOf(dummy('beside'))];
   const pair = new Pair(both);
   const { node1, node2 } = pair.nodes;

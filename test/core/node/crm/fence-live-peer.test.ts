@@ -1,4 +1,7 @@
-/** A node that lives, and cannot stop something: is it fenced, by whom, and is nothing started before? */
+/**
+ * A live node fails to stop a resource. These tests check whether it is fenced, by which node, and that nothing starts
+ * before.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { groupKey } from '../../../../src/core/base/types.ts';
@@ -19,7 +22,7 @@ const fencing: FencingSettings = {
 };
 const prefers = (node: Name): string => `<rsc_location id="l" rsc="web" node="${node}" score="100"/>`;
 
-/** `web` is to leave its node, and does not stop. */
+/** Makes `web` leave its node, and lets its stop fail. */
 function failToStop(home: Name, first: Name, isFenced: boolean, meta = ''): Pair {
   const options = { 'stonith-enabled': String(isFenced) };
   const pair = new Pair(cibOf(dummy('web', meta), options, prefers(home)), first, false, isFenced ? { fencing } : {});
@@ -36,7 +39,7 @@ describe.each<[Name, Name]>([
   ['node1', 'node2'],
   ['node2', 'node1'],
 ])('a stop that fails on %s, while %s coordinates', (home, first) => {
-  it('has the node fenced by the other one, which then starts what it held', () => {
+  it('makes the peer fence that node, and then start its resources', () => {
     const pair = failToStop(home, first, true);
     const survivor = other(home);
     expect(struck(pair, home)).toEqual([]);
@@ -50,23 +53,23 @@ describe.each<[Name, Name]>([
     expect(pair.held[survivor]).toEqual(['web']);
   });
 
-  it('leaves everything as it is without fencing', () => {
+  it('changes nothing without fencing', () => {
     const pair = failToStop(home, first, false);
     expect(pair.held).toEqual({ [home]: ['web'], [other(home)]: [] });
     expect([...struck(pair, 'node1'), ...struck(pair, 'node2')]).toEqual([]);
   });
 
-  it('fences nobody where the stop says on-fail=block', () => {
+  it('fences no node if the stop has on-fail=block', () => {
     const blocks = '<operations><op id="s" name="stop" interval="0" on-fail="block"/></operations>';
     const pair = failToStop(home, first, true, blocks);
     expect([...struck(pair, 'node1'), ...struck(pair, 'node2')]).toEqual([]);
   });
 });
 
-describe('a node that was fenced while it lived', () => {
+describe('a node that was fenced while it was up', () => {
   const confirmed = { outcome: 'confirmed', verified: true, detail: '' } as const;
 
-  /** It is on again within its deadtime: nobody has seen it silent. */
+  /** The node is back within its deadtime, so it was never seen as silent. */
   function powerReturns(): { readonly pair: Pair; readonly survivor: Pair['nodes'][Name] } {
     const pair = failToStop('node2', 'node1', true);
     const survivor = pair.nodes.node1;
@@ -80,7 +83,7 @@ describe('a node that was fenced while it lived', () => {
     expect(struck(powerReturns().pair, 'node1')).toHaveLength(1);
   });
 
-  it('is judged anew by what fails in its new life', () => {
+  it('is fenced again only for a failure of its new incarnation', () => {
     const { pair, survivor } = powerReturns();
     const word = crm.crmReport(pair.nodes.node2.state)!;
     const failures = [{ resource: 'web', task: 'start', intervalMs: 0, exitCode: 1, count: 1 }] as const;
@@ -120,7 +123,7 @@ it.each([
   [1, 1, [{ target: 'node2' }]],
   [190, 0, []],
 ])(
-  'where the plan wants it, and a monitor has ended with %i (counted: %i), these are fenced: %j',
+  'if the plan demands it and a monitor has exited with %i (count %i), these are fenced: %j',
   (exitCode, count, strikes) => {
     const pair = new Pair(cibOf(dummy('web'), { 'stonith-enabled': 'true' }), 'node1', false, { fencing });
     const { node1, node2 } = pair.nodes;
@@ -152,7 +155,7 @@ it.each(['node1', 'node2'] as const)(
 );
 
 it.each(['node1', 'node2'] as const)(
-  'a node that root has marked with "terminate" is fenced, while %s coordinates',
+  'a node with the attribute "terminate" is fenced, while %s coordinates',
   (first) => {
     const mark = (value: string) => {
       const pair = new Pair(cibOf(dummy('web'), { 'stonith-enabled': 'true' }), first, false, { fencing });
@@ -169,7 +172,7 @@ it.each(['node1', 'node2'] as const)(
 );
 
 it.each([false, true])(
-  'what a guardian has stopped starts here, and nobody is fenced; with a commit meanwhile: %s',
+  'resources that a guardian has stopped start here without fencing; with a commit meanwhile: %s',
   (isChanged) => {
     const pair = new Pair(cibOf(dummy('web'), { 'stonith-enabled': 'true' }, prefers('node2')), 'node1', false, {
       fencing,

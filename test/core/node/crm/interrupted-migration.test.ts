@@ -1,4 +1,4 @@
-/** What else may happen while a resource is on its way from one node to the other: it must not end up running twice, or unseen. */
+/** Events that interrupt a live migration. The resource must not end up running twice, or running unnoticed. */
 import { describe, expect, it } from 'vitest';
 import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
@@ -9,7 +9,7 @@ const state = (value: string): string =>
   `<instance_attributes id="p"><nvpair id="p1" name="state" value="${value}"/></instance_attributes>`;
 const machine = cibOf(dummy('vm', `${migrates}${state('one')}`));
 
-/** Under way: `migrate_to` has begun and has not ended. */
+/** Returns a pair in which `migrate_to` has begun and has not ended. */
 function underWay(): { readonly pair: Pair; readonly home: Name; readonly there: Name; readonly arrive: () => void } {
   const pair = new Pair(machine);
   const home = pair.held.node1.includes('vm') ? 'node1' : 'node2';
@@ -34,8 +34,8 @@ const operations = (pair: Pair, at: Name, from = 0) =>
     .slice(from);
 const actions = (pair: Pair, at: Name): string[] => operations(pair, at).map(({ action }) => action);
 
-describe('while a resource is on its way to the other node', () => {
-  it('it is removed from the configuration: it is stopped where it arrives too', () => {
+describe('during a live migration', () => {
+  it('a resource that is removed from the configuration is stopped on the target too', () => {
     const { pair, home, there, arrive } = underWay();
     const without = cibOf(dummy('web'));
     pair.reload(there, without).reload(home, without).rounds(5);
@@ -45,7 +45,7 @@ describe('while a resource is on its way to the other node', () => {
     expect(pair.held[there]).not.toContain('vm');
   });
 
-  it('its parameters change: it arrives with those that it runs with, and is restarted with the new ones', () => {
+  it('a resource whose parameters change arrives with the old ones, and is restarted with the new ones', () => {
     const { pair, home, there, arrive } = underWay();
     const changed = cibOf(dummy('vm', `${migrates}${state('two')}`));
     const [{ resource: before }] = operations(pair, home) as [ReturnType<typeof operations>[number]];
@@ -58,7 +58,7 @@ describe('while a resource is on its way to the other node', () => {
     expect(start?.resource.args).not.toEqual(before.args);
   });
 
-  it('that node is asked to leave: it stops what has come before it goes', () => {
+  it('a target that is asked to leave stops the arrived resource first', () => {
     const { pair, there, arrive } = underWay();
     const target = pair.nodes[there];
     target.give({ type: 'stopRequested' });
@@ -69,7 +69,7 @@ describe('while a resource is on its way to the other node', () => {
     expect(pair.held[there]).toEqual([]);
   });
 
-  it('the daemon there ends: the word of its guardian says nothing of what it has not started', () => {
+  it('the guardian of a target whose daemon dies proves nothing about the arriving resource', () => {
     const { pair, home, there, arrive } = underWay();
     const source = pair.nodes[home];
     pair.off.add(there);

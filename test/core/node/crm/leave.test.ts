@@ -1,4 +1,4 @@
-/** A node that leaves stops every resource that the configuration manages, also where no plan would stop it. */
+/** A node that leaves stops every managed resource, even where no plan would stop it. */
 
 import { expect, it } from 'vitest';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
@@ -13,7 +13,7 @@ const onNode1 = ['all', 'beside']
   .join('');
 const notManaged = '<meta_attributes id="m"><nvpair id="m1" name="is-managed" value="false"/></meta_attributes>';
 
-/** What node1 stops at a time when it leaves. */
+/** Returns the stops of node1 when it leaves, grouped by those that run at the same time. */
 function stopsAfter(change: (pair: Pair) => void): string[][] {
   const pair = new Pair(cibOf(chain(), {}, onNode1));
   const { node1 } = pair.nodes;
@@ -37,11 +37,11 @@ const inMaintenance = reload(cibOf(chain(), { 'maintenance-mode': 'true' }, onNo
 const ofChain = (turns: readonly string[][]): string[][] =>
   turns.map((turn) => turn.filter((key) => links.includes(key))).filter((turn) => turn.length > 0);
 
-it.each(links)('a chain whose %s is in hand is stopped from its end', (link) => {
+it.each(links)('a chain whose %s is under pairbeat unmanage is stopped from its end', (link) => {
   expect(ofChain(stopsAfter(inHand(link)))).toEqual([['website'], ['database'], ['disk']]);
 });
 
-it('what is no part of it does not wait', () => {
+it('a resource outside the chain does not wait', () => {
   expect(stopsAfter(inHand('disk'))[0]).toEqual(['website', 'beside']);
 });
 
@@ -55,7 +55,7 @@ it('an unmanaged end of a chain keeps running, and the managed rest is stopped i
   expect(turns.flat()).toContain('beside');
 });
 
-it('what is in hand there goes by the plan, before the role that it rests on', () => {
+it('the plan stops a resource under pairbeat unmanage before the role that it depends on', () => {
   const pair = new Pair(simulatedCib(replicated(), false));
   const { node1 } = pair.nodes;
   expect(pair.rounds(20).held.node1).toEqual(['db', 'db#promoted', 'vip']);

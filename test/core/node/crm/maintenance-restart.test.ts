@@ -1,4 +1,7 @@
-/** A daemon that starts in maintenance leaves its resources alone, also if the configuration is not the one that started them. */
+/**
+ * A daemon that starts in maintenance does not touch its resources, even if the configuration is not the one that
+ * started them.
+ */
 import { describe, expect, it } from 'vitest';
 import type { HostHello, InventoryEntry } from '../../../../src/core/node/agents.ts';
 import { isQuiet } from '../../../../src/core/node/crm/question.ts';
@@ -29,7 +32,10 @@ const ends: Readonly<Record<string, readonly [Partial<InventoryEntry>, Partial<H
   'a long crash': [{}, { adopted: true, guardianActed: true, lastBeatUs: 1 }],
 };
 
-/** The previous daemon ran everything of `before`. Only these very calls answer that they run. */
+/**
+ * Restarts a daemon whose predecessor ran everything in `before`. Only probes with exactly those parameters report
+ * running.
+ */
 function restarted(before: NodeOptions, now: NodeOptions, end: string): LoneNode {
   const [entry, hello] = ends[end]!;
   const inventory = before.groups
@@ -44,7 +50,7 @@ function restarted(before: NodeOptions, now: NodeOptions, end: string): LoneNode
 }
 
 describe.each(Object.keys(ends))('after %s', (end) => {
-  it('a resource whose parameters were changed in maintenance goes on with the old ones', () => {
+  it('a resource whose parameters were changed in maintenance keeps running with the old ones', () => {
     const before = optionsOf(web('/old', inMaintenance));
     const node = restarted(before, optionsOf(web('/new', inMaintenance)), end)
       .heard()
@@ -55,7 +61,7 @@ describe.each(Object.keys(ends))('after %s', (end) => {
     expect(node.state.groups[0]!.configuration.resources).toEqual(before.groups[0]!.resources);
   });
 
-  it('a node whose disk could not store the begin of maintenance leaves its resources alone', () => {
+  it('a node whose disk could not store the start of maintenance does not touch its resources', () => {
     const node = restarted(optionsOf(web('/old', inMaintenance)), optionsOf(web('/old')), end);
     node.pass(400).heard().says().says();
     expect(node.changes).toEqual([]);
@@ -78,7 +84,7 @@ describe.each(Object.keys(ends))('after %s', (end) => {
   });
 });
 
-it('status says that a resource still runs if maintenance has ended before the peer is heard', () => {
+it('status shows a resource as still running if maintenance has ended before the peer is seen', () => {
   const node = restarted(optionsOf(web('/old', inMaintenance)), optionsOf(web('/old')), 'a stop');
   expect(conditionProblems(node.state)).toMatchObject([
     { state: 'degraded', problem: { code: 'condition-found-waiting', fields: { group: 'web' } } },
@@ -97,7 +103,7 @@ it('new parameters reach the agent only when maintenance ends', () => {
   expect(node1.changes).toEqual(['reload-agent web#0']);
 });
 
-it('a resource that was restarted by hand with its new parameters is not started a second time', () => {
+it('a resource that was restarted manually with its new parameters is not started a second time', () => {
   const pair = new Pair(web('/old')).rounds(5);
   const { node1, node2 } = pair.nodes;
   const commit = (cib: Cib) => pair.reload('node2', cib).reload('node1', cib).rounds(8);
@@ -121,7 +127,7 @@ it('a damaged inventory is a reason to probe an unmanaged resource, not to stop 
   expect(node.states).toBe('running');
 });
 
-it('what the peer left running is not started after the peer has been renamed, until it reports', () => {
+it('a resource that the peer left running is not started after the peer has been renamed, until it reports', () => {
   const node = new LoneNode(optionsOf(web('/old')));
   const unmanagedAtPeer = { node: 'former-name', groups: ['web'], others: [] };
   node.give({ type: 'boot', generation: 100, hello: emptyHello, stickyStopFailures: [], unmanagedAtPeer });

@@ -1,4 +1,6 @@
-/** Maintenance beside an older release, after a change of names, and what the planner derives from the configuration. */
+/**
+ * Maintenance with a peer of an older release and after renames, and what the planner derives from the configuration.
+ */
 import { expect, it } from 'vitest';
 import { factsFor } from '../../../../src/core/node/ownership/facts.ts';
 import { evidenceFor } from '../../../../src/core/node/ownership/gate.ts';
@@ -25,7 +27,7 @@ function goodbyeOf(node: LoneNode): Message {
   return sent.find((message) => textOf(message, 't') === 'shutdone')!;
 }
 
-/** Node1 leaves in maintenance mode, and node2 receives only its goodbye. */
+/** Node1 leaves in maintenance mode, and node2 receives only its `shutdone`. */
 function afterGoodbye(): Pair {
   const pair = pairWith(cibOf(dummy('web'), {}, onNode1('web')), cibOf(dummy('web'), inMaintenance, onNode1('web')));
   pair.nodes.node1.give({ type: 'stopRequested' });
@@ -73,7 +75,7 @@ it('a resource that is deleted in maintenance mode is stopped only when maintena
   expect(pair.reload('node1', ended).reload('node2', ended).rounds(5).held.node1).toEqual([]);
 });
 
-it('an older peer that leaves in maintenance mode is told to stop each chain from its end, as it expects', () => {
+it('an older peer that leaves in maintenance mode is ordered to stop each chain from its end, as it expects', () => {
   const pair = pairWith(cibOf(chain(), {}, onNode1('all')), cibOf(chain(), inMaintenance, onNode1('all')));
   const { node1, node2 } = pair.nodes;
   const { crm } = node1.state.options;

@@ -57,8 +57,8 @@ const start = (resource: string, node: string, ...after: number[]): CrmTask => (
   after,
 });
 
-describe('a node that looks for what runs here', () => {
-  it('says each answer with the next keepalive while many are open, and the last ones at once', () => {
+describe('a node that probes its resources', () => {
+  it('reports results with the next keepalive while many probes are open, and the last ones at once', () => {
     const ids = Array.from({ length: 10 }, (_, at) => `r${at}`);
     const resources = ids.map((id) => ({ id, agent: '', call: id, startTimeoutMs: 1000, stopTimeoutMs: 1000 }));
     const many = ids.map((id, index) => ({
@@ -79,14 +79,14 @@ describe('a node that looks for what runs here', () => {
 });
 
 describe('the coordinator', () => {
-  it('asks once, and starts in the order of the plan', () => {
+  it('asks the planner once, and starts resources in the order of the plan', () => {
     const node = settled();
     expect(questions(node)).toHaveLength(1);
     answer(node, start('a', 'node1'), start('b', 'node1', 0));
     expect(node.changes).toEqual(['start a#0', 'start b#0']);
   });
 
-  it('offers what the other node is to start, and takes the offer back when it runs there', () => {
+  it('offers a resource that the peer is to start, and withdraws the offer once it runs there', () => {
     const node = settled();
     answer(node, start('a', 'node2'));
     expect([node.states, node.changes]).toEqual(['offered stopped', []]);
@@ -94,7 +94,7 @@ describe('the coordinator', () => {
     expect(node.states).toBe('stopped stopped');
   });
 
-  it('offers once: what is being started there is not offered and taken back again with every word', () => {
+  it('does not repeat and withdraw the offer with every report while the peer is starting the resource', () => {
     const node = settled();
     answer(node, start('a', 'node2'));
     node.says({ a: 'starting' }, word(node1));
@@ -104,7 +104,7 @@ describe('the coordinator', () => {
     expect(node.state.groups[0]!.withdrawnAtVersion).toBe(withdrawnAt);
   });
 
-  it('tells the planner of a service that is dead, though its script ended with 0', () => {
+  it('reports a stopped service to the planner although its script exited with 0', () => {
     const monitoring = { intervalMs: 1000, intervalsMs: {}, failuresMax: 3, failureWindowMs: 600_000 };
     const node = settled('node1', { monitoring });
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
@@ -119,13 +119,13 @@ describe('the coordinator', () => {
     ]);
   });
 
-  it('begins nothing beside a node with another configuration', () => {
+  it('begins nothing while the peer has another configuration', () => {
     const other = word(node1, { configuration: 'fedcba9876543210' });
     const node = new LoneNode({ crm, groups }).boot().heard().says({}, other).says({}, other);
     expect(questions(node)).toEqual([]);
   });
 
-  it('says so when it lasts, and until it is over', () => {
+  it('raises an alarm for as long as such a difference lasts', () => {
     const other = word(node1, { configuration: 'fedcba9876543210' });
     const node = new LoneNode({ crm, groups }).boot().heard().says({}, other).says({}, other);
     const isTold = (): boolean => node.state.alarms.has('crm-configurations-differ');
@@ -136,7 +136,7 @@ describe('the coordinator', () => {
     expect(isTold()).toBe(false);
   });
 
-  it('goes on with no plan when the other node takes up another configuration', () => {
+  it('aborts the plan when the peer applies another configuration', () => {
     const node = settled();
     node.answer = () => 'hold';
     answer(node, start('a', 'node1'), start('b', 'node1', 0));
@@ -146,16 +146,16 @@ describe('the coordinator', () => {
     expect(node.changes).toEqual(['start a#0']);
   });
 
-  it('tells how old a failure of the other node is, whoever coordinates and whenever somebody asks', () => {
+  it('gives the age of a failure of the peer, whichever node coordinates and whenever it is requested', () => {
     const failure = { resource: 'b', task: 'start', intervalMs: 0, exitCode: 1, count: 1 } as const;
     const follower = settled('node2').says({}, word(node1, { failures: [failure] }));
-    // It goes on saying so.
+    // The peer keeps reporting the failure.
     for (let second = 0; second < 5; second++) follower.pass(1000).says({}, word(node1, { failures: [failure] }));
     const there = situationNow(follower.state)?.nodes.find(({ name }) => name === 'node1');
     expect(there?.failures).toMatchObject([{ resource: 'b', ageMs: 5000 }]);
   });
 
-  it('asks again when what ended a plan is over, though all is as it was', () => {
+  it('asks again after a plan was aborted, even if the situation is the same as before', () => {
     const node = settled();
     answer(node, start('a', 'node2'));
     const failure = { resource: 'b', task: 'start', intervalMs: 0, exitCode: 1, count: 1 } as const;
@@ -168,7 +168,7 @@ describe('the coordinator', () => {
     expect(node.states).toBe('offered stopped');
   });
 
-  it('does not act upon an answer to what is no longer so', () => {
+  it('ignores an answer to an outdated question', () => {
     const node = settled();
     const { id } = questions(node)[0]!;
     node.silent();
@@ -178,14 +178,14 @@ describe('the coordinator', () => {
 });
 
 describe('without a configuration', () => {
-  /** A daemon before this one started them. */
+  /** Returns a node whose resources an earlier daemon started. */
   function restarted(): LoneNode {
     const node = new LoneNode({ groups: [], awaitsCib: true });
     const inventory = groups.flatMap((group) => inventoryOf(group));
     return node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs }).heard().says({}).says({});
   }
 
-  it('stops nothing that runs, and asks the planner when there is one', () => {
+  it('stops nothing that runs, and asks the planner once a configuration arrives', () => {
     const node = restarted().pass(20_000);
     expect(node.changes).toEqual([]);
     node.give({ type: 'reconfigure', settings: nodeOptions('node1', { groups, crm, awaitsCib: false }) });
@@ -194,7 +194,7 @@ describe('without a configuration', () => {
     expect(node.changes).toEqual([]);
   });
 
-  it('asks, and does not stop, what has run since before an earlier host died (S10)', () => {
+  it('probes a resource that has run since before an earlier agent host died, and does not stop it (S10)', () => {
     const node = new LoneNode({ groups: [], awaitsCib: true });
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
     const [ground, above] = groups.flatMap((group) => inventoryOf(group));
@@ -204,7 +204,7 @@ describe('without a configuration', () => {
     expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['running', 'running']);
   });
 
-  it('gives up a role before its instance where it has asked for both, and the other node has them', () => {
+  it('demotes before it stops if it has probed both instance and role, and the peer holds them', () => {
     const node = new LoneNode({ groups: [], awaitsCib: true });
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
     const inventory = ['a', 'a#promoted'].map(
@@ -224,22 +224,22 @@ describe('without a configuration', () => {
     expect(node.changes).toEqual(['stop a#promoted#0', 'stop a#0']);
   });
 
-  it('remembers what the other node could not stop (S9)', () => {
+  it('remembers a failed stop of the peer (S9)', () => {
     const node = new LoneNode({ groups: [], awaitsCib: true }).boot({}, { stuckAtPeer: ['a'] }).pass(1000);
     expect(node.ofType('persist').filter(({ name }) => name === 'stuck-at-peer.json')).toEqual([]);
     node.give({ type: 'reconfigure', settings: nodeOptions('node1', { groups, crm, awaitsCib: false }) });
     expect(node.state.groups.map(({ stopFailedAtPeer: stuckAtPeer }) => stuckAtPeer)).toEqual([true, false]);
   });
 
-  it('lets go of everything when it leaves', () => {
+  it('stops everything when it leaves', () => {
     const node = restarted();
     node.give({ type: 'stopRequested' });
     expect(node.pass(20_000).changes).toEqual(['stop b#0', 'stop a#0']);
   });
 });
 
-describe('the other node', () => {
-  it('starts what is offered, and stops what it is told to', () => {
+describe('the node that does not coordinate', () => {
+  it('starts offered resources, and stops those that the coordinator lists', () => {
     const node = settled('node2');
     node.says({ a: 'offered' }, word(node1));
     expect(node.changes).toEqual(['start a#0']);
@@ -247,7 +247,7 @@ describe('the other node', () => {
     expect(node.changes).toEqual(['start a#0', 'stop a#0']);
   });
 
-  it('does not stop what somebody has taken in hand while the order was on its way', () => {
+  it('does not stop a resource that was unmanaged while the order was in transit', () => {
     const node = settled('node2').says({ a: 'offered' }, word(node1));
     node.command({ verb: 'unmanage', group: 'a', at: 'now' }).says({ a: 'stopped' }, word(node1, { stops: ['a'] }));
     expect(node.changes).toEqual(['start a#0']);
@@ -255,19 +255,19 @@ describe('the other node', () => {
     expect(node.changes).toEqual(['start a#0', 'stop a#0']);
   });
 
-  it('does not notify what somebody has taken in hand while the call was on its way', () => {
+  it('does not notify a resource that was unmanaged while the call was in transit', () => {
     const calls = [{ id: '1.0', resource: 'a', type: 'pre', operation: 'stop' }] as const;
     const node = settled('node2').says({ a: 'offered' }, word(node1));
     node.command({ verb: 'unmanage', group: 'a', at: 'now' }).says({ a: 'stopped' }, word(node1, { calls }));
     expect(node.changes).toEqual(['start a#0']);
   });
 
-  it('starts nothing that is offered by another configuration', () => {
+  it('starts nothing that is offered under another configuration', () => {
     const node = settled('node2').says({ a: 'offered' }, word(node1, { configuration: 'fedcba9876543210' }));
     expect(node.changes).toEqual([]);
   });
 
-  it('asks no planner', () => {
+  it('does not ask its planner', () => {
     expect(questions(settled('node2'))).toEqual([]);
   });
 

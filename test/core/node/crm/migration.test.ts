@@ -17,7 +17,7 @@ function standby(pair: Pair, at: Name, value = 'on'): void {
   pair.nodes[at].heard();
 }
 
-/** What the agent on this node was asked to do, from there on. */
+/** Returns the agent actions on this node, from the index `from`. */
 const actions = (pair: Pair, at: Name, from = 0): string[] =>
   pair.nodes[at]
     .ofType('operation')
@@ -26,7 +26,7 @@ const actions = (pair: Pair, at: Name, from = 0): string[] =>
     .slice(from);
 
 describe('a resource with allow-migrate', () => {
-  it('moves while it runs, and is stopped where it was only when the other node has it', () => {
+  it('moves while it runs, and is stopped on the source only once the target has it', () => {
     const { pair, home } = begin();
     const there = other(home);
     standby(pair, home);
@@ -37,14 +37,14 @@ describe('a resource with allow-migrate', () => {
     const [arrival] = pair.nodes[there].ofType('operation').filter(({ operation }) => operation.action !== 'status');
     expect(arrival?.evidence?.kind).toBe('migration');
     expect(arrival?.operation.told).toMatchObject({ migrate_source: home, migrate_target: there });
-    // And back again, with the other node as the one that it leaves.
+    // It migrates back, with source and target exchanged.
     standby(pair, home, 'off');
     standby(pair, there);
     expect(pair.rounds(30).held[home]).toEqual(['vm']);
     expect(actions(pair, there, 1)).toEqual(['migrate_to', 'stop']);
   });
 
-  it('does not set out before the other node knows of it', () => {
+  it('does not leave before the target has acknowledged the migration', () => {
     const { pair, home } = begin();
     standby(pair, home);
     const [target] = pair.nodes[other(home)].state.groups;
@@ -58,7 +58,7 @@ describe('a resource with allow-migrate', () => {
     expect(seen).toBe(1);
   });
 
-  it('that does not arrive is stopped on both nodes and started anew', () => {
+  it('that does not arrive is stopped on both nodes, and started again', () => {
     const { pair, home } = begin();
     const there = other(home);
     pair.nodes[there].answer = ({ action }) =>
@@ -87,7 +87,7 @@ describe('a resource with allow-migrate', () => {
     },
   );
 
-  it('is looked for on a node that has lost its source on the way', () => {
+  it('is stopped on a target that loses the source during the migration', () => {
     const { pair, home } = begin();
     const there = other(home);
     pair.nodes[home].answer = ({ action }) => (action === 'migrate_to' ? 'hold' : 'done');

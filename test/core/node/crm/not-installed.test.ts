@@ -1,4 +1,4 @@
-/** What an agent says before anything was started: that its software is not on this node. */
+/** A probe reports that the resource's software is not installed on this node. */
 
 import { expect, it } from 'vitest';
 import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
@@ -36,21 +36,21 @@ function answerWith(node: LoneNode, exitCode: number): void {
 }
 const failuresOf = ({ state }: LoneNode): readonly CrmFailure[] => situationNow(state)!.nodes[0]!.failures;
 
-it('is told to the planner, and counts as no failure', () => {
+it('is passed to the planner, and does not count as a failure', () => {
   expect(failuresOf(probed(7))).toEqual([]);
   expect(failuresOf(probed(5))).toEqual([
     { resource: 'db', task: 'monitor', intervalMs: 0, exitCode: 5, count: 0, ageMs: 0 },
   ]);
 });
 
-it('holds until the resource is called otherwise', () => {
+it('applies until the definition of the resource changes', () => {
   const node = probed(5);
   node.state.options = { ...node.state.options, crm: crmOf('other') };
   node.says();
   expect(failuresOf(node)).toEqual([]);
 });
 
-it('is asked again after a cleanup', () => {
+it('is probed again after a cleanup', () => {
   const node = probed(5);
   node.command({ verb: 'cleanup', group: 'db' });
   answerWith(node, 7);

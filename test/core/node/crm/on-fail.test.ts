@@ -1,4 +1,4 @@
-/** A monitor that fails once, on two nodes with the real planner: what each `on-fail` comes to in the end. */
+/** The final result of each `on-fail` value when a monitor fails once, on two nodes with the real planner. */
 import { expect, it } from 'vitest';
 import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import type { FencingSettings } from '../../../../src/core/node/fencing/settings.ts';
@@ -17,7 +17,7 @@ const prefers = '<rsc_location id="l" rsc="web" node="node1" score="100"/>';
 const monitor = (onFail: string, more = ''): string =>
   `<operations><op id="m" name="monitor" interval="10s" on-fail="${onFail}" ${more}/></operations>`;
 
-/** What `key` is on node1 dies once; its agent tells the truth. Answers what node1 did about it. */
+/** Lets `key` fail once on node1, with an agent that reports the real state. Returns the actions of node1. */
 function dies(pair: Pair, key: string): string[] {
   const dead = new Set([key]);
   for (const node of Object.values(pair.nodes))
@@ -49,7 +49,7 @@ it.each<[string, string[], Pair['held']]>([
   expect(pair.held).toEqual(held);
 });
 
-it('on-fail=fence: the other node strikes, and starts it when that is proven', () => {
+it('on-fail=fence: the peer fences the node, and starts the resource once that is confirmed', () => {
   const cib = cibOf(dummy('web', monitor('fence')), { 'stonith-enabled': 'true' }, prefers);
   const pair = new Pair(cib, 'node1', false, { fencing });
   expect(dies(pair, 'web')).toEqual([]);
@@ -61,7 +61,7 @@ it('on-fail=fence: the other node strikes, and starts it when that is proven', (
   expect(pair.cutPower('node1').rounds(60).held.node2).toEqual(['web']);
 });
 
-it('on-fail=demote: the role is given up and taken up again, and the instance goes on', () => {
+it('on-fail=demote: the instance is demoted and promoted again, and keeps running', () => {
   const meta = '<meta_attributes id="c"><nvpair id="p" name="promotable" value="true"/></meta_attributes>';
   const pair = new Pair(cibOf(`<clone id="all">${meta}${dummy('db', monitor('demote', 'role="Promoted"'))}</clone>`));
   setDampenedAttribute(pair.nodes.node1.state, 'master-db', '10', 0);
@@ -71,7 +71,7 @@ it('on-fail=demote: the role is given up and taken up again, and the instance go
   expect(pair.held).toEqual({ node1: ['db', 'db#promoted'], node2: ['db'] });
 });
 
-it('a failed promotion is a failed start: it is not tried again and again, and the other node is promoted', () => {
+it('a failed promotion counts as a failed start: it is not repeated, and the other node is promoted', () => {
   const meta = '<meta_attributes id="c"><nvpair id="p" name="promotable" value="true"/></meta_attributes>';
   const pair = new Pair(cibOf(`<clone id="all">${meta}${dummy('db')}</clone>`));
   const { node1, node2 } = pair.nodes;

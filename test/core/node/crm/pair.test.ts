@@ -1,4 +1,4 @@
-/** What becomes of resources when names, configurations and nodes change under them. */
+/** The behaviour of resources when names, configurations and nodes change. */
 import { describe, expect, it } from 'vitest';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import { countFailure } from '../../../../src/core/node/crm/failures.ts';
@@ -10,7 +10,7 @@ const prefers = (resource: string, node: Name): string =>
   `<rsc_location id="l" rsc="${resource}" node="${node}" score="100"/>`;
 const address = (id: string): string =>
   `<primitive id="${id}" class="ocf" provider="heartbeat" type="IPaddr2"><instance_attributes id="${id}-i"><nvpair id="${id}-ip" name="ip" value="10.0.0.5"/></instance_attributes></primitive>`;
-/** Stops take until somebody answers them. */
+/** Stops stay in flight until the test answers them. */
 const stopsSlowly = ({ action }: { readonly action: string }) =>
   action === 'stop' ? ('hold' as const) : action === 'status' ? ('running' as const) : ('done' as const);
 
@@ -23,14 +23,14 @@ describe('a resource with another name', () => {
   it.each<[string, (id: string) => string]>([
     ['service', dummy],
     ['address', address],
-  ])('%s: starts on one node when the other has let go of it', (_, make) => {
+  ])('%s: starts on one node only after the other has released it', (_, make) => {
     const pair = new Pair(cibOf(make('before'), {}, prefers('before', 'node2')));
     expect(pair.held).toEqual({ node1: [], node2: ['before'] });
     pair.nodes.node2.answer = stopsSlowly;
     const renamed = cibOf(make('after') + dummy('beside'), {}, prefers('after', 'node1'));
     pair.reload('node1', renamed).reload('node2', renamed).rounds(12);
     expect(pair.held.node1).toEqual([]);
-    // It has gone on there under its new name, and is on its way to where the configuration wants it.
+    // It has kept running there under its new name, and is moving to where the configuration wants it.
     expect(pair.held.node2).toContain('after');
     letStop(pair.nodes.node2);
     pair.rounds(12);
@@ -39,7 +39,7 @@ describe('a resource with another name', () => {
   });
 });
 
-it('takes resources of one kind without parameters for as many as there are', () => {
+it('treats identical resources without parameters as separate resources', () => {
   const pair = new Pair(cibOf(dummy('a') + dummy('b')));
   const more = cibOf(dummy('a') + dummy('b') + dummy('c') + dummy('d'));
   pair.rounds(6).reload('node1', more).rounds(2).reload('node2', more).rounds(12);
@@ -53,7 +53,7 @@ describe('an address', () => {
       .filter(({ operation }) => operation.action === 'start')
       .map(({ operation }) => operation.careful);
 
-  it('is looked for on the network before a cold start, and not on its way from node to node', () => {
+  it('is checked for on the network before a cold start, but not when it moves between the nodes', () => {
     const pair = new Pair(cibOf(address('vip')));
     expect(carefulStarts(pair, 'node1')).toEqual([true]);
     for (const node of ['node2', 'node1'] as const) {
@@ -94,7 +94,7 @@ describe('a node that leaves', () => {
     ['with maintenance-mode', cibOf(dummy('web'), { 'maintenance-mode': 'true' }), ['web']],
     ['with an unmanaged resource', cibOf(dummy('web', unmanaged)), ['web']],
     ['with everything as usual', cibOf(dummy('web')), []],
-  ])('comes to its end %s', (_, cib, leftRunning) => {
+  ])('completes its shutdown %s', (_, cib, leftRunning) => {
     const pair = new Pair(cibOf(dummy('web')));
     expect(pair.held.node1).toEqual(['web']);
     pair.reload('node1', cib).reload('node2', cib).rounds(6);
@@ -104,7 +104,7 @@ describe('a node that leaves', () => {
     expect(pair.held.node1).toEqual(leftRunning);
   });
 
-  it('comes to its end beside a node with another configuration', () => {
+  it('completes its shutdown while the peer has another configuration', () => {
     const pair = new Pair(cibOf(dummy('web')));
     pair.reload('node2', cibOf(dummy('web') + dummy('more')));
     pair.nodes.node1.give({ type: 'stopRequested' });
@@ -134,7 +134,7 @@ describe('failures', () => {
     expect(pair.held[home]).toEqual(['web']);
     failAfter(0);
     expect(pair.held[other(home)]).toEqual(['web']);
-    // Forgotten there too, it is at home again.
+    // Once the failure has expired there too, the resource fails back.
     for (const each of Object.values(pair.nodes)) each.pass(61_000);
     expect(pair.rounds(12).held[home]).toEqual(['web']);
   });
@@ -151,7 +151,7 @@ it('a node whose planner always dies leaves the decisions to the other one', () 
   pair.rounds(12);
   expect([node1, node2].map(({ state }) => state.crm?.coordinator)).toEqual(['node2', 'node2']);
   expect([...pair.held.node1, ...pair.held.node2].sort()).toEqual(['more', 'web']);
-  // Years later it is the other way round.
+  // Much later the other planner fails instead.
   pair.answers.delete('node2');
   pair.answers.add('node1');
   const last = cibOf(dummy('web') + dummy('more') + dummy('last'));
@@ -163,7 +163,7 @@ it('a node whose planner always dies leaves the decisions to the other one', () 
 });
 
 describe('a reload', () => {
-  it('starts what is new also where the node with the higher name coordinates', () => {
+  it('starts a new resource even if the node with the higher name coordinates', () => {
     const pair = new Pair(cibOf(dummy('web')), 'node2', true);
     const { node1: lower, node2: higher } = pair.nodes;
     const hello = { hostPid: 1, adopted: false, inventory: [], guardianActed: false, lastBeatUs: 0 };
@@ -176,13 +176,13 @@ describe('a reload', () => {
   });
 });
 
-describe('other parameters', () => {
+describe('changed parameters', () => {
   const web = (value: string): string => {
     const parameter = `<instance_attributes id="i"><nvpair id="p" name="state" value="${value}"/></instance_attributes>`;
     return `<group id="web">${dummy('disk', parameter)}${dummy('database')}</group>`;
   };
 
-  it.each(['node1', 'node2'] as const)('on %s take what stands behind it down first', (home) => {
+  it.each(['node1', 'node2'] as const)('on %s stop the dependent resources first', (home) => {
     const pair = new Pair(cibOf(web('/one'), {}, prefers('web', home)));
     const node = pair.nodes[home].forget();
     const other = cibOf(web('/two'), {}, prefers('web', home));
@@ -198,7 +198,7 @@ describe('other parameters', () => {
 });
 
 describe('a resource that was removed and does not stop', () => {
-  it('keeps nothing else from starting', () => {
+  it('does not keep other resources from starting', () => {
     const pair = new Pair(cibOf(dummy('old'), {}, prefers('old', 'node2')));
     pair.nodes.node2.answer = ({ action }) => (action === 'stop' ? 'failed' : action === 'status' ? 'running' : 'done');
     const parameter = '<instance_attributes id="i"><nvpair id="p" name="state" value="/x"/></instance_attributes>';
@@ -206,11 +206,11 @@ describe('a resource that was removed and does not stop', () => {
       pair.reload('node1', cib).reload('node2', cib).rounds(20);
     expect(pair.held.node2).toContain('old');
     expect([...pair.held.node1, ...pair.held.node2]).toContain('new');
-    // By another name it is the one that does not stop.
+    // It is the resource that does not stop, under another name.
     expect([...pair.held.node1, ...pair.held.node2]).not.toContain('same');
   });
 
-  it('goes on running where the configuration says so', () => {
+  it('keeps running if the configuration says so', () => {
     const pair = new Pair(cibOf(dummy('old'), {}, prefers('old', 'node1')));
     const without = cibOf('', { 'stop-orphan-resources': 'false' });
     pair.reload('node1', without).reload('node2', without).rounds(10);
@@ -219,7 +219,7 @@ describe('a resource that was removed and does not stop', () => {
 });
 
 describe('two monitors of one resource', () => {
-  it('take turns, each with its own time limit, and each failure is of its own', () => {
+  it('alternate, each with its own timeout and its own failures', () => {
     const monitors = `<operations><op id="a" name="monitor" interval="10s" timeout="5s"/><op id="b" name="monitor" interval="30s" timeout="8s"/></operations>`;
     const pair = new Pair(cibOf(dummy('web', monitors)));
     const node = pair.nodes.node1;
@@ -236,8 +236,8 @@ describe('two monitors of one resource', () => {
   });
 });
 
-describe.each(['node1', 'node2'] as const)('what somebody works on at %s', (home) => {
-  it('stays as it is until he gives it back, whatever the policy would do', () => {
+describe.each(['node1', 'node2'] as const)('a resource under pairbeat unmanage on %s', (home) => {
+  it('is not touched until it is managed again, whatever the scheduler would do', () => {
     const pair = new Pair(cibOf(dummy('web'), {}, prefers('web', home)));
     const node = pair.nodes[home];
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');

@@ -1,4 +1,4 @@
-/** Two nodes of crm mode that read each other's reports, with the real planner: what the tests of crm mode play. */
+/** The fixture for tests of crm mode: two node machines that exchange their reports, with the real planner. */
 import type { CrmConfiguration } from '../../../../src/core/config/crm-configuration.ts';
 import type { NodeOptions } from '../../../../src/core/node/settings.ts';
 import { messageOf } from '../../../../src/core/transport/codec/message.ts';
@@ -28,12 +28,12 @@ export class Pair {
   readonly #cibs = new Map<string, Cib>();
   readonly #answered = { node1: 0, node2: 0 };
   readonly #more: Partial<NodeOptions>;
-  /** Without power: says nothing, hears nothing. */
+  /** The nodes without power. While there is one, no reports are exchanged. */
   readonly off = new Set<Name>();
-  /** Whose planner does. */
+  /** The nodes whose planner answers. */
   readonly answers = new Set<Name>(['node1', 'node2']);
 
-  /** `first` is there alone for a while. Without its host the other one is not fit to coordinate either. */
+  /** `first` runs alone for a while before its peer joins. A peer without an agent host cannot coordinate. */
   constructor(cib: Cib, first: Name = 'node1', joinsWithoutHost = false, more: Partial<NodeOptions> = {}) {
     this.#more = more;
     const digest = this.#digestOf(cib);
@@ -75,7 +75,7 @@ export class Pair {
     return this;
   }
 
-  /** Everything that runs, is being started or stopped, by node. */
+  /** The groups that are running, starting, stopping or failed to stop, by node. */
   get held(): Record<Name, string[]> {
     const of = (name: Name): string[] =>
       this.nodes[name].state.groups.flatMap(({ key, ownership }) =>

@@ -1,4 +1,7 @@
-/** A group whose resources are not in force keeps its list, so every agent result and every migration finds a resource to act on. */
+/**
+ * A group without active resources keeps its list, so every agent result and every migration finds a resource to act
+ * on.
+ */
 import { describe, expect, it } from 'vitest';
 import { dumpNode, restoreNode } from '../../../../src/core/journal/recording/checkpoint.ts';
 import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
@@ -21,7 +24,10 @@ const fencing: FencingSettings = {
 };
 const role = 'db#promoted';
 
-/** `primary` is promoted and has fallen silent. The other node has read a new configuration and waits for its fence device. */
+/**
+ * `primary` is promoted and has fallen silent. Its peer has applied a new configuration, and waits for its fence
+ * device.
+ */
 function waitingForFencing(primary: Name, next: string) {
   const fenced = { 'stonith-enabled': 'true' };
   const pair = new Pair(cibOf(database, fenced), 'node1', false, { fencing });
@@ -67,7 +73,7 @@ it('restores a group that an earlier release recorded with an empty list as pend
   expect(findGroup(restored, 'db')?.isPending).toBe(false);
 });
 
-it('a migrating resource arrives although only the source has read a commit that brings its twin', () => {
+it('a migrating resource arrives although only the source has a commit that adds an identical one', () => {
   const machine = dummy('vm', meta('allow-migrate'));
   const pair = new Pair(cibOf(machine));
   const home = pair.held.node1.includes('vm') ? 'node1' : 'node2';

@@ -1,4 +1,6 @@
-/** What runs already when a daemon starts is taken into its care along the chains of the configuration, and let go of along them (S10). */
+/**
+ * Resources that already run when a daemon starts are kept or stopped in the order of their dependencies (S10, order).
+ */
 import { expect, it } from 'vitest';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { inventoryOf, LoneNode } from '../lone-node.ts';
@@ -6,7 +8,9 @@ import { Pair } from './pair.ts';
 
 const chain = `<group id="all">${dummy('disk')}${dummy('database')}${dummy('website')}</group>`;
 
-/** Daemon and host were killed: all of it is on record, and `dead` does not run any more. The other node has nothing. */
+/**
+ * Daemon and agent host were killed. Everything is in the inventory, but `dead` no longer runs. The peer holds nothing.
+ */
 function returned(dead: readonly string[] = []): LoneNode {
   const { options } = new Pair(cibOf(chain)).nodes.node1.state;
   const node = new LoneNode(options);
@@ -17,7 +21,7 @@ function returned(dead: readonly string[] = []): LoneNode {
   return node.says();
 }
 
-/** Whatever was asked for at the same time is one entry. */
+/** Answers all operations. Those that were requested at the same time form one entry. */
 function answerAll(node: LoneNode): string[] {
   const asked: string[] = [];
   while (node.held.length > 0 && asked.length < 10) {
@@ -29,31 +33,31 @@ function answerAll(node: LoneNode): string[] {
   return asked;
 }
 
-it('keeps what it finds from the beginning of its chain', () => {
+it('keeps the resources that it finds, from the beginning of their chain', () => {
   const node = returned();
   expect(answerAll(node)).toEqual(['start disk', 'start database', 'start website']);
   expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['running', 'running', 'running']);
 });
 
-it('lets go, from the end, of what runs without its base', () => {
+it('stops resources whose dependency is missing, from the end of the chain', () => {
   const node = returned(['disk']);
   expect(answerAll(node)).toEqual(['stop website', 'stop database', 'stop disk']);
 });
 
-it('keeps what stands before something that does not run', () => {
+it('keeps the resources before one that does not run', () => {
   const node = returned(['database']);
   expect(answerAll(node)).toEqual(['stop website start disk', 'stop database']);
   expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['running', 'stopped', 'stopped']);
 });
 
-it('does not stop what has failed to start under something that is still stopping', () => {
+it('does not stop a resource that failed to start while a dependent is still stopping', () => {
   const node = returned(['database']);
   node.result(node.held.find(({ group }) => group === 'website')!, 'done');
   node.result(node.held.find(({ group }) => group === 'disk')!, 'failed');
   expect(answerAll(node)).toEqual(['stop database', 'stop disk']);
 });
 
-it('lets go of what rests on something that does not start, before it stops that', () => {
+it('stops the dependents of a resource that fails to start before that resource', () => {
   const node = returned();
   const [disk] = node.held;
   expect(disk).toMatchObject({ action: 'start', group: 'disk' });
@@ -63,7 +67,7 @@ it('lets go of what rests on something that does not start, before it stops that
   expect(node.state.crm?.failures).toMatchObject([{ resource: 'disk', task: 'start' }]);
 });
 
-it.each(['maintenance-mode', 'is-managed'])('touches nothing that is not managed: %s', (how) => {
+it.each(['maintenance-mode', 'is-managed'])('does not touch unmanaged resources: %s', (how) => {
   const meta = '<meta_attributes id="g"><nvpair id="g-m" name="is-managed" value="false"/></meta_attributes>';
   const cib =
     how === 'is-managed'
@@ -71,7 +75,7 @@ it.each(['maintenance-mode', 'is-managed'])('touches nothing that is not managed
       : cibOf(chain, { 'maintenance-mode': 'true' });
   const { options } = new Pair(cib).nodes.node1.state;
   const node = new LoneNode(options);
-  // Its base was stopped by hand.
+  // Its dependency was stopped manually.
   node.answer = ({ action, group }) => (action === 'status' ? (group === 'disk' ? 'not-running' : 'running') : 'hold');
   const inventory = options.groups.flatMap((group) => inventoryOf(group, 'unknown'));
   node.boot({ inventory: inventory.map((entry) => ({ ...entry, wasRunning: true })) }).heard();

@@ -1,4 +1,4 @@
-/** Without quorum the configuration says what becomes of the resources, in every word that there is for it. */
+/** The effect of each value of `no-quorum-policy` on a node that loses quorum. */
 import { expect, it } from 'vitest';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { Pair } from './pair.ts';

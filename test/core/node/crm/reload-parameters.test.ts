@@ -1,4 +1,4 @@
-/** Other parameters for what runs: its agent takes them in, or it is restarted with all that rests on it. */
+/** When the parameters of a running resource change, its agent reloads them, or it is restarted with its dependents. */
 import { describe, expect, it } from 'vitest';
 import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
@@ -24,8 +24,8 @@ const reload = (pair: Pair, home: Name, value: string): Pair => {
   return pair.reload(home, next).reload(other(home), next).rounds(30);
 };
 
-describe('another value of a parameter', () => {
-  it('is taken in by an agent that can do that, and nothing else happens', () => {
+describe('a changed parameter', () => {
+  it('is reloaded by an agent that supports that, and nothing else happens', () => {
     const { pair, home } = running();
     pair.nodes[home].answer = answering({ 'reload-agent web#0': 'done' });
     reload(pair, home, '2');
@@ -34,7 +34,7 @@ describe('another value of a parameter', () => {
     expect(pair.held[home]).toEqual(['web', 'behind']);
   });
 
-  it('restarts what cannot, in order', () => {
+  it('restarts a resource that cannot reload, in order', () => {
     const { pair, home } = running();
     reload(pair, home, '2');
     expect(pair.nodes[home].changes.slice(0, 5)).toEqual([
@@ -46,7 +46,7 @@ describe('another value of a parameter', () => {
     ]);
   });
 
-  it('is no reason to plan anything while the agent has not answered', () => {
+  it('causes no plan while the reload is in flight', () => {
     const { pair, home } = running();
     const node = pair.nodes[home];
     node.answer = answering({ 'reload-agent web#0': 'hold' });
@@ -56,7 +56,7 @@ describe('another value of a parameter', () => {
     expect(pair.rounds(10).nodes[home].changes).toEqual(['reload-agent web#0']);
   });
 
-  it('that is another one again meanwhile is offered as well', () => {
+  it('that changes again during the reload is reloaded too', () => {
     const { pair, home } = running();
     const node = pair.nodes[home];
     node.answer = answering({ 'reload-agent web#0': 'hold' });
@@ -70,7 +70,7 @@ describe('another value of a parameter', () => {
   });
 });
 
-it('one call is for an instance and its role', () => {
+it('one reload applies to an instance and its role', () => {
   const clone = (value: string) =>
     cibOf(`<clone id="all"><meta_attributes id="m"><nvpair id="m1" name="promotable" value="true"/></meta_attributes>
       ${dummy('db', parameters(value))}</clone>`);

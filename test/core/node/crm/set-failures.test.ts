@@ -1,4 +1,4 @@
-/** Somebody sets a fail count: on the node that he names, and only there. */
+/** An administrator sets a fail count, which applies only on the named node. */
 
 import { expect, it } from 'vitest';
 import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
@@ -32,19 +32,19 @@ const node = (): LoneNode => new LoneNode({ crm, groups }).boot().heard().forget
 const counts = ({ state }: LoneNode): string[] =>
   state.crm!.failures.map(({ resource, intervalMs, count }) => `${resource} ${intervalMs} ${count}`);
 
-it('counts here, also by the name of the group, and takes the place of what was counted', () => {
+it('replaces the count on this node, also by the name of a group', () => {
   const here = node().command({ verb: 'failures', resource: 'store', count: 3 });
   expect(counts(here)).toEqual(['db 10000 3']);
   expect(counts(here.command({ verb: 'failures', resource: 'db', node: 'node1', count: 5 }))).toEqual(['db 10000 5']);
   expect(counts(here.command({ verb: 'failures', resource: 'db', count: 0 }))).toEqual([]);
 });
 
-it('says of no agent that it has failed: with on-fail=fence that would put an end to the node', () => {
+it('records no agent failure, which would get the node fenced with on-fail=fence', () => {
   const here = node().command({ verb: 'failures', resource: 'db', count: 1 });
   expect(here.state.crm!.failures).toMatchObject([{ task: 'monitor', exitCode: 0 }]);
 });
 
-it('leaves the counting to the other node where that is meant', () => {
+it('forwards a count for the peer', () => {
   const there = node().command({ verb: 'failures', resource: 'web', node: 'node2', count: 2 });
   expect(counts(there)).toEqual([]);
   const [wish] = there.ofType('send').filter(({ message }) => textOf(message, 't') === 'pbfailures');
@@ -52,7 +52,7 @@ it('leaves the counting to the other node where that is meant', () => {
   expect(counts(node().message(messageOf('pbfailures', { resource: 'web', count: 'many' })))).toEqual([]);
 });
 
-it('refuses what there is not', () => {
+it('refuses an unknown resource or node', () => {
   const asked = node().command({ verb: 'failures', resource: 'mail', count: 2 });
   expect(asked.ofType('reply')).toMatchObject([{ ok: false }]);
 });

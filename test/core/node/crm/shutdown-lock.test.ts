@@ -1,4 +1,4 @@
-/** What ran on a node that is shut down: with `shutdown-lock` it waits there, else it moves. */
+/** With `shutdown-lock`, a resource waits for a node that is shut down. Without it, the resource moves. */
 import { describe, expect, it } from 'vitest';
 import { messageOf, textOf } from '../../../../src/core/transport/codec/message.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
@@ -21,24 +21,24 @@ function afterShutDown(options: Record<string, string>): Pair {
 const awaitedBy = (pair: Pair): string[] =>
   pair.nodes.node1.state.crm?.shutdownLocks?.map(({ resource }) => resource) ?? [];
 
-describe('what ran on a node that is shut down', () => {
-  it('moves to the other one', () => {
+describe('a resource on a node that is shut down', () => {
+  it('moves to the peer', () => {
     expect(afterShutDown({}).held.node1).toEqual(['web']);
   });
 
-  it('waits with shutdown-lock=true, and says so', () => {
+  it('waits with shutdown-lock=true, and that is reported', () => {
     const pair = afterShutDown({ 'shutdown-lock': 'true' });
     expect(pair.held.node1).toEqual([]);
     expect(JSON.stringify(pair.nodes.node1.state.crm?.idle)).toContain('node2');
   });
 
-  it('waits no longer when an operator has it asked for anew', () => {
+  it('stops waiting after a refresh', () => {
     const pair = afterShutDown({ 'shutdown-lock': 'true' });
     pair.nodes.node1.command({ verb: 'cleanup', group: 'web', looks: true });
     expect(pair.rounds(30).held.node1).toEqual(['web']);
   });
 
-  it('waits no longer when that is asked on the other node, which is back and in standby', () => {
+  it('stops waiting after a refresh on the other node, which is back and in standby', () => {
     const pair = afterShutDown({ 'shutdown-lock': 'true' });
     const node = pair.nodes.node1.peerRestarts().heard().says({ web: 'stopped' });
     expect(awaitedBy(pair)).toEqual(['web']);

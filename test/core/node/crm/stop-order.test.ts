@@ -1,4 +1,6 @@
-/** What nobody plans any more is stopped from the end of its chain, as the guardian of a daemon that is gone would do it. */
+/**
+ * Resources that are stopped without a plan stop with their dependents first, in the same order as under the guardian.
+ */
 import { describe, expect, it } from 'vitest';
 import type { AgentAction } from '../../../../src/core/node/agents.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
@@ -9,7 +11,7 @@ const chain = `<group id="all">${dummy('disk')}${dummy('database')}${dummy('webs
 const order = '<rsc_order id="o" first="disk" then="database"/>';
 const circle = `${order}<rsc_order id="p" first="database" then="disk"/>`;
 
-/** Each stop is answered before the next round; what was asked for at the same time is one entry. */
+/** Answers each stop before the next round. Stops that were requested at the same time form one entry. */
 function stopsOf(node: LoneNode): string[] {
   const stops: string[] = [];
   while (node.held.length > 0) {
@@ -29,22 +31,22 @@ function running(resources: string, constraints = ''): LoneNode {
   return node1;
 }
 
-describe('a node that stood still', () => {
-  it('stops the last of a group first', () => {
+describe('a node that has stalled', () => {
+  it('stops the last member of a group first', () => {
     const node = running(chain);
     expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['running', 'running', 'running']);
     node.give({ type: 'ownPause', gapUs: 1_000_000 });
     expect(stopsOf(node)).toEqual(['website', 'database', 'disk']);
   });
 
-  it('stops what has nothing to do with each other at once', () => {
+  it('stops unrelated resources at the same time', () => {
     const node = running(dummy('disk') + dummy('mail'));
     const both = node.state.groups.filter(({ ownership }) => ownership === 'running').map(({ key }) => key);
     node.give({ type: 'ownPause', gapUs: 1_000_000 });
     expect(stopsOf(node)).toEqual([both.join(' ')]);
   });
 
-  it('goes on below what cannot be stopped', () => {
+  it('continues past a resource that cannot be stopped', () => {
     const node = running(chain);
     node.answer = ({ action, group }) => (action !== 'stop' || group !== 'website' ? 'done' : 'failed');
     node.give({ type: 'ownPause', gapUs: 1_000_000 });
@@ -53,7 +55,7 @@ describe('a node that stood still', () => {
   });
 });
 
-/** Both run everything: node2 has taken it while it did not hear node1. */
+/** Makes both nodes run everything: node2 has taken over while it did not receive node1. */
 function split(resources: string, constraints = ''): Pair {
   const pair = new Pair(cibOf(resources, { 'stonith-enabled': 'false' }, constraints));
   pair.cutPower('node1').rounds(20);
@@ -66,19 +68,19 @@ function split(resources: string, constraints = ''): Pair {
   return pair.rounds(2);
 }
 
-describe('the loser of a split', () => {
-  it('stops the last of a group first', () => {
+describe('the node that yields after a split brain', () => {
+  it('stops the last member of a group first', () => {
     const pair = split(chain);
     expect(stopsOf(pair.nodes.node2)).toEqual(['website', 'database', 'disk']);
     expect(pair.rounds(4).held).toEqual({ node1: ['disk', 'database', 'website'], node2: [] });
   });
 
-  it('stops what has nothing to do with each other at once', () => {
+  it('stops unrelated resources at the same time', () => {
     const home = ['disk', 'mail'].map((id) => `<rsc_location id="l-${id}" rsc="${id}" node="node1" score="9"/>`);
     expect(stopsOf(split(dummy('disk') + dummy('mail'), home.join('')).nodes.node2)).toEqual(['disk mail']);
   });
 
-  it('stops what rests on it although nobody else runs that', () => {
+  it('stops the dependents too, although the peer does not run them', () => {
     const pair = new Pair(cibOf(chain));
     const { node1 } = pair.nodes;
     node1.answer = holdStops;
@@ -88,8 +90,8 @@ describe('the loser of a split', () => {
   });
 });
 
-describe('the loser of a Promoted role', () => {
-  it('stops what rests on the role before it gives that up', () => {
+describe('the node that yields a Promoted role', () => {
+  it('stops the dependents of the role before it demotes', () => {
     const promotable = '<meta_attributes id="m"><nvpair id="m1" name="promotable" value="true"/></meta_attributes>';
     const constraints = `<rsc_location id="l" rsc="both"><rule id="l-r" role="Promoted" score="9"><expression id="l-e" attribute="#uname" operation="eq" value="node1"/></rule></rsc_location>
 <rsc_order id="o" first="both" first-action="promote" then="website" then-action="start"/>
@@ -107,8 +109,8 @@ describe('the loser of a Promoted role', () => {
   });
 });
 
-describe('what runs on the other node too, under a former name,', () => {
-  it('stops after what rests on it', () => {
+describe('a resource that the peer also runs under a former name', () => {
+  it('stops after its dependents', () => {
     const off = { 'stonith-enabled': 'false' };
     const pair = new Pair(cibOf(`<group id="all">${dummy('disk')}${dummy('database')}</group>`, off));
     pair.cutPower('node1').rounds(20);
@@ -124,8 +126,8 @@ describe('what runs on the other node too, under a former name,', () => {
   });
 });
 
-describe('a node that is told that what it had started does not run', () => {
-  it('stops it in its turn all the same', () => {
+describe('a node whose probe finds that a resource it had started does not run', () => {
+  it('stops it in order anyway', () => {
     const { options } = running(chain).state;
     const node = new LoneNode(options);
     node.answer = ({ action }) => (action === 'stop' ? 'hold' : action === 'status' ? 'not-running' : 'done');
@@ -135,7 +137,7 @@ describe('a node that is told that what it had started does not run', () => {
   });
 });
 
-describe('a node that finds something running when it starts, and is told to leave', () => {
+describe('a node that finds resources running at boot, and is asked to leave', () => {
   function found(resources: string, constraints = ''): LoneNode {
     const { options } = running(resources, constraints).state;
     const node = new LoneNode(options);
@@ -147,7 +149,7 @@ describe('a node that finds something running when it starts, and is told to lea
     return node;
   }
 
-  it('stops the last of a group first', () => {
+  it('stops the last member of a group first', () => {
     expect(stopsOf(found(chain))).toEqual(['website', 'database', 'disk']);
   });
 
@@ -156,12 +158,12 @@ describe('a node that finds something running when it starts, and is told to lea
     expect(stopsOf(found(`<clone id="ms">${meta}${dummy('db')}</clone>`))).toEqual(['db#promoted', 'db']);
   });
 
-  it('begins somewhere where the orders are a circle', () => {
+  it('begins with one resource if the orders form a cycle', () => {
     expect(stopsOf(found(dummy('disk') + dummy('database'), circle)).toSorted()).toEqual(['database', 'disk']);
   });
 });
 
-describe('a daemon that was killed while it stopped what is configured no more', () => {
+describe('a daemon that was killed while it stopped removed resources', () => {
   const all = running(chain).state.options;
   const inventory = all.groups.flatMap((group) => inventoryOf(group));
   const lettingGo = all.crm?.lettingGo ?? {};
@@ -169,7 +171,7 @@ describe('a daemon that was killed while it stopped what is configured no more',
   it.each([
     ['the configuration', cibOf(dummy('beside'))],
     ['none yet', undefined],
-  ])('goes on in the order that held: with %s', (_, cib) => {
+  ])('continues in the former order, with %s', (_, cib) => {
     const { crm, groups } = new Pair(cibOf(dummy('beside'))).nodes.node1.state.options;
     const node = new LoneNode(cib === undefined ? { groups: [], awaitsCib: true } : { crm: crm!, groups });
     node.answer = holdStops;

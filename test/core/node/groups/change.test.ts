@@ -1,4 +1,4 @@
-/** A part of a group that runs is stopped and started; the rest is not touched. */
+/** A change in place stops and starts part of a running group, and does not touch the rest. */
 import { describe, expect, it } from 'vitest';
 import { changeGroup } from '../../../../src/core/node/groups/group-driver.ts';
 import { answering, LoneNode, resourceOf, vip } from '../lone-node.ts';
@@ -6,7 +6,7 @@ import { answering, LoneNode, resourceOf, vip } from '../lone-node.ts';
 const [address, apache] = vip.resources as [(typeof vip.resources)[0], (typeof vip.resources)[0]];
 const second = resourceOf('10.0.0.2');
 
-/** The change is begun by hand; what it asks for is answered as an agent host would. */
+/** Begins a change directly, and answers its operations as an agent host would. */
 function changed(
   node: LoneNode,
   ...change: Parameters<typeof changeGroup> extends [unknown, unknown, ...infer R] ? R : never
@@ -20,8 +20,8 @@ function changed(
   return group!;
 }
 
-describe('a change of what runs', () => {
-  it('starts what is added, in its place, with the word of a holder, and nothing else', () => {
+describe('a change of a running group', () => {
+  it('starts only the added resource, at its position, with the evidence heldHere', () => {
     const node = LoneNode.settled();
     const group = changed(node, { stops: [], starts: [1], optional: [1] }, [address, second, apache]);
     expect(node.operations).toEqual(['start vip#1']);
@@ -33,7 +33,7 @@ describe('a change of what runs', () => {
     expect(group.snapshot.context.size).toBe(3);
   });
 
-  it('leaves out what does not start, and says so', () => {
+  it('leaves out a resource that fails to start, and reports that', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'start vip#1': 'failed' });
     const group = changed(node, { stops: [], starts: [1], optional: [1] }, [address, second, apache]);
@@ -47,7 +47,7 @@ describe('a change of what runs', () => {
     expect([node.alarms, group.lastFailure]).toEqual([[], undefined]);
   });
 
-  it('starts nothing to the right of what did not start, neither what is new nor what ran before', () => {
+  it('starts nothing to the right of a failed resource, whether it is new or ran before', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'start vip#1': 'failed' });
     const [store, db] = [resourceOf('store'), resourceOf('db')];
@@ -61,7 +61,7 @@ describe('a change of what runs', () => {
     ).toMatchObject({ resource: 'store', behind: 'db apache', down: 'apache' });
   });
 
-  it('restarts a part, and gives the group up when that fails', () => {
+  it('restarts part of the group, and gives up the group if that fails', () => {
     const node = LoneNode.settled();
     changed(node, { stops: [1], starts: [1], optional: [] });
     expect(node.operations).toEqual(['stop vip#1', 'start vip#1']);

@@ -1,4 +1,4 @@
-/** OCF API 1.1: 190 and 191 say that it runs, and that something is wrong with it. */
+/** In OCF API 1.1, the exit codes 190 and 191 mean that a resource runs but is degraded. */
 import { expect, it } from 'vitest';
 import { conditionProblems } from '../../../../src/core/node/status/condition.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
@@ -8,14 +8,14 @@ import { LoneNode } from '../lone-node.ts';
 const monitoring = { intervalMs: 1000, intervalsMs: {}, failuresMax: 3, failureWindowMs: 600_000 };
 const say = (node: LoneNode): string[] => conditionProblems(node.state).map(({ problem }) => problem.code);
 
-/** The next status of `apache` ends with this. */
+/** Answers the next status check of `apache` with this exit code. */
 function answerWith(node: LoneNode, exitCode: number): void {
   const more = { exitCode, ...(exitCode === 190 ? { reason: 'one disk of two' } : {}) };
   for (let waited = 0; waited < 30 && node.held.length === 0; waited += 1) node.pass(100);
   for (const operation of node.held) node.result(operation, 'running', more);
 }
 
-it('what is degraded goes on, is shown with its reason, and is well again when its agent says so', () => {
+it('a degraded resource keeps running, is shown with its reason, and recovers when its agent reports that', () => {
   const node = new LoneNode({ monitoring });
   node.answer = ({ action, index }) => {
     if (action !== 'status') return 'done';
@@ -42,7 +42,7 @@ it('what is degraded goes on, is shown with its reason, and is well again when i
   expect(node.logged).toEqual(['resource-degraded', 'resource-well-again']);
 });
 
-it('crm mode tells the other node, and plans nothing', () => {
+it('crm mode reports it to the peer, and makes no new plan', () => {
   const monitor = '<operations><op id="m" name="monitor" interval="1s"/></operations>';
   const pair = new Pair(cibOf(dummy('web', monitor)));
   const home = pair.held.node1.length > 0 ? 'node1' : 'node2';

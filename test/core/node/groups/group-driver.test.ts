@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { answering, LoneNode } from '../lone-node.ts';
 
-describe('a group under its manager', () => {
-  it('starts resource after resource, each with the evidence of the whole, and logs how long it took', () => {
+describe('a group', () => {
+  it('starts its resources one by one, each with the evidence of the group, and logs the duration', () => {
     const node = new LoneNode();
     node.answer = answering({ 'start vip#0': 'hold' });
     node.boot().heard().says().forget();
@@ -14,14 +14,14 @@ describe('a group under its manager', () => {
     expect(running?.message.fields).toEqual({ group: 'vip', tookMs: 25 });
   });
 
-  it('says on what it starts: a warning when it is silence alone', () => {
+  it('logs its evidence, as a warning if it is taken over without fencing', () => {
     const levelOf = (node: LoneNode) =>
       node.ofType('log').find(({ message }) => message.code === 'group-starting')!.level;
     expect(levelOf(new LoneNode().boot().heard().says())).toBe('notice');
     expect(levelOf(LoneNode.settled().silent())).toBe('warning');
   });
 
-  it('that fails to start is stopped, offered as start-failed, and started by the other', () => {
+  it('that fails to start is stopped, offered as startFailed, and started by the peer', () => {
     const node = new LoneNode();
     node.answer = answering({ 'start vip#1': 'timeout' });
     node.boot().heard().says();
@@ -31,7 +31,7 @@ describe('a group under its manager', () => {
     expect(node.pass(10_000).says({ vip: 'running' }).states).toBe('startFailed stopped');
   });
 
-  it('that failed to start is tried once more when this node is the only one left, and not over and over', () => {
+  it('that failed to start is retried exactly once when the peer is gone', () => {
     const node = new LoneNode();
     node.answer = answering({ 'start vip#0': 'failed' });
     node.boot().heard().says().says({ vip: 'startFailed' });
@@ -47,7 +47,7 @@ describe('a group under its manager', () => {
     expect(node.states.split(' ')[0]).toBe('startFailed');
   });
 
-  it('is tried to stop again after the pause that is configured, and then no more', () => {
+  it('retries a failed stop after the configured delay, up to the limit', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'stop vip#1': 'failed' });
     node.command({ verb: 'standby', scope: 'all' }).asks('other', 'vip');
@@ -61,7 +61,7 @@ describe('a group under its manager', () => {
     expect(node.logged).toContain('group-stop-failed');
   });
 
-  it('whose stop failed is sticky: not with the peer silent, not with the peer gone, not by waiting (S9)', () => {
+  it('whose stop failed stays blocked when the peer falls silent or leaves, and over time (S9)', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'stop vip#1': 'failed' });
     node.command({ verb: 'standby', scope: 'all' }).asks('other', 'vip').pass(1000).forget();
@@ -77,7 +77,7 @@ describe('a group under its manager', () => {
     expect(node.operations.filter((words) => words.includes('vip'))).toEqual([]);
   });
 
-  it('that is offered is not started here before the peer has read both offer and withdrawal', () => {
+  it('that is offered is not started here before the peer has acknowledged the offer and its withdrawal', () => {
     const node = LoneNode.settled().command({ verb: 'standby', scope: 'all' }).asks('other', 'vip').forget();
     const { offeredAtVersion } = node.state.groups[0]!;
     node.says({}, { ack: offeredAtVersion - 1 });

@@ -1,4 +1,7 @@
-/** The machine against a dumb model: the set of resources that may run, and the one operation in flight. */
+/**
+ * Checks the group state machine against a simple model: the set of resources that may run, and the one operation in
+ * flight.
+ */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { advance, begin, type StoredSnapshot } from '../../../../src/core/base/machine.ts';
@@ -21,15 +24,15 @@ interface Flight {
 class ModelGroup {
   snapshot: StoredSnapshot<GroupContext>;
   readonly size: number;
-  /** What may run: from the moment its start is ordered until its stop is confirmed. */
+  /** A resource may run from the moment its start is ordered until its stop is confirmed. */
   readonly mayRun = new Set<number>();
   flight: Flight | undefined;
   retryArmed = false;
-  /** Taken away by a change, or left out of one. */
+  /** The resources that a change has removed or left out. */
   readonly absent = new Set<number>();
   readonly log: string[] = [];
   private failedStops = 0;
-  /** The present start began with all of it running, perhaps. */
+  /** Whether the current start follows a probe, so that all resources may run. */
   private wasFound = false;
 
   constructor(size: number) {
@@ -41,7 +44,10 @@ class ModelGroup {
     return this.snapshot.value;
   }
 
-  /** As the manager sends it: an answer only to an operation, no stop of an unknown group while one is in flight. */
+  /**
+   * Sends only events that the driver would send: a result only for an operation, and no stop of an unknown group while
+   * one is in flight.
+   */
   send(event: GroupEvent): boolean {
     const isAnswer = event.type === 'done' || event.type === 'failed' || event.type === 'lost';
     if (isAnswer && this.flight === undefined) return false;
@@ -54,12 +60,12 @@ class ModelGroup {
     if (event.type === 'change' && before === 'running')
       for (const at of event.stops) if (!event.starts.includes(at)) this.absent.add(at);
     if (isAnswer) this.answered(event.type);
-    // Whoever stops the whole group begins to count anew.
+    // A stop of the whole group resets the count of attempts.
     if (event.type === 'stop' && /^(trim|drop|fill)/.test(before)) this.failedStops = 0;
     if (isAnswer && before === 'cancelling') this.failedStops = 0;
     const { snapshot, actions } = advance<GroupContext, typeof groupMachine>(groupMachine, this.snapshot, event);
     this.snapshot = snapshot;
-    // Whoever begins to stop the whole of a group begins to count anew.
+    // A stop of the whole group resets the count of attempts.
     const anew = event.type !== 'failed' && event.type !== 'retry' && snapshot.context.attempts === 0;
     if (anew || before === 'cancelling') this.failedStops = 0;
     if (event.type === 'retry') this.retryArmed = false;
@@ -76,7 +82,7 @@ class ModelGroup {
     return true;
   }
 
-  /** What is found may be all of it. */
+  /** After a probe, every resource may run. */
   private all(): void {
     this.absent.clear();
     for (let index = 0; index < this.size; index++) this.mayRun.add(index);
@@ -105,7 +111,7 @@ class ModelGroup {
       expect(this.flight, 'one operation at a time').toBeUndefined();
       expect(before, 'begun out of').toBe(type === 'runMigrateTo' ? 'migrating' : 'stopped');
       this.flight = { action: 'migrate', at: 0 };
-      // What has come runs as a whole.
+      // A group that has migrated here runs as a whole.
       if (type === 'runMigrateFrom') this.all();
     }
     if (type !== 'runStart' && type !== 'runStop') return;
@@ -183,13 +189,13 @@ describe('a group', () => {
     expect(group.state).toBe('offered');
   });
 
-  it('that fails to start stops what was started, the failed resource included, and is failed', () => {
+  it('that fails to start stops the started resources, including the failed one, and ends as failed', () => {
     const group = run(3, ...plain('start', 'done', 'failed', 'done', 'done'));
     expect(group.log.filter((line) => line.startsWith('run')).slice(2)).toEqual(['runStop 1', 'runStop 0']);
     expect(group.state).toBe('failed');
   });
 
-  it('whose start is cancelled waits for the answer, then stops from there, whatever the answer was', () => {
+  it('whose start is cancelled awaits the result, and then stops from there whatever it was', () => {
     for (const answer of ['done', 'failed'] as const) {
       const group = run(3, ...plain('start', 'done'), stop('offered'));
       expect(group.state).toBe('cancelling');
@@ -202,14 +208,14 @@ describe('a group', () => {
     }
   });
 
-  it('follows the last wish of where to end, also in the middle of stopping', () => {
+  it('ends in the state that the last stop request named, even if that came during the stop', () => {
     expect(run(1, ...plain('start'), stop('offered'), stop('stopped'), ...plain('done', 'done')).state).toBe('stopped');
     expect(run(1, ...plain('start', 'done'), stop('stopped'), stop('offered'), ...plain('done')).state).toBe('offered');
     const retrying = plain('start', 'done').concat(stop('stopped'), plain('failed'), stop('offered'), plain('retry'));
     expect(run(1, ...retrying, ...plain('done')).state).toBe('offered');
   });
 
-  it('that cannot be stopped is tried so many times and no more, each resource anew', () => {
+  it('retries a failed stop up to the limit, counted for each resource', () => {
     const twice = plain('failed', 'retry', 'failed', 'retry');
     const group = run(2, ...plain('start', 'done', 'done'), stop('offered'), ...twice, ...plain('done'), ...twice);
     expect(group.state).toBe('stopping');
@@ -225,21 +231,21 @@ describe('a group', () => {
     expect(group.state).toBe('stopped');
   });
 
-  it('that was found running is held, and nothing is done to it before that is decided', () => {
+  it('that is being probed counts as held, and no operation runs until that is decided', () => {
     const group = run(3, ...plain('look'));
     expect([group.state, group.flight]).toEqual(['found', undefined]);
     expect(run(3, ...plain('look', 'absent')).state).toBe('stopped');
     expect(run(3, ...plain('look'), stop('stopped')).flight).toEqual({ action: 'stop', at: 2 });
   });
 
-  it('that was found running and cannot be kept is stopped as a whole, not only what was started anew', () => {
+  it('that was found running and fails to start is stopped as a whole', () => {
     const failed = run(3, ...plain('look', 'start', 'done', 'failed'));
     expect(failed.flight).toEqual({ action: 'stop', at: 2 });
     const cancelled = run(3, ...plain('look', 'start'), stop('offered'), ...plain('done'));
     expect(cancelled.flight).toEqual({ action: 'stop', at: 2 });
   });
 
-  it('of which an operation was lost may run, and is stopped as a whole before anything else', () => {
+  it('with a lost operation may run, and is stopped as a whole before anything else', () => {
     const group = run(3, ...plain('start', 'lost'));
     expect(group.state).toBe('unknown');
     group.send({ type: 'start' });
@@ -248,7 +254,7 @@ describe('a group', () => {
     expect(group.flight).toEqual({ action: 'stop', at: 2 });
   });
 
-  it.each(['offered', 'failed'] as const)('that is %s is not started before that has been taken back', (after) => {
+  it.each(['offered', 'failed'] as const)('that is %s is not started before that state is cleared', (after) => {
     const events = after === 'offered' ? plain('offer') : plain('start', 'failed', 'done');
     const group = run(1, ...events);
     expect(group.state).toBe(after);
@@ -259,7 +265,7 @@ describe('a group', () => {
     expect(group.state).toBe('starting');
   });
 
-  it('changes a part of itself: first all stops, then all starts, and is held meanwhile', () => {
+  it('is changed in place with all stops before all starts, and stays held meanwhile', () => {
     const group = run(4, ...plain('start', 'done', 'done', 'done', 'done'), change(4, [3, 1], [1, 3]));
     expect(ownershipOfMachineState[group.state]).toBe('starting');
     for (const _ of Array.from({ length: 4 })) group.send({ type: 'done' });
@@ -272,7 +278,7 @@ describe('a group', () => {
     expect(group.state).toBe('running');
   });
 
-  it('goes on without an optional resource that does not start: nothing of it runs, and nothing behind it is started', () => {
+  it('continues without an optional resource that fails to start, stops it, and starts nothing after it', () => {
     const group = run(3, ...plain('start', 'done', 'done', 'done'), change(3, [2, 1], []), ...plain('done', 'done'));
     for (const event of [change(3, [], [1, 2], [1]), ...plain('failed')]) group.send(event);
     expect(group.flight).toEqual({ action: 'stop', at: 1 });
@@ -280,7 +286,7 @@ describe('a group', () => {
     expect([group.state, [...group.absent].sort()]).toEqual(['running', [1, 2]]);
   });
 
-  it('tries again what it cannot stop of a change, of the part that goes as of the one that did not start', () => {
+  it('retries a failed stop during a change, both of a removed resource and of one that failed to start', () => {
     const begun = plain('start', 'done', 'done');
     const trimmed = run(2, ...begun, change(2, [1], []), ...plain('failed', 'retry', 'done'));
     const dropped = run(2, ...begun, change(2, [1], [1], [1]), ...plain('done', 'failed', 'failed', 'retry', 'done'));
@@ -288,7 +294,7 @@ describe('a group', () => {
     expect([trimmed.log, dropped.log].map((log) => log.some((text) => text.endsWith('etrying')))).toEqual([true, true]);
   });
 
-  it('is given up as a whole when a part that must run does not start again, or does not stop', () => {
+  it('is given up as a whole if a required resource fails to restart or to stop', () => {
     const begun = [...plain('start', 'done', 'done', 'done'), change(3, [1], [1])];
     const lost = run(3, ...begun, ...plain('done', 'failed'));
     expect([lost.state, lost.flight]).toEqual(['stopping', { action: 'stop', at: 2 }]);
@@ -326,7 +332,7 @@ describe('a group', () => {
         arbitrary: fc.constantFrom<GroupEvent>(...plain('migrate', 'leave', 'stay', 'moved', 'arrive')),
       },
     );
-    /** The right part of a group anew, as a monitor asks for, and the last resource left out. */
+    /** Restarts the right part of a group, as after a failed monitor. The last resource may be optional. */
     const restart = (group: ModelGroup, from: number, optional: boolean): GroupEvent => {
       const starts = Array.from({ length: group.size }, (_, at) => at).filter((at) => at >= from % group.size);
       const stops = starts.filter((at) => group.mayRun.has(at)).reverse();

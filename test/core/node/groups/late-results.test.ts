@@ -1,11 +1,14 @@
-/** Results that arrive together are taken before the rules run, so one may be about a group that the one before it has changed. */
+/**
+ * Results that arrive together are applied before the rules run, so one may concern a group that the previous one has
+ * changed.
+ */
 import { expect, it } from 'vitest';
 import { LoneNode, nodeOptions, wordsOf } from '../lone-node.ts';
 
 it.each([
   ['restarted', 3],
   ['given up', 1],
-])('a monitor result is dropped when the one before it has had the group %s', (_, failuresMax) => {
+])('a monitor result is dropped if the previous result caused the group to be %s', (_, failuresMax) => {
   const monitoring = { ...nodeOptions('node1').monitoring, intervalMs: 50, failuresMax };
   const node = LoneNode.settled({ monitoring });
   node.answer = ({ action }) => (action === 'status' ? 'running' : 'hold');

@@ -5,16 +5,16 @@ import type { MonitoringOptions } from '../../../../src/core/config/resources/mo
 import type { OperationOutcome } from '../../../../src/core/node/agents.ts';
 import { answering, inventoryOf, LoneNode, ms, node1, resourceOf, vip, wordsOf } from '../lone-node.ts';
 
-/** Asked every second; 10.0.0.1 and the first service have their turns within it. */
+/** Checks every second. 10.0.0.1 and the first service are staggered within that interval. */
 const monitoring: MonitoringOptions = { intervalMs: 1000, intervalsMs: {}, failuresMax: 3, failureWindowMs: 60_000 };
 
-/** `vip` runs here and every status says so, but for what a test changes in `outcomes`. */
+/** Returns a node on which `vip` runs. Every status check succeeds, unless a test sets another result in `outcomes`. */
 function watched(
   changes: Partial<MonitoringOptions> = {},
 ): LoneNode & { outcomes: Record<string, OperationOutcome | 'hold'> } {
   const node = new LoneNode({ monitoring: { ...monitoring, ...changes } });
   const outcomes: Record<string, OperationOutcome | 'hold'> = {};
-  // A restart mends what had died.
+  // A restart repairs a failed resource.
   node.answer = (operation) => {
     const key = `${operation.group}#${operation.index}`;
     if (operation.action === 'status')
@@ -28,7 +28,7 @@ function watched(
 const restartsOf = (node: LoneNode): string[] => node.operations.filter((words) => !words.startsWith('status'));
 
 describe('monitoring', () => {
-  it('asks every resource right after its start, and once in every interval from then on, each at its own time', () => {
+  it('checks every resource right after its start, and then once in each interval at staggered times', () => {
     const node = watched().pass(30_000);
     const asked = node.operations.filter((words) => words === 'status vip#1');
     expect(asked.length).toBeGreaterThanOrEqual(29);
@@ -39,7 +39,7 @@ describe('monitoring', () => {
     expect(node.states).toBe('running stopped');
   });
 
-  it('is off with an interval of 0, and can be so for a word, a group or a type alone', () => {
+  it('is off with an interval of 0, which can be set for one resource, group or type', () => {
     expect(watched({ intervalMs: 0 }).pass(5000).operations).toEqual([]);
     for (const name of ['apache', '10.0.0.1', 'IPaddr', 'vip']) {
       const asked = new Set(
@@ -52,7 +52,7 @@ describe('monitoring', () => {
     }
   });
 
-  it('asks no more than four resources at a time, and the others as soon as there is an answer', () => {
+  it('runs at most four checks at a time, and the next as soon as a result arrives', () => {
     const many = {
       ...vip,
       resources: nonEmpty(Array.from({ length: 9 }, (_, index) => resourceOf(`service${index}`))),
@@ -70,8 +70,8 @@ describe('monitoring', () => {
   });
 });
 
-describe('a resource that has died', () => {
-  it('is started again here, with everything to the right of it, and nothing to the left', () => {
+describe('a failed resource', () => {
+  it('is restarted here with everything to its right, and nothing to its left', () => {
     const node = watched().pass(2000).forget();
     node.outcomes['vip#1'] = 'not-running';
     node.answer = ((usual) => (operation) => {
@@ -86,7 +86,7 @@ describe('a resource that has died', () => {
     expect(node.state.groups[0]!.monitor).toMatchObject({ restarts: 1, failures: [expect.any(Number)] });
   });
 
-  it('takes what is to the right of it along, in order', () => {
+  it('restarts the resources to its right in order', () => {
     const node = watched().pass(2000).forget();
     node.outcomes['vip#0'] = 'not-running';
     node.answer = ((usual) => (operation) => {
@@ -97,7 +97,7 @@ describe('a resource that has died', () => {
     expect(restartsOf(node)).toEqual(['stop vip#1', 'stop vip#0', 'start vip#0', 'start vip#1']);
   });
 
-  it('is held all along: no report of the restart says anything else', () => {
+  it('stays held in every report during the restart', () => {
     const node = watched().pass(2000).forget();
     node.outcomes['vip#0'] = 'not-running';
     node.outcomes['stop vip#1'] = 'hold';
@@ -112,7 +112,7 @@ describe('a resource that has died', () => {
     expect(states).toEqual(['starting stopped', 'starting stopped', 'starting stopped', 'running stopped']);
   });
 
-  it('whose restart fails is stopped wholly and offered to the peer', () => {
+  it('whose restart fails has its whole group stopped and offered to the peer', () => {
     const node = watched().pass(2000).forget();
     node.outcomes['vip#1'] = 'not-running';
     node.outcomes['start vip#1'] = 'failed';
@@ -122,7 +122,7 @@ describe('a resource that has died', () => {
   });
 
   it.each(['stopFailed', 'running'] as const)(
-    'is not started again when the peer has said meanwhile that the group may run there (%s)',
+    'is not restarted if the peer has reported meanwhile that the group may run there (%s)',
     (ownership) => {
       const node = watched().pass(2000).forget();
       node.outcomes['vip#1'] = 'not-running';
@@ -139,7 +139,7 @@ describe('a resource that has died', () => {
     },
   );
 
-  it('is given up after so many failures within the window, and the peer may take it', () => {
+  it('is given up at the failure limit within the window, and the peer may take it', () => {
     const node = watched().pass(2000).forget();
     node.outcomes['vip#1'] = 'not-running';
     node.pass(20_000);
@@ -155,7 +155,7 @@ describe('a resource that has died', () => {
     expect(node.alarms).toContain('monitor-gave-up vip');
   });
 
-  it('that neither node can run is said to run nowhere, until it is cleaned up', () => {
+  it('that neither node can run is reported as running nowhere until a cleanup', () => {
     const node = watched().pass(2000);
     node.outcomes['vip#1'] = 'not-running';
     node.pass(20_000);
@@ -168,7 +168,7 @@ describe('a resource that has died', () => {
     expect(node.states).toBe('running stopped');
   });
 
-  it('goes on being restarted, but no more often, while there is nobody else who could run it', () => {
+  it('is still restarted, at a limited rate, while the peer cannot take it', () => {
     const node = watched().pass(2000);
     node.silent().forget();
     node.outcomes['vip#1'] = 'not-running';
@@ -186,7 +186,7 @@ describe('a resource that has died', () => {
     expect(node.states.split(' ')[0]).toBe('startFailed');
   });
 
-  it('failed long ago is forgotten: the window counts', () => {
+  it('is forgotten once its failure is outside the window', () => {
     const node = watched({ failureWindowMs: 5000 }).pass(2000);
     for (let time = 0; time < 6; time++) {
       node.outcomes['vip#1'] = 'not-running';
@@ -199,8 +199,8 @@ describe('a resource that has died', () => {
   });
 });
 
-describe('what is not a failure', () => {
-  it.each(['unknown', 'timeout'] as const)('%s: logged once, nothing is done', (outcome) => {
+describe('results that are not failures', () => {
+  it.each(['unknown', 'timeout'] as const)('%s: it is logged once, and nothing is done', (outcome) => {
     const node = watched().pass(2000).forget();
     node.outcomes['vip#1'] = outcome;
     node.pass(10_000);
@@ -211,7 +211,7 @@ describe('what is not a failure', () => {
     expect(node.logged).toContain('status-known-again');
   });
 
-  it('a script that says "stopped" right after its start: unreliable, said once, never acted upon', () => {
+  it('a script that reports "stopped" right after its start is logged once as unreliable, and ignored', () => {
     const only = new LoneNode({ monitoring, groups: [{ ...vip, resources: nonEmpty([resourceOf('apache')]) }] });
     only.boot().heard().says().says().pass(60_000);
     expect(only.states).toBe('running');
@@ -219,7 +219,7 @@ describe('what is not a failure', () => {
     expect(restartsOf(only)).toEqual(['start vip#0']);
   });
 
-  it('an unreliable status that says "running" later is relied upon from then on', () => {
+  it('an unreliable status is trusted once it has reported "running"', () => {
     const fresh = new LoneNode({ monitoring, groups: [{ ...vip, resources: nonEmpty([resourceOf('apache')]) }] });
     let status: OperationOutcome = 'not-running';
     fresh.answer = ({ action }) => (action === 'status' ? status : 'done');
@@ -232,7 +232,7 @@ describe('what is not a failure', () => {
     expect(restartsOf(fresh).slice(0, 2)).toEqual(['stop vip#0', 'start vip#0']);
   });
 
-  it('one that comes too early: what has just been started is asked again before anything is done', () => {
+  it('a resource that has just been started is checked again before anything is done', () => {
     const node = watched().pass(2000).forget();
     node.outcomes['vip#1'] = 'not-running';
     node.pass(1000);
@@ -243,7 +243,7 @@ describe('what is not a failure', () => {
     expect(restartsOf(node)).toEqual(['stop vip#1', 'start vip#1']);
   });
 
-  it('an answer to a question that was asked before the group moved', () => {
+  it('the result of a check that was issued before the group moved', () => {
     const node = watched().pass(2000);
     node.outcomes['vip#1'] = 'hold';
     node.pass(1500);
@@ -254,7 +254,7 @@ describe('what is not a failure', () => {
     expect(restartsOf(node)).toEqual([]);
   });
 
-  it('any answer while this node is no member or stands still', () => {
+  it('any result while this node is not a member or is stalled', () => {
     const node = watched().pass(2000);
     node.give({ type: 'stopRequested' });
     node.forget().pass(10);
@@ -262,7 +262,7 @@ describe('what is not a failure', () => {
   });
 });
 
-describe('a daemon that adopts', () => {
+describe('a daemon that adopts a running group', () => {
   const adopt = (statusSeenRunning: boolean): LoneNode => {
     const node = new LoneNode({ monitoring, groups: [{ ...vip, key: groupKey('vip'), owner: node1 }] });
     const inventory = inventoryOf(vip).map((entry) => ({ ...entry, statusSeenRunning }));
@@ -271,20 +271,20 @@ describe('a daemon that adopts', () => {
     return node.heard().says().says();
   };
 
-  it('believes at once a status that has been seen to work', () => {
+  it('trusts at once a status that has reported "running" before', () => {
     const node = adopt(true).forget().pass(1000);
     expect(restartsOf(node)).toEqual(['stop vip#1', 'start vip#1']);
     expect(node.evidence).toEqual(['vip#1 heldHere']);
   });
 
-  it('but not one that has never said "running" to anybody', () => {
+  it('does not trust a status that has never reported "running"', () => {
     const node = adopt(false).forget().pass(1000);
     expect(restartsOf(node)).toEqual([]);
     expect(node.logged).toContain('status-unreliable');
   });
 });
 
-/** The peer goes on beating, and has read everything. */
+/** The peer keeps sending keepalives, and has acknowledged everything. */
 function tell(node: LoneNode, states: Parameters<LoneNode['says']>[0] = {}): void {
   node.says(states).says();
 }

@@ -7,20 +7,20 @@ import { answering, inventoryOf, LoneNode, ms, vip } from '../lone-node.ts';
 
 const firstStart = { firstStart: true, peerNeverHeard: true };
 
-/** A node on which these run although no daemon has started them. */
+/** Returns a node on which these resources run although no daemon has started them. */
 function finding(running: readonly string[], self: 'node1' | 'node2' = 'node1'): LoneNode {
   const node = new LoneNode({ groups: [vip] }, self);
   node.answer = answering(Object.fromEntries(running.map((words) => [`status ${words}`, 'running'])));
   return node;
 }
 
-/** The peer has found something of vip as well. */
+/** The report fields of a peer whose own probe of vip has this result. */
 const foundThere = (result: ProbeResult | undefined): { readonly fields: Record<string, string> } => ({
   fields: { pbfnd: result === undefined ? '.' : encodeProbeResult(result) },
 });
 
-describe('what runs when the daemon starts, and the peer', () => {
-  it('holds: it is stopped here, the address first, and the unit to disable is named', () => {
+describe('a group that already runs when the daemon starts', () => {
+  it('is stopped, address first, if the peer holds it, and the log names the unit to disable', () => {
     const node = finding(['vip#0', 'vip#1']).boot().heard().says({ vip: 'running' });
     expect(node.changes).toEqual(['stop vip#1', 'stop vip#0']);
     expect(node.effects.findIndex(({ type }) => type === 'releaseAddresses')).toBeGreaterThan(-1);
@@ -29,7 +29,7 @@ describe('what runs when the daemon starts, and the peer', () => {
     expect(found?.message.fields).toMatchObject({ group: 'vip', units: 'apache' });
   });
 
-  it('holds, and it cannot be stopped here: an alarm says so', () => {
+  it('raises an alarm if the peer holds it and it cannot be stopped here', () => {
     const node = finding(['vip#1']);
     node.answer = answering({ 'status vip#1': 'running', 'stop vip#1': 'failed' });
     node.boot().heard().says({ vip: 'running' }).pass(1000);
@@ -38,7 +38,7 @@ describe('what runs when the daemon starts, and the peer', () => {
   });
 
   it.each(['node1', 'node2'] as const)(
-    'does not hold: %s keeps it without a stop, and starts what is missing',
+    'is kept by %s without a stop if the peer does not hold it, and missing resources are started',
     (self) => {
       const node = finding(['vip#1'], self).boot().heard().says();
       expect(node.changes.slice(0, 2)).toEqual(['start vip#0', 'start vip#1']);
@@ -47,30 +47,30 @@ describe('what runs when the daemon starts, and the peer', () => {
     },
   );
 
-  it('has not said yet whether it does: the group is held, known to the guardian, and left alone', () => {
+  it('is held, recorded for the guardian and not touched until the peer has reported', () => {
     const node = finding(['vip#0']).boot().heard();
     expect([node.states, ...node.changes]).toEqual(['unknown']);
     expect(node.ofType('keep').flatMap(({ operations }) => operations.map(({ index }) => index))).toEqual([0]);
   });
 
-  it('is never heard: it is released, for it may have it', () => {
+  it('is stopped if the peer is never seen, because the peer may hold it', () => {
     const node = finding(['vip#0', 'vip#1']).boot().pass(299);
     expect(node.changes).toEqual([]);
     expect(node.pass(1).changes).toEqual(['stop vip#1', 'stop vip#0']);
   });
 
-  it('reads haresources otherwise and knows no such group: it is released', () => {
+  it('is stopped if the haresources of the peer has no such group', () => {
     const node = finding(['vip#0']).boot().heard();
     node.says({}, { groups: [] });
     expect(node.changes).toEqual(['stop vip#1', 'stop vip#0']);
   });
 });
 
-describe('what was found and ends by itself', () => {
-  /** Beside a peer that does not answer yet, a daemon on its first start asks again after five seconds. */
+describe('a probed group that exits by itself', () => {
+  /** While the peer has not reported, a daemon on its first start probes again after five seconds. */
   const untilAskedAgain = (node: LoneNode): LoneNode => node.boot({}, firstStart).heard();
 
-  it('is stopped as well: the guardian was told of it, and would go on holding it', () => {
+  it('is stopped anyway, because it would otherwise stay in the inventory of the guardian', () => {
     const node = untilAskedAgain(finding(['vip#0']));
     expect(node.states).toBe('unknown');
     node.answer = answering({});
@@ -79,7 +79,7 @@ describe('what was found and ends by itself', () => {
   });
 });
 
-describe('what both nodes find', () => {
+describe('a group that both nodes find running', () => {
   it.each<[string, readonly string[], ProbeResult, 'node1' | 'node2', boolean]>([
     ['the owner, if both have the address', ['vip#0', 'vip#1'], 'address', 'node1', true],
     ['not the other one, if both have the address', ['vip#0', 'vip#1'], 'address', 'node2', false],
@@ -92,7 +92,7 @@ describe('what both nodes find', () => {
     node.says({ vip: 'unknown' }, foundThere(theirs));
     expect(node.changes).toEqual(keeps ? [] : ['stop vip#1', 'stop vip#0']);
     if (!keeps) return;
-    // The other one lets go of it; until it has, nothing is started here.
+    // The peer releases it, and nothing starts here until that is done.
     node.says({ vip: 'stopping' }, foundThere(undefined));
     expect(node.changes).toEqual([]);
     node.says({ vip: 'stopped' });
@@ -100,7 +100,7 @@ describe('what both nodes find', () => {
   });
 });
 
-it('is kept by the owner whose peer was faster, and is letting go of it already', () => {
+it('the owner keeps a group that its faster peer is already releasing', () => {
   const node = finding(['vip#1']).boot().heard();
   node.says({ vip: 'stopping' }, foundThere('service'));
   expect([node.states, ...node.changes]).toEqual(['unknown']);
@@ -108,7 +108,7 @@ it('is kept by the owner whose peer was faster, and is letting go of it already'
   expect(node.changes.slice(0, 2)).toEqual(['start vip#0', 'start vip#1']);
 });
 
-it('is named to the peer until it has stopped', () => {
+it('the probe result stays in the report until the group has stopped', () => {
   const node = finding(['vip#1'], 'node2').boot().heard();
   node.answer = () => 'hold';
   node.says({ vip: 'unknown' }, foundThere('service'));
@@ -116,8 +116,8 @@ it('is named to the peer until it has stopped', () => {
   expect(node.ofType('advertise').at(-1)?.fields).toContainEqual({ name: 'pbfnd', value: 's' });
 });
 
-describe('the first start on a server that works already', () => {
-  it('keeps a group whose address is here, and starts what is missing after initdead, on silence', () => {
+describe('the first start on a server that is already in service', () => {
+  it('keeps a group whose address is here, and starts the missing resources after initdead, unfenced', () => {
     const node = finding(['vip#0']).boot({}, firstStart).pass(599);
     expect([node.states, ...node.changes]).toEqual(['unknown']);
     expect(node.alarms).toContain('found-running-kept vip');
@@ -139,7 +139,7 @@ describe('the first start on a server that works already', () => {
     expect(node.changes).toEqual(['stop vip#1']);
   });
 
-  it('does not keep a service without its address, nor anything once a peer was ever heard', () => {
+  it('does not keep a service without its address, nor anything once a peer has ever been seen', () => {
     expect(finding(['vip#1']).boot({}, firstStart).pass(300).changes).toEqual(['stop vip#1', 'stop vip#0']);
     const again = finding(['vip#0'])
       .boot({}, { ...firstStart, peerNeverHeard: false })
@@ -147,7 +147,7 @@ describe('the first start on a server that works already', () => {
     expect(again.changes).toEqual(['stop vip#1', 'stop vip#0']);
   });
 
-  it('goes on with that after a restart of the daemon within the deadtime', () => {
+  it('continues the probe after a restart of the daemon within the deadtime', () => {
     const node = finding(['vip#0']);
     const inventory = inventoryOf(vip)
       .slice(0, 1)
@@ -158,8 +158,8 @@ describe('the first start on a server that works already', () => {
   });
 });
 
-describe('what was found', () => {
-  it('without what stands before it is stopped and started in order: a data base beside its file system', () => {
+describe('a group that was found running', () => {
+  it('is stopped and started in order if a dependency is missing, such as the file system of a database', () => {
     const three = {
       ...vip,
       resources: nonEmpty([vip.resources[0]!, { ...vip.resources[1]!, written: 'fs', type: 'fs' }, vip.resources[1]!]),
@@ -171,7 +171,7 @@ describe('what was found', () => {
     expect(node.logged).toContain('found-without-its-base');
   });
 
-  it('is stopped by a node that leaves, or has stood still', () => {
+  it('is stopped by a node that leaves or has stalled', () => {
     const leaving = finding(['vip#0']).boot();
     leaving.give({ type: 'stopRequested' });
     expect(leaving.changes).toEqual(['stop vip#1', 'stop vip#0']);
@@ -180,7 +180,7 @@ describe('what was found', () => {
     expect(paused.changes).toEqual(['stop vip#1', 'stop vip#0']);
   });
 
-  it('is asked anew when the host dies over the questions', () => {
+  it('is probed again if the agent host dies during the probe', () => {
     const node = finding(['vip#0']);
     node.answer = () => 'hold';
     node.boot();

@@ -1,4 +1,4 @@
-/** haresources is read again: by one node, by both, with a peer that has the same list and with one that has not. */
+/** Reloads of haresources on one node or on both, with a peer whose resource lists are the same or different. */
 
 import { describe, expect, it } from 'vitest';
 import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
@@ -19,7 +19,7 @@ function reread(node: LoneNode, groups: readonly GroupConfiguration[]): LoneNode
   return node;
 }
 
-/** What a peer says of its lists: of the groups of the node under test, in their order. */
+/** Sends a peer report with these resource lists, for the groups of the node under test and in their order. */
 function saying(node: LoneNode, groups: readonly GroupConfiguration[], ack = node.state.reportVersion): LoneNode {
   const said = groups.map((group) => ({ key: group.key, resources: toReportedResources(group.resources, []) }));
   const statements = said.map(({ key, resources }) => ({
@@ -32,8 +32,8 @@ function saying(node: LoneNode, groups: readonly GroupConfiguration[], ack = nod
   return node.says({}, { groups: statements, lists: digestOfLists(said), ack });
 }
 
-describe('a resource that haresources names from now on', () => {
-  it('is started in its place at once when there is nobody who could have it, and nothing else is touched', () => {
+describe('a resource that a reload adds', () => {
+  it('is started at its position at once if no peer could have it, and nothing else is touched', () => {
     const node = LoneNode.settled().silent().forget();
     reread(node, [withSecond, web]);
     expect(node.operations).toEqual(['start vip#1']);
@@ -42,7 +42,7 @@ describe('a resource that haresources names from now on', () => {
     expect(node.ofType('regroup')).toMatchObject([{ group: 'vip', resources: withSecond.resources }]);
   });
 
-  it('waits until the peer has answered the claim, and then is started', () => {
+  it('is started once the peer has acknowledged the reservation', () => {
     const node = LoneNode.settled();
     saying(node, [vip, web]).forget();
     reread(node, [withSecond, web]);
@@ -53,7 +53,7 @@ describe('a resource that haresources names from now on', () => {
     expect(node.operations).toEqual(['start vip#1']);
   });
 
-  it('is not started while the peer has it in another group, and says why; it is when the peer has let go', () => {
+  it('is not started while the peer has it in another group, which is reported, and starts once the peer releases it', () => {
     const node = LoneNode.settled();
     const both = { ...web, resources: nonEmpty([...web.resources, second]) };
     saying(node, [vip, both]);
@@ -69,10 +69,10 @@ describe('a resource that haresources names from now on', () => {
   });
 });
 
-it('is not started on the strength of lists that the same change has made different', () => {
+it('is not started because of a digest that matches only in the middle of the change', () => {
   const before = { ...web, resources: nonEmpty([...web.resources, second]) };
   const node = LoneNode.settled({ groups: [before, vip] });
-  // The peer runs it in its group, and says only that its lists are those that ours are for a moment of the change.
+  // The peer runs it in its group, and reports only a digest that our lists have for a moment during the change.
   const lists = digestOfLists(
     [before, withSecond].map((group) => ({ key: group.key, resources: toReportedResources(group.resources, []) })),
   );
@@ -82,7 +82,7 @@ it('is not started on the strength of lists that the same change has made differ
   expect(node.operations).toEqual([]);
 });
 
-it('what is not in force is told of resource by resource, also where both nodes say the same', () => {
+it('the lists are reported while a resource is not active, even if both nodes have the same digest', () => {
   const node = LoneNode.settled();
   const both = { ...web, resources: nonEmpty([...web.resources, second]) };
   saying(node, [vip, both]);
@@ -93,11 +93,11 @@ it('what is not in force is told of resource by resource, also where both nodes 
   expect(reportedLists(node.state).lists).toBeDefined();
 });
 
-describe('what stands behind a resource that may not be started here', () => {
+describe('a resource after one that may not be started here', () => {
   const db = resourceOf('db');
   const nfsThere = { ...web, resources: nonEmpty([...web.resources, nfs]) };
 
-  it('is not started either: it would run without what it needs', () => {
+  it('is not started either, because it would run without its dependency', () => {
     const node = saying(LoneNode.settled(), [vip, nfsThere]);
     reread(node.forget(), [{ ...vip, resources: nonEmpty([...vip.resources, nfs, db]) }, web]);
     for (const _ of [1, 2, 3]) saying(node, [vip, nfsThere]);
@@ -107,7 +107,7 @@ describe('what stands behind a resource that may not be started here', () => {
     expect(node.operations).toEqual(['start vip#2', 'start vip#3']);
   });
 
-  it('goes on if it runs already', () => {
+  it('keeps running if it already runs', () => {
     const node = saying(LoneNode.settled(), [vip, nfsThere]);
     reread(node.forget(), [{ ...vip, resources: nonEmpty(vip.resources.toSpliced(1, 0, nfs)) }, web]);
     for (const _ of [1, 2, 3]) saying(node, [vip, nfsThere]);
@@ -122,7 +122,8 @@ describe('a running group that has to give up all its resources', () => {
     'is stopped as a whole and becomes pending; a later %s calls no agent',
     (asked) => {
       const node = LoneNode.settled({}, 'node1');
-      // Both ran the same in different groups when they met again: the one with the higher name gives it up.
+      // After a partition both run the same resource in different groups, and the group with the higher name gives it
+      // up.
       for (const _ of [1, 2, 3]) saying(node, [early]);
       expect(node.changes).toEqual(['stop vip#1', 'stop vip#0']);
       expect(node.state.groups[0]).toMatchObject({ ownership: 'stopped', isPending: true });
@@ -135,8 +136,8 @@ describe('a running group that has to give up all its resources', () => {
   );
 });
 
-describe('what haresources does not name any more', () => {
-  it('is stopped at once, a resource as a group', () => {
+describe('something that a reload removes', () => {
+  it('is stopped at once, whether it is a resource or a group', () => {
     const node = LoneNode.settled();
     reread(node, [{ ...vip, resources: nonEmpty(vip.resources.slice(0, 1)) }, web]);
     expect(node.operations).toEqual(['stop vip#1']);
@@ -146,11 +147,11 @@ describe('what haresources does not name any more', () => {
     expect(node.state.groups.map((group) => group.configuration.key)).toEqual(['web']);
   });
 
-  describe('but has under another name', () => {
+  describe('if it is a group that now has another name', () => {
     const renamed: GroupConfiguration = { ...vip, key: groupKey('10.0.0.1/24') };
     const doneToIt = (node: LoneNode): string[] => node.changes.filter((words) => !/^announce|web/.test(words));
 
-    it('goes on until the peer has read of that name, and then changes it', () => {
+    it('keeps running until the peer knows the new name, and then moves to it', () => {
       const node = saying(LoneNode.settled(), [vip, web]).forget();
       reread(node, [renamed, web]);
       saying(node, [vip, web]);
@@ -159,7 +160,7 @@ describe('what haresources does not name any more', () => {
       expect(node.operations).toEqual(['stop vip#1', 'stop vip#0', 'start 10.0.0.1/24#0', 'start 10.0.0.1/24#1']);
     });
 
-    it('goes on beside a peer that has a third name for it', () => {
+    it('keeps running if the peer has a third name for it', () => {
       const third = { ...vip, key: groupKey('third') };
       const node = saying(LoneNode.settled(), [third, web]).forget();
       reread(node, [renamed, web]);
@@ -167,7 +168,7 @@ describe('what haresources does not name any more', () => {
       expect(node.operations).toEqual([]);
     });
 
-    it('is put right without a stop when the old name is back', () => {
+    it('needs no stop if the old name is restored', () => {
       const node = saying(LoneNode.settled(), [vip, web]).forget();
       reread(node, [renamed, web]);
       reread(node, [vip, web]);
@@ -176,7 +177,7 @@ describe('what haresources does not name any more', () => {
       expect(node.states).toBe('running stopped');
     });
 
-    it('goes on while the peer restarts, falls silent or leaves: nobody would start it before that is back', () => {
+    it('keeps running while the peer restarts, falls silent or leaves, because the new group could not start', () => {
       const node = saying(LoneNode.settled(), [vip, web]).forget();
       reread(node, [renamed, web]);
       node.peerRestarts().heard();
@@ -190,7 +191,7 @@ describe('what haresources does not name any more', () => {
       expect(node.operations.slice(0, 2)).toEqual(['stop vip#1', 'stop vip#0']);
     });
 
-    it('is handed over under the name that the peer knows, and started again only when that has read of the end of the offer', () => {
+    it('is handed over under the name that the peer knows, and restarts only after the peer acknowledges the end of the offer', () => {
       const node = saying(LoneNode.settled(), [vip, web]).forget();
       reread(node, [renamed, web]);
       saying(node, [vip, web]);
@@ -207,7 +208,7 @@ describe('what haresources does not name any more', () => {
       expect(doneToIt(node)).toEqual(['start vip#0', 'start vip#1']);
     });
 
-    it('goes on when the daemon restarts and the peer knows only the old name', () => {
+    it('keeps running if the daemon restarts and the peer knows only the old name', () => {
       const node = new LoneNode({ groups: [renamed, web] });
       node.answer = ({ action, group }) => (action !== 'status' ? 'done' : group === 'web' ? 'not-running' : 'running');
       node.boot({ adopted: true, inventory: inventoryOf(vip), lastBeatUs: node.nowUs - ms(50) }).heard();
@@ -217,14 +218,14 @@ describe('what haresources does not name any more', () => {
       expect(node.changes).toEqual(['stop vip#1', 'stop vip#0', 'start 10.0.0.1/24#0', 'start 10.0.0.1/24#1']);
     });
 
-    it('changes it when the daemon restarts and nobody is there', () => {
+    it('moves to the new name if the daemon restarts without a peer', () => {
       const node = new LoneNode({ groups: [renamed, web] });
       node.boot({ adopted: true, inventory: inventoryOf(vip), lastBeatUs: node.nowUs - ms(50) });
       expect(node.changes).toEqual([]);
       expect(doneToIt(node.pass(700)).slice(0, 3)).toEqual(['stop vip#1', 'stop vip#0', 'start 10.0.0.1/24#0']);
     });
 
-    it('changes it at once when nobody is there to read', () => {
+    it('moves to the new name at once if there is no peer', () => {
       const node = saying(LoneNode.settled(), [vip, web]).silent().forget();
       expect(reread(node, [renamed, web]).operations).toContain('stop vip#1');
     });
@@ -259,7 +260,7 @@ describe('the plan of a change', () => {
     expect(planChange(present, nonEmpty(wanted))).toMatchObject({ stops, starts });
   });
 
-  it('is nothing for another order or another spelling', () => {
+  it('is empty if only the order or the spelling changes', () => {
     expect(planChange([address, apache, nfs], [address, nfs, apache])).toBeUndefined();
     const spelled = { ...address, written: 'IPaddr::10.0.0.1' };
     expect(planChange([address], [spelled])).toBeUndefined();
@@ -276,7 +277,7 @@ function address24(written: string): ReturnType<typeof resourceOf> {
   return { ...resourceOf(written), args: [written] };
 }
 
-it('a group does not wait for a resource that another group could not let go of: it starts without it', () => {
+it('a group starts without a resource that another group failed to stop', () => {
   const node = LoneNode.settled();
   node.answer = ({ action, resource }) => (action === 'stop' && resource.written === 'apache' ? 'failed' : 'done');
   const mail: GroupConfiguration = {
@@ -291,12 +292,12 @@ it('a group does not wait for a resource that another group could not let go of:
   expect(node.operations.filter((words) => words.includes('mail'))).toEqual(['start mail#0']);
 });
 
-describe('another owner of a group', () => {
+describe('a group whose owner changes', () => {
   const ours: GroupConfiguration = { ...web, owner: node1 };
   const free = { key: web.key, ownership: 'stopped', takenUnfenced: false, owner: web.owner } as const;
   const rest = { key: vip.key, ownership: 'stopped', takenUnfenced: false, owner: vip.owner } as const;
 
-  it('may have been started by the peer, on what this node said before: it must have read the change first', () => {
+  it('waits for the peer to acknowledge the change, because earlier reports may have permitted a start there', () => {
     const node = LoneNode.settled().says({ web: 'stopped' });
     const before = node.state.reportVersion;
     reread(node.forget(), [vip, ours]);
@@ -307,7 +308,7 @@ describe('another owner of a group', () => {
     expect(node.operations).toEqual(['start web#0']);
   });
 
-  it('is not started beside the peer that did', () => {
+  it('is not started if the peer has started it', () => {
     const node = LoneNode.settled().says({ web: 'stopped' });
     reread(node.forget(), [vip, ours]);
     node.says({}, { groups: [rest, { ...free, ownership: 'starting' }], ack: node.state.reportVersion });
@@ -315,7 +316,7 @@ describe('another owner of a group', () => {
   });
 });
 
-it('with fencing a resource that is new to a group is not started beside a peer that is gone and not proven off', () => {
+it('with fencing, an added resource is not started while the absent peer is not confirmed to be off', () => {
   const fencing = {
     devices: [{ name: 'ipmi', type: 'external/ipmi' }],
     action: 'reset',

@@ -16,7 +16,7 @@ const configured = (resources: Readonly<Record<string, string>>): GroupConfigura
     resources: [resourceOf(written)],
   }));
 
-it('knows twins of long ago, though commits about something else have come since', () => {
+it('remembers identical resources through any number of unrelated commits', () => {
   const { state } = new LoneNode();
   recordIdenticalResources(state, configured({ web: 'dummy', cron: 'dummy', batch: 'dummy' }));
   for (let commit = 0; commit < 50; commit++)

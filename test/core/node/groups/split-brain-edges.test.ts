@@ -1,15 +1,15 @@
-/** Guards of a healed split, each shown to matter by a wrong version of it that nothing else caught. */
+/** Edge cases of split-brain resolution. Each test catches a mutant that no other test caught. */
 import { describe, expect, it } from 'vitest';
 import { answering, LoneNode } from '../lone-node.ts';
 
 const tookWeb = (): LoneNode => LoneNode.settled().silent().forget().heard(true);
 
-describe('what the peer could not stop', () => {
-  it('goes on running here where both had taken it on silence', () => {
+describe('a group whose stop failed on the peer', () => {
+  it('keeps running here if both nodes took it over without fencing', () => {
     expect(tookWeb().says({ web: 'stopFailed*' }).states).toBe('running running');
   });
 
-  it('is not started any further here, even where both had taken it on silence', () => {
+  it('is not started any further here, even if both nodes took it over without fencing', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'start web#0': 'hold' });
     node.silent().heard(true).says({ web: 'stopFailed*' });
@@ -26,14 +26,14 @@ describe('a dispute', () => {
     expect(node.states).toBe('running stopped');
   });
 
-  it('freezes how many ping nodes are reached, and its end lets that number move again', () => {
+  it('freezes the reported number of live ping nodes until it ends', () => {
     const node = LoneNode.settled().says({ vip: 'running*' });
     expect(node.state.reach.disputed).toBeDefined();
     node.says({ vip: 'stopped' });
     expect(node.state.reach.disputed).toBeUndefined();
   });
 
-  it('is recorded from when the two lost contact: since the silence, or since the peer did not hear us', () => {
+  it('is recorded as beginning when the peer fell silent, or stopped receiving us', () => {
     const node = LoneNode.settled().pass(1000).silent();
     const sinceUs = node.state.peer.silentSinceUs;
     node.pass(1000).heard(true).says({ vip: 'running' });

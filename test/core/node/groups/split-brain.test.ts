@@ -5,7 +5,7 @@ import { answering, LoneNode, node1, resourceOf } from '../lone-node.ts';
 
 const deaf = { fields: { pbsees: 'dead' } };
 
-/** Took `web` on silence, and hears its owner again, who never stopped. */
+/** Returns a node that took `web` over without fencing, and now receives its owner again, which never stopped it. */
 const tookWeb = (self: 'node1' | 'node2' = 'node1'): LoneNode => {
   const node = LoneNode.settled({}, self).silent();
   expect(node.states).toBe('running running');
@@ -13,7 +13,7 @@ const tookWeb = (self: 'node1' | 'node2' = 'node1'): LoneNode => {
 };
 
 describe('a group that both nodes hold', () => {
-  it('is given up by the one who took it on silence: addresses first, then the rest, without an offer', () => {
+  it('is given up by the node that took it over without fencing, addresses first and without an offer', () => {
     const node = LoneNode.settled({}, 'node2').silent();
     expect(node.states).toBe('running running');
     node.heard(true).forget().says({ vip: 'running' });
@@ -26,7 +26,7 @@ describe('a group that both nodes hold', () => {
     expect(node.states).toBe('stopped running');
   });
 
-  it('is kept by the one who had it before, uninterrupted, and announced again at the end', () => {
+  it('is kept without interruption by the node that had it before, and announced again at the end', () => {
     const node = LoneNode.settled().forget().says({ vip: 'running*' });
     expect(node.states).toBe('running stopped');
     expect(node.operations).toEqual(['announce vip#0']);
@@ -35,14 +35,14 @@ describe('a group that both nodes hold', () => {
     expect(node.logged).toContain('split-healed');
   });
 
-  it('is kept by the lower uuid when both or neither took it on silence', () => {
+  it('is kept by the lower UUID if both or neither took it over without fencing', () => {
     expect(LoneNode.settled().says({ vip: 'running' }).states).toBe('running stopped');
     expect(LoneNode.settled({}, 'node2').says({ web: 'running' }).states).toBe('stopped stopped');
     expect(tookWeb('node1').says({ web: 'running*' }).states).toBe('running running');
     expect(tookWeb('node2').says({ vip: 'running*' }).states).toBe('stopped running');
   });
 
-  it('is not fought over on the strength of what the peer said before it fell silent', () => {
+  it('is not disputed because of a report from before the peer fell silent', () => {
     const node = tookWeb();
     expect(node.states).toBe('running running');
     node.says({ web: 'running' }, { pbto: 99 });
@@ -51,7 +51,7 @@ describe('a group that both nodes hold', () => {
     expect(node.states).toBe('running stopped');
   });
 
-  it('also while one of the two is still starting it', () => {
+  it('is also resolved while one node is still starting it', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'start web#0': 'hold' });
     node.silent().heard(true).says({ web: 'running' });
@@ -60,12 +60,12 @@ describe('a group that both nodes hold', () => {
     expect(node.states).toBe('running stopped');
   });
 
-  it('goes back to a peer whose stop failed, if it was taken on silence: there it may run', () => {
+  it('is given up after an unfenced takeover if its stop failed on the peer, where it may still run', () => {
     expect(tookWeb().says({ web: 'stopFailed' }).states).toBe('running stopped');
     expect(LoneNode.settled().says({ vip: 'stopFailed' }).states).toBe('running stopped');
   });
 
-  it('is recorded for an operator when it is more than addresses', () => {
+  it('is recorded as a split brain unless it consists only of addresses', () => {
     const node = LoneNode.settled().says({ vip: 'running*' });
     expect(node.logged).toContain('split-found');
     expect(node.persisted('split.json')).toEqual(['{"groups":["vip"]}']);
@@ -81,23 +81,23 @@ describe('a group that both nodes hold', () => {
     expect(only.persisted('split.json')).toEqual([]);
   });
 
-  it('is no dispute any more when the peer falls silent', () => {
+  it('is no longer disputed when the peer falls silent', () => {
     const node = LoneNode.settled().says({ vip: 'running*' }).silent();
     expect(node.state.groups[0]!.disputedSinceUs).toBeUndefined();
     expect(node.states).toBe('running running');
   });
 });
 
-describe('a mark', () => {
+describe('the flag takenUnfenced', () => {
   const marks = (node: LoneNode) => node.state.groups.map(({ takenUnfenced }) => takenUnfenced);
 
-  it('is set by a start on silence alone, said, and written down', () => {
+  it('is set by a takeover without fencing, reported, and saved', () => {
     const node = LoneNode.settled().silent();
     expect(marks(node)).toEqual([false, true]);
     expect(node.persisted('taken-on-silence.json')).toEqual(['{"groups":["web"]}']);
   });
 
-  it('outlasts a dispute that the peer has never heard of: it may only be restarting the group', () => {
+  it('outlasts a dispute that the peer has not acknowledged, because the peer may only be restarting the group', () => {
     const node = tookWeb();
     const unread = { ack: node.state.groups[1]!.heldAtVersion - 1 };
     node.says({ web: 'running' }, unread).says({ web: 'stopping' }, unread).says({ web: 'stopped' }, unread);
@@ -106,7 +106,7 @@ describe('a mark', () => {
     expect(node.says({ web: 'running' }).states).toBe('running stopped');
   });
 
-  it('ends when the peer has read it and does not hold the group', () => {
+  it('is cleared once the peer has acknowledged it and does not hold the group', () => {
     const node = LoneNode.settled().silent().peerRestarts().heard();
     const version = node.state.groups[1]!.heldAtVersion;
     node.says({}, { ack: version - 1 });
@@ -119,10 +119,10 @@ describe('a mark', () => {
   });
 });
 
-describe('a peer that we hear but that does not hear us', () => {
+describe('a peer behind a one-way link', () => {
   type Saying = Parameters<LoneNode['says']>;
 
-  /** Goes on saying it, from now until `durationMs` later. */
+  /** Repeats the report for `durationMs`. */
   const insists = (node: LoneNode, durationMs: number, ...saying: Saying): LoneNode => {
     const stepMs = 100;
     node.says(...saying);
@@ -130,45 +130,45 @@ describe('a peer that we hear but that does not hear us', () => {
     return node;
   };
 
-  it('cannot be told anything: after a grace time we give way, whoever was first', () => {
+  it('makes this node yield after a grace period, whichever had the group first', () => {
     expect(insists(LoneNode.settled(), 200, { vip: 'running*' }, deaf).states).toBe('running stopped');
     const node = insists(LoneNode.settled(), 300, { vip: 'running*' }, deaf);
     expect(node.states).toBe('stopped stopped');
     expect(node.logged).toContain('split-yielded');
   });
 
-  it('must go on saying so: one that says it once may be cut off in both directions by now', () => {
+  it('must keep reporting that, because after a single report the link may be down in both directions', () => {
     expect(LoneNode.settled().says({ vip: 'running*' }, deaf).pass(5000).states).toBe('running stopped');
   });
 
-  it('that hears us in time changes nothing', () => {
+  it('that receives us again in time changes nothing', () => {
     const node = insists(LoneNode.settled(), 200, { vip: 'running*' }, deaf).says({ vip: 'running*' });
     expect(insists(node.pass(100), 200, { vip: 'running*' }, deaf).states).toBe('running stopped');
   });
 
-  describe('while a split heals', () => {
+  describe('while a split brain is resolved', () => {
     const owner = (): LoneNode => LoneNode.settled({ deadtimeMs: 2000 });
 
-    it('is not believed on the first keepalive after a stall, which it sent before it read its sockets', () => {
+    it('is not accepted on the first keepalive after its stall, which it sent before it read its sockets', () => {
       const node = insists(owner(), 200, { vip: 'running*' }, deaf);
       expect(node.pass(600).says({ vip: 'running*' }, deaf).states).toBe('running stopped');
       expect(node.pass(100).says({ vip: 'running*' }, deaf).states).toBe('stopped stopped');
     });
 
-    it('is not believed on the keepalives that queued up during a stall of this node', () => {
+    it('is not accepted on the keepalives that queued up during a stall of this node', () => {
       const node = owner().says({ vip: 'running*' }, deaf).pass(600);
       for (let queued = 0; queued < 6; queued++) node.says({ vip: 'running*' }, deaf);
       expect(node.states).toBe('running stopped');
     });
 
-    it('is believed after the deadtime even if all its keepalives come with gaps', () => {
+    it('is accepted after the deadtime even if all its keepalives come with gaps', () => {
       const node = owner().says({ vip: 'running*' }, deaf);
       for (let count = 0; count < 4; count++) node.pass(500).says({ vip: 'running*' }, deaf);
       expect(node.states).toBe('running stopped');
       expect(node.pass(500).says({ vip: 'running*' }, deaf).states).toBe('stopped stopped');
     });
 
-    it('may be about to yield itself, so this node yields only when the peer knows that it is heard', () => {
+    it('may be about to yield itself, so this node yields only once the peer knows that it is received', () => {
       const node = LoneNode.settled().silent();
       const readDuringTheSplit = { ack: node.state.reportVersion };
       expect(node.heard(true).says({ web: 'running' }, readDuringTheSplit).states).toBe('running running');
@@ -176,13 +176,13 @@ describe('a peer that we hear but that does not hear us', () => {
     });
   });
 
-  it('gets longer grace when keepalives are rare', () => {
+  it('gets a longer grace period if keepalives are rare', () => {
     const rare = { keepaliveMs: 1000, deadtimeMs: 10_000 };
     expect(insists(LoneNode.settled(rare), 2900, { vip: 'running*' }, deaf).states).toBe('running stopped');
     expect(insists(LoneNode.settled(rare), 3000, { vip: 'running*' }, deaf).states).toBe('stopped stopped');
   });
 
-  it('and was restarted: what it says aloud, though not to us, is enough to give way to, never to start on', () => {
+  it('that was restarted sends unaddressed reports, which make this node yield but never permit a start', () => {
     const aloud = { pbto: 0, ack: 0, ackGeneration: 0, fields: { pbsees: 'init' } };
     const restarted = () => LoneNode.settled().peerRestarts().heard();
     expect(insists(restarted(), 200, { vip: 'running', web: 'offered' }, aloud).states).toBe('running stopped');
@@ -192,7 +192,7 @@ describe('a peer that we hear but that does not hear us', () => {
     expect(insists(node, 5000, { vip: 'offered', web: 'offered' }, aloud).states).toBe('stopped stopped');
   });
 
-  it('and holds us for off: what it says aloud since counts as well, what it said before to us does not', () => {
+  it('that believes us to be off counts by its unaddressed reports since then, not by earlier ones', () => {
     const { generation, peer } = LoneNode.settled().state;
     const last = peer.report!.version;
     for (const ackGeneration of [0, generation]) {
@@ -203,8 +203,8 @@ describe('a peer that we hear but that does not hear us', () => {
   });
 });
 
-describe('a heal after the owner came back', () => {
-  it('leaves what was given up to the keeper until that goes', () => {
+describe('after the owner has returned from a split brain', () => {
+  it('a group that was given up stays with the keeper until that node goes', () => {
     const node = tookWeb().says({ web: 'running' });
     node.says().pass(1000);
     expect(node.states).toBe('running stopped');

@@ -13,7 +13,7 @@ function settled(): LoneNode {
 const unmanaged = (node = settled()): LoneNode => node.command({ verb: 'unmanage', group: 'vip', at });
 
 describe('an unmanaged group', () => {
-  it('is not asked, not restarted, and said to be so in every report and on disk', () => {
+  it('is not monitored or restarted, and is flagged in every report and on disk', () => {
     const node = unmanaged().forget();
     node.answer = ({ action }) => (action === 'status' ? 'not-running' : 'done');
     node.pass(60_000);
@@ -26,7 +26,7 @@ describe('an unmanaged group', () => {
     ]);
   });
 
-  it('asks no more for the answer to a check that was under way', () => {
+  it('ignores the result of a check that was in flight', () => {
     const node = settled();
     node.answer = ({ action }) => (action === 'status' ? 'hold' : 'done');
     node.pass(2000);
@@ -37,13 +37,13 @@ describe('an unmanaged group', () => {
     expect(node.operations).toEqual([]);
   });
 
-  it('is neither given away nor sent home, and a request that means it alone is refused', () => {
+  it('is neither handed over nor failed back, and a request for it alone is refused', () => {
     const node = unmanaged().command({ verb: 'standby', scope: 'all' }, 2);
     expect(node.replies).toContain('2 only-unmanaged final');
     expect(node.states).toBe('running stopped');
   });
 
-  it('stays while its neighbours move', () => {
+  it('stays while other groups move', () => {
     const both = [vip, { ...vip, key: 'db' as typeof vip.key, index: 1 }];
     const node = LoneNode.settled({ monitoring, groups: both });
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
@@ -51,7 +51,7 @@ describe('an unmanaged group', () => {
     expect(node.states).toBe('running offered');
   });
 
-  it('is not asked of a peer that says so', () => {
+  it('is not requested from a peer that reports it as unmanaged', () => {
     const node = LoneNode.settled({ monitoring });
     node.peerUnmanages('web');
     node.command({ verb: 'takeover', scope: 'all' }, 3);
@@ -62,8 +62,8 @@ describe('an unmanaged group', () => {
   });
 });
 
-describe('what ends it', () => {
-  it('manage: the real state is asked at once, and what has stopped is started', () => {
+describe('the end of unmanage', () => {
+  it('manage checks every resource at once, and restarts those that have stopped', () => {
     const node = unmanaged(settled().pass(3000)).forget();
     node.answer = ({ action, index }) => (action === 'status' ? (index === 1 ? 'not-running' : 'running') : 'done');
     node.command({ verb: 'manage', group: 'vip' }, 2);
@@ -72,7 +72,7 @@ describe('what ends it', () => {
     expect(node.persisted('unmanaged.json')).toEqual(['{"unmanaged":[]}']);
   });
 
-  it('manage asks also where monitoring is off', () => {
+  it('manage checks even if monitoring is off', () => {
     const node = LoneNode.settled();
     node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
     unmanaged(node).forget().command({ verb: 'manage', group: 'vip' });
@@ -80,7 +80,7 @@ describe('what ends it', () => {
     expect(node.forget().pass(60_000).operations).toEqual([]);
   });
 
-  it('a stop of the node: the group is handed over like any other', () => {
+  it('a node that stops hands the group over like any other', () => {
     const node = unmanaged().forget();
     node.give({ type: 'stopRequested' });
     expect(node.operations).toEqual(['stop vip#1', 'stop vip#0']);
@@ -88,7 +88,7 @@ describe('what ends it', () => {
     expect(node.states).toBe('offered offered');
   });
 
-  it('an own pause: what the peer may have taken is let go of, whoever works on it', () => {
+  it('a stall releases the group although it is unmanaged, because the peer may have taken it', () => {
     const node = unmanaged().forget();
     node.give({ type: 'ownPause', gapUs: ms(1000) });
     expect(node.states.split(' ')[0]).toBe('stopped');
@@ -97,7 +97,7 @@ describe('what ends it', () => {
 });
 
 describe('the request', () => {
-  it('is refused for what does not run here', () => {
+  it('is refused for a group that does not run here', () => {
     const node = settled();
     node.command({ verb: 'unmanage', group: 'web', at }, 1).command({ verb: 'unmanage', group: 'nothing', at }, 2);
     node.command({ verb: 'manage', group: 'vip' }, 3);
@@ -106,7 +106,7 @@ describe('the request', () => {
     expect(node.replies.at(-1)).toBe('4 unmanage-not-running final');
   });
 
-  it('survives a restart of the daemon, for what it adopts and nothing else', () => {
+  it('survives a restart of the daemon, but only for adopted groups', () => {
     const record = [{ group: 'vip', who: 'root', at }];
     const adopted = new LoneNode({ monitoring });
     adopted.boot(

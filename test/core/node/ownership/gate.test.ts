@@ -28,7 +28,7 @@ const states = ownershipStates;
 describe('a peer in contact', () => {
   const held = (ownership: OwnershipState) => `start-refused-held-by-peer letter=${encodeOwnership(ownership)}`;
   it.each<[OwnershipState | 'none', string, string]>([
-    // said by the peer, to the owner, to the other node
+    // The state that the peer reports, the result for the owner, and the result for the other node.
     ['none', 'start-refused-unknown-to-peer', 'start-refused-unknown-to-peer'],
     ['stopped', 'peerConfirmedStopped', 'start-refused-not-offered letter=-'],
     ['offered', 'peerConfirmedStopped', 'peerConfirmedStopped'],
@@ -38,13 +38,13 @@ describe('a peer in contact', () => {
     ['stopping', held('stopping'), held('stopping')],
     ['stopFailed', held('stopFailed'), held('stopFailed')],
     ['unknown', held('unknown'), held('unknown')],
-  ])('that says %s lets the owner: %s; the other node: %s', (ownership, toOwner, toOther) => {
+  ])('that reports %s gives the owner %s, and the other node %s', (ownership, toOwner, toOther) => {
     const statement = ownership === 'none' ? undefined : { ownership, owner: node1 };
     expect(answer({ ownerByUs: node1 }, { statement })).toBe(toOwner);
     expect(answer({ ownerByUs: node2 }, { statement: statement && { ...statement, owner: node2 } })).toBe(toOther);
   });
 
-  it('is quoted in the evidence: who said what, and in which version', () => {
+  it('is recorded in the evidence with its generation, state and report version', () => {
     const result = evidenceFor(
       facts({}, { generation: 7, reportVersion: 12, statement: { ownership: 'offered', owner: node1 } }),
     );
@@ -54,7 +54,7 @@ describe('a peer in contact', () => {
     });
   });
 
-  it('proves nothing with a report that is not fresh, or that has not seen our withdrawal', () => {
+  it('proves nothing with a report that is not fresh, or that does not acknowledge our withdrawal', () => {
     expect(answer({}, { fresh: false })).toBe('start-refused-no-fresh-report');
     expect(answer({ withdrawnAtVersion: 8 }, { ack: 7 })).toBe('start-refused-withdrawal-not-seen');
     expect(answer({ withdrawnAtVersion: 8 }, { ack: 8 })).toBe('peerConfirmedStopped');
@@ -63,7 +63,7 @@ describe('a peer in contact', () => {
     );
   });
 
-  it('needs no word about what may run on both nodes, where both go by the same configuration', () => {
+  it('need not permit a shared group if both nodes have the same configuration', () => {
     const statement = { ownership: 'running', owner: node2 } as const;
     const said = { statement, configuration: 'abc' };
     expect(answer({ sharedBy: 'abc' }, said)).toBe('shared');
@@ -74,7 +74,7 @@ describe('a peer in contact', () => {
     expect(answer({}, said)).toBe(held('running'));
   });
 
-  it('is not overruled by an operator: what it holds it holds', () => {
+  it('that holds a group is not overruled by an administrator', () => {
     expect(answer({ confirmedStoppedBy: 'root' }, { statement: { ownership: 'stopFailed', owner: node1 } })).toBe(
       held('stopFailed'),
     );
@@ -89,17 +89,17 @@ describe('a peer that is gone', () => {
     ['never seen during initdead', { presence: 'never', initdeadPassed: true }, 'unprotected'],
   ])('%s', (_, peer, expected) => {
     expect(answer({}, peer)).toBe(expected);
-    // Its last letter, its freshness and its acknowledgements say nothing any more.
+    // Its last state, its freshness and its acknowledgements no longer count.
     expect(answer({ withdrawnAtVersion: 9 }, { ...peer, fresh: false, ack: 0 })).toBe(expected);
     expect(answer({ ownerByUs: node2 }, { ...peer, statement: { ownership: 'running', owner: node2 } })).toBe(expected);
-    // S9
+    // S9 (a failed stop blocks every start).
     const stuck = { ...peer, failedStop: true };
     const waits = expected === 'start-refused-peer-not-seen';
     expect(answer({}, stuck)).toBe(waits ? expected : 'start-refused-failed-stop-at-peer');
     expect(answer({ confirmedStoppedBy: 'root' }, stuck)).toBe(waits ? expected : 'operator root');
   });
 
-  it('fenced: the evidence says by which device, which incarnation, and when', () => {
+  it('fenced: the evidence names the device, the incarnation and the time', () => {
     const proof = deviceProof(5);
     expect(evidenceFor(facts({}, { presence: 'silent', fencingRequired: true, proof }))).toEqual({
       ok: true,
@@ -115,7 +115,7 @@ describe('a peer that is gone', () => {
     });
   });
 
-  it('silent: the evidence says since when, and by which view of the links', () => {
+  it('silent: the evidence names the time and the version of the link view', () => {
     const gone = { presence: 'silent', silentSinceUs: 5, deadtimeMs: 300, linkViewVersion: 3 } as const;
     expect(evidenceFor(facts({}, gone))).toEqual({
       ok: true,
@@ -125,7 +125,7 @@ describe('a peer that is gone', () => {
 });
 
 describe('the gate', () => {
-  it('answers every combination of facts as the rules say, first rule first', () => {
+  it('answers every combination of facts as the rules demand, in their order of precedence', () => {
     let permitted = 0;
     for (const combination of everything()) {
       const said = answer(combination, combination.peer);
@@ -135,7 +135,7 @@ describe('the gate', () => {
     expect(permitted).toBeGreaterThan(100);
   });
 
-  it('lets nothing pass but starts with evidence', () => {
+  it('authorizes only starts that have evidence', () => {
     const operation: Operation = {
       id: 1,
       group: groupKey('vip'),
@@ -156,26 +156,26 @@ describe('a part of a group that is held here', () => {
   const sinceUs = 5_000_000;
   const first = { kind: 'peerShutDown', peerGeneration: 3 } as const;
 
-  it('names what the first start rested on, also after many changes, and no more than that', () => {
+  it('names the evidence of the first start, even after many changes', () => {
     const part = evidenceForPart('starting', { sinceUs, first });
     expect(part).toEqual({ kind: 'heldHere', sinceUs, first: 'peerShutDown' });
     expect(evidenceForPart('starting', { sinceUs, first: part })).toEqual(part);
   });
 
-  it('was adopted where this daemon has not started it', () => {
+  it('counts as adopted if this daemon has not started the group', () => {
     const part = evidenceForPart('starting', { sinceUs, first: undefined });
     expect(part).toEqual({ kind: 'heldHere', sinceUs, first: 'adopted' });
     expect(evidenceForPart('starting', { sinceUs, first: part })).toEqual(part);
   });
 
-  it('is not started once the group has been let go of', () => {
+  it('is not started once the group has been released', () => {
     for (const ownership of states.filter((candidate) => candidate !== 'starting'))
       expect(() => evidenceForPart(ownership, { sinceUs, first }), ownership).toThrow(BrokenInvariant);
   });
 });
 
 describe('the owner of a group', () => {
-  it('is the same on both sides, whatever the two files say', () => {
+  it('is the same on both nodes, whatever the two files say', () => {
     const name = fc.constantFrom('node1', 'node2');
     fc.assert(
       fc.property(name, name, (here, there) => {
@@ -189,7 +189,7 @@ describe('the owner of a group', () => {
 });
 
 describe('two nodes in contact', () => {
-  it('never both have evidence for one group from the same pair of letters', () => {
+  it('never both have evidence for one group from the same pair of states', () => {
     const owner = fc.constantFrom(node1, node2);
     const version = fc.nat(6);
     fc.assert(
@@ -213,10 +213,10 @@ describe('two nodes in contact', () => {
   });
 
   /**
-   * The precise rule. Each node has a history of letters, one for each version it published; the other has read some
-   * version of it, perhaps not the last. What it acknowledged in the report that we read is at most what it has read.
+   * Each node has a history of states, one for each version that it published, and its peer has read some version,
+   * perhaps not the last. A report acknowledges at most the version that its sender has read.
    */
-  it('nor when each has read only an older letter of the other, as long as acknowledgements are true', () => {
+  it('never both have evidence from older states either, as long as acknowledgements are true', () => {
     const history = fc.array(fc.constantFrom<OwnershipState>('stopped', 'offered', 'starting', 'startFailed'), {
       minLength: 1,
       maxLength: 8,
@@ -241,13 +241,13 @@ describe('two nodes in contact', () => {
     expect(oneHadIt).toBeGreaterThan(100);
   });
 
-  it('do both have it once an acknowledgement is forged', () => {
+  it('both have evidence if an acknowledgement is forged', () => {
     expect(view(node1, node1, ['offered', 'stopped'], ['stopped'], 1, 2)).toBe('peerConfirmedStopped');
     expect(view(node2, node1, ['stopped'], ['offered', 'stopped'], 1, 0)).toBe('peerConfirmedStopped');
   });
 });
 
-describe('every order of reading, starting, offering, withdrawing and coming back', () => {
+describe('every order of reading, starting, offering, withdrawing and restarting', () => {
   const real: Rules = { facts: (each) => each, believesEveryReport: false };
   const oneLife: Limits = { versions: [4, 3], generations: [1, 1] };
   const ownerReturns: Limits = { versions: [2, 2], generations: [2, 1] };
@@ -263,7 +263,7 @@ describe('every order of reading, starting, offering, withdrawing and coming bac
     expect(explored.starts).toBeGreaterThan(100);
   });
 
-  describe('with daemons that die above the group, and guardians that speak', () => {
+  describe('with daemons that die while the group runs, and guardians that report', () => {
     const deaths: Limits = { versions: [2, 2], generations: [2, 1], deaths: true };
 
     it('never ends with the group on both nodes', () => {
@@ -276,13 +276,13 @@ describe('every order of reading, starting, offering, withdrawing and coming bac
       ['a word counts whatever incarnations it names', { believesEveryWord: true }],
       ['the guardian speaks before it has stopped it', { speaksTooEarly: true }],
       ['an ended incarnation goes on', { startsAfterItsEnd: true }],
-    ])('does when %s', (_, broken) => {
+    ])('starts it twice if %s', (_, broken) => {
       const limits = 'startsAfterItsEnd' in broken ? { ...oneLife, deaths: true } : deaths;
       expect(explore({ ...real, ...broken }, limits).doubleStart).toBeDefined();
     });
   });
 
-  describe('with nodes that name another owner at any moment', () => {
+  describe('with nodes that change the owner at any moment', () => {
     const owners: Limits = { versions: [4, 3], generations: [1, 1], owners: true };
 
     it('never ends with the group on both nodes', () => {
@@ -291,21 +291,21 @@ describe('every order of reading, starting, offering, withdrawing and coming bac
       expect(explored.starts).toBeGreaterThan(100);
     });
 
-    it('does when the other node need not have read who owns it', () => {
+    it('starts it twice if the peer need not acknowledge the new owner', () => {
       expectDouble(explore({ ...real, forgetsOwners: true }, owners));
     });
   });
 
-  describe('with nodes that go by another configuration at any moment', () => {
+  describe('with nodes that change their configuration at any moment', () => {
     const limits: Limits = { versions: [4, 3], generations: [1, 1], configurations: true };
 
-    it('never ends with both running what only one may run', () => {
+    it('never runs an unshared group on both nodes', () => {
       const explored = explore(real, limits);
       expect(explored.doubleStart).toBeUndefined();
       expect(explored.starts).toBeGreaterThan(100);
     });
 
-    it('nor when one of them comes back', () => {
+    it('never runs it on both nodes if one of them restarts either', () => {
       for (const generations of [
         [2, 1],
         [1, 2],
@@ -313,11 +313,11 @@ describe('every order of reading, starting, offering, withdrawing and coming bac
         expect(explore(real, { ...limits, versions: [2, 2], generations }).doubleStart).toBeUndefined();
     });
 
-    it('does when what was shared may be started alone before the other has read that', () => {
+    it('starts it twice if the peer need not acknowledge the end of sharing', () => {
       expectDouble(explore({ ...real, forgetsSharing: true }, limits));
     });
 
-    it('does when the configuration of one node is enough', () => {
+    it('starts it twice if the configuration of one node is enough', () => {
       const alone = (each: OwnershipFacts): OwnershipFacts => ({
         ...each,
         peer: { ...each.peer, configuration: each.sharedBy },
@@ -339,17 +339,17 @@ describe('every order of reading, starting, offering, withdrawing and coming bac
       expect(explored.starts).toBeGreaterThan(50);
     });
 
-    it('does when it sets out before the other node has read that it comes', () => {
+    it('runs it twice if it leaves before the target has acknowledged the migration', () => {
       const returns: Limits = { ...limits, versions: [5, 2], generations: [2, 1] };
       expect(explore({ ...real, leavesAtOnce: true }, returns).doubleStart).toBeDefined();
     });
 
-    it('does when nobody looks for what was announced and not handed over', () => {
+    it('runs it twice if the target ignores an announced migration that does not complete', () => {
       expect(explore({ ...real, forgetsGuests: true }, limits).doubleStart).toBeDefined();
     });
   });
 
-  it('does without rule 1, when the other node need not wait for an offer', () => {
+  it('starts it twice without rule 1, if the other node need not wait for an offer', () => {
     const anybody = (each: OwnershipFacts): OwnershipFacts => ({
       ...each,
       ownerByUs: each.self,
@@ -362,7 +362,7 @@ describe('every order of reading, starting, offering, withdrawing and coming bac
     expectDouble(explore({ ...real, facts: anybody }, oneLife));
   });
 
-  it('does without rule 2, when a report counts that was meant for an earlier life', () => {
+  it('starts it twice without rule 2, if a report for an earlier incarnation counts', () => {
     expectDouble(explore({ ...real, believesEveryReport: true }, ownerReturns));
     const nothingYet = { ownership: 'stopped', owner: node1 } as const;
     const alwaysFresh = ({ peer, ...each }: OwnershipFacts) => ({
@@ -372,7 +372,7 @@ describe('every order of reading, starting, offering, withdrawing and coming bac
     expectDouble(explore({ ...real, facts: alwaysFresh }, ownerReturns));
   });
 
-  it('does without rule 3, when a withdrawal need not be acknowledged', () => {
+  it('starts it twice without rule 3, if a withdrawal need not be acknowledged', () => {
     const forgetful = (each: OwnershipFacts) => ({ ...each, withdrawnAtVersion: 0 });
     expectDouble(explore({ ...real, facts: forgetful }, oneLife));
   });
@@ -423,7 +423,10 @@ function answer(changes: Partial<Omit<OwnershipFacts, 'peer'>>, peer: Partial<Pe
   return value.kind === 'operator' ? `operator ${value.who}` : value.kind;
 }
 
-/** What a node may do that has said `ours`, and has read the other's `read`th word in a report that acknowledged `ack`. */
+/**
+ * Returns the gate's answer for a node with the history `ours`, which has read the peer's version `read` in a report
+ * that acknowledged `ack`.
+ */
 function view(
   self: typeof node1,
   ownerByUs: typeof node1,
@@ -477,7 +480,7 @@ function* everything(): Generator<OwnershipFacts> {
                     );
 }
 
-/** By the device, of that incarnation; the one that this node knows is 5. */
+/** Returns a device's confirmation for that generation. The generation that this node knows is 5. */
 function deviceProof(peerGeneration: number): FenceProof {
   const times = { requestedUs: 10, confirmedUs: 20 };
   return { by: 'device', name: 'ipmi', action: 'reset', verified: true, peerGeneration, ...times };
@@ -485,7 +488,7 @@ function deviceProof(peerGeneration: number): FenceProof {
 
 const operatorProof: FenceProof = { ...deviceProof(5), by: 'operator', name: 'admin', action: 'word', verified: false };
 
-/** The rules once more, in another shape: a list of objections in order of precedence. */
+/** A second implementation of the rules, as a list of objections in order of precedence. */
 function byTheBook({
   mayAct,
   ownState,

@@ -1,23 +1,21 @@
 /**
- * A dumb model of two nodes and one group, to try every order of events rather than some: what a node publishes may
- * reach the other at any later time, in any order, or never. The only real thing in it is the ownership gate. Silence
- * is left out: with it both may start, and the gate says so (`unprotected`).
+ * A small model of two nodes and one group, with which gate.test.ts tries every order of events. A report may reach the
+ * peer at any later time, in any order, or never. The only real code in the model is the ownership gate. Silence is
+ * left out, because it permits both nodes to start (`unprotected`).
  *
- * Daemons may die while the group runs (`Limits.deaths`). Then the guardian stops it at some later time, and its words, in any
- * order as well, are what the other node may start on.
- *
- * Either node may name another owner (`Limits.owners`), as a reload does, and crm mode where another node coordinates.
- *
- * Either node may go by another configuration (`Limits.configurations`): by one the group may run on both nodes, by the other on
- * one. What is wrong then is a start beside a group that was never to run on both.
- *
- * It may migrate while it runs (`Limits.migrations`): then it is on the other node before that says so.
+ * `Limits` enables more events:
+ * - `deaths`: a daemon dies while the group runs. Its guardian stops the group later, and the peer may start it on the
+ *   guardian's reports.
+ * - `owners`: a node changes the owner, as after a reload or a change of coordinator.
+ * - `configurations`: a node switches between a configuration that shares the group and one that does not. The fault is
+ *   then a start next to a group that was never shared.
+ * - `migrations`: the group migrates live, so it is on the target before the target reports it.
  */
 
 import { nodeName } from '../../../../src/core/base/types.ts';
 import { evidenceFor, evidenceForArrival, type OwnershipFacts } from '../../../../src/core/node/ownership/gate.ts';
 
-/** `s` stands for everything that is held, but for what is migrating (`m`, `a`). */
+/** `starting` stands for every held state except those of a migration. */
 type ModelLetter = 'stopped' | 'offered' | 'starting' | 'migrating' | 'migrated';
 
 interface Report {
@@ -30,89 +28,89 @@ interface Report {
   readonly ackGeneration: number;
 }
 
-/** Of the guardian of a daemon that is gone. */
+/** A report of the guardian of a dead daemon. */
 interface Word {
   readonly generation: number;
-  /** The incarnation of the reader that the daemon knew. */
+  /** The generation of the receiver that the daemon knew. */
   readonly to: number;
   readonly held: boolean;
 }
 
 interface Side {
-  /** `dying`: the daemon is gone, and what it ran still runs. */
+  /** `dying` means that the daemon is gone, but its group still runs. */
   readonly life: 'up' | 'dying' | 'over';
   readonly words: readonly Word[];
-  /** What the guardian of the peer's present incarnation has said last. */
+  /** The last report of the guardian of the peer's current incarnation. */
   readonly heard: 'stopping' | 'stopped' | undefined;
   readonly generation: number;
   readonly version: number;
   readonly ownership: ModelLetter;
-  /** Who owns the group by what this node says. */
+  /** The owner of the group according to this node. */
   readonly owner: 0 | 1;
-  /** By the configuration of this node it may run on both. */
+  /** Whether the configuration of this node lets the group run on both nodes. */
   readonly shares: boolean;
-  /** It runs here, and at some time since its start it might have run on both. */
+  /** Whether the group runs here, and was shared at some time since its start. */
   readonly open: boolean;
-  /** It really runs here, whatever this node says; a guest has come from the other node, and nobody here has seen it. */
+  /** Whether the group really runs here, whatever this node reports. A `guest` has migrated here unnoticed. */
   readonly runs: boolean | 'guest';
-  /** With which version this node has said first that it is about to migrate. */
+  /** The version with which this node first announced a migration. */
   readonly announcedAt: number;
   readonly withdrawnAt: number;
   readonly peerGeneration: number;
-  /** The peer's report that was believed last; none before a fresh one was read. */
+  /** The last accepted report of the peer, or `undefined` before a fresh one was read. */
   readonly view: Report | undefined;
-  /** Everything that was said and may still matter to the other. */
+  /** Every report that was sent and may still matter to the peer. */
   readonly sent: readonly Report[];
 }
 
 type World = readonly [Side, Side];
 
 export interface Rules {
-  /** The gate's facts, as they are or falsified to see what a rule is good for. */
+  /** Passes the gate's facts through, or falsifies them to show that a rule is needed. */
   readonly facts: (facts: OwnershipFacts) => OwnershipFacts;
   /** Whether a report counts that was written for an earlier incarnation of its reader. */
   readonly believesEveryReport: boolean;
-  /** A word of a guardian counts whatever incarnations it names. */
+  /** Whether a guardian's report counts whatever incarnations it names. */
   readonly believesEveryWord?: boolean;
-  /** The guardian says that it has stopped the group before it has. */
+  /** Whether the guardian reports the group as stopped before it is. */
   readonly speaksTooEarly?: boolean;
-  /** A daemon that only hung goes on as the incarnation that its guardian has ended. */
+  /** Whether a daemon that only hung continues as the incarnation that its guardian has ended. */
   readonly startsAfterItsEnd?: boolean;
-  /** Another owner does not count as an offer taken back. */
+  /** Whether a change of owner does not count as a withdrawn offer. */
   readonly forgetsOwners?: boolean;
-  /** Nor does a configuration by which it may run on one node only. */
+  /** Whether the end of sharing does not count as a withdrawn offer. */
   readonly forgetsSharing?: boolean;
-  /** It sets out before the other node has read that it comes. */
+  /** Whether a migration begins before the target has acknowledged it. */
   readonly leavesAtOnce?: boolean;
-  /** A node looks for no guest that was announced and not handed over. */
+  /** Whether the target ignores an announced migration that does not complete. */
   readonly forgetsGuests?: boolean;
 }
 
-/** For the owner and for the other node. */
+/** The bounds of the search. A pair of numbers is for the owner and for the other node. */
 export interface Limits {
   readonly versions: readonly [number, number];
   readonly generations: readonly [number, number];
-  /** Daemons die while they hold the group. */
+  /** Whether daemons die while they hold the group. */
   readonly deaths?: boolean;
-  /** The nodes name another owner at any moment. */
+  /** Whether the nodes change the owner at any moment. */
   readonly owners?: boolean;
-  /** The nodes go by another configuration at any moment. */
+  /** Whether the nodes change their configuration at any moment. */
   readonly configurations?: boolean;
   readonly migrations?: boolean;
 }
 
 export interface Exploration {
   readonly states: number;
-  /** Steps that lead to both nodes holding the group. */
+  /** The steps that lead to both nodes holding the group, if there are any. */
   readonly doubleStart: readonly string[] | undefined;
   readonly starts: number;
 }
 
-/** By the second one it may run on both nodes. */
+/** The second configuration lets the group run on both nodes. */
 const configurations = ['alone', 'shared'] as const;
 const names = [nodeName('node1'), nodeName('node2')] as const;
 
-/** Every world that can be reached within the limits. The first node owns the group. */
+/** Explores every state that can be reached within the limits. The first node owns the group. */
 export function explore(rules: Rules, limits: Limits): Exploration {
   const first: World = [newborn(1), newborn(1)];
   const cameFrom = new Map<string, { readonly before: string; readonly step: string } | undefined>();
@@ -202,7 +200,7 @@ function* successors(world: World, rules: Rules, limits: Limits): Generator<{ st
       if (side.ownership === 'starting')
         yield { step: `${name} yields`, after: become(publish({ ...side, runs: false }, 'stopped')) };
       if (limits.migrations === true) yield* migrations(side, other, index, rules);
-      // Offers have been tried without these.
+      // Offers are explored only without these events, which keeps the search small.
       const isPlain = limits.migrations !== true && limits.configurations !== true;
       if (isPlain && side.ownership !== 'offered')
         yield { step: `${name} offers`, after: become(publish({ ...side, runs: false }, 'offered')) };
@@ -214,7 +212,7 @@ function* successors(world: World, rules: Rules, limits: Limits): Generator<{ st
     const isHeld = side.ownership !== 'stopped' && side.ownership !== 'offered';
     if (!isHeld && side.generation < limits.generations[index])
       yield { step: `${name} comes back`, after: become(reborn(side)) };
-    // Without power nothing goes on here; what was on its way is on the other node.
+    // A power loss ends everything here, but a resource that was migrating is on the peer.
     if (isMigrating(side) && side.generation < limits.generations[index])
       yield { step: `${name} loses its power in the middle`, after: become(reborn({ ...side, runs: false })) };
   }
@@ -223,7 +221,7 @@ function* successors(world: World, rules: Rules, limits: Limits): Generator<{ st
 const isMigrating = ({ ownership }: Pick<Side, 'ownership'>): boolean =>
   ownership === 'migrating' || ownership === 'migrated';
 
-/** As groups/migration.ts. What sets out is on the other node at once, and no longer here. */
+/** Models groups/migration.ts. A resource that leaves is on the peer at once, and no longer here. */
 function* migrations(side: Side, other: Side, index: 0 | 1, rules: Rules): Generator<{ step: string; after: World }> {
   const name = names[index];
   const become = (changed: Side, there = other): World => (index === 0 ? [changed, there] : [there, changed]);
@@ -237,30 +235,33 @@ function* migrations(side: Side, other: Side, index: 0 | 1, rules: Rules): Gener
     const after = become({ ...sent, announcedAt: sent.version }, { ...other, runs: 'guest' });
     yield { step: `${name} sends it`, after };
   }
-  // What has left is given up only before somebody who knows of it.
+  // A migrated resource is given up only once the peer knows of it.
   const isKnown = side.ownership === 'migrated' && side.view !== undefined && side.view.ack >= side.announcedAt;
   if (side.ownership === 'migrating' || isKnown)
     yield { step: `${name} stops it`, after: become(publish({ ...side, runs: false }, 'stopped')) };
-  // Its agent says no where nothing has come: then it is held, and stopped again.
+  // The agent fails if nothing has arrived. The group is then held, and stopped again.
   if (evidenceForArrival(factsOf(side, index)).ok)
     yield { step: `${name} takes it in`, after: become(publish({ ...side, runs: side.runs === 'guest' }, 'starting')) };
 }
 
-/** A guest is found when the daemon starts, and held until it is stopped. */
+/** Restarts the daemon. Its probe finds a guest, which is held until it is stopped. */
 function reborn(side: Side): Side {
   const fresh = newborn(side.generation + 1);
   const anew = side.runs === false ? fresh : publish({ ...fresh, runs: side.runs }, 'starting');
   return { ...anew, sent: [...side.sent, ...anew.sent], words: side.words };
 }
 
-/** As coordinator.ts and reconfigure.ts: what was said before may have permitted the other node to start it. */
+/**
+ * Changes the owner, as coordinator.ts and reconfigure.ts do. Earlier reports may have permitted the peer to start the
+ * group.
+ */
 function renamed(side: Side, rules: Rules): Side {
   const owner = side.owner === 0 ? 1 : 0;
   const after = publish({ ...side, owner }, side.ownership);
   return rules.forgetsOwners === true ? after : { ...after, withdrawnAt: after.version };
 }
 
-/** As reconfigure.ts: the other node may be starting it because both could. */
+/** Changes the configuration, as reconfigure.ts does. The peer may be starting the group because it was shared. */
 function reconfigured(side: Side, rules: Rules): Side {
   const shares = !side.shares;
   const after = publish({ ...side, shares }, side.ownership);
@@ -272,7 +273,10 @@ function dies(side: Side, rules: Rules): Side {
   return { ...side, life: 'dying', words: [...side.words, word] };
 }
 
-/** As core/transport/liveness/guardian-report.ts: of the incarnation that is believed, to this one, and never back from the last word. */
+/**
+ * Models guardian-report.ts of the transport: a report must come from the accepted incarnation, be addressed to this
+ * one, and not be older than the last.
+ */
 function hear(side: Side, word: Word, rules: Rules): Side {
   const isMeant = word.generation === side.peerGeneration && word.to === side.generation;
   if ((!isMeant && rules.believesEveryWord !== true) || side.heard === 'stopped') return side;
@@ -296,9 +300,9 @@ function said(side: Side): Side {
   return { ...side, sent: [...side.sent, report] };
 }
 
-/** As membership.ts: a new incarnation is heard first, and believed once it writes to ours. */
+/** Models membership.ts: a new incarnation is noticed first, and its reports count once they are addressed to ours. */
 function read(side: Side, report: Report, rules: Rules): Side {
-  // Nothing that still comes from an incarnation whose guardian has spoken is read.
+  // Late reports of an incarnation whose guardian has reported are ignored.
   if (side.heard !== undefined && report.generation <= side.peerGeneration) return side;
   if (report.generation < side.peerGeneration) return side;
   let after = side;
@@ -351,7 +355,7 @@ function factsOf(side: Side, index: 0 | 1): OwnershipFacts {
   };
 }
 
-/** What its reader will never look at again is forgotten: it only multiplies the worlds. */
+/** Drops the reports that their receiver will never read again, because they only multiply the states. */
 function pruned([first, second]: World): World {
   return [withoutUseless(first, second), withoutUseless(second, first)];
 }

@@ -3,7 +3,7 @@ import type { GuardianHold } from '../../../../src/core/transport/liveness/guard
 import { holdOf } from '../../../../src/core/transport/liveness/guardian-state.ts';
 import { LoneNode } from '../lone-node.ts';
 
-/** The daemon of node1 has died, and its guardian says this of its groups. */
+/** Delivers a report of the guardian of node1, whose daemon has died. */
 function told(node: LoneNode, holds: readonly GuardianHold[], certain = true): LoneNode {
   node.give({
     type: 'guardianSaid',
@@ -23,8 +23,8 @@ const standby = (): LoneNode => {
 };
 const stopping: GuardianHold = holdOf('vip', 'stopping');
 
-describe('beside a dead daemon whose guardian speaks, a node', () => {
-  it('waits while it is still stopping, however long, and starts at once what has stopped', () => {
+describe('a node that receives reports from the guardian of its peer', () => {
+  it('waits while a group is still stopping, however long, and starts it as soon as it has stopped', () => {
     const node = told(standby(), [stopping]).silent();
     for (let times = 0; times < 50; times++) told(node.pass(200), [stopping]);
     expect(node.changes).toEqual([]);
@@ -35,18 +35,18 @@ describe('beside a dead daemon whose guardian speaks, a node', () => {
     expect(node.alarms).not.toContain('peer-still-stopping');
   });
 
-  it('starts what has stopped while another group is still being stopped', () => {
+  it('starts a stopped group while another one is still being stopped', () => {
     const node = told(standby(), [holdOf('other', 'stopping')]).silent();
     expect(node.evidence[0]).toBe('vip#0 guardianStopped');
   });
 
-  it('goes by the silence when no word comes any more', () => {
+  it('treats the peer as silent when the reports cease', () => {
     const node = told(standby(), [stopping]).silent().pass(299);
     expect(node.changes).toEqual([]);
     expect(node.pass(1).evidence[0]).toBe('vip#0 unprotected');
   });
 
-  it('starts nothing that could not be stopped there, before an operator has spoken (S9)', () => {
+  it('does not start a group whose stop failed there before an administrator confirms it (S9)', () => {
     const node = told(standby(), [holdOf('vip', 'stopFailed')])
       .silent()
       .pass(60_000);
@@ -57,14 +57,14 @@ describe('beside a dead daemon whose guardian speaks, a node', () => {
     expect(node.state.groups[0]?.stopFailedAtPeer).toBe(false);
   });
 
-  it('that was restarted since is only made to wait by it', () => {
+  it('only waits for them if it has restarted since', () => {
     const node = new LoneNode({}, 'node2').boot();
     for (let times = 0; times < 10; times++) told(node.pass(200), [stopping], false);
     expect(node.changes).toEqual([]);
     expect(node.pass(300).evidence[0]).toBe('vip#0 unprotected');
   });
 
-  it('believes a newer incarnation, and forgets the word', () => {
+  it('discards them when it accepts a newer incarnation', () => {
     const node = told(standby(), [stopping]).silent();
     node.peerGeneration++;
     node.heard().says({ vip: 'stopped' });

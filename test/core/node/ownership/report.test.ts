@@ -48,7 +48,7 @@ describe('a report', () => {
     ]);
   });
 
-  it('says how many ping nodes are reached, where there are any', () => {
+  it('carries the number of live ping nodes, if there are any', () => {
     expect(encodeReport({ ...example, pings: { live: 2 } }).at(-1)).toEqual({ name: 'pbping', value: '2' });
     const fields = encodeReport({ ...example, pings: { live: 2, disputed: 1 } });
     expect(fields.at(-1)).toEqual({ name: 'pbping', value: '2 1' });
@@ -64,7 +64,7 @@ describe('a report', () => {
     expect(decodeReport({ fields })).toEqual(example);
   });
 
-  it('comes back as it was, among any other fields', () => {
+  it('decodes to what was encoded, among any other fields', () => {
     fc.assert(
       fc.property(reports, (report) => {
         const fields: Field[] = [
@@ -77,7 +77,7 @@ describe('a report', () => {
     );
   });
 
-  it('counts as new for every change but of its version and of what it acknowledges', () => {
+  it('counts as new after any change except of its version and acknowledgement', () => {
     const content = reportContent(example);
     expect(reportContent({ ...example, version: 99, ack: 98 })).toBe(content);
     const changes: Partial<Report>[] = [
@@ -99,7 +99,7 @@ describe('a report', () => {
   });
 });
 
-describe('what is not a report', () => {
+describe('a malformed report', () => {
   const decode = (head: string, body: string) =>
     decodeReport({
       fields: [
@@ -128,11 +128,11 @@ describe('what is not a report', () => {
     ['1 1 m 1f', 'q.node1:vip'],
     ['1 1 m 1f', 'r.node1:vip q.node1:web'],
     ['1 1 m 1f', `r.node1:a${' r.node1:a'.repeat(512)}`],
-  ])('is not read at all, not even in part: %j %j', (head, body) => {
+  ])('is rejected as a whole: %j %j', (head, body) => {
     expect(decode(head, body)).toBeUndefined();
   });
 
-  it('is a message without one of the two fields, or with bytes in their place', () => {
+  it('is rejected if one of the two fields is missing or binary', () => {
     const [head, body] = encodeReport(example) as [Field, Field];
     expect(decodeReport({ fields: [head] })).toBeUndefined();
     expect(decodeReport({ fields: [body] })).toBeUndefined();
@@ -140,7 +140,7 @@ describe('what is not a report', () => {
     expect(decodeReport({ fields: [head, body] })).toEqual(example);
   });
 
-  it('never throws, and whatever is believed is whole: it can be said again in the same words', () => {
+  it('never throws, and every accepted report encodes to the same text again', () => {
     const headWords = fc.array(fc.constantFrom('0', '1', '007', '99', 'm', 'j', 'f', 'ffff', '', '-', '1e5'), {
       maxLength: 6,
     });
@@ -177,7 +177,7 @@ describe('what is not a report', () => {
   });
 });
 
-it('tells by which former names agents are called', () => {
+it('carries the former names that agents receive', () => {
   const formerNames = { 'present:0': 'former:0', web: 'site' };
   const word = { coordinator: nodeName('node1'), canCoordinate: true, configuration: 'c', formerNames };
   const empty = { stops: [], starts: [], moves: [], calls: [], answered: [], notices: {}, failures: [] };
@@ -185,7 +185,7 @@ it('tells by which former names agents are called', () => {
   expect(decodeReport(message)?.crm?.formerNames).toEqual(formerNames);
 });
 
-it('says something else when the same name stands for another thing: to start, or to leave alone', () => {
+it('differs if the same name is listed for a start instead of a suspended monitor', () => {
   const word = {
     coordinator: nodeName('node1'),
     canCoordinate: true,

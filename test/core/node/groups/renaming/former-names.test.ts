@@ -4,7 +4,7 @@ import { resourceId } from '../../../../../src/core/node/groups/resource-lists.t
 import { holdOf } from '../../../../../src/core/transport/liveness/guardian-state.ts';
 import { LoneNode, node2, web } from '../../lone-node.ts';
 
-/** The peer has the web server as part of a group that is called otherwise there, and could not stop it. */
+/** Returns a node whose peer has the web server in a group with another name, in the given state. */
 function besideRenamed(ownership: 'stopFailed' | 'stopping'): LoneNode {
   const node = LoneNode.settled();
   const resources = web.resources.map((resource) => ({ id: resourceId(resource), reserved: false }));
@@ -13,12 +13,12 @@ function besideRenamed(ownership: 'stopFailed' | 'stopping'): LoneNode {
 }
 
 describe('a resource that the peer has under a former name', () => {
-  it('does not start here on silence after its stop has failed there (S9)', () => {
+  it('is not taken over from the silent peer after its stop has failed there (S9)', () => {
     const node = besideRenamed('stopFailed').silent().pass(2000);
     expect(node.operations.filter((each) => each.startsWith('start web'))).toEqual([]);
   });
 
-  it.each(['stopping', 'stopFailed'] as const)('waits for the word of the guardian there: %s', (ownership) => {
+  it.each(['stopping', 'stopFailed'] as const)('waits while the guardian of the peer reports it as %s', (ownership) => {
     const node = besideRenamed('stopping');
     const said = { node: node2, generation: node.peerGeneration, incarnation: 'a', number: 1, certain: true };
     node.give({ type: 'guardianSaid', ...said, holds: [holdOf('former', ownership)] });

@@ -1,4 +1,7 @@
-/** A name changes while the nodes do not hear each other, and only one of them reads of it: who keeps the resource does not hang on names. */
+/**
+ * A resource is renamed during a partition, and only one node has the commit. Which node keeps it must not depend on
+ * the names.
+ */
 import { describe, expect, it } from 'vitest';
 import { cibOf, dummy } from '../../../../planner/cluster.ts';
 import { type Name, other, Pair } from '../../crm/pair.ts';
@@ -6,7 +9,7 @@ import { type Name, other, Pair } from '../../crm/pair.ts';
 const off = { 'stonith-enabled': 'false' };
 const beside = dummy('beside');
 
-/** Both run it: the other node has taken it on silence, and reads the new name before that or after it. */
+/** Makes both nodes run it. The peer has taken it over without fencing, and gets the new name before or after that. */
 function split(before: string, after: string, reads: 'before' | 'after') {
   const pair = new Pair(cibOf(dummy(before), off));
   const home: Name = pair.held.node1.length > 0 ? 'node1' : 'node2';
@@ -29,9 +32,9 @@ const stopsOf = (pair: Pair, at: Name): string[] =>
 describe.each([
   ['former', 'present'],
   ['present', 'former'],
-])('%s that is called %s on the node that took it on silence', (before, after) => {
+])('%s that is renamed to %s on the node that took it over without fencing', (before, after) => {
   describe.each(['before', 'after'] as const)('%s that', (reads) => {
-    it('goes on where it was when the other node reads of it long after they have met', () => {
+    it('keeps running where it was if the peer gets the commit long after they reconnect', () => {
       const { pair, home, renamed } = split(before, after, reads);
       pair.rounds(30);
       expect(pair.held).toEqual({ [home]: [before], [other(home)]: [] });
@@ -40,19 +43,22 @@ describe.each([
       expect(stopsOf(pair, home)).toEqual([]);
     });
 
-    it.each([0, 1, 2, 3, 4])('and when it does so %i rounds after', (rounds) => {
-      const { pair, home, renamed } = split(before, after, reads);
-      pair.rounds(rounds).reload(home, renamed).rounds(30);
-      expect(pair.held).toEqual({ [home]: [after], [other(home)]: [] });
-      expect(stopsOf(pair, home)).toEqual([]);
-    });
+    it.each([0, 1, 2, 3, 4])(
+      'keeps running where it was if the peer gets the commit %i rounds after they reconnect',
+      (rounds) => {
+        const { pair, home, renamed } = split(before, after, reads);
+        pair.rounds(rounds).reload(home, renamed).rounds(30);
+        expect(pair.held).toEqual({ [home]: [after], [other(home)]: [] });
+        expect(stopsOf(pair, home)).toEqual([]);
+      },
+    );
   });
 });
 
 it.each([
   ['zebra', 'ant'],
   ['ant', 'zebra'],
-])('another resource of the same kind goes on while %s is called %s on one node only', (before, after) => {
+])('an identical resource keeps running while %s is renamed to %s on one node only', (before, after) => {
   const on = (name: string, node: Name) => `<rsc_location id="l-${name}" rsc="${name}" node="${node}" score="100"/>`;
   const pair = new Pair(cibOf(dummy(before) + beside, off, on(before, 'node1') + on('beside', 'node2')));
   expect(pair.held).toEqual({ node1: [before], node2: ['beside'] });
@@ -65,7 +71,7 @@ it.each([
 it.each([
   ['former', 'present'],
   ['present', 'former'],
-])('%s that is called %s after its node was lost goes on where it was taken over', (before, after) => {
+])('%s that is renamed to %s after its node was lost keeps running where it was taken over', (before, after) => {
   const pair = new Pair(cibOf(dummy(before), off));
   const home: Name = pair.held.node1.length > 0 ? 'node1' : 'node2';
   const left = pair.cutPower(home).rounds(20).nodes[other(home)];

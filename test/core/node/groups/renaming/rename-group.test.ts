@@ -1,4 +1,6 @@
-/** What has another name in the configuration, and is otherwise the same, goes on; what is gone stops in the order that it had. */
+/**
+ * A resource whose name alone changes keeps running. A removed resource stops in the order of its former configuration.
+ */
 
 import { describe, expect, it } from 'vitest';
 import type { InventoryEntry, Operation } from '../../../../../src/core/node/agents.ts';
@@ -9,7 +11,7 @@ import { cibOf, dummy } from '../../../../planner/cluster.ts';
 import { type Name, other, Pair } from '../../crm/pair.ts';
 import { LoneNode } from '../../lone-node.ts';
 
-/** With the ids that a tool makes of the name. */
+/** Returns a primitive with the IDs that a tool derives from its name. */
 const service = (name: string, type = 'file'): string =>
   dummy(
     name,
@@ -23,66 +25,63 @@ function changesOf(pair: Pair): string[] {
 
 const homeOf = ({ held }: Pair, key: string): Name => (held.node1.includes(key) ? 'node1' : 'node2');
 
-describe.each(['node1', 'node2'] as const)(
-  'a resource that is renamed, by a configuration that %s has first,',
-  (first) => {
-    it.each([
-      ['alone', '', ''],
-      ['beside others of the same kind', service('one') + service('two'), service('one') + service('two')],
-    ])('goes on under its new name %s', (_, before, after) => {
-      const pair = new Pair(cibOf(service('former') + before));
-      const home = homeOf(pair, 'former');
-      for (const node of Object.values(pair.nodes)) node.forget();
-      const renamed = cibOf(service('present') + after);
-      pair.reload(first, renamed).reload(other(first), renamed).rounds(20);
-      expect(changesOf(pair)).toEqual([]);
-      expect(pair.held[home]).toContain('present');
-      expect(pair.held[other(home)]).not.toContain('present');
-    });
+describe.each(['node1', 'node2'] as const)('a resource that is renamed by a commit which reaches %s first', (first) => {
+  it.each([
+    ['alone', '', ''],
+    ['beside others of the same kind', service('one') + service('two'), service('one') + service('two')],
+  ])('keeps running under its new name %s', (_, before, after) => {
+    const pair = new Pair(cibOf(service('former') + before));
+    const home = homeOf(pair, 'former');
+    for (const node of Object.values(pair.nodes)) node.forget();
+    const renamed = cibOf(service('present') + after);
+    pair.reload(first, renamed).reload(other(first), renamed).rounds(20);
+    expect(changesOf(pair)).toEqual([]);
+    expect(pair.held[home]).toContain('present');
+    expect(pair.held[other(home)]).not.toContain('present');
+  });
 
-    it('is called by the name of its start until it stops', () => {
-      const pair = new Pair(cibOf(service('former')));
-      const home = homeOf(pair, 'former');
-      const renamed = cibOf(service('present'));
-      pair.reload(first, renamed).reload(other(first), renamed).rounds(6);
-      pair.nodes[home].forget();
-      const stopped = cibOf(
-        service('present').replace(
-          '</primitive>',
-          '<meta_attributes id="m"><nvpair id="n" name="target-role" value="Stopped"/></meta_attributes></primitive>',
+  it('passes its former name to the agent until it stops', () => {
+    const pair = new Pair(cibOf(service('former')));
+    const home = homeOf(pair, 'former');
+    const renamed = cibOf(service('present'));
+    pair.reload(first, renamed).reload(other(first), renamed).rounds(6);
+    pair.nodes[home].forget();
+    const stopped = cibOf(
+      service('present').replace(
+        '</primitive>',
+        '<meta_attributes id="m"><nvpair id="n" name="target-role" value="Stopped"/></meta_attributes></primitive>',
+      ),
+    );
+    pair.reload(first, stopped).reload(other(first), stopped).rounds(12);
+    pair.reload(first, renamed).reload(other(first), renamed).rounds(12);
+    const called = Object.values(pair.nodes).flatMap((node) =>
+      node
+        .ofType('operation')
+        .flatMap(({ operation: { action, resource } }) =>
+          action === 'status' ? [] : [`${action} ${resource.written}`],
         ),
-      );
-      pair.reload(first, stopped).reload(other(first), stopped).rounds(12);
-      pair.reload(first, renamed).reload(other(first), renamed).rounds(12);
-      const called = Object.values(pair.nodes).flatMap((node) =>
-        node
-          .ofType('operation')
-          .flatMap(({ operation: { action, resource } }) =>
-            action === 'status' ? [] : [`${action} ${resource.written}`],
-          ),
-      );
-      expect(called).toEqual(['stop former', 'start present']);
-    });
+    );
+    expect(called).toEqual(['stop former', 'start present']);
+  });
 
-    it('goes on once it has been started', () => {
-      const pair = new Pair(cibOf(beside));
-      for (const node of Object.values(pair.nodes))
-        node.forget().answer = ({ action }) =>
-          action === 'start' ? 'hold' : action === 'status' ? 'not-running' : 'done';
-      const more = cibOf(beside + service('former'));
-      pair.reload(first, more).reload(other(first), more).rounds(12);
-      const home = homeOf(pair, 'former');
-      const renamed = cibOf(beside + service('present'));
-      pair.reload(first, renamed).reload(other(first), renamed).rounds(6);
-      for (const operation of [...pair.nodes[home].held]) pair.nodes[home].result(operation, 'done');
-      pair.rounds(12);
-      expect(changesOf(pair)).toEqual([`${home} start former#0`]);
-      expect(pair.held[home]).toContain('present');
-    });
-  },
-);
+  it('takes the new name once its start has completed', () => {
+    const pair = new Pair(cibOf(beside));
+    for (const node of Object.values(pair.nodes))
+      node.forget().answer = ({ action }) =>
+        action === 'start' ? 'hold' : action === 'status' ? 'not-running' : 'done';
+    const more = cibOf(beside + service('former'));
+    pair.reload(first, more).reload(other(first), more).rounds(12);
+    const home = homeOf(pair, 'former');
+    const renamed = cibOf(beside + service('present'));
+    pair.reload(first, renamed).reload(other(first), renamed).rounds(6);
+    for (const operation of [...pair.nodes[home].held]) pair.nodes[home].result(operation, 'done');
+    pair.rounds(12);
+    expect(changesOf(pair)).toEqual([`${home} start former#0`]);
+    expect(pair.held[home]).toContain('present');
+  });
+});
 
-describe('a node that ended in the middle of a change of names', () => {
+describe('a node whose daemon or agent host ended in the middle of a rename', () => {
   const former = new Pair(cibOf(service('former'))).nodes;
   const present = new Pair(cibOf(service('present'))).nodes;
   const [group] = former.node1.state.options.groups;
@@ -97,15 +96,15 @@ describe('a node that ended in the middle of a change of names', () => {
   };
   const statesOf = ({ state }: LoneNode): string[] => state.groups.map(({ key, ownership }) => `${key} ${ownership}`);
 
-  it('goes on with what its host has under the former name', () => {
+  it('keeps a resource that the inventory has under the former name', () => {
     const node = bootWith(inventory).heard().says().says();
     expect(statesOf(node)).toEqual(['present running']);
-    // To keep what was found is a start like any other, to which the agent of what runs says yes.
+    // Keeping a probed resource is a start like any other, which succeeds because it already runs.
     expect(node.changes).toEqual(['start present#0']);
     expect(node.ofType('rename')).toMatchObject([{ from: 'former', group: 'present' }]);
   });
 
-  it('stops what was removed when the only one of its kind that is left runs on the other node', () => {
+  it('stops a removed resource if the only identical one runs on the peer', () => {
     const node = bootWith(inventory).heard().says({ present: 'running' }).says();
     expect(node.changes).toEqual(['stop present#0']);
     expect(node.ofType('operation').at(-1)?.operation.resource.written).toBe('former');
@@ -113,7 +112,7 @@ describe('a node that ended in the middle of a change of names', () => {
     expect(node.logged).not.toContain('split-found');
   });
 
-  it('stops both of two that one has replaced', () => {
+  it('stops both of two resources that a single one has replaced', () => {
     const two = new Pair(cibOf(service('one') + service('two'))).nodes.node1.state.options.groups;
     const node = bootWith(
       two.map(({ key, resources }) => ({ group: key, index: 0, resource: resources[0]!, state: 'running' })),
@@ -122,7 +121,7 @@ describe('a node that ended in the middle of a change of names', () => {
     expect(node.changes.filter((each) => each.startsWith('stop'))).toEqual(['stop one#0', 'stop two#0']);
   });
 
-  it('goes on with a database and its role', () => {
+  it('keeps a database and its Promoted role', () => {
     const promotable = (name: string) =>
       new Pair(
         cibOf(
@@ -142,7 +141,7 @@ describe('a node that ended in the middle of a change of names', () => {
     expect(node.changes.filter((each) => each.startsWith('stop'))).toEqual([]);
   });
 
-  it('goes on to leave alone what somebody works on', () => {
+  it('keeps an unmanaged resource unmanaged', () => {
     const node = new LoneNode(present.node1.state.options);
     const unmanaged = [{ group: group!.key, who: 'root', at: 'now' }];
     node.boot({ adopted: true, inventory, lastBeatUs: node.nowUs }, { unmanaged }).heard().says().says();
@@ -152,7 +151,7 @@ describe('a node that ended in the middle of a change of names', () => {
     expect(node.persisted('unmanaged.json').at(-1)).toContain('present');
   });
 
-  it('does not ask the agent about something else by the name with which this was started', () => {
+  it('does not probe another resource under the name with which this one was started', () => {
     const { nodes } = new Pair(cibOf(service('present') + service('former', 'another file')));
     const { key, resources } = nodes.node1.state.options.groups[0]!;
     const resource = { ...resources[0]!, written: 'former' };
@@ -161,7 +160,7 @@ describe('a node that ended in the middle of a change of names', () => {
     expect(node.operations).toEqual([]);
   });
 
-  it('goes on with a new host that has not heard of the new name', () => {
+  it('keeps it running with a new agent host that has only the former name', () => {
     const pair = new Pair(cibOf(service('former')));
     const home = homeOf(pair, 'former');
     const renamed = cibOf(service('present'));
@@ -177,7 +176,7 @@ describe('a node that ended in the middle of a change of names', () => {
   });
 });
 
-it('goes on as well when its host ended just before it was renamed', () => {
+it('keeps it running if the agent host ended just before the rename', () => {
   const pair = new Pair(cibOf(service('former')));
   const home = homeOf(pair, 'former');
   const node = pair.nodes[home].forget();
@@ -193,7 +192,7 @@ it('goes on as well when its host ended just before it was renamed', () => {
   expect(pair.held[home]).toEqual(['present']);
 });
 
-it('keeps its alarms, by which a cleanup finds them', () => {
+it('moves its alarms to the new name, so that a cleanup finds them', () => {
   const pair = new Pair(cibOf(service('former')));
   const home = homeOf(pair, 'former');
   const node = pair.nodes[home];
@@ -208,12 +207,12 @@ it('keeps its alarms, by which a cleanup finds them', () => {
   expect(node.alarms).toEqual([]);
 });
 
-it('gives up its former name when something else is called so, before that is looked for or started', () => {
+it('a renamed resource restarts before another one that takes its former name is probed or started', () => {
   const pair = new Pair(cibOf(service('former')));
   const home = homeOf(pair, 'former');
   const renamed = cibOf(service('present'));
   pair.reload('node1', renamed).reload('node2', renamed).rounds(6);
-  /** As agents do that keep notes by name. */
+  /** Models agents that store state under the resource name. */
   const notes = new Map(Object.keys(pair.nodes).map((name) => [name, new Set(name === home ? ['former'] : [])]));
   for (const [name, node] of Object.entries(pair.nodes))
     node.forget().answer = ({ action, resource: { written } }) => {
@@ -239,13 +238,13 @@ it('gives up its former name when something else is called so, before that is lo
 it.each([
   ['two by two', ['three', 'four']],
   ['two by one', ['three']],
-])('each goes on under a name of its own when both nodes read of it at once: %s', (_, names) => {
+])('identical resources each get their own new name if both nodes apply the commit at once: %s', (_, names) => {
   const on = (name: string, node: Name) => `<rsc_location id="l-${name}" rsc="${name}" node="${node}" score="100"/>`;
   const pair = new Pair(cibOf(service('one') + service('two'), {}, on('one', 'node1') + on('two', 'node2')));
   expect(pair.held).toEqual({ node1: ['one'], node2: ['two'] });
   for (const node of Object.values(pair.nodes)) node.forget();
   const renamed = cibOf(names.map((name) => service(name)).join(''));
-  // They do not hear each other in between.
+  // The nodes exchange no reports in between.
   pair.off.add('node1');
   pair.reload('node1', renamed).reload('node2', renamed).off.clear();
   pair.rounds(30);
@@ -254,11 +253,11 @@ it.each([
   expect(changesOf(pair)).toEqual(four === undefined ? ['node2 stop two#0'] : []);
 });
 
-it('goes on without a stop where it was before a split in which the other node started it under its new name', () => {
+it('a resource stays where it was after a split brain in which the peer started it under its new name', () => {
   const pair = new Pair(cibOf(service('former')));
   const home = homeOf(pair, 'former');
   const renamed = cibOf(service('present'));
-  // Both go on, and do not hear each other.
+  // Both nodes keep running, but exchange no reports.
   pair.off.add('neither' as Name);
   for (const node of Object.values(pair.nodes)) node.pass(300).silent();
   pair.reload(other(home), renamed).rounds(20);
@@ -273,7 +272,7 @@ it('goes on without a stop where it was before a split in which the other node s
 it.each([
   ['gives way to it under the name that it had', 'former', []],
   ['goes on beside something else', 'other', ['present']],
-])('renamed beside a node that was started again and does not hear it, a resource %s', (_, key, held) => {
+])('a resource that is renamed while a restarted peer does not receive this node %s', (_, key, held) => {
   const pair = new Pair(cibOf(service('former')));
   const home = homeOf(pair, 'former');
   const node = pair.nodes[home];
@@ -291,23 +290,26 @@ it.each([
   expect(pair.held[home]).toEqual(held);
 });
 
-it.each(['dead', 'init'])('gives way to a node that has renamed it alone, and says that this one is %s', (pbsees) => {
-  const pair = new Pair(cibOf(service('former')));
-  const home = homeOf(pair, 'former');
-  const [hears, deaf] = [pair.nodes[home], pair.nodes[other(home)]];
-  pair.off.add('neither' as Name);
-  for (const node of [hears, deaf]) node.pass(300).silent();
-  pair.reload(other(home), cibOf(service('present'))).rounds(20);
-  expect(pair.held).toEqual({ [home]: ['former'], [other(home)]: ['present'] });
-  hears.heard(true);
-  const pbto = pbsees === 'dead' ? (100).toString(16) : '0';
-  const status = messageOf('status', { st: 'active', dt: '12c', pbver: '1', pbsees, pbto });
-  const fields = [...status.fields, ...deaf.ofType('advertise').at(-1)!.fields];
-  for (let count = 0; count < 10; count += 1) hears.pass(100).message({ fields });
-  expect(pair.held).toEqual({ [home]: [], [other(home)]: ['present'] });
-});
+it.each(['dead', 'init'])(
+  'yields to a peer that has renamed the resource alone, and reports this node as %s',
+  (pbsees) => {
+    const pair = new Pair(cibOf(service('former')));
+    const home = homeOf(pair, 'former');
+    const [hears, deaf] = [pair.nodes[home], pair.nodes[other(home)]];
+    pair.off.add('neither' as Name);
+    for (const node of [hears, deaf]) node.pass(300).silent();
+    pair.reload(other(home), cibOf(service('present'))).rounds(20);
+    expect(pair.held).toEqual({ [home]: ['former'], [other(home)]: ['present'] });
+    hears.heard(true);
+    const pbto = pbsees === 'dead' ? (100).toString(16) : '0';
+    const status = messageOf('status', { st: 'active', dt: '12c', pbver: '1', pbsees, pbto });
+    const fields = [...status.fields, ...deaf.ofType('advertise').at(-1)!.fields];
+    for (let count = 0; count < 10; count += 1) hears.pass(100).message({ fields });
+    expect(pair.held).toEqual({ [home]: [], [other(home)]: ['present'] });
+  },
+);
 
-it('gives way to a deaf node whose daemon has never known the former name', () => {
+it('yields over a one-way link to a peer whose daemon has never known the former name', () => {
   const [former, present] = [new Pair(cibOf(service('former'))), new Pair(cibOf(service('present')))];
   const home = homeOf(former, 'former');
   const hears = former.cutPower(other(home)).nodes[home];
@@ -320,10 +322,10 @@ it('gives way to a deaf node whose daemon has never known the former name', () =
   expect(former.held[home]).toEqual([]);
 });
 
-describe('what the configuration does not name any more', () => {
+describe('removed resources', () => {
   const chain = `<group id="all">${dummy('disk')}${dummy('database')}${dummy('website')}</group>`;
 
-  it('stops from the end of its chain', () => {
+  it('stop with their dependents first', () => {
     const pair = new Pair(cibOf(chain + beside));
     const home = homeOf(pair, 'disk');
     const node = pair.nodes[home].forget();
@@ -336,7 +338,7 @@ describe('what the configuration does not name any more', () => {
     ]);
   });
 
-  it('stops in that order while the stops take their time, also after another change', () => {
+  it('keep that order while the stops are slow, even after another commit', () => {
     const pair = new Pair(cibOf(chain + beside));
     const home = homeOf(pair, 'disk');
     const node = pair.nodes[home].forget();
@@ -354,7 +356,7 @@ describe('what the configuration does not name any more', () => {
   });
 });
 
-describe('a resource that is renamed when the node that has it can no longer read of it', () => {
+describe('a resource that is renamed after the daemon on its node has died', () => {
   const kinds = [
     ['alone', ''],
     ['beside one of the same kind', service('sibling')],
@@ -379,7 +381,7 @@ describe('a resource that is renamed when the node that has it can no longer rea
     return { left, word, starts, rename: () => void pair.reload(other(home), renamed) };
   }
 
-  it.each(kinds)('starts here when the guardian there has stopped it, %s', (_, more) => {
+  it.each(kinds)('starts here once the guardian there has stopped it, %s', (_, more) => {
     const { left, word, starts, rename } = dying(more);
     word('former');
     left.silent();
@@ -391,7 +393,7 @@ describe('a resource that is renamed when the node that has it can no longer rea
     expect(starts()).toEqual(['start present#0']);
   });
 
-  it.each(kinds)('does so as well when the guardian speaks after the change, %s', (_, more) => {
+  it.each(kinds)('also starts if the guardian reports only after the commit, %s', (_, more) => {
     const { left, word, starts, rename } = dying(more);
     rename();
     word('former');
@@ -402,7 +404,7 @@ describe('a resource that is renamed when the node that has it can no longer rea
     expect(starts()).toEqual(['start present#0']);
   });
 
-  it('waits as well for a name that only the other node has read', () => {
+  it('also waits for a name that only the peer has known', () => {
     const { left, word, starts } = dying('');
     word('present');
     left.silent();
@@ -428,7 +430,7 @@ describe('a resource that is renamed when the node that has it can no longer rea
   });
 });
 
-describe('what is found running, beside a peer whose configuration calls it otherwise and does not come,', () => {
+describe('a probed resource that the peer has under another name, in a configuration that never arrives,', () => {
   function finding(lists: Pair): LoneNode {
     const peer = lists.nodes.node1;
     const node = new LoneNode(new Pair(cibOf(service('former'))).nodes.node2.state.options, 'node2');
@@ -439,11 +441,11 @@ describe('what is found running, beside a peer whose configuration calls it othe
   }
   const alone = (resources: string): Pair => new Pair(cibOf(resources)).cutPower('node2').rounds(20);
 
-  it('is stopped where the peer runs it', () => {
+  it('is stopped if the peer runs it', () => {
     expect(finding(alone(service('present'))).changes).toEqual(['stop former#0']);
   });
 
-  it('is left as it is where the peer runs something else', () => {
+  it('is not touched if the peer runs something else', () => {
     expect(finding(alone(service('present', 'other'))).changes).toEqual([]);
   });
 });

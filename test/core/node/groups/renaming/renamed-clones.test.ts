@@ -1,4 +1,7 @@
-/** A clone that is renamed goes on; its agents are called by the former name, and understand each other, until all of it has stopped. */
+/**
+ * A renamed clone keeps running. All its agents receive the former name, and so find each other's attributes, until
+ * every instance has stopped.
+ */
 import { describe, expect, it } from 'vitest';
 import { setDampenedAttribute } from '../../../../../src/core/node/attributes/attributes.ts';
 import { cibOf, dummy } from '../../../../planner/cluster.ts';
@@ -25,9 +28,9 @@ const kinds: readonly (readonly [string, Options])[] = [
   ['a clone whose instances differ', { 'globally-unique': 'true', 'clone-max': '2', 'clone-node-max': '1' }],
 ];
 
-describe.each(['node1', 'node2'] as const)('by a configuration that %s has first,', (first) => {
-  it.each(kinds)('%s goes on under its new name', (_, options) => {
-    // Whichever of the two names is the lower one.
+describe.each(['node1', 'node2'] as const)('with a commit that reaches %s first,', (first) => {
+  it.each(kinds)('%s keeps running under its new name', (_, options) => {
+    // The result must not depend on which name sorts first.
     for (const [before, after] of [
       ['former', 'present'],
       ['present', 'former'],
@@ -43,20 +46,23 @@ describe.each(['node1', 'node2'] as const)('by a configuration that %s has first
     }
   });
 
-  it('a clone goes on when only the clone itself is renamed', () => {
+  it('a clone keeps running if only the clone itself is renamed', () => {
     const pair = new Pair(clone('web', {}, 'all'));
     const renamed = clone('web', {}, 'both');
     forget(pair).reload(first, renamed).rounds(10).reload(other(first), renamed).rounds(20);
     expect(changesOf(pair)).toEqual([]);
   });
 
-  it.each(['node1', 'node2'] as const)('a database stays promoted on %s, by the word of its agent', (home) => {
-    const { pair } = promoted(home);
-    rename(pair, first);
-    expect(changesOf(pair)).toEqual([]);
-    expect(pair.held[home]).toEqual(['present', 'present#promoted']);
-    expect(pair.held[other(home)]).toEqual(['present']);
-  });
+  it.each(['node1', 'node2'] as const)(
+    'a database stays promoted on %s, by the promotion score of its agent',
+    (home) => {
+      const { pair } = promoted(home);
+      rename(pair, first);
+      expect(changesOf(pair)).toEqual([]);
+      expect(pair.held[home]).toEqual(['present', 'present#promoted']);
+      expect(pair.held[other(home)]).toEqual(['present']);
+    },
+  );
 });
 
 const promotable = { promotable: 'true', notify: 'true' };
@@ -80,7 +86,7 @@ function set(pair: Pair, at: Name, name: string, value: string): void {
   pair.nodes[at].heard();
 }
 
-/** What agents were asked for, and by which name. */
+/** Returns the agent calls on a node, with the resource name that each received. */
 const calls = (pair: Pair, at: Name): string[] =>
   pair.nodes[at]
     .ofType('operation')
@@ -89,7 +95,7 @@ const calls = (pair: Pair, at: Name): string[] =>
     );
 
 describe('the agents of a renamed database', () => {
-  it('are called by its former name when the role moves, and count by their word', () => {
+  it('receive the former name when the role moves, and their promotion scores count', () => {
     const { pair } = promoted('node1');
     rename(pair, 'node1');
     set(pair, 'node2', 'master-former', '20');
@@ -98,7 +104,7 @@ describe('the agents of a renamed database', () => {
     expect(calls(pair, 'node2')).toEqual(['start former#promoted']);
   });
 
-  it('are called so as well where an instance starts beside one that goes on', () => {
+  it('receive the former name if an instance starts while another one still runs', () => {
     const { pair } = promoted('node1');
     rename(pair, 'node1');
     for (const value of ['on', 'off']) {
@@ -108,7 +114,7 @@ describe('the agents of a renamed database', () => {
     expect(calls(pair, 'node2')).toEqual(['stop former', 'start former']);
   });
 
-  it('hear the present name once all of it has stopped', () => {
+  it('receive the new name once every instance has stopped', () => {
     const { pair } = promoted('node1');
     rename(pair, 'node1');
     for (const value of ['on', 'off']) {
@@ -118,7 +124,7 @@ describe('the agents of a renamed database', () => {
     expect(calls(pair, 'node2')).toEqual(['stop former', 'start present']);
   });
 
-  it('are told of the other instances by the name that these hear', () => {
+  it('are notified of the other instances under the former name', () => {
     const { pair } = promoted('node1');
     rename(pair, 'node1');
     set(pair, 'node2', 'master-former', '20');
@@ -128,7 +134,7 @@ describe('the agents of a renamed database', () => {
   });
 });
 
-it('what a daemon finds running is judged by the name that it has by then', () => {
+it('a probed resource is judged under its new name', () => {
   const { nodes } = new Pair(clone('former', promotable));
   const { groups } = nodes.node1.state.options;
   const { crm: next, groups: present } = new Pair(clone('present', promotable)).nodes.node1.state.options;
@@ -137,13 +143,13 @@ it('what a daemon finds running is judged by the name that it has by then', () =
   const inventory = groups.flatMap((group) => inventoryOf(group, 'unknown'));
   node.boot({ inventory: inventory.map((entry) => ({ ...entry, wasRunning: true })) });
   node.give({ type: 'reconfigure', settings: { ...node.state.options, crm: next!, groups: present } });
-  // The other node has promoted its own instance meanwhile.
+  // The peer has promoted its own instance meanwhile.
   node.heard().says({ present: 'running', 'present#promoted': 'running' }).says().says();
   expect(node.state.groups.map(({ key }) => key)).toEqual(['present', 'present#promoted']);
   expect(node.changes).toEqual(['stop present#promoted#0']);
 });
 
-it('what a daemon finds running is stopped when nothing names it any more', () => {
+it('a probed resource is stopped if it is no longer configured', () => {
   const { nodes } = new Pair(cibOf(dummy('gone') + dummy('beside')));
   const node = new LoneNode(nodes.node1.state.options);
   node.answer = ({ action, group }) => (action === 'status' ? (group === 'gone' ? 'running' : 'not-running') : 'done');
