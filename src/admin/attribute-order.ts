@@ -1,27 +1,38 @@
-/** A tree with the attributes of each element in the order in which somebody has written them. */
+/**
+ * Keeps the order of XML attributes across a commit. The typed CIB model does not record that order, so without this step
+ * every change would rewrite unrelated lines, and `crm configure show` would not print what the administrator typed.
+ */
 import type { RawElement } from '../core/cib/model.ts';
 
-/** Elements are the same by name and id; those without an id by their place among their like. */
-export function withAttributeOrderOf(typed: RawElement, tree: RawElement): RawElement {
-  const known = new Map<string, RawElement>();
-  for (const [key, child] of childrenByKey(typed.children)) known.set(key, child);
-  const children = childrenByKey(tree.children).map(([key, child]) => {
-    const before = known.get(key);
-    return before === undefined ? child : withAttributeOrderOf(before, child);
+/** The order in which Pacemaker's tools write a new location constraint. Scripts match such lines as text. */
+const locationOrder = ['id', 'rsc', 'role', 'node', 'score'];
+
+/** Returns `tree` with the attributes of each element in the order that the same element has in `original`. */
+export function withAttributeOrderOf(original: RawElement, tree: RawElement): RawElement {
+  const originalChildren = new Map(keyed(original.children));
+  const children = keyed(tree.children).map(([key, child]) => {
+    const originalChild = originalChildren.get(key);
+    if (originalChild !== undefined) return withAttributeOrderOf(originalChild, child);
+    return child.name === 'rsc_location' ? withLeadingAttributes(child, locationOrder) : child;
   });
-  const names = [...Object.keys(typed.attributes), ...Object.keys(tree.attributes)];
-  const attributes = Object.fromEntries(
-    names.flatMap((name) => (tree.attributes[name] === undefined ? [] : [[name, tree.attributes[name]] as const])),
-  );
-  return { ...tree, attributes, children };
+  return { ...withLeadingAttributes(tree, Object.keys(original.attributes)), children };
 }
 
-function childrenByKey(children: readonly RawElement[]): readonly (readonly [string, RawElement])[] {
-  const seen = new Map<string, number>();
+function withLeadingAttributes(element: RawElement, names: readonly string[]): RawElement {
+  const leading = names.flatMap((name) => {
+    const value = element.attributes[name];
+    return value === undefined ? [] : [[name, value] as const];
+  });
+  return { ...element, attributes: { ...Object.fromEntries(leading), ...element.attributes } };
+}
+
+/** Identifies elements by name and ID. Those without an ID are told apart by their position among equals. */
+function keyed(children: readonly RawElement[]): readonly (readonly [string, RawElement])[] {
+  const counts = new Map<string, number>();
   return children.map((child) => {
     const name = `${child.name} ${child.attributes['id'] ?? ''}`;
-    const count = seen.get(name) ?? 0;
-    seen.set(name, count + 1);
+    const count = counts.get(name) ?? 0;
+    counts.set(name, count + 1);
     return [`${name} ${count}`, child];
   });
 }
