@@ -106,7 +106,7 @@ async function stop(context: AgentContext): Promise<AgentResult> {
  */
 function requestToRelease(parameters: AgentContext['parameters']): Result<AddressRequest> {
   const request = requestFromParameters(parameters);
-  return request.ok ? request : requestFromParameters({ ip: parameters['ip'] ?? '' });
+  return request.ok ? request : requestFromParameters({ ip: parameters['ip'] ?? parameters['ipv6addr'] ?? '' });
 }
 
 async function remove(context: AgentContext, request: AddressRequest): Promise<AgentResult> {

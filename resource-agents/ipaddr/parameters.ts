@@ -56,7 +56,8 @@ export function parametersFromArguments(args: readonly string[]): Result<Paramet
 }
 
 export function requestFromParameters(parameters: Parameters): Result<AddressRequest> {
-  const text = parameters['ip'] ?? '';
+  // The stock IPv6addr agent, for which this one can substitute, calls the address `ipv6addr`.
+  const text = parameters['ip'] ?? parameters['ipv6addr'] ?? '';
   if (text === '') return failure('address-missing', {});
   const address = bytesOfAddress(text);
   if (address === undefined) return failure('address-invalid', { ip: text });

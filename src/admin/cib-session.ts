@@ -8,6 +8,7 @@
  */
 import type { CibCommitted, CibReading, CibSource, CommitRequestOptions } from '../client/cib-source.ts';
 import { type Result, success } from '../core/base/result.ts';
+import { checkCharacters } from '../core/cib/characters.ts';
 import type { Cib, RawElement } from '../core/cib/model.ts';
 import {
   ensureChild,
@@ -74,6 +75,8 @@ export async function commitTree(
   { root, base, source }: { readonly root: RawElement; readonly base: string; readonly source: CibSource },
   { tool, kind = 'configuration', confirmWithinMs }: CommitRequest,
 ): Promise<Result<CommittedDocument>> {
+  const characters = checkCharacters(root);
+  if (!characters.ok) return characters;
   const next = (counter: string): string => String((Number.parseInt(root.attributes[counter] ?? '0', 10) || 0) + 1);
   const version = kind === 'status' ? { num_updates: next('num_updates') } : { epoch: next('epoch'), num_updates: '0' };
   const text = writeXml({ ...root, attributes: { ...root.attributes, ...version } });

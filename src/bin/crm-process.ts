@@ -102,7 +102,7 @@ const environment: SystemAccess = {
   openCib: (file) => openCib({ environment: process.env, file }),
   askAgent: (standard, provider, type) => {
     const agent = [standard, provider, type].join(':');
-    if (!agentCache.has(agent)) agentCache.set(agent, installedAgent(standard, provider, type));
+    if (!agentCache.has(agent)) agentCache.set(agent, installedAgent(standard, provider, type, directories.haDir));
     return agentCache.get(agent);
   },
   agents: { list: installedAgents, metadata: agentMetadata },

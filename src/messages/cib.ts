@@ -24,6 +24,11 @@ export const cibMessages: MessageTable = {
     meaning: 'The configuration was not loaded.',
     advice: 'Correct the XML at that position and try again.',
   },
+  'cib-illegal-character': {
+    what: 'The {attribute} of {element} contains the character {character}, which XML cannot hold.',
+    meaning: 'Nothing was changed.',
+    advice: 'Remove the character. It is invisible, so it may be easier to type the text again.',
+  },
   'cib-xml-too-large': {
     what: 'The cluster configuration has {characters} characters, and the limit is {limit}.',
     meaning: 'The configuration was not loaded.',

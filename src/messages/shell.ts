@@ -23,6 +23,10 @@ export const shellMessages: MessageTable = {
     meaning: 'This is a bug in Pairbeat. Your uncommitted changes are as they were before the line.',
     advice: 'Please report it with the details below. The line was: {line}.',
   },
+  'crm-surplus-arguments': {
+    what: '"{command}" does not take these arguments: {words}.',
+    meaning: 'Nothing was done.',
+  },
   'crm-quotation-open': {
     what: 'No closing quotation.',
   },

@@ -2,7 +2,9 @@
  * Commits the permanent attributes that scripts have handed to the daemon: all that are owed at a time in one commit, one commit after
  * the other. What is so already costs none, and what cannot be committed now is tried again.
  */
+
 import type { Problem, Result } from '../core/base/result.ts';
+import { checkCharacters } from '../core/cib/characters.ts';
 import type { Cib } from '../core/cib/model.ts';
 import { type MutableElement, toMutableTree } from '../core/cib/mutable-tree.ts';
 import { nodeIdOf, type PairLocation, pairsIn, setPair } from '../core/cib/nvpairs.ts';
@@ -91,7 +93,8 @@ export class AttributeWriter {
     const root = toMutableTree(cibToTree(cib));
     const isChanged = pending.map((attribute) => applyAttribute(root, cib, attribute)).includes(true);
     if (!isChanged) return this.#settle(pending);
-    const read = readDocument(writeXml(root));
+    const characters = checkCharacters(root);
+    const read = characters.ok ? readDocument(writeXml(root)) : characters;
     if (!read.ok) return this.#commitSeparately(pending, read.problem);
     const committed = await commit({
       document: committedText(read.value),

@@ -12,7 +12,7 @@ import { emptyCibText } from '../core/cib/empty.ts';
 import type { Cib } from '../core/cib/model.ts';
 import type { LoadedVersion } from '../core/cib/store/load.ts';
 import { activeVersion, type Candidate, type Committed } from '../core/cib/store/state.ts';
-import { runningVersion } from '../core/cib/store/store.ts';
+
 import { versionText } from '../core/cib/store/version.ts';
 import { parseCib, printCib } from '../core/cib/xml.ts';
 import type { CrmQuestion } from '../core/node/crm-plan.ts';
@@ -116,13 +116,12 @@ export class CibService {
   }
 
   #originAttributes(): Record<string, string> {
-    const { state } = this.#options.store;
     const current = this.#active;
     if (current === undefined) return {};
     const { who, when, tool, node } = current.entry;
     const fields = { 'cib-last-written': when, 'update-origin': node, 'update-client': tool, 'update-user': who };
     return {
-      num_updates: String(runningVersion(state)?.numUpdates ?? 0),
+      num_updates: '0',
       ...Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== '')),
     };
   }

@@ -18,7 +18,6 @@ const excused: Readonly<Record<string, string>> = {
   'src/protocol/problem-reference.ts': 'writes docs/reference/problems.md',
   'src/cli/pacemaker/crm-commands-reference.ts': 'writes docs/reference/crm-commands.md',
   'src/protocol/option-reference.ts': 'writes docs/reference/cluster-options.md',
-  'src/core/cib/': 'the store of the configuration is on its way into the daemon',
   'src/simulator/': 'the checkers of test/sim',
 };
 

@@ -64,6 +64,7 @@ function firstWords(level: Level): readonly string[] {
 export function expectedByUsage(usage: string, at: number): readonly string[] {
   if (usage.includes(' | ')) return usage.split(' | ').flatMap((translated) => expectedByUsage(translated, at));
   const places = usage
+    .replace('[CLASS:[PROVIDER:]]TYPE', 'AGENT')
     .replace(/[[\]]/g, '')
     .split(/\s+/)
     .filter((place) => place !== '' && place !== '...');
@@ -144,7 +145,7 @@ function valuesFor(scope: OptionScope, partial: string): readonly string[] {
  * Completes an agent name. Without a colon, it offers the classes and the agents of `ocf:heartbeat`, which is the
  * default.
  */
-function agentNames(agents: ShellContext['system']['agents'], partial: string): readonly string[] {
+export function agentNames(agents: ShellContext['system']['agents'], partial: string): readonly string[] {
   const [agentClass = '', provider] = partial.split(':');
   if (!partial.includes(':'))
     return [...agents.list('ocf', 'heartbeat'), 'ocf:', 'systemd:', 'lsb:', 'stonith:', 'service:'];

@@ -2,7 +2,7 @@
  * Generates the completion scripts that `crm completion bash|zsh|fish` prints.
  *
  * A script contains all levels and commands. It reads the names of resources and nodes from a small file that crm
- * updates whenever it reads the CIB, so pressing Tab starts no process. Completion at crm's own prompt is in
+ * updates whenever it reads the CIB, so pressing Tab starts no process, except for an agent's name. Completion at crm's own prompt is in
  * complete.ts.
  */
 import { expectedByUsage } from './complete.ts';
@@ -65,9 +65,22 @@ ${branches.join('')}  esac
 `;
 }
 
+/** Matches a command line that ends in an agent name, which is the second group. */
+const agentPosition = '( primitive +[^ ]+| rsc_template +[^ ]+| ra +info| ra +meta| ra +validate) +([^ ]*)$';
+
+/** bash splits words at colons, so the agent is taken from the whole line, and only its last part is offered. */
 const bash = (): string => `# Completion of crm: source <(crm completion bash)
 _crm() {
   local current=\${COMP_WORDS[COMP_CWORD]} level= command= offered= kinds= kind name word before=
+  local line="\${COMP_WORDS[*]:0:COMP_CWORD+1}" agent='${agentPosition}'
+  [ -n "\${COMP_LINE-}" ] && line=\${COMP_LINE:0:COMP_POINT}
+  if [[ $line =~ $agent ]]; then
+    agent=\${BASH_REMATCH[2]}
+    COMPREPLY=($(crm completion "--agents=$agent" 2>/dev/null))
+    [[ \${COMPREPLY[0]-} = *: ]] && compopt -o nospace 2>/dev/null
+    [[ $agent = *:* && $current != "$agent" ]] && COMPREPLY=("\${COMPREPLY[@]#"\${agent%:*}:"}")
+    return 0
+  fi
   for word in "\${COMP_WORDS[@]:1:COMP_CWORD-1}"; do
 ${candidateSelectionCode()}  COMPREPLY=($(compgen -W "$offered" -- "$current"))
 }
@@ -79,6 +92,11 @@ const zsh = (): string => `#compdef crm
 # Completion of crm: source <(crm completion zsh)
 _crm() {
   local current=$words[CURRENT] level= command= offered= kinds= kind name word before=
+  local agent='${agentPosition}'
+  if [[ "\${words[1,CURRENT]}" =~ $agent ]]; then
+    compadd -S '' -- $(crm completion "--agents=$current" 2>/dev/null)
+    return
+  fi
   for word in "\${(@)words[2,CURRENT-1]}"; do
 ${candidateSelectionCode()}  compadd -- \${=offered} || _files
 }
@@ -102,6 +120,7 @@ end
 `;
   const first = [...root.commands, ...levels.map(({ name, summary }) => ({ keyword: name, summary }))];
   const lines = [
+    `complete -c crm -f -n 'string match -qr -- "${agentPosition.replace('$', '\\$')}" (commandline -cp)' -a '(crm completion --agents=(commandline -ct))'`,
     ...first.map(({ keyword, summary }) => `complete -c crm -f -n __crm_at -a ${keyword} -d '${plain(summary)}'`),
     ...levels.flatMap((level) =>
       (level === configure ? [...sessionCommands, ...level.commands] : level.commands).flatMap((command) => {

@@ -5,10 +5,12 @@
  * prompt. After a single command or a script, a changed `configure` draft is committed automatically. The exit code is
  * nonzero if any line failed.
  */
+
 import { readFileSync } from 'node:fs';
 import { readText } from '../../core/config/syntax/decode-text.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
 import { logicalLines } from './configure/tokenize.ts';
+import { printError } from './context/output.ts';
 import { loadPreferences } from './context/preferences.ts';
 import { ShellContext } from './context/shell-context.ts';
 import type { SystemAccess } from './context/system-access.ts';
@@ -39,16 +41,16 @@ export async function runCrm(argv: readonly string[], system: SystemAccess): Pro
   });
   const shell = new Shell(context);
   if (read.script !== undefined && read.script !== '-') {
-    if (read.words.length > 0) await shell.run(lineOf(read.words));
-    return runScript(shell, read.script);
+    const code = read.words.length > 0 ? await shell.run(lineOf(read.words)) : exitCodes.ok;
+    return code === exitCodes.ok ? runScript(shell, read.script) : code;
   }
   if (read.words.length > 0) {
     if (read.json) context.deferredRemarks = [];
     const code = await shell.run(lineOf(read.words));
-    const isLevel = code === exitCodes.ok && shell.level.name !== '';
+    const readsLines = code === exitCodes.ok && (shell.level.name !== '' || read.script === '-');
     // A single command is a whole session, so its changes are committed. A command that only names a level goes on to
     // read lines.
-    if (!isLevel)
+    if (!readsLines)
       return code === exitCodes.ok && context.editing?.bench.session.isChanged ? shell.run('configure commit') : code;
   }
   if (input.isTTY === true && read.script !== '-') return runInteractive(shell);
@@ -88,25 +90,28 @@ async function runScript(shell: Shell, script: string): Promise<number> {
 }
 
 /**
- * Runs the lines of a script. A line that fails does not stop the others. As in crmsh, a changed draft is committed at
- * the end.
+ * Runs the lines of a script. A line that fails does not stop the others. A changed draft is committed at the end, but
+ * not if a line has failed since the last commit: the draft would be only a part of what the script asked for.
  */
 async function runText(shell: Shell, text: string): Promise<number> {
   const { desk: context } = shell;
+  const hasChanges = (): boolean => context.editing?.bench.session.isChanged === true;
   let code: number = exitCodes.ok;
-  let refused: unknown;
-  const run = async (line: string): Promise<void> => {
-    const isTaken = (await shell.run(line)) === exitCodes.ok;
-    if (isTaken) return;
-    code = exitCodes.error;
-    if (/\bcommit\b/.test(line)) refused = context.editing?.bench.session.draft.root;
-  };
+  let isDraftIncomplete = false;
   for (const { text: line } of logicalLines(text)) {
     if (shell.hasQuit) break;
-    await run(line);
+    const draftBefore = context.editing;
+    if ((await shell.run(line)) !== exitCodes.ok) {
+      code = exitCodes.error;
+      isDraftIncomplete = true;
+    } else if (draftBefore !== undefined && context.editing === undefined) {
+      // "commit" or "refresh" has ended that draft.
+      isDraftIncomplete = false;
+    }
   }
-  const session = context.editing?.bench.session;
-  // Do not retry a draft that an explicit commit has just rejected.
-  if (session?.isChanged === true && session.draft.root !== refused) await run('configure commit');
+  if (!hasChanges()) return code;
+  if (!isDraftIncomplete) return (await shell.run('configure commit')) === exitCodes.ok ? code : exitCodes.error;
+  if (!context.options.json)
+    printError(context, 'INFO: The changes since the last commit were discarded, because a line failed.\n');
   return code;
 }

@@ -5,23 +5,25 @@
  * for example, `crm node standby` runs `hb_standby all`. Other commands that need the cluster are refused with an
  * explanation.
  */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { ask } from '../../client/connection.ts';
 import { cibSocket } from '../../protocol/cib-messages.ts';
+import type { StatusReport } from '../../protocol/status.ts';
 import type { Call, Level } from './context/command.ts';
 import type { ShellContext } from './context/shell-context.ts';
 
 /**
- * Returns whether the shell works on a live cluster in haresources mode. The CIB socket exists only in crm mode; if it
- * is missing, the daemon is asked.
+ * Returns the daemon's status if the shell works on a live cluster in haresources mode. The CIB socket exists only in
+ * crm mode; if it is missing, the daemon is asked.
  */
-async function runsHaresources({ options, shadow, system }: ShellContext): Promise<boolean> {
+async function haresourcesStatus({ options, shadow, system }: ShellContext): Promise<StatusReport | undefined> {
   const { runDir } = system.directories;
-  if (options.file !== undefined || shadow !== undefined || existsSync(join(runDir, cibSocket.name))) return false;
-  if (!existsSync(join(runDir, 'status.sock'))) return false;
+  if (options.file !== undefined || shadow !== undefined || existsSync(join(runDir, cibSocket.name))) return undefined;
+  if (!existsSync(join(runDir, 'status.sock'))) return undefined;
   const status = await ask(runDir, 'status', {});
-  return status.ok && status.value.resourceManager === 'haresources';
+  return status.ok && status.value.resourceManager === 'haresources' ? status.value : undefined;
 }
 
 /** Returns whether a command queries or changes the cluster. All other commands work the same in both modes. */
@@ -30,38 +32,68 @@ const isAboutCluster = (level: Level, command: string): boolean =>
   (level.name === 'cluster' && /^(rename|crash_test)$/.test(command)) ||
   (level.name === '' && !/^(undo|confirm|report)$/.test(command));
 
-type Translation = (call: Call) => readonly [program: string, ...words: string[]] | undefined;
+type ProgramCall = readonly [program: string, ...words: string[]];
 
-const status: Translation = () => ['pairbeat', 'status'];
-const withGroup =
-  (verb: string): Translation =>
-  ({ words }) =>
-    words[0] === undefined ? undefined : ['pairbeat', verb, words[0]];
+/** The equivalent of a crm command: what its one argument names, if it takes one, and the program to run. */
+type Translation =
+  | { readonly argument: 'none'; readonly run: ProgramCall }
+  | { readonly argument: 'node'; readonly local: ProgramCall; readonly peer: ProgramCall }
+  | { readonly argument: 'group' | 'optional group'; readonly run: ProgramCall };
+
+const showStatus: ProgramCall = ['pairbeat', 'status'];
 
 /**
- * The equivalent of each command, by level and keyword. Only the local node can give up its resources, so standby of
- * the peer becomes a takeover.
+ * The equivalent of each command, by level and keyword. Only the local node can give up or take resources, so standby
+ * of the peer becomes a takeover, and the peer's return becomes a release of its groups.
  */
 const translations: Readonly<Record<string, Translation>> = {
-  ' status': status,
-  'node show': status,
-  'resource status': status,
-  'resource locate': status,
-  'node standby': ({ words, context }) =>
-    words[0] === undefined || words[0] === context.system.localNode ? ['hb_standby', 'all'] : ['hb_takeover', 'all'],
-  'node online': () => ['hb_takeover', 'local'],
-  'resource cleanup': ({ words }) => ['pairbeat', 'cleanup', ...words.slice(0, 1)],
-  'resource refresh': ({ words }) => ['pairbeat', 'cleanup', ...words.slice(0, 1)],
-  'resource manage': withGroup('manage'),
-  'resource unmanage': withGroup('unmanage'),
+  status: { argument: 'none', run: showStatus },
+  'node show': { argument: 'node', local: showStatus, peer: showStatus },
+  'resource status': { argument: 'none', run: showStatus },
+  'resource locate': { argument: 'none', run: showStatus },
+  'node standby': { argument: 'node', local: ['hb_standby', 'all'], peer: ['hb_takeover', 'all'] },
+  'node online': { argument: 'node', local: ['hb_takeover', 'local'], peer: ['hb_standby', 'foreign'] },
+  'resource cleanup': { argument: 'optional group', run: ['pairbeat', 'cleanup'] },
+  'resource refresh': { argument: 'optional group', run: ['pairbeat', 'cleanup'] },
+  'resource manage': { argument: 'group', run: ['pairbeat', 'manage'] },
+  'resource unmanage': { argument: 'group', run: ['pairbeat', 'unmanage'] },
 };
 
 /** Runs or refuses the command, and returns its exit code. Returns undefined if the command should run normally. */
-export async function runInHaresourcesMode(level: Level, command: string, call: Call): Promise<number | undefined> {
-  if (!isAboutCluster(level, command) || !(await runsHaresources(call.context))) return undefined;
-  const translated = translations[`${level.name} ${command}`]?.(call);
-  if (translated === undefined)
-    return call.refuse({ code: 'crm-haresources-mode', fields: { command: `${level.name} ${command}`.trim() } });
-  const [program, ...words] = translated;
-  return call.context.system.runProgram(program, words);
+export async function runInHaresourcesMode(level: Level, keyword: string, call: Call): Promise<number | undefined> {
+  const status = isAboutCluster(level, keyword) ? await haresourcesStatus(call.context) : undefined;
+  if (status === undefined) return undefined;
+  const command = `${level.name} ${keyword}`.trim();
+  const translation = translations[command];
+  if (translation === undefined) return call.refuse({ code: 'crm-haresources-mode', fields: { command } });
+  // The status lists every group, so it also answers a question about one of them.
+  const isStatusOfGroups = /^resource (status|locate)$/.test(command);
+  const unknownGroup = call.words.find(
+    (word) => !status.groups.some(({ key, resources }) => key === word || resources.includes(word)),
+  );
+  if (isStatusOfGroups && unknownGroup !== undefined)
+    return call.refuse({ code: 'crm-no-such-object', fields: { id: unknownGroup, kind: 'group' } });
+  const surplus = isStatusOfGroups ? [] : call.words.slice(translation.argument === 'none' ? 0 : 1);
+  if (surplus.length > 0)
+    return call.refuse({ code: 'crm-haresources-mode', fields: { command: [command, ...call.words].join(' ') } });
+  const [name] = call.words;
+  if (translation.argument === 'node') {
+    const node = status.nodes.find((known) => (name === undefined ? known.self : known.name === name.toLowerCase()));
+    if (node === undefined)
+      return call.refuse({ code: 'crm-no-such-object', fields: { id: name ?? '', kind: 'node' } });
+    return runProgram(call, node.self ? translation.local : translation.peer);
+  }
+  if (translation.argument === 'group' && name === undefined) return call.misuse('The group is missing');
+  return runProgram(call, translation.argument === 'none' ? translation.run : [...translation.run, ...call.words]);
+}
+
+/** Runs the program, and passes crm's own options --dry-run and --json on as far as it can. */
+function runProgram(call: Call, programCall: ProgramCall): number | Promise<number> {
+  const { options, system } = call.context;
+  const [program, ...words] = programCall;
+  if (options.dryRun && programCall !== showStatus)
+    return call.answer({ wouldRun: programCall }, `Would run: ${programCall.join(' ')}\n`);
+  if (!options.json) return system.runProgram(program, words);
+  if (program === 'pairbeat') return system.runProgram(program, [...words, '--json']);
+  return call.misuse('In haresources mode, this command does not support --json');
 }

@@ -41,10 +41,11 @@ export function levelText(level: Level): string {
  */
 export function helpText(level: Level, words: readonly string[], columns = 80): string | undefined {
   const [first = '', second] = words;
-  if (first === '') return level === root ? rootHelp() : levelHelp(level);
+  if (first === '') return level === root ? rootHelp(columns) : levelHelp(level, columns);
   const named = levelNamed(first);
-  if (named !== undefined && second === undefined) return levelHelp(named);
-  const places = second === undefined ? [level, ...levels, root] : [named ?? level];
+  if (named !== undefined && second === undefined) return levelHelp(named, columns);
+  if (named === undefined && second !== undefined) return undefined;
+  const places = named === undefined ? [level, ...levels, root] : [named];
   const wanted = (second ?? first).toLowerCase();
   for (const place of places) {
     const found = commandsIn(place).find(({ keyword, aliases }) => keyword === wanted || aliases?.includes(wanted));
@@ -53,33 +54,49 @@ export function helpText(level: Level, words: readonly string[], columns = 80): 
   return undefined;
 }
 
-function rootHelp(): string {
-  const lines = levels.map(({ name, summary }) => `  ${name.padEnd(12)} ${summary}`);
-  return `The crm shell. "crm resource stop web" does one thing; "crm" alone asks for lines.
-
-Commands:
-${listed(root.commands)}
-Levels:
-${lines.join('\n')}
-
-${everywhere}
-`;
+function rootHelp(columns: number): string {
+  const introduction = 'The crm shell. "crm resource stop web" runs one command, and "crm" alone opens a prompt.';
+  const levelSummaries = levels.map(({ name, summary }) => ({ keyword: name, summary }));
+  return [
+    wrap(introduction, columns, ''),
+    `Commands:\n${summaryTable(root.commands, columns)}`,
+    `Levels:\n${summaryTable(levelSummaries, columns)}`,
+    wrap(everywhere, columns, ''),
+  ].join('\n');
 }
 
-const levelHelp = (level: Level): string =>
-  `${level.name}: ${level.summary}\n\n${listed(commandsIn(level))}\n${everywhere}\n`;
+const levelHelp = (level: Level, columns: number): string =>
+  [
+    wrap(`${level.name}: ${level.summary}`, columns, '  ', ''),
+    summaryTable(commandsIn(level), columns),
+    wrap(everywhere, columns, ''),
+  ].join('\n');
 
-const listed = (words: readonly CommandHelp[]): string =>
-  words.map(({ keyword, summary }) => `  ${keyword.padEnd(18)} ${summary}\n`).join('');
+/** Prints keywords and their summaries in two columns. A long summary continues in its column. */
+function summaryTable(commands: readonly Pick<CommandHelp, 'keyword' | 'summary'>[], columns: number): string {
+  const width = Math.max(...commands.map(({ keyword }) => keyword.length)) + 4;
+  return commands
+    .map(({ keyword, summary }) => wrap(summary, columns, ' '.repeat(width), `  ${keyword}`.padEnd(width)))
+    .join('');
+}
 
 function commandHelp(
   level: Level,
   { keyword, aliases, usage, summary, examples }: CommandHelp,
   columns: number,
 ): string {
-  const other = aliases === undefined ? '' : `Also: ${aliases.join(', ')}\n`;
   const prefix = level === root ? 'crm' : `crm ${level.name}`;
-  const lines = examples.map((item) => `  ${prefix} ${item}\n`).join('');
-  const how = wrap(`Usage: ${prefix} ${keyword} ${usage}`, columns, '         ', '');
-  return `${keyword}: ${summary}\n\n${how}${other}${lines === '' ? '' : `Examples:\n${lines}`}`;
+  // A list of alternatives has no spaces, so it gets some if it is too long for a line.
+  const breakableUsage = usage.replace(/\S{60,}/g, (alternatives) => alternatives.replaceAll('|', ' | '));
+  // A long example continues after a backslash, so that it can still be pasted.
+  const exampleLines = examples.map((example) =>
+    wrap(`${prefix} ${example}`, columns - 2, '      ', '  ').replace(/\n(?=.)/g, ' \\\n'),
+  );
+  return [
+    wrap(`${keyword}: ${summary}`, columns, '  ', ''),
+    '\n',
+    wrap(`Usage: ${prefix} ${keyword} ${breakableUsage}`, columns, '         ', ''),
+    aliases === undefined ? '' : `Also: ${aliases.join(', ')}\n`,
+    examples.length === 0 ? '' : `Examples:\n${exampleLines.join('')}`,
+  ].join('');
 }

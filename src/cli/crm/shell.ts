@@ -5,22 +5,32 @@
  * or begin with another level's name. `Shell` keeps the current level, handles navigation and `help`, and prints
  * problems as text or JSON. crm.ts and interactive.ts supply the lines.
  */
+
 import type { Problem } from '../../core/base/result.ts';
 import { nearestWord } from '../../core/config/syntax/nearest.ts';
 import { describe } from '../../messages/catalogue.ts';
 import { exitCodeOf, exitCodes } from '../../protocol/exit-codes.ts';
 import { type Invocation, succeed } from '../common/report.ts';
+import { agentNames } from './complete.ts';
 import { completionScript, shells } from './completion-script.ts';
+import { findUnexpectedCharacter } from './configure/pasted-characters.ts';
 import { isSessionCommand } from './configure/session.ts';
 import { splitWords } from './configure/tokenize.ts';
 import type { Call, Command, Level } from './context/command.ts';
-import { printError, printPaged } from './context/output.ts';
+import { printError, printPaged, reportFault, sourceOfLine } from './context/output.ts';
 import type { ShellContext } from './context/shell-context.ts';
 import { runInHaresourcesMode } from './haresources-mode.ts';
 import { helpText, levelText } from './help.ts';
 import { runConfigureLine } from './levels/configure.ts';
 import { commandIn, configure, levelNamed, levels, root } from './levels.ts';
 import { unsupportedCommandProblem } from './unsupported-commands.ts';
+
+/** The number of arguments that each command of `#navigate` accepts. */
+const navigationArgumentsMax: ReadonlyMap<string, number> = new Map([
+  ...['quit', 'exit', 'bye', 'up', 'end', 'back', '..'].map((word) => [word, 0] as const),
+  ...['cd', 'ls', 'completion'].map((word) => [word, 1] as const),
+  ...['help', '?'].map((word) => [word, 2] as const),
+]);
 
 export class Shell {
   readonly desk: ShellContext;
@@ -42,6 +52,8 @@ export class Shell {
   async run(typed: string): Promise<number> {
     // Remove a leading prompt such as `crm(live)configure#`, which is often pasted along with a line from a manual.
     const line = typed.replace(/^\s*crm\([^()]*\)[\w/]*#\s*/, '');
+    const unexpected = findUnexpectedCharacter(line);
+    if (unexpected !== undefined) return reportFault(this.desk, unexpected, sourceOfLine(line));
     const words = splitWords(line);
     if (words === undefined && this.level !== configure)
       return this.#refuse('', { code: 'crm-quotation-open', fields: {} });
@@ -82,6 +94,9 @@ export class Shell {
   /** Runs the commands that exist at every level. Returns undefined if `word` is not one of them. */
   async #navigate(level: Level, word: string, rest: readonly string[]): Promise<number | undefined> {
     const { terminal } = this.desk.system;
+    const surplus = rest.slice(navigationArgumentsMax.get(word.toLowerCase()) ?? rest.length);
+    if (surplus.length > 0)
+      return this.#refuse(word, { code: 'crm-surplus-arguments', fields: { command: word, words: surplus.join(' ') } });
     switch (word.toLowerCase()) {
       case 'quit':
       case 'exit':
@@ -101,10 +116,20 @@ export class Shell {
         this.level = target ?? root;
         return exitCodes.ok;
       }
-      case 'ls':
-        terminal.out(levelText(level));
+      case 'ls': {
+        const listed = rest[0] === undefined ? level : levelNamed(rest[0]);
+        if (listed === undefined) return this.#refuse('ls', unknown(root, rest[0] ?? ''));
+        terminal.out(levelText(listed));
         return exitCodes.ok;
+      }
       case 'completion': {
+        // The completion scripts call `completion --agents=PREFIX`, because the agents are too many for a file.
+        const prefix = /^--agents=(.*)$/.exec(rest[0] ?? '')?.[1];
+        if (prefix !== undefined) {
+          const agents = agentNames(this.desk.system.agents, prefix).filter((agent) => agent.startsWith(prefix));
+          terminal.out(agents.map((agent) => `${agent}\n`).join(''));
+          return exitCodes.ok;
+        }
         const name = shells.find((item) => item === (rest[0] ?? 'bash'));
         if (name === undefined) return this.#refuse('completion', unknown(level, rest[0] ?? ''));
         terminal.out(completionScript(name));

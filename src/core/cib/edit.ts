@@ -1,7 +1,7 @@
 /** Changes of a configuration by id, each a function from a CIB to a CIB: what the crm shell's commands are made of. */
 import { changeIdentified, findById, idsOf } from './identified-parts.ts';
 import { newId, pairId } from './ids.ts';
-import type { Cib, Configuration, NvPair, NvSet } from './model.ts';
+import type { Cib, NvPair, NvSet } from './model.ts';
 import { namesOf, type OptionScope, optionNamed } from './options.ts';
 
 export { findById, idsOf };
@@ -16,49 +16,12 @@ export function removeById(cib: Cib, id: string): Cib {
   return changeIdentified(cib, (part) => (part.id === id ? undefined : part.value));
 }
 
-/** Fields that name a part by its id; lists and comma-separated ones included. */
-const referenceFields = [
-  'resource',
-  'dependent',
-  'primary',
-  'first',
-  'then',
-  'members',
-  'references',
-  'template',
-  'idRef',
-  'operationsIdRef',
-  'devices',
-] as const;
-
-/** Ids of the parts that refer to that id, in the order of the document. */
-export function referencesTo(cib: Cib, id: string): readonly string[] {
-  const found: string[] = [];
-  changeIdentified(cib, (part) => {
-    const fields = part.value as Readonly<Record<string, unknown>>;
-    if (referenceFields.some((field) => refersTo(fields[field], id))) found.push(part.id);
-    return part.value;
-  });
-  return found;
-}
-
-/** A new id for a part, and for everything that refers to it. */
-export function renameId(cib: Cib, from: string, to: string): Cib {
-  const renamed = changeIdentified(cib, ({ id, value }) => (id === from ? { ...value, id: to } : value));
-  return changeIdentified(renamed, ({ value }) => withReferences(value, from, to));
-}
-
 /** Sets a property of the cluster, under the name that is there already if it is there; `undefined` takes it away. */
 export function setProperty(cib: Cib, name: string, value: string | undefined): Cib {
-  return changeConfiguration(cib, 'properties', 'cib-bootstrap-options', 'cluster', name, value);
-}
-
-export function setResourceDefault(cib: Cib, name: string, value: string | undefined): Cib {
-  return changeConfiguration(cib, 'resourceDefaults', 'rsc-options', 'resource', name, value);
-}
-
-export function setOperationDefault(cib: Cib, name: string, value: string | undefined): Cib {
-  return changeConfiguration(cib, 'operationDefaults', 'op-options', 'operation', name, value);
+  const { configuration } = cib;
+  const change: PairChange = { cib, base: 'cib-bootstrap-options', scope: 'cluster', name, value };
+  const properties = changedSets(configuration.properties, change);
+  return properties === configuration.properties ? cib : { ...cib, configuration: { ...configuration, properties } };
 }
 
 export type SetField = 'meta' | 'params' | 'utilization' | 'attributes';
@@ -93,19 +56,6 @@ interface PairChange {
   readonly value: string | undefined;
 }
 
-function changeConfiguration(
-  cib: Cib,
-  field: 'properties' | 'resourceDefaults' | 'operationDefaults',
-  base: string,
-  scope: OptionScope,
-  name: string,
-  value: string | undefined,
-): Cib {
-  const sets = changedSets(cib.configuration[field], { cib, base, scope, name, value });
-  const configuration: Configuration = { ...cib.configuration, [field]: sets };
-  return sets === cib.configuration[field] ? cib : { ...cib, configuration };
-}
-
 function changedSets(sets: readonly NvSet[], change: PairChange): readonly NvSet[] {
   const index = sets.findIndex(({ rule, idRef }) => rule === undefined && idRef === undefined);
   const set = sets[index];
@@ -134,24 +84,4 @@ function changedPairs(set: NvSet, { cib, base, scope, name, value }: PairChange)
 
 function newPair(setId: string, name: string, value: string, taken: ReadonlySet<string>): NvPair {
   return { id: newId(taken, pairId(setId, name)), name, value };
-}
-
-function refersTo(field: unknown, id: string): boolean {
-  if (Array.isArray(field)) return field.includes(id);
-  return typeof field === 'string' && (field === id || field.split(',').includes(id));
-}
-
-function withReferences(value: object, from: string, to: string): object {
-  const fields = value as Readonly<Record<string, unknown>>;
-  let changed: Record<string, unknown> | undefined;
-  const renamed = (word: unknown) => (word === from ? to : word);
-  for (const field of referenceFields) {
-    const reference = fields[field];
-    if (!refersTo(reference, from)) continue;
-    changed ??= { ...fields };
-    changed[field] = Array.isArray(reference)
-      ? reference.map(renamed)
-      : (reference as string).split(',').map(renamed).join(',');
-  }
-  return changed ?? value;
 }

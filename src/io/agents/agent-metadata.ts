@@ -2,12 +2,14 @@
  * Reads the parameters and advised timeouts of a resource agent from its OCF metadata. The crm shell uses them to
  * validate primitives. An installed agent is run with `meta-data`; a built-in agent is described in this process.
  */
+
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { metaData } from '../../../resource-agents/meta-data.ts';
 import { builtInAgent, fallbackAgent } from '../../../resource-agents/registry.ts';
 import { parseDurationMs } from '../../core/cib/values.ts';
+import { findFenceProgram } from '../fencing/find-device.ts';
 import { findCalledAgent } from './script-lookup.ts';
 import { loadStateArguments, refusedLoadState } from './systemctl.ts';
 
@@ -51,7 +53,11 @@ export function readAgentMetadata(provider: string, type: string, ocfRoot = '/us
 function builtInMetadata(provider: string, type: string): AgentMetadata | undefined {
   const agent =
     provider === 'pairbeat' || provider === 'heartbeat' ? (builtInAgent(type) ?? fallbackAgent(type)) : undefined;
-  return agent === undefined ? undefined : parseAgentMetadata(metaData(agent.description));
+  const metadata = agent === undefined ? undefined : parseAgentMetadata(metaData(agent.description));
+  if (metadata === undefined || type !== 'IPv6addr') return metadata;
+  // The address is `ipv6addr`, as for the stock agent of this name, or `ip`. The parameter check requires one of them.
+  const parameters = [...metadata.parameters, { name: 'ipv6addr', unique: true }];
+  return { ...metadata, parameters: parameters.map((parameter) => ({ ...parameter, required: false })) };
 }
 
 /** The directories in which the agent host searches by default. */
@@ -59,17 +65,26 @@ const defaultDirectories = { ocfRoot: '/usr/lib/ocf', initDir: '/etc/init.d', ha
 
 /**
  * Looks up an agent of any class, and returns undefined if it is missing. Only OCF agents have metadata; for other
- * classes the result is empty. Fence agents are not looked up here, and always count as present.
+ * classes the result is empty.
+ * @param haDir - the configuration directory, which can hold fence agents.
  */
-export function installedAgent(standard: string, provider: string, type: string): Partial<AgentMetadata> | undefined {
+export function installedAgent(
+  standard: string,
+  provider: string,
+  type: string,
+  haDir = defaultDirectories.haDir,
+): Partial<AgentMetadata> | undefined {
   if (standard === 'ocf') return withParameterCheck(readAgentMetadata(provider, type), provider, type);
-  if (standard === 'stonith') return {};
+  if (standard === 'stonith') return findFenceProgram(type, haDir) === undefined ? undefined : {};
   const call = { resource: type, class: standard, type, parameters: {} };
   const found = findCalledAgent({ written: type, kind: 'call', type, args: [] }, call, defaultDirectories);
   if (!found.ok) return undefined;
   const { convention, file } = found.value;
   return convention === 'unit' && isUnknownUnit(file) ? undefined : {};
 }
+
+/** The parameters that mean the same to an installed address agent and to the built-in one. */
+const addressParameters = ['ip', 'ipv6addr', 'ipaddress', 'cidr_netmask'];
 
 /** Adds the parameter check of a built-in address agent, also where an agent of the same name is installed. */
 function withParameterCheck(
@@ -80,7 +95,10 @@ function withParameterCheck(
   const agent = provider === 'heartbeat' ? builtInAgent(type) : undefined;
   if (metadata === undefined || agent === undefined) return metadata;
   const faultIn = (values: Readonly<Record<string, string>>): string | undefined => {
-    const valid = agent.validate(values);
+    const isInstalled = existsSync(join(defaultDirectories.ocfRoot, 'resource.d', provider, type));
+    // An installed agent has features that the built-in one lacks, so only the address itself is checked for it.
+    const checked = Object.entries(values).filter(([name]) => !isInstalled || addressParameters.includes(name));
+    const valid = agent.validate(Object.fromEntries(checked));
     return valid.ok ? undefined : agent.explain(valid.problem);
   };
   return { ...metadata, faultIn };

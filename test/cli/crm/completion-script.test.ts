@@ -53,3 +53,14 @@ describe.each([
 it('has no braces around variables in the script for fish, which refuses all of it for one', () => {
   expect(completionScript('fish')).not.toContain('${');
 });
+
+it.each([
+  ['crm configure primitive vip ocf:heartbeat:IPad', 'IPad', ['IPaddr', 'IPaddr2']],
+  ['crm ra info ocf:heartbeat:', ':', ['IPaddr', 'IPaddr2']],
+  ['crm ra info ocf:heartbeat:IPad', 'ocf:heartbeat:IPad', ['ocf:heartbeat:IPaddr', 'ocf:heartbeat:IPaddr2']],
+])('completes the agent in "%s" when bash takes "%s" for the current word', (line, current, agents) => {
+  const crm = `crm() { [ "$2" = '--agents=${line.split(' ').at(-1)}' ] && echo ocf:heartbeat:IPaddr ocf:heartbeat:IPaddr2; }`;
+  const typed = `COMP_LINE='${line}' COMP_POINT=${line.length} COMP_WORDS=(crm '${current}') COMP_CWORD=1`;
+  const script = `${completionScript('bash')}\n${crm}\n${typed}\n_crm\nprintf '%s\\n' "\${COMPREPLY[@]}"`;
+  expect(offered('bash', ['--norc', '-c', script], {})).toEqual(agents);
+});

@@ -71,7 +71,7 @@ it('warns of what it takes although it does nothing, and once only', async () =>
     /^WARNING: no-quorum-policy .*did you mean ignore\?.*\n$/,
   );
   expect(await told('primitive a Dummy meta is-managd=false')).toBe("WARNING: a: unknown attribute 'is-managd'\n");
-  expect(await told('group g a meta target-rloe=Stopped')).toContain('target-rloe of g is not an option');
+  expect(await told('group g a meta target-rloe=Stopped')).toContain('target-rloe of g is not a known option');
   expect(await told('location l a 100: bta')).toContain('did you mean beta?');
   expect(await told('primitive b Dummy')).toBe('');
   // One command gives one answer, though it is a statement and a commit.
@@ -85,7 +85,7 @@ it('commits at the end of a script what is still open, and says once what is ref
   expect((await room.crm(['configure', 'show'])).out.match(/primitive \w+/g)).toEqual(['primitive a', 'primitive b']);
   const old = await room.crm(['configure', 'primitive', 'd', 'ocf:pacemaker:pingd', 'params', 'host_list=10.0.0.1']);
   expect(old.error).toContain('no such resource agent; did you mean ocf:pacemaker:ping?\n');
-  expect(old.error).toContain('Nothing was committed. If it is right all the same: "crm -F"');
+  expect(old.error).toContain('Nothing was committed. To commit despite these errors, use "crm -F"');
   const capital = await room.crm(['configure', 'primitive', 'd', 'IPAddr2', 'params', 'ip=10.0.0.1']);
   expect(capital.error).toContain('did you mean ocf:heartbeat:IPaddr2?\n');
   const refused = await room.crm(['configure'], 'primitive c Nosuch\ncommit\n');

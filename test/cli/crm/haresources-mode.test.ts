@@ -32,6 +32,8 @@ it.each([
   ['status', 'pairbeat status'],
   ['node standby', 'hb_standby all'],
   ['node standby beta', 'hb_takeover all'],
+  ['node standby ALPHA', 'hb_standby all'],
+  ['node online beta', 'hb_standby foreign'],
   ['resource cleanup web', 'pairbeat cleanup web'],
   ['resource unmanage web', 'pairbeat unmanage web'],
   ['link check', 'pairbeat check'],
@@ -49,4 +51,21 @@ it('says of the rest why not', async () => {
 
 it('shows the links', async () => {
   expect((await crm('link status')).said).toContain('eth0 to beta: up');
+});
+
+it.each([
+  'node standby alpah',
+  'node standby alpha reboot',
+  'resource unmanage web db',
+  'resource cleanup web beta',
+  'resource status nosuch',
+  '--json node standby',
+])('refuses "%s" instead of ignoring a part of it', async (line) => {
+  expect((await crm(line)).code).not.toBe(0);
+  expect(room.started).toEqual([]);
+});
+
+it('runs nothing with --dry-run', async () => {
+  expect(await crm('-n node standby')).toEqual({ code: 0, said: 'Would run: hb_standby all\n' });
+  expect(room.started).toEqual([]);
 });

@@ -1,16 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  findById,
-  idsOf,
-  referencesTo,
-  removeById,
-  renameId,
-  replaceById,
-  setAttribute,
-  setOperationDefault,
-  setProperty,
-  setResourceDefault,
-} from '../../../src/core/cib/edit.ts';
+import { findById, idsOf, removeById, replaceById, setAttribute, setProperty } from '../../../src/core/cib/edit.ts';
 import type { Cib } from '../../../src/core/cib/model.ts';
 import { printCib } from '../../../src/core/cib/xml.ts';
 import { cibWith, everything, parsed } from './cibs.ts';
@@ -92,31 +81,6 @@ describe('replacing and removing', () => {
   });
 });
 
-describe('renaming', () => {
-  it('follows every reference', () => {
-    const before = cibWith({
-      resources: `<template id="t" class="ocf" type="Dummy"/><group id="g"><primitive id="a" template="t"/></group>
-        <primitive id="dev" class="stonith" type="fence_x"/>`,
-      constraints: `<rsc_location id="l" rsc="g" node="alpha" score="1"/>
-        <rsc_colocation id="c" rsc="g" with-rsc="a" score="1"/>
-        <rsc_order id="o"><resource_set id="o-0"><resource_ref id="a"/><resource_ref id="g"/></resource_set></rsc_order>`,
-      more: `<fencing-topology><fencing-level id="f" target="alpha" index="1" devices="other,dev"/></fencing-topology>
-        <tags><tag id="tag"><obj_ref id="a"/></tag></tags>`,
-    });
-    expect(referencesTo(before, 'a')).toEqual(['c', 'o-0', 'tag']);
-    expect(referencesTo(before, 'dev')).toEqual(['f']);
-    const after = ['a', 'g', 't', 'dev'].reduce((next, id) => renameId(next, id, `new-${id}`), before);
-    for (const id of ['a', 'g', 't', 'dev']) expect(referencesTo(after, id), id).toEqual([]);
-    for (const id of ['a', 'g', 't', 'dev'])
-      expect(referencesTo(after, `new-${id}`), id).toEqual(
-        referencesTo(before, id).map((who) => (['a', 'g'].includes(who) ? `new-${who}` : who)),
-      );
-    expect(changed(before, renameId(before, 'dev', 'pdu'))).toContain(
-      '+ <fencing-level id="f" target="alpha" index="1" devices="other,pdu"/>',
-    );
-  });
-});
-
 describe('setting a property', () => {
   it('changes the value, or makes the pair, or the set with it', () => {
     expect(changed(cib, setProperty(cib, 'stonith-enabled', 'true'))).toEqual([
@@ -155,14 +119,6 @@ describe('setting a property', () => {
     expect(setProperty(cib, 'maintenance-mode', undefined)).toBe(cib);
     expect(setProperty(night, 'batch-limit', undefined)).toBe(night);
     expect(changed(cib, setProperty(cib, 'stonith-enabled', undefined))).toHaveLength(1);
-  });
-
-  it('has the same for defaults', () => {
-    const empty = cibWith({});
-    expect(printCib(setResourceDefault(empty, 'resource-stickiness', '100'))).toContain(
-      '<nvpair id="rsc-options-resource-stickiness" name="resource-stickiness" value="100"/>',
-    );
-    expect(printCib(setOperationDefault(empty, 'timeout', '60s'))).toContain('<meta_attributes id="op-options">');
   });
 });
 

@@ -1,4 +1,4 @@
-import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -40,4 +40,20 @@ it('has a word against values with which an own agent could not start', () => {
   expect(faultIn?.({ ip: '10.0.0.30/24' })).toContain('not an IP address');
   expect(faultIn?.({ ip: '10.0.0.30', cidr_netmask: '99' })).toContain('not a netmask');
   expect(faultIn?.({ ip: '10.0.0.30', cidr_netmask: '24', nic: 'eth0' })).toBeUndefined();
+});
+
+it('accepts the parameter ipv6addr of IPv6addr, and checks its value', () => {
+  const agent = installedAgent('ocf', 'heartbeat', 'IPv6addr');
+  expect(agent?.parameters?.map(({ name }) => name)).toContain('ipv6addr');
+  expect(agent?.faultIn?.({ ipv6addr: '2001:db8::120', cidr_netmask: '64', nic: 'lo' })).toBeUndefined();
+  expect(agent?.faultIn?.({ ipv6addr: '2001:db8::12g' })).toContain('2001:db8::12g');
+});
+
+it('finds a fence agent only if it is installed', () => {
+  const haDir = mkdtempSync(join(tmpdir(), 'pairbeat-fence-agent-'));
+  mkdirSync(join(haDir, 'stonith'));
+  writeFileSync(join(haDir, 'stonith', 'fence_strip'), '#!/bin/sh\n', { mode: 0o755 });
+  const found = ['fence_strip', 'fence_strpi'].map((type) => installedAgent('stonith', '', type, haDir));
+  rmSync(haDir, { recursive: true });
+  expect(found).toEqual([{}, undefined]);
 });

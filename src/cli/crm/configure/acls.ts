@@ -68,6 +68,7 @@ function readPermissions(cursor: Cursor, kind: string): RawElement[] {
   }
   const path = shortcuts[head];
   if (path === undefined) cursor.failAtPrevious(`Unknown access "${word}"`, ...prefixes);
+  if (word.split(':').length - 1 > path!.length) cursor.failAtPrevious(`Too many names in "${word}"`);
   return [permission({ xpath: path!(first, second) })];
 }
 

@@ -8,13 +8,14 @@
 import type { RawElement } from '../../../core/cib/model.ts';
 import { optionNamed } from '../../../core/cib/options.ts';
 import { parseBoolean, parseDurationMs, parseRole } from '../../../core/cib/values.ts';
-import { editDistance } from '../../../core/config/syntax/nearest.ts';
+import { editDistance, nearestWord } from '../../../core/config/syntax/nearest.ts';
 import type { Draft } from './draft.ts';
 import { element, idOf } from './elements.ts';
 
 export interface AgentFacts {
   readonly parameters: readonly { readonly name: string; readonly required: boolean; readonly unique?: boolean }[];
   readonly actions: readonly { readonly name: string; readonly timeout: string; readonly interval?: string }[];
+  /** Returns why the agent would reject these parameter values. Only built-in agents provide it. */
   readonly faultIn?: (values: Readonly<Record<string, string>>) => string | undefined;
 }
 
@@ -33,7 +34,7 @@ export interface AgentCheckResult {
 }
 
 /**
- * Returns the errors and warnings about the draft's primitives and tickets.
+ * Returns the errors and warnings about the draft's primitives.
  * @param shouldCheck - selects the primitives to check, because reading an agent's meta-data starts a process.
  */
 export function checkAgainstAgents(
@@ -46,50 +47,85 @@ export function checkAgainstAgents(
   const warnings: string[] = [];
   const primitives = draft.objects().filter(({ name }) => name === 'primitive');
   for (const resource of primitives.filter(shouldCheck)) {
-    const id = idOf(resource);
     const { class: agentClass = '', provider = '', type = '' } = agentAttributesOf(draft, resource);
     // The template is missing, so the agent is unknown. CIB validation reports the missing template.
     if (type === '') continue;
-    for (const { attributes } of childrenOf(resource, 'meta_attributes'))
-      if (attributes['name'] !== undefined && !isMeta(attributes['name']))
-        warnings.push(`${id}: unknown attribute '${attributes['name']}'`);
-    const role = childrenOf(resource, 'meta_attributes').find(({ attributes }) => attributes['name'] === 'target-role');
-    if (role !== undefined && parseRole(role.attributes['value']) === undefined)
-      errors.push(`${id}: target-role '${role.attributes['value']}' is not valid`);
+    warnings.push(...metaAttributeWarnings(resource));
+    errors.push(...targetRoleErrors(resource), ...operationErrors(resource));
     const facts = ask(agentClass, provider, type);
     if (facts === undefined) {
-      const other = similarAgent(agentClass, type, list);
-      const hint = other === undefined ? '' : `; did you mean ${other}?`;
+      const similar = similarAgent(agentClass, type, list);
+      const hint = similar === undefined ? '' : `; did you mean ${similar}?`;
       errors.push(`${nameOf([agentClass, provider, type])}: no such resource agent${hint}`);
-      continue;
+    } else if (isComplete(facts)) {
+      const parameters = checkParameters(draft, resource, facts);
+      errors.push(...parameters.errors);
+      warnings.push(...parameters.warnings, ...operationWarnings(resource, facts));
+      for (const { name, unique } of facts.parameters)
+        if (unique === true) errors.push(...uniquenessErrors(draft, primitives, resource, name));
     }
-    if (!isComplete(facts)) continue;
-    const sets = resource.children.filter(({ name }) => name === 'instance_attributes');
-    const refers = sets.some(
-      (set) =>
-        set.attributes['id-ref'] !== undefined ||
-        set.children.some(({ attributes }) => attributes['id-ref'] !== undefined),
-    );
-    const template = draft.find(resource.attributes['template'] ?? '');
-    const pairs = [...(template === undefined ? [] : [template]), resource].flatMap((item) =>
-      childrenOf(item, 'instance_attributes'),
-    );
-    const given = pairs.flatMap(({ attributes }) => attributes['name'] ?? []);
-    for (const { name, required } of facts.parameters)
-      if (required && !refers && !given.includes(name)) errors.push(`${id}: required parameter "${name}" not defined`);
-    const known = new Set(facts.parameters.map(({ name }) => name));
-    for (const name of given) if (!known.has(name)) errors.push(`${id}: parameter "${name}" is not known`);
-    // Skip the check of the values if some are missing or come from a referenced set.
-    const lacksValues = refers || facts.parameters.some(({ name, required }) => required && !given.includes(name));
-    const values = Object.fromEntries(pairs.map(({ attributes: { name = '', value = '' } }) => [name, value]));
-    const fault = lacksValues ? undefined : facts.faultIn?.(values);
-    if (fault !== undefined) warnings.push(`${id}: cannot start with these parameters: ${fault}`);
-    warnings.push(...operationWarnings(resource, facts));
-    for (const { name, unique } of facts.parameters)
-      if (unique === true) errors.push(...uniquenessErrors(draft, primitives, resource, name));
   }
-  errors.push(...ticketErrors(draft));
   return { errors, warnings };
+}
+
+const metaAttributeWarnings = (resource: RawElement): string[] =>
+  childrenOf(resource, 'meta_attributes')
+    .flatMap(({ attributes }) => attributes['name'] ?? [])
+    .filter((name) => !isMeta(name))
+    .map((name) => `${idOf(resource)}: unknown attribute '${name}'`);
+
+function targetRoleErrors(resource: RawElement): string[] {
+  const role = childrenOf(resource, 'meta_attributes').find(({ attributes }) => attributes['name'] === 'target-role');
+  if (role === undefined || parseRole(role.attributes['value']) !== undefined) return [];
+  return [`${idOf(resource)}: target-role '${role.attributes['value']}' is not valid`];
+}
+
+const timeAttributes = ['interval', 'timeout', 'start-delay'];
+
+/** Returns errors for times that cannot be parsed or whose name is misspelt. Such a monitor might never run. */
+function operationErrors(resource: RawElement): string[] {
+  const errors: string[] = [];
+  for (const operation of childrenOf(resource, 'operations')) {
+    const subject = `${idOf(resource)}: op ${operation.attributes['name']}`;
+    for (const name of timeAttributes) {
+      const value = operation.attributes[name];
+      if (value !== undefined && parseDurationMs(value) === undefined)
+        errors.push(`${subject}: ${name} "${value}" is not a time such as 30s or 2min`);
+    }
+    // The parser stores an unknown name after `op` as a parameter for the agent.
+    for (const { attributes } of childrenOf(operation, 'instance_attributes')) {
+      const name = attributes['name'] ?? '';
+      const intended = timeAttributes.find((known) => known !== name && editDistance(name.toLowerCase(), known) <= 1);
+      if (intended !== undefined && operation.attributes[intended] === (intended === 'interval' ? '0' : undefined))
+        errors.push(`${subject}: unknown attribute "${name}"; did you mean ${intended}?`);
+    }
+  }
+  return errors;
+}
+
+/** Compares the parameters of a primitive, including those of its template, with the ones that its agent declares. */
+function checkParameters(draft: Draft, resource: RawElement, facts: AgentFacts): AgentCheckResult {
+  const id = idOf(resource);
+  const template = draft.find(resource.attributes['template'] ?? '');
+  const owners = template === undefined ? [resource] : [template, resource];
+  const pairs = owners.flatMap((owner) => childrenOf(owner, 'instance_attributes'));
+  const sets = resource.children.filter(({ name }) => name === 'instance_attributes');
+  // A reference to another set or pair may supply parameters that are not visible here.
+  const hasReferences = sets.some((set) => [set, ...set.children].some(({ attributes }) => 'id-ref' in attributes));
+  const given = pairs.flatMap(({ attributes }) => attributes['name'] ?? []);
+  const missing = hasReferences
+    ? []
+    : facts.parameters.filter(({ name, required }) => required && !given.includes(name));
+  const unknown = given.filter((name) => !facts.parameters.some((parameter) => parameter.name === name));
+  const values = Object.fromEntries(pairs.map(({ attributes: { name = '', value = '' } }) => [name, value]));
+  const fault = hasReferences || missing.length > 0 ? undefined : facts.faultIn?.(values);
+  return {
+    errors: [
+      ...missing.map(({ name }) => `${id}: required parameter "${name}" not defined`),
+      ...unknown.map((name) => `${id}: parameter "${name}" is not known`),
+    ],
+    warnings: fault === undefined ? [] : [`${id}: it could not start: ${fault}`],
+  };
 }
 
 const nameOf = (parts: readonly string[]): string => parts.filter((part) => part !== '').join(':');
@@ -100,8 +136,11 @@ const nameOf = (parts: readonly string[]): string => parts.filter((part) => part
  * replaced `pingd` with `ping`.
  */
 function similarAgent(agentClass: string, type: string, list: ListAgents): string | undefined {
-  if (agentClass === 'stonith') return undefined;
-  const searchPath = [['ocf', 'pacemaker'], ['ocf', 'heartbeat'], ['lsb'], ['systemd']] as const;
+  if (agentClass === 'stonith') {
+    const fenceAgent = nearestWord(type, list('stonith'));
+    return fenceAgent === undefined || fenceAgent === type ? undefined : `stonith:${fenceAgent}`;
+  }
+  const searchPath = [['ocf', 'pacemaker'], ['ocf', 'heartbeat'], ['lsb'], ['systemd'], ['stonith']] as const;
   const found = searchPath.flatMap(([kind, provider]) =>
     list(kind, provider).map((name) => ({ name, agent: nameOf([kind, provider ?? '', name]) })),
   );
@@ -139,7 +178,8 @@ function uniquenessErrors(draft: Draft, all: readonly RawElement[], resource: Ra
   return [`Resources ${idOf(first)},${idOf(resource)} violate uniqueness for parameter "${name}": "${value}"${advice}`];
 }
 
-function ticketErrors(draft: Draft): string[] {
+/** Returns an error for each ticket constraint that needs fencing while fencing is disabled. */
+export function ticketErrors(draft: Draft): string[] {
   const properties = draft.childrenOf('crm_config').flatMap(({ children }) => children);
   const fencing = properties.find(({ attributes }) => /^(stonith|fencing)-enabled$/.test(attributes['name'] ?? ''));
   if (parseBoolean(fencing?.attributes['value']) !== false) return [];

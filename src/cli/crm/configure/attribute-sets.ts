@@ -48,21 +48,37 @@ export function readSet(cursor: Cursor, name: string, names: Expected, id?: stri
   const score = cursor.match(/^([+-]?\w+):$/, '<score>:')?.[1];
   const children: RawElement[] = [];
   while (cursor.takeKeyword('rule') !== undefined) children.push(readRule(cursor));
-  children.push(...readPairs(cursor, names));
+  // An agent's parameter may lack a value. `property` has its own message for a missing one.
+  const needsValues = name !== 'instance_attributes' && name !== 'cluster_property_set';
+  children.push(...readPairs(cursor, names, { needsValues }));
   return element(name, { id: given, score: score === undefined ? undefined : (scoreOf(score) ?? score) }, children);
 }
 
-export function readPairs(cursor: Cursor, names: Expected): RawElement[] {
+/**
+ * Parses pairs up to the next keyword, or to a word that is no pair. A name that is repeated with another value is an
+ * error, because only one of the values could take effect.
+ * @param needsValues - if true, a name without `=` is an error instead of a pair without a value.
+ */
+export function readPairs(cursor: Cursor, names: Expected, { needsValues = false } = {}): RawElement[] {
   const pairs: RawElement[] = [];
+  const values = new Map<string, string | undefined>();
   for (;;) {
     cursor.expect(names);
-    const pair = cursor.isAtEnd || isPartKeyword(cursor.nextWord) ? undefined : readPair(cursor);
+    const pair = cursor.isAtEnd || isPartKeyword(cursor.nextWord) ? undefined : readPair(cursor, needsValues);
     if (pair === undefined) return pairs;
+    const { name, value } = pair.attributes;
+    if (name !== undefined) {
+      if (values.has(name) && values.get(name) !== value) cursor.failAtPrevious(`${name} is given twice`);
+      values.set(name, value);
+    }
     pairs.push(pair);
   }
 }
 
-function readPair(cursor: Cursor): RawElement | undefined {
+const bareName = /^#?[A-Za-z_][\w.#-]*$/;
+
+/** Parses `NAME=VALUE`, `$ID:NAME=VALUE`, `$NAME=VALUE` (the name is also the ID), `@ID[:NAME]` or a bare `NAME`. */
+function readPair(cursor: Cursor, needsValue: boolean): RawElement | undefined {
   const reference = cursor.match(/^@([^:]+)(?::(.+))?$/);
   if (reference !== undefined) return element('nvpair', { 'id-ref': reference[1], name: reference[2] });
   const named = cursor.match(/^\$([^:=]+):([^=]+)=([\s\S]*)$/);
@@ -71,7 +87,8 @@ function readPair(cursor: Cursor): RawElement | undefined {
   if (called !== undefined) return element('nvpair', { id: called[1], name: called[1], value: called[2] });
   const pair = cursor.match(/^([^=\s:$][^=\s]*)=([\s\S]*)$/);
   if (pair !== undefined) return element('nvpair', { name: pair[1], value: pair[2] });
-  const bare = cursor.match(/^[A-Za-z_#][\w.#-]*$/);
+  if (needsValue && bareName.test(cursor.nextWord)) cursor.end();
+  const bare = cursor.match(bareName);
   return bare === undefined ? undefined : element('nvpair', { name: bare[0] });
 }
 

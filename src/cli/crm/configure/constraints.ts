@@ -42,7 +42,10 @@ export function readLocation(cursor: Cursor): RawElement {
       'role=',
       ...discoveries.map((word) => `resource-discovery=${word}`),
     );
-  for (let match = option(); match !== undefined; match = option()) attributes[match[1]!] = match[2];
+  for (let match = option(); match !== undefined; match = option()) {
+    if (attributes[match[1]!] !== undefined) cursor.failAtPrevious(`${match[1]} is given twice`);
+    attributes[match[1]!] = match[2];
+  }
   const rules: RawElement[] = [];
   while (cursor.takeKeyword('rule') !== undefined) rules.push(readRule(cursor));
   if (rules.length === 0) {

@@ -140,8 +140,7 @@ export class Draft {
   }
 
   /** Replaces the top-level object that has the same ID, or adds the object if there is none. */
-  put(object: RawElement): void {
-    const section = sectionOf(object.name);
+  put(object: RawElement, section = sectionOf(object.name)): void {
     const at = this.childrenOf(section).findIndex((item) => idOf(item) === idOf(object));
     this.setChildren(
       section,

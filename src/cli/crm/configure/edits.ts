@@ -5,8 +5,9 @@
  * `ConfigureSession` runs them, and restores the draft if one throws a `StatementError`. The statements that create
  * objects are in statements.ts. The commands that need files, programs or the cluster are in ../levels/configure.ts.
  */
+
 import type { RawElement } from '../../../core/cib/model.ts';
-import { parseRole } from '../../../core/cib/values.ts';
+import { parseBoolean, parseRole } from '../../../core/cib/values.ts';
 import { type Cursor, type Remark, StatementError } from './cursor.ts';
 import { type Draft, isResource, sectionOf } from './draft.ts';
 import { element, idOf, isId } from './elements.ts';
@@ -15,6 +16,7 @@ import { dropReferences, rename } from './references.ts';
 import { isOperationAttribute } from './resources.ts';
 import { showText } from './show.ts';
 import type { CommandHelp } from './statements.ts';
+import { splitWords } from './tokenize.ts';
 
 interface SessionState {
   readonly draft: Draft;
@@ -43,10 +45,13 @@ export const edits: readonly Edit[] = [
     summary: 'delete objects and their constraints; running resources need --force',
     examples: ['delete web'],
     run: ({ draft }, cursor, remarks) => {
-      cursor.takeKeyword('--force', 'force');
-      cursor.requireArguments(1);
-      for (cursor.expect('<object>'); !cursor.isAtEnd; cursor.expect('<object>'))
-        deleteObject(draft, cursor.take('id'), remarks);
+      // The option concerns running resources, which the caller checks (see `isUnforcedDeletion`).
+      if (cursor.takeKeyword('--force', 'force') === undefined) cursor.requireArguments(1);
+      do {
+        deleteObject(draft, cursor.take('id', '<object>'), remarks);
+        cursor.takeKeyword('--force');
+        cursor.expect('<object>');
+      } while (!cursor.isAtEnd);
       return undefined;
     },
   },
@@ -92,12 +97,15 @@ export const edits: readonly Edit[] = [
   {
     keyword: 'get_property',
     aliases: ['get-property'],
-    usage: 'NAME',
-    summary: 'print the value of a cluster property',
+    usage: '[--true] NAME',
+    summary: 'print a cluster property; with --true, fail unless it is true',
     examples: ['get_property stonith-enabled'],
     run: ({ draft }, cursor) => {
-      cursor.takeKeyword('-t', '--true');
-      return `${propertyValue(draft, cursor.take('property', '<property>'))}\n`;
+      const mustBeTrue = cursor.takeKeyword('-t', '--true') !== undefined;
+      const name = cursor.take('property', '<property>');
+      const value = propertyValue(draft, name);
+      if (mustBeTrue && parseBoolean(value) !== true) throw new StatementError(`${name} is ${value}, not true`);
+      return `${value}\n`;
     },
   },
   {
@@ -116,6 +124,16 @@ export const edits: readonly Edit[] = [
   },
 ];
 
+export const editNamed = (word: string): Edit | undefined =>
+  edits.find(({ keyword, aliases }) => keyword === word || aliases?.includes(word));
+
+/** Returns whether the line is `erase`, or `delete` without its option `--force`. */
+export function isUnforcedDeletion(line: string): boolean {
+  const [command = '', ...words] = splitWords(line)?.map(({ text }) => text.toLowerCase()) ?? [];
+  const keyword = editNamed(command)?.keyword;
+  return keyword === 'erase' || (keyword === 'delete' && words[0] !== 'force' && !words.includes('--force'));
+}
+
 function existing(draft: Draft, id: string): RawElement {
   const found = draft.find(id);
   if (found === undefined) throw new StatementError(`object ${id} does not exist`);
@@ -130,14 +148,18 @@ function deleteObject(draft: Draft, id: string, remarks: Remark[]): void {
     const left = draft.childrenOf(settings).filter((set) => idOf(set) !== id);
     return draft.setChildren(settings, left);
   }
-  if (id === 'fencing_topology') return draft.setChildren('fencing-topology', []);
+  if (id === 'fencing_topology' && draft.childrenOf('fencing-topology').length > 0)
+    return draft.setChildren('fencing-topology', []);
   const found = existing(draft, id);
   if (!isResource(found)) {
     const section = sectionOf(found.name);
-    return draft.setChildren(
+    draft.setChildren(
       section,
       draft.childrenOf(section).filter((object) => object !== found),
     );
+    if (found.name !== 'node')
+      for (const text of dropReferences(draft, id, undefined)) remarks.push({ level: 'INFO', text });
+    return;
   }
   if (found.name === 'template')
     for (const created of draft.objects().filter(({ attributes }) => attributes['template'] === id)) {
@@ -177,6 +199,7 @@ function changeGroup(draft: Draft, cursor: Cursor): undefined {
   }
   const found = draft.find(resource);
   if (found === undefined) throw new StatementError(`${id} refers to missing object ${resource}`);
+  if (found.name !== 'primitive') throw new StatementError(`${resource} is not a primitive`);
   if (isMember) throw new StatementError(`configure.modgroup: ${resource} is already member of ${id}`);
   const owner = draft.parentOf(resource);
   if (owner !== undefined)
@@ -196,10 +219,10 @@ function changeGroup(draft: Draft, cursor: Cursor): undefined {
 /** Runs `monitor RESOURCE[:ROLE] INTERVAL[:TIMEOUT]`. */
 function addMonitor(draft: Draft, cursor: Cursor): undefined {
   cursor.requireArguments(2);
-  const [id = '', role] = cursor.take('resource', '<resource>').split(':');
+  const [id = '', role] = takeColonPair(cursor, 'resource', 'RESOURCE[:ROLE]');
   if (role !== undefined && parseRole(role) === undefined)
     cursor.failAtPrevious(`Invalid role '${role}' for resource '${id}'`, 'Started', 'Promoted', 'Unpromoted');
-  const [interval, timeout] = cursor.take('interval', '<interval>').split(':');
+  const [interval, timeout] = takeColonPair(cursor, 'interval', 'INTERVAL[:TIMEOUT]');
   cursor.end();
   const resource = existing(draft, id);
   if (resource.name !== 'primitive' && resource.name !== 'template')
@@ -219,6 +242,13 @@ function addMonitor(draft: Draft, cursor: Cursor): undefined {
   return undefined;
 }
 
+/** Consumes a word of one or two parts, such as `30s:20s`. */
+function takeColonPair(cursor: Cursor, kind: string, syntax: string): readonly string[] {
+  const parts = cursor.take(kind, `<${kind}>`).split(':');
+  if (parts.length > 2 || parts.includes('')) cursor.failAtPrevious(`Expected ${syntax}`);
+  return parts;
+}
+
 /** Runs `set ID.NAME VALUE` or `set ID.OPERATION[.INTERVAL].NAME VALUE`. */
 function setValue(draft: Draft, cursor: Cursor): undefined {
   cursor.requireArguments(2);
@@ -229,13 +259,14 @@ function setValue(draft: Draft, cursor: Cursor): undefined {
   for (const section of ['crm_config', 'rsc_defaults', 'op_defaults'] as const) {
     const at = draft.childrenOf(section).findIndex((set) => idOf(set) === id);
     if (at < 0) continue;
-    const set = withValue(draft.childrenOf(section)[at]!, name, value);
+    const set = rest.length === 0 ? withValue(draft.childrenOf(section)[at]!, name, value) : undefined;
     if (set === undefined) throw new StatementError(`configure.set: Attribute not found: ${path}`);
     draft.setChildren(section, draft.childrenOf(section).with(at, set));
     return undefined;
   }
   const found = draft.find(id);
   if (found === undefined) throw new StatementError(`configure.set: Object ${id} not found`);
+  if (rest.length > 2) throw new StatementError(`configure.set: Attribute not found: ${path}`);
   const changed = rest.length === 0 ? withPair(found, name, value) : withOperation(found, rest, name, value);
   if (changed === undefined) throw new StatementError(`configure.set: Attribute not found: ${path}`);
   draft.replace(idOf(found), changed);

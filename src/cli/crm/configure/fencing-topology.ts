@@ -7,7 +7,7 @@
  */
 import type { Attributes, RawElement } from '../../../core/cib/model.ts';
 import { lineBreak, type PrintOptions } from './attribute-sets.ts';
-import type { Cursor, Remark } from './cursor.ts';
+import { type Cursor, type Remark, StatementError } from './cursor.ts';
 import type { Draft } from './draft.ts';
 import { element } from './elements.ts';
 
@@ -40,6 +40,8 @@ function readFencingTopology(cursor: Cursor, nodes: readonly string[]): RawEleme
     const word = cursor.take('fence device');
     const named = targetOf(word);
     if (named !== undefined) {
+      const hasDevice = !cursor.isAtEnd && targetOf(cursor.nextWord) === undefined;
+      if (!hasDevice && !cursor.isCompleting) cursor.fail(`Expected a fence device after ${word}`);
       target = named;
     } else if (target === undefined) shared.push(word);
     else {
@@ -49,6 +51,10 @@ function readFencingTopology(cursor: Cursor, nodes: readonly string[]): RawEleme
       levels.push(element('fencing-level', { ...target, index: String(index), devices: word }));
     }
   }
+  if (shared.length > 0 && nodes.length === 0)
+    throw new StatementError(
+      'fencing_topology: the configuration has no nodes yet; name the targets, as in "NODE: DEVICE"',
+    );
   const everywhere = nodes.flatMap((node) =>
     shared.map((devices, at) => element('fencing-level', { target: node, index: String(at + 1), devices })),
   );

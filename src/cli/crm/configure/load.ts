@@ -6,6 +6,7 @@
  * completely or not at all, and all its errors are reported together. The order of statements does not matter: those
  * that fail are retried until a pass makes no progress.
  */
+
 import type { RawElement } from '../../../core/cib/model.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import { describe } from '../../../messages/catalogue.ts';
@@ -13,7 +14,8 @@ import type { Remark } from './cursor.ts';
 import { Draft } from './draft.ts';
 import { idOf } from './elements.ts';
 import { ConfigureSession, type LineError } from './session.ts';
-import { type Line, logicalLines, splitWords } from './tokenize.ts';
+import { statementNamed } from './statements.ts';
+import { type Line, logicalLines, quoted, splitCommand, splitWords } from './tokenize.ts';
 import { configurationIn, emptyConfiguration } from './working-copy.ts';
 
 export type LoadMethod = 'update' | 'replace' | 'push';
@@ -24,11 +26,16 @@ export interface FileError {
   readonly fault: LineError;
 }
 
-/** Applies the text to the session's draft. If any errors are returned, the draft is unchanged. */
+/**
+ * Applies the text to the session's draft. If any errors are returned, the draft is unchanged.
+ * @param editedIds - the objects that were printed into the text for editing. One that the text no longer defines is
+ * deleted.
+ */
 export function load(
   session: ConfigureSession,
   method: LoadMethod,
   text: string,
+  editedIds: readonly string[] = [],
 ): { readonly faults: readonly FileError[]; readonly remarks: readonly Remark[] } {
   if (text.trimStart().startsWith('<')) return { faults: loadXml(session, method, text), remarks: [] };
   const before = session.draft.root;
@@ -37,12 +44,21 @@ export function load(
     previous: before,
   });
   const remarks: Remark[] = [];
-  let waiting = withComments(logicalLines(text));
+  const statements = withComments(logicalLines(text));
+  const definedIds = statements.flatMap(({ line }) => idsDefinedBy(line.text));
+  const repeatedIds = new Set(definedIds.filter((id, index) => definedIds.indexOf(id) !== index));
+  for (const id of repeatedIds)
+    remarks.push({ level: 'WARNING', text: `${id} is defined more than once; the last definition is used` });
+  const deletions = editedIds.filter((id) => !definedIds.includes(id)).map((id) => `delete ${quoted(id)}`);
+  let waiting = [...statements, ...withComments(logicalLines(deletions.join('\n')))];
   let faults: FileError[] = [];
   for (let last = -1; waiting.length > 0 && waiting.length !== last; ) {
     last = waiting.length;
     faults = [];
     waiting = waiting.filter(({ line, comments }) => {
+      // Deleting one object may already have deleted another, such as its constraints.
+      const isDeleted = deletions.includes(line.text) && reader.draft.find(splitCommand(line.text)[1]!) === undefined;
+      if (isDeleted) return false;
       const answer = reader.run(line.text);
       if (answer.error !== undefined) {
         faults.push({ line, fault: answer.error });
@@ -56,6 +72,18 @@ export function load(
   if (faults.length > 0) return { faults: withoutFollowUpErrors(faults), remarks: [] };
   session.draft.restore(method === 'update' ? reader.draft.root : inPreviousOrder(reader.draft.root, before));
   return { faults, remarks };
+}
+
+/** Returns the IDs of the resources, constraints and other objects that a statement defines. Nodes are left out. */
+function idsDefinedBy(line: string): readonly string[] {
+  if (/^\s*xml\s/i.test(line))
+    return [...line.matchAll(/<(?!resource_ref|obj_ref|role)[\w-]+\s(?:[^>]*?\s)?id="([^"]*)"/g)].map(
+      (match) => match[1]!,
+    );
+  const [keyword = '', id] = splitCommand(line);
+  const statement = statementNamed(keyword.toLowerCase());
+  if (id === undefined || statement === undefined || 'change' in statement || statement.keyword === 'node') return [];
+  return [id.replace(/:$/, '')];
 }
 
 /**
@@ -95,9 +123,17 @@ function loadXml(session: ConfigureSession, method: LoadMethod, text: string): r
   if (!parsed.ok) return [{ line, fault: { message: describe(parsed.problem).what } }];
   const configuration = configurationIn(parsed.value.positions.root);
   if (configuration === undefined) return [{ line, fault: { message: 'The XML has no <configuration> element' } }];
-  if (method === 'update') for (const object of new Draft(configuration).topLevelObjects()) session.draft.put(object);
+  if (method === 'update') mergeXml(session.draft, new Draft(configuration));
   else session.draft.restore(withSections(configuration));
   return [];
+}
+
+/** Adds the loaded objects, property sets, defaults and fencing levels, replacing those with the same ID. */
+function mergeXml(draft: Draft, loaded: Draft): void {
+  for (const object of loaded.topLevelObjects()) draft.put(object);
+  for (const section of ['crm_config', 'rsc_defaults', 'op_defaults', 'fencing-topology'] as const) {
+    for (const child of loaded.childrenOf(section)) draft.put(child, section);
+  }
 }
 
 /** Adds the mandatory sections that the configuration lacks. */

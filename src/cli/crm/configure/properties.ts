@@ -5,7 +5,7 @@
  * value. `property night: ...` names a set; without a name, the section's default set is used.
  */
 import type { RawElement } from '../../../core/cib/model.ts';
-import { optionNamed } from '../../../core/cib/options.ts';
+import { canonicalName, type OptionScope, optionNamed } from '../../../core/cib/options.ts';
 import { lineBreak, type PrintOptions, pairOrRule, readSet } from './attribute-sets.ts';
 import { type Cursor, type Expected, StatementError } from './cursor.ts';
 import type { Draft, Section } from './draft.ts';
@@ -58,6 +58,7 @@ export function changeProperties(draft: Draft, cursor: Cursor): void {
   if (set.attributes['score'] !== undefined)
     cursor.failAtPrevious(`Unknown arguments: ${set.attributes['score']}:`, names);
   cursor.end();
+  const scope = section === 'crm_config' ? 'cluster' : 'clone';
   const wanted = idOf(set) || usual;
   const sets = draft.childrenOf(section);
   const at = sets.findIndex((item) => idOf(item) === wanted);
@@ -67,18 +68,22 @@ export function changeProperties(draft: Draft, cursor: Cursor): void {
     draft.setChildren(section, [...sets, draft.withPreviousIds(created)]);
     return;
   }
-  const children = set.children.reduce(mergePair, [...known.children]);
+  const children = set.children.reduce((merged, pair) => mergePair(merged, pair, scope), [...known.children]);
   draft.setChildren(section, sets.with(at, { ...known, children }));
 }
 
-function mergePair(children: RawElement[], pair: RawElement): RawElement[] {
+/** Adds a pair, or replaces the pair for the same option, which may be present under its other name. */
+function mergePair(children: RawElement[], pair: RawElement, scope: OptionScope): RawElement[] {
+  const optionOf = ({ attributes }: RawElement): string => canonicalName(scope, attributes['name'] ?? '');
   const at = children.findIndex(
-    ({ name, attributes }) =>
-      name === 'nvpair' && pair.name === 'nvpair' && attributes['name'] === pair.attributes['name'],
+    (child) => child.name === 'nvpair' && pair.name === 'nvpair' && optionOf(child) === optionOf(pair),
   );
   const known = children[at];
   if (known === undefined) return [...children, pair];
-  return children.with(at, element('nvpair', { ...known.attributes, value: pair.attributes['value'] }));
+  return children.with(
+    at,
+    element('nvpair', { ...known.attributes, name: pair.attributes['name'], value: pair.attributes['value'] }),
+  );
 }
 
 export const settingsOf = (keyword: string): Section | undefined => sectionsByKeyword[keyword]?.section;
@@ -115,8 +120,9 @@ const byId = (left: RawElement, other: RawElement): number => (idOf(left) < idOf
 export function propertyValue(draft: Draft, name: string): string {
   const pairs = draft.childrenOf('crm_config').flatMap(({ children }) => children);
   const value =
-    pairs.find(({ attributes }) => attributes['name'] === name)?.attributes['value'] ??
-    optionNamed('cluster', name)?.default;
+    pairs.find(
+      ({ attributes }) => canonicalName('cluster', attributes['name'] ?? '') === canonicalName('cluster', name),
+    )?.attributes['value'] ?? optionNamed('cluster', name)?.default;
   if (value === undefined) throw new StatementError(`configure.get_property: ${name}: Property not set`, undefined);
   return value;
 }

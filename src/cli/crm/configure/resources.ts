@@ -49,7 +49,7 @@ export function readNode(cursor: Cursor): RawElement {
   const description = cursor.match(/^description=([\s\S]*)$/, 'description=')?.[1];
   const sets: RawElement[] = [];
   // The keyword `attributes` is optional.
-  const bare = readPairs(cursor, '<node attribute>=');
+  const bare = readPairs(cursor, '<node attribute>=', { needsValues: true });
   if (bare.length > 0) sets.push(element('instance_attributes', {}, bare));
   for (let part = cursor.takeKeyword('attributes', 'utilization'); part !== undefined; ) {
     sets.push(
@@ -87,17 +87,27 @@ export function primitiveText({ attributes, children }: RawElement, printOptions
 
 function readAgent(cursor: Cursor): ReturnType<typeof parseAgentName> {
   const text = cursor.take('resource agent', '<agent>');
-  if (!/^[^:]+(:[^:]+){0,2}$/.test(text)) cursor.failAtPrevious('Unknown resource type', '<agent>');
+  if (!/^[^:]+(::?[^:]+(:[^:]+)?)?$|^systemd:./i.test(text)) cursor.failAtPrevious('Unknown resource type', '<agent>');
   return parseAgentName(text);
 }
 
-/** Splits `[CLASS:[PROVIDER:]]TYPE` into the attributes of a primitive. The default is `ocf:heartbeat`. */
+/**
+ * Splits `[CLASS:[PROVIDER:]]TYPE` into the attributes of a primitive. The default is `ocf:heartbeat`. The class may be
+ * in capitals and may be followed by two colons, as in older guides (`lsb::nginx`) and in the output of an old crm_mon
+ * (`ocf::heartbeat:IPaddr2`).
+ */
 export function parseAgentName(text: string): Readonly<Record<string, string | undefined>> {
-  const [first = '', second, ...rest] = text.split(':');
-  if (second === undefined) return { class: 'ocf', provider: 'heartbeat', type: first };
-  if (rest.length === 0)
-    return first === 'ocf' ? { class: first, provider: 'heartbeat', type: second } : { class: first, type: second };
-  return { class: first, provider: second, type: rest.join(':') };
+  const match = /^([^:]*)::?(.*)$/s.exec(text);
+  if (match === null) return { class: 'ocf', provider: 'heartbeat', type: text };
+  const agentClass = match[1]!.toLowerCase();
+  const rest = match[2]!;
+  const colon = rest.indexOf(':');
+  // The name of a systemd unit can contain colons.
+  if (colon >= 0 && agentClass !== 'systemd')
+    return { class: agentClass, provider: rest.slice(0, colon), type: rest.slice(colon + 1) };
+  return agentClass === 'ocf'
+    ? { class: agentClass, provider: 'heartbeat', type: rest }
+    : { class: agentClass, type: rest };
 }
 
 export function agentText({ class: agentClass = '', provider, type = '' }: Attributes): string {
@@ -161,6 +171,8 @@ function readParts(cursor: Cursor, hasOperations: boolean): Parts {
   let description: string | undefined;
   const readPart = (): boolean => {
     const descriptionMatch = cursor.match(/^description=([\s\S]*)$/i, 'description=');
+    if (descriptionMatch !== undefined && description !== undefined)
+      cursor.failAtPrevious('description is given twice');
     if (descriptionMatch !== undefined) description = descriptionMatch[1];
     else if (cursor.takeKeyword('params') !== undefined)
       children.push(readSet(cursor, 'instance_attributes', '<parameter>='));
@@ -179,7 +191,8 @@ function readParts(cursor: Cursor, hasOperations: boolean): Parts {
     } else if (cursor.isAtEnd) return false;
     else {
       // The keyword `params` is optional.
-      const pairs = readPairs(cursor, '<parameter>=');
+      // Without the keyword, a name that has no value is a surplus word and not a parameter.
+      const pairs = readPairs(cursor, '<parameter>=', { needsValues: true });
       if (pairs.length === 0) cursor.end();
       children.push(element('instance_attributes', {}, pairs));
     }
@@ -206,7 +219,7 @@ function readOperation(cursor: Cursor): RawElement {
   const id = cursor.match(/^\$id=(.+)$/)?.[1];
   const attributes: Record<string, string> = { name, ...(id === undefined ? {} : { id }) };
   const params: RawElement[] = [];
-  for (const pair of readPairs(cursor, '<operation attribute>=')) {
+  for (const pair of readPairs(cursor, '<operation attribute>=', { needsValues: true })) {
     const { name: key = '', value = '' } = pair.attributes;
     if (!isOperationAttribute(key) && key !== 'id') params.push(pair);
     else if (params.length > 0)

@@ -98,8 +98,11 @@ function readDate(cursor: Cursor): RawElement {
 
 function readDurations(cursor: Cursor): Record<string, string> {
   const found: Record<string, string> = {};
-  const ahead = () => cursor.match(duration, ...durations.map((name) => `${name}=`));
-  for (let match = ahead(); match !== undefined; match = ahead()) found[match[1]!] = match[2]!;
+  const nextPart = () => cursor.match(duration, ...durations.map((name) => `${name}=`));
+  for (let match = nextPart(); match !== undefined; match = nextPart()) {
+    if (found[match[1]!] !== undefined) cursor.failAtPrevious(`${match[1]} is given twice`);
+    found[match[1]!] = match[2]!;
+  }
   return found;
 }
 

@@ -10,10 +10,11 @@ import type { RawElement } from '../../../core/cib/model.ts';
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
 import { Cursor, type Expected, type Remark, StatementError } from './cursor.ts';
 import { Draft, isResource, isSection } from './draft.ts';
-import { edits } from './edits.ts';
+import { editNamed, edits } from './edits.ts';
 import { idOf } from './elements.ts';
 import { expectedText } from './expected.ts';
 import { keepIds } from './keep-ids.ts';
+import { findUnexpectedCharacter } from './pasted-characters.ts';
 import type { Container } from './resources.ts';
 import { type CommandHelp, statementNamed, statements } from './statements.ts';
 import { splitWords, type Word } from './tokenize.ts';
@@ -83,6 +84,8 @@ export class ConfigureSession {
   }
 
   run(line: string): LineResult {
+    const unexpected = findUnexpectedCharacter(line);
+    if (unexpected !== undefined) return failed(unexpected);
     if (/^\s*xml\s/i.test(line)) return this.#atomically(() => this.#applyXml(line), line);
     const words = splitStatement(line);
     const [first] = words ?? [];
@@ -90,8 +93,13 @@ export class ConfigureSession {
     if (first === undefined || first.text.startsWith('#')) return done;
     const typed = first.text.toLowerCase();
     return this.#atomically((remarks) => {
-      const edit = edits.find(({ keyword, aliases }) => keyword === typed || aliases?.includes(typed));
-      if (edit !== undefined) return edit.run(this, new Cursor(edit.keyword, words), remarks);
+      const edit = editNamed(typed);
+      if (edit !== undefined) {
+        const cursor = new Cursor(edit.keyword, words);
+        const output = edit.run(this, cursor, remarks);
+        cursor.end();
+        return output;
+      }
       const statement = statementNamed(typed) ?? statementByPrefix(typed);
       if (statement === undefined) throw unknownCommand(typed, first);
       if (statementNamed(typed) === undefined)
@@ -119,7 +127,7 @@ export class ConfigureSession {
     const typed = words[0]?.text.toLowerCase() ?? '';
     const before = this.draft.root;
     const statement = statementNamed(typed);
-    const edit = edits.find(({ keyword, aliases }) => keyword === typed || aliases?.includes(typed));
+    const edit = editNamed(typed);
     const cursor = new Cursor(statement?.keyword ?? typed, words, true);
     try {
       if (edit !== undefined) edit.run(this, cursor, []);

@@ -6,7 +6,9 @@
  * pattern or with a filter such as `type:primitive`. An object that no statement can express is printed as an `xml`
  * statement.
  */
+
 import type { RawElement } from '../../../core/cib/model.ts';
+import { schema } from '../../../core/cib/validation/schema.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import type { PrintOptions } from './attribute-sets.ts';
 import { type Cursor, StatementError } from './cursor.ts';
@@ -29,6 +31,7 @@ export function showText({ draft, committed, isSorted }: SessionState, cursor: C
   if (isXml && cursor.isAtEnd) return writeXml(draft.root);
   if (cursor.isAtEnd && !cursor.isCompleting) return configurationText(draft, { reveal, isSorted });
   const { selected, hides } = selection(draft, committed, cursor);
+  if (isXml && hides !== undefined && hides.length > 0) throw new StatementError('obscure: cannot be used with xml');
   if (isXml) return (selected ?? []).map((object) => writeXml(object)).join('');
   return configurationText(draft, { selected, reveal, hides, isSorted });
 }
@@ -48,15 +51,22 @@ const topology = 'fencing_topology';
 const filters: Readonly<Record<string, (draft: Draft, wanted: string) => readonly RawElement[]>> = {
   type: (draft, wanted) => {
     const statement = statementNamed(wanted);
+    if (statement === undefined && !Object.hasOwn(schema, wanted))
+      throw new StatementError(`type:${wanted}: there is no such type of object`);
     const names = statement !== undefined && 'elements' in statement ? statement.elements : [wanted];
     const place = wanted === topology ? 'fencing-topology' : settingsOf(wanted);
     return place === undefined ? draft.objects().filter(({ name }) => names.includes(name)) : draft.childrenOf(place);
   },
   tag: (draft, wanted) => {
-    const tagged = draft.childrenOf('tags').find((tag) => idOf(tag) === wanted)?.children ?? [];
+    const tagged = draft.childrenOf('tags').find((tag) => idOf(tag) === wanted)?.children;
+    if (tagged === undefined) throw new StatementError(`tag ${wanted} does not exist`);
     return tagged.flatMap((reference) => draft.find(idOf(reference)) ?? []);
   },
-  related: (draft, wanted) => draft.objects().filter((object) => idOf(object) === wanted || refersTo(object, wanted)),
+  related: (draft, wanted) => {
+    const related = draft.objects().filter((object) => idOf(object) === wanted || refersTo(object, wanted));
+    if (related.length === 0) throw new StatementError(`object ${wanted} does not exist`);
+    return related;
+  },
 };
 
 /**
@@ -104,7 +114,9 @@ function objectsMatching(draft: Draft, committed: RawElement, word: string): rea
 
 function changedObjects(draft: Draft, committed: RawElement): readonly RawElement[] {
   const before = comparableText(committed);
-  return draft.objects().filter((object) => !before.includes(comparableText(object)));
+  return [...draft.objects(), ...draft.settings(), ...draft.childrenOf('fencing-topology')].filter(
+    (object) => !before.includes(comparableText(object)),
+  );
 }
 
 const refersTo = ({ attributes, children }: RawElement, id: string): boolean =>

@@ -46,6 +46,14 @@ export function splitWords(line: string): readonly Word[] | undefined {
 }
 
 /**
+ * Splits a command such as the value of EDITOR into its program and arguments. A command with an unclosed quotation
+ * mark is returned as one word, so that it fails to start and the error shows all of it.
+ */
+export function splitCommand(command: string): readonly string[] {
+  return splitWords(command)?.map(({ text }) => text) ?? [command];
+}
+
+/**
  * Returns the text as one word: unchanged if it is simple, and in double quotes otherwise. A backslash is doubled only
  * where it would be read as an escape.
  */

@@ -5,20 +5,23 @@
  * and the resource agents, and builds the whole document to commit. It does not notice changes by other users; the
  * commit detects those.
  */
+import { checkCharacters } from '../../../core/cib/characters.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
 import { type CibFinding, hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import {
+  type AgentCheckResult,
   type AskAgent,
   agentAttributesOf,
   checkAgainstAgents,
   type ListAgents,
+  ticketErrors,
   withAdvisedTimeouts,
 } from './agents.ts';
 import type { Remark } from './cursor.ts';
-import { comparableText, element } from './elements.ts';
+import { comparableText, element, idOf } from './elements.ts';
 import { ConfigureSession } from './session.ts';
 
 export interface ValidationResult {
@@ -62,9 +65,16 @@ export class WorkingCopy {
   validate({ askAgent, agents }: InstalledAgents, isWhole = false): ValidationResult {
     const { draft, committed } = this.session;
     const before = isWhole ? '' : comparableText(committed);
-    const shouldCheck = (resource: RawElement): boolean => isWhole || !before.includes(comparableText(resource));
+    const isChanged = (object?: RawElement): boolean =>
+      object !== undefined && !before.includes(comparableText(object));
+    const shouldCheck = (resource: RawElement): boolean => {
+      const { template } = resource.attributes;
+      return isWhole || isChanged(resource) || (template !== undefined && isChanged(draft.find(template)));
+    };
     const parsed = parseCib(writeXml(element('cib', {}, [draft.root])));
     if (!parsed.ok) return { errors: [describe(parsed.problem).what], remarks: [] };
+    const characters = checkCharacters(draft.root);
+    if (!characters.ok) return { errors: [describe(characters.problem).what], remarks: [] };
     const findings = validateCib(parsed.value.cib);
     const known = isWhole ? [] : warningsIn(committed);
     const errors = hasCibErrors(findings)
@@ -73,12 +83,19 @@ export class WorkingCopy {
     const agentCheck = checkAgainstAgents(draft, askAgent, agents.list, shouldCheck);
     const validationWarnings = warningsOf(findings, agentCheck.warnings).filter((text) => !known.includes(text));
     return {
-      errors: [...new Set([...this.session.failedContainers, ...errors, ...agentCheck.errors])],
+      errors: [...new Set([...this.session.failedContainers, ...errors, ...agentCheck.errors, ...ticketErrors(draft)])],
       remarks: [...new Set([...agentCheck.warnings, ...validationWarnings])].map((text) => ({
         level: 'WARNING',
         text,
       })),
     };
+  }
+
+  /** Implements `validate-all`: checks a primitive, or all primitives inside a group or clone, against their agents. */
+  checkResource(resource: RawElement, { askAgent, agents }: InstalledAgents): AgentCheckResult {
+    const contains = (parent: RawElement, primitive: RawElement): boolean =>
+      parent === primitive || parent.children.some((child) => contains(child, primitive));
+    return checkAgainstAgents(this.session.draft, askAgent, agents.list, (primitive) => contains(resource, primitive));
   }
 
   /**
@@ -87,14 +104,17 @@ export class WorkingCopy {
    */
   applyAdvisedTimeouts(ids: readonly string[], askAgent: AskAgent): string | undefined {
     const { draft } = this.session;
+    const changed: RawElement[] = [];
     for (const id of ids) {
       const resource = draft.find(id);
       if (resource === undefined) return `object ${id} does not exist`;
-      const { class: standard = '', provider = '', type = '' } = agentAttributesOf(draft, resource);
-      const facts = askAgent(standard, provider, type);
-      if (facts === undefined) return `${id}: its agent does not advise any timeouts`;
-      draft.replace(id, withAdvisedTimeouts(resource, facts));
+      if (resource.name !== 'primitive' && resource.name !== 'template') return `${id} is not a primitive`;
+      const { class: agentClass = '', provider = '', type = '' } = agentAttributesOf(draft, resource);
+      const facts = askAgent(agentClass, provider, type);
+      if (facts?.actions === undefined) return `${id}: its agent does not advise any timeouts`;
+      changed.push(withAdvisedTimeouts(resource, facts));
     }
+    for (const resource of changed) draft.replace(idOf(resource), resource);
     return undefined;
   }
 }

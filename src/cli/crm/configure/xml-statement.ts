@@ -33,6 +33,8 @@ export function readXmlStatement(line: string, former?: RawElement): RawElement 
   const configuration = parsed.value.positions.root.children[0];
   const section = configuration?.children.find((item) => item.name === wanted);
   const object = isWhole ? section : section?.children[0];
+  if (!isWhole && section !== undefined && section.children.length > 1)
+    throw new StatementError('syntax in xml: Expected one element', word);
   if (object === undefined) throw new StatementError('syntax in xml: Expected an element', word);
   if (former !== undefined && comparableText(former).includes(comparableText(object))) return object;
   const fault = validateCib(parsed.value.cib).find(

@@ -3,7 +3,7 @@ import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { paint, type Tone, wrap } from '../../common/text.ts';
 import type { Remark } from '../configure/cursor.ts';
 import type { LineError } from '../configure/session.ts';
-import { logicalLines } from '../configure/tokenize.ts';
+import { logicalLines, splitCommand } from '../configure/tokenize.ts';
 import { faultData, faultText, type LineSource } from './fault-text.ts';
 import type { ShellContext } from './shell-context.ts';
 
@@ -39,7 +39,7 @@ export function printWarning(context: ShellContext, notice: string | undefined):
 
 /** What is longer than the terminal goes through the pager that somebody has chosen. */
 export async function printPaged({ system, options, prompt: question }: ShellContext, text: string): Promise<void> {
-  const [program, ...argv] = options.preferences.pager.split(/\s+/).filter((word) => word !== '');
+  const [program, ...argv] = splitCommand(options.preferences.pager);
   const { rows = Number.POSITIVE_INFINITY } = system.output as { readonly rows?: number };
   if (question === undefined || program === undefined || text.split('\n').length <= rows) system.terminal.out(text);
   else await system.runProgram(program, argv, text);
@@ -51,3 +51,14 @@ const envelopeOf = (fault: LineError, source: LineSource): object => ({
   error: faultData(fault, source),
   status: { code: exitCodes.error, message: fault.message },
 });
+
+/**
+ * Wraps each line of a report to the width of the terminal, and indents its continuation. Output for a script is left
+ * alone, so that a sentence stays on one line, unless COLUMNS asks for a width.
+ */
+export function fitToTerminal({ system: { terminal } }: ShellContext, text: string): string {
+  if (!terminal.interactive && terminal.environment['COLUMNS'] === undefined) return text;
+  return text.replace(/^( *)(.+)\n/gm, (_, indent: string, line: string) =>
+    wrap(line, terminal.columns, `${indent}   `, indent),
+  );
+}

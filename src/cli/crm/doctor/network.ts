@@ -9,8 +9,13 @@ import type { AttributeExpression, Rule as CibRule } from '../../../core/cib/mod
 import { parseScore } from '../../../core/cib/values.ts';
 import type { CheckedConfiguration, CheckedPrimitive, DoctorRule } from './checked-configuration.ts';
 
+/** Returns the address of an IP address resource, or undefined for any other primitive. */
+const addressOf = ({ type, params }: CheckedPrimitive): string | undefined =>
+  /^(IPaddr2?|IPv6addr)$/.test(type) ? (params['ip'] ?? params['ipv6addr']) : undefined;
+
 const addressesIn = ({ primitives }: CheckedConfiguration): readonly CheckedPrimitive[] =>
-  primitives.filter(({ type, params }) => /^IPaddr2?$/.test(type) && params['ip'] !== undefined);
+  primitives.filter((primitive) => addressOf(primitive) !== undefined);
+
 const pingsIn = ({ primitives }: CheckedConfiguration): readonly CheckedPrimitive[] =>
   primitives.filter(({ type }) => /^pingd?$/.test(type));
 const targetsOf = ({ params }: CheckedPrimitive): readonly string[] =>
@@ -18,7 +23,9 @@ const targetsOf = ({ params }: CheckedPrimitive): readonly string[] =>
 
 const ambiguousSubnet: DoctorRule = (checked) =>
   addressesIn(checked)
-    .filter(({ params }) => params['cidr_netmask'] === undefined && params['nic'] === undefined)
+    .filter(
+      ({ params }) => params['ip'] !== undefined && params['cidr_netmask'] === undefined && params['nic'] === undefined,
+    )
     .map(({ id }) => ({
       id: 'address-without-network',
       severity: 'warning',
@@ -29,8 +36,9 @@ const ambiguousSubnet: DoctorRule = (checked) =>
 
 const sameAddress: DoctorRule = (checked) => {
   const seen = new Map<string, string>();
-  return addressesIn(checked).flatMap(({ id, params }) => {
-    const ip = params['ip']!;
+  return addressesIn(checked).flatMap((primitive) => {
+    const { id } = primitive;
+    const ip = addressOf(primitive)!;
     const first = seen.get(ip);
     seen.set(ip, first ?? id);
     if (first === undefined) return [];
@@ -47,17 +55,12 @@ const sameAddress: DoctorRule = (checked) => {
 };
 
 const pingsItself: DoctorRule = (checked) => {
-  const own = new Map(addressesIn(checked).map(({ id, params }) => [params['ip']!, id]));
+  const own = new Map(addressesIn(checked).map((primitive) => [addressOf(primitive)!, primitive.id]));
   return pingsIn(checked).flatMap((ping) =>
     targetsOf(ping).flatMap((target) => {
       const address = own.get(target);
-      const what =
-        address === undefined
-          ? checked.nodes.includes(target)
-            ? 'a node of the cluster'
-            : undefined
-          : `the address of resource ${address}`;
-      if (what === undefined) return [];
+      if (address === undefined && !checked.nodes.includes(target)) return [];
+      const what = address === undefined ? 'a node of the cluster' : `the address of resource ${address}`;
       return [
         {
           id: 'ping-target-in-cluster',

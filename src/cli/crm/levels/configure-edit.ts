@@ -5,22 +5,26 @@
  * The objects are printed as statements with their passwords, and the result is loaded back into the draft. If the
  * edited text has errors, an interactive user can reopen it, so the changes are not lost.
  */
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { RawElement } from '../../../core/cib/model.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { idOf } from '../configure/elements.ts';
 import { load } from '../configure/load.ts';
 import { configurationText } from '../configure/show.ts';
-import { splitWords } from '../configure/tokenize.ts';
+import { splitCommand } from '../configure/tokenize.ts';
 import type { WorkingCopy } from '../configure/working-copy.ts';
 import type { Call } from '../context/command.ts';
-import { printRemarks, reportFault } from '../context/output.ts';
+import { printRemarks, reportFault, sourceOfLine } from '../context/output.ts';
 import type { ShellContext } from '../context/shell-context.ts';
+import { keepRunningResources } from './configure-deletion.ts';
 
 /** Returns the editor's program and arguments: from the `editor` option, from EDITOR, or vi. */
 export const editorOf = ({ options, system }: ShellContext): readonly string[] =>
-  (options.preferences.editor || system.terminal.environment['EDITOR'] || 'vi').trim().split(/\s+/);
+  splitCommand(options.preferences.editor || system.terminal.environment['EDITOR'] || 'vi');
 
 /**
  * Returns the objects with these IDs; `selected` is undefined (all) if there are no IDs. If an ID is unknown, it
@@ -51,10 +55,7 @@ export async function editDraft(call: Call, { session }: WorkingCopy): Promise<n
       if (code !== 0) return call.refuse({ code: 'crm-editor-failed', fields: { editor: program, code } });
       const text = readText(readFileSync(file));
       if (text === before) return call.answer({ changed: false }, 'Nothing was changed.\n');
-      const { faults, remarks } = load(session, selected === undefined ? 'replace' : 'update', text);
-      printRemarks(context, remarks, []);
-      if (faults.length === 0) return exitCodes.ok;
-      for (const { fault, line } of faults) reportFault(context, fault, { file: 'configuration.crm', line });
+      if (await applyEditedText(context, session, { text, selected, file: 'configuration.crm' })) return exitCodes.ok;
       const again = await context.prompt?.('Edit it again? [y]es, [n]o, discard this edit: ');
       if (again === undefined || !/^y/i.test(again)) return exitCodes.error;
     }
@@ -67,7 +68,7 @@ export async function editDraft(call: Call, { session }: WorkingCopy): Promise<n
 export async function filterDraft(call: Call, { session }: WorkingCopy): Promise<number> {
   const { context } = call;
   const [command = '', ...ids] = call.words;
-  const [program, ...argv] = splitWords(command)?.map(({ text }) => text) ?? [];
+  const [program, ...argv] = splitCommand(command);
   if (program === undefined) return call.misuse('The program is missing');
   const chosen = selection(call, session, ids);
   if (typeof chosen === 'number') return chosen;
@@ -75,8 +76,31 @@ export async function filterDraft(call: Call, { session }: WorkingCopy): Promise
   const before = configurationText(session.draft, { selected, reveal: true });
   const { code, output } = await context.system.programOutput(program, argv, before);
   if (code !== 0) return call.refuse({ code: 'crm-filter-failed', fields: { program, code } });
-  const { faults, remarks } = load(session, selected === undefined ? 'replace' : 'update', output);
-  printRemarks(context, remarks, []);
-  for (const { fault, line } of faults) reportFault(context, fault, { file: program, line });
-  return faults.length === 0 ? exitCodes.ok : exitCodes.error;
+  const isApplied = await applyEditedText(context, session, { text: output, selected, file: program });
+  return isApplied ? exitCodes.ok : exitCodes.error;
+}
+
+interface EditedText {
+  readonly text: string;
+  /** The objects that were printed into the text, or undefined for the whole configuration. */
+  readonly selected: readonly RawElement[] | undefined;
+  /** The name of the text in error messages. */
+  readonly file: string;
+}
+
+/** Loads the edited text into the draft and returns true, or prints the errors and leaves the draft unchanged. */
+async function applyEditedText(
+  context: ShellContext,
+  session: WorkingCopy['session'],
+  { text, selected, file }: EditedText,
+): Promise<boolean> {
+  const before = session.draft.root;
+  const editedIds = selected?.filter(({ name }) => name !== 'node').map(idOf);
+  const { faults, remarks } = load(session, selected === undefined ? 'replace' : 'update', text, editedIds);
+  for (const { fault, line } of faults) reportFault(context, fault, { file, line });
+  if (faults.length > 0) return false;
+  const refusal = await keepRunningResources(context, session.draft, before);
+  if (refusal === undefined) printRemarks(context, remarks, []);
+  else reportFault(context, refusal, sourceOfLine(''));
+  return refusal === undefined;
 }

@@ -6,11 +6,14 @@
  * `save`. The shell passes every other line of this level to `runConfigureLine`, which executes it in the session of
  * ../configure/session.ts.
  */
+
 import { readFileSync } from 'node:fs';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { isResource } from '../configure/draft.ts';
+import { isUnforcedDeletion } from '../configure/edits.ts';
 import { graphText } from '../configure/graph.ts';
 import { isLoadMethod, load } from '../configure/load.ts';
 import { configurationText } from '../configure/show.ts';
@@ -19,6 +22,7 @@ import type { Call, Level } from '../context/command.ts';
 import { printPaged, printRemarks, reportFault, sourceOfLine } from '../context/output.ts';
 import type { ShellContext } from '../context/shell-context.ts';
 import { commit, previewOf, previewText } from './configure-commit.ts';
+import { deletionWarnings, keepRunningResources } from './configure-deletion.ts';
 import { editDraft, filterDraft, selection } from './configure-edit.ts';
 import { confirm } from './confirm.ts';
 
@@ -76,12 +80,13 @@ export const configure: Level = {
       examples: ['validate-all vip'],
       run: withWorkingCopy((call, workingCopy) => {
         const [id = ''] = call.words;
-        if (workingCopy.session.draft.find(id) === undefined)
+        const resource = workingCopy.session.draft.find(id);
+        if (resource === undefined || !isResource(resource))
           return call.refuse({ code: 'crm-no-such-object', fields: { id, kind: 'resource' } });
-        const { errors, remarks } = workingCopy.validate(call.context.system, true);
-        const own = [...errors, ...remarks.map(({ text }) => text)].filter((text) => text.startsWith(`${id}:`));
-        const code = errors.some((text) => text.startsWith(`${id}:`)) ? exitCodes.error : exitCodes.ok;
-        return call.answer({ objections: own }, own.map((text) => `${text}\n`).join(''), code);
+        const { errors, warnings } = workingCopy.checkResource(resource, call.context.system);
+        const messages = [...errors, ...warnings];
+        const code = errors.length > 0 ? exitCodes.error : exitCodes.ok;
+        return call.answer({ objections: messages }, messages.map((text) => `${text}\n`).join(''), code);
       }),
     },
     {
@@ -172,8 +177,11 @@ export async function runConfigureLine(context: ShellContext, line: string): Pro
   if (!workingCopy.ok) return reportFault(context, { message: describe(workingCopy.problem).what }, sourceOfLine(line));
   const { session } = workingCopy.value;
   session.isSorted = context.options.preferences['sort-elements'] === 'yes';
-  const { output, error: fault, remarks } = session.run(line);
-  if (fault !== undefined) return reportFault(context, fault, sourceOfLine(line));
+  const before = session.draft.root;
+  const { output, error, remarks } = session.run(line);
+  if (error !== undefined) return reportFault(context, error, sourceOfLine(line));
+  const refusal = isUnforcedDeletion(line) ? await keepRunningResources(context, session.draft, before) : undefined;
+  if (refusal !== undefined) return reportFault(context, refusal, sourceOfLine(line));
   if (context.deferredRemarks !== undefined && session.isChanged) {
     context.deferredRemarks.push(...remarks);
     return exitCodes.ok;
@@ -201,7 +209,7 @@ function withWorkingCopy(run: (call: Call, workingCopy: WorkingCopy) => number |
   };
 }
 
-function loadFile(call: Call, workingCopy: WorkingCopy): number {
+async function loadFile(call: Call, workingCopy: WorkingCopy): Promise<number> {
   const { context, words } = call;
   const [method = '', file = ''] = words[0] === 'xml' ? words.slice(1) : words;
   if (!isLoadMethod(method)) return call.misuse('The method must be update, replace or push');
@@ -213,8 +221,10 @@ function loadFile(call: Call, workingCopy: WorkingCopy): number {
     const reason = (error as Error).message.replace(/, \w+( '.*')?$/, '');
     return reportFault(context, { message: `could not open ${file}: ${reason}` }, sourceOfLine(call.line));
   }
+  const { draft } = workingCopy.session;
+  const before = draft.root;
   const { faults, remarks } = load(workingCopy.session, method, text);
-  printRemarks(context, remarks, []);
+  printRemarks(context, [...remarks, ...(await deletionWarnings(context, draft, before))], []);
   for (const { fault, line } of faults) reportFault(context, fault, { file, line });
   return faults.length === 0 ? exitCodes.ok : exitCodes.error;
 }

@@ -6,6 +6,7 @@ import { validateCib } from '../../../core/cib/validate.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call, Level } from '../context/command.ts';
+import { fitToTerminal } from '../context/output.ts';
 import { type Finding, prepareCheck } from '../doctor/checked-configuration.ts';
 import { runDoctorRules } from '../doctor/doctor.ts';
 import { withClusterFindings } from '../doctor/running-cluster.ts';
@@ -100,9 +101,9 @@ async function explainResource(call: Call): Promise<number> {
   const why = explainPlacement(preview.value, name, node);
   if (why === undefined) return call.refuse({ code: 'crm-no-such-object', fields: { id: name, kind: 'resource' } });
   const absent = await absentPeer(call.context);
-  if (absent === undefined) return call.answer({ ...why }, explanationText(why));
+  if (absent === undefined) return call.answer({ ...why }, fitToTerminal(call.context, explanationText(why)));
   const text = `${absent.alarm}\nUntil then, these resources do not move. The scheduler's plan for afterwards:\n`;
-  return call.answer({ ...why, heldBack: absent.alarm }, text + explanationText(why));
+  return call.answer({ ...why, heldBack: absent.alarm }, fitToTerminal(call.context, text + explanationText(why)));
 }
 
 const notRunning: Finding = {
@@ -129,7 +130,7 @@ async function doctor(call: Call): Promise<number> {
     ({ id, severity, about, reason, fix }) =>
       `${severity}: ${about} [${id}]\n  ${reason}\n${fix === '' ? '' : `  -> ${fix}\n`}`,
   );
-  const text = found.length === 0 ? 'Nothing to object to.\n' : blocks.join('');
+  const text = found.length === 0 ? 'Nothing to object to.\n' : fitToTerminal(call.context, blocks.join(''));
   return call.answer({ findings: found }, text, code);
 }
 

@@ -193,8 +193,6 @@ export interface StoreState {
   /** Versions above the current one that may have existed. */
   skipped: number;
   rejected: Uint8Array | undefined;
-  /** Changes of the status section since the last commit: `num_updates` of the running configuration. */
-  statusUpdates: number;
   peer: Peer;
   /** The version that the peer was last known to have on its disk; it outlasts the membership. */
   lastAtPeer: Digest;
@@ -244,7 +242,7 @@ export function createState(options: StoreOptions, loaded: Loaded): StoreState {
     files: new Map(loaded.files),
     skipped: loaded.skipped,
     rejected: loaded.rejected,
-    statusUpdates: 0,
+
     peer: { isMember: false, isLocalCoordinator: false, head: undefined, refusal: undefined },
     lastAtPeer: '',
     currentPrecedence: noPrecedence,

@@ -22,7 +22,6 @@ import {
 } from './propose.ts';
 import {
   acknowledgeTimeUs,
-  activeVersion,
   createState,
   currentDigest,
   never,
@@ -38,7 +37,7 @@ import {
 import { onAccepted, onHead, onPeer, onPrecedenceFacts, onRefused, sendHead, synchronize } from './synchronize.ts';
 import { onAsk, onOffer, onPart, onRead, onWant, purposes, requestMissingParts } from './transfer.ts';
 import { catchUpIfDue, catchUpNow, keepUnwritten, refuse } from './unwritten.ts';
-import { type Version, versionText } from './version.ts';
+import { versionText } from './version.ts';
 import type { VersionEntry } from './version-file.ts';
 import { beginRepair, type JobResult, onWritten } from './write-job.ts';
 
@@ -84,17 +83,6 @@ export function dueUs(state: StoreState): Microseconds {
       return isAsking ? item.askAtUs : never;
     }),
   );
-}
-
-/** The version that the running cluster shows: `num_updates` counts what happened to the status section since the last commit. */
-export function runningVersion(state: StoreState): Version | undefined {
-  const active = activeVersion(state);
-  return active === undefined ? undefined : { ...active.entry.version, numUpdates: state.statusUpdates };
-}
-
-/** The status section is nobody's decision: it is counted, never committed, and begins at 0 after a restart and a commit. */
-export function countStatusUpdate(state: StoreState): void {
-  state.statusUpdates += 1;
 }
 
 function needsRepair({ files, current, isCurrentFileStale }: Loaded): boolean {
@@ -222,7 +210,7 @@ function onJobDone(step: StoreStep, { purpose, next }: WriteJob): void {
   state.unwritten = undefined;
   state.current = next;
   state.condition = 'loaded';
-  state.statusUpdates = 0;
+
   step.effects.push({ type: 'changed', version: entry.version, digest: entry.digest, document: next.document });
   reportSettlement(step, entry);
   endUnacknowledged(step, entry);

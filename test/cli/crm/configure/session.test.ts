@@ -156,8 +156,8 @@ describe('a statement', () => {
       "syntax in role: attribute is only valid in combination with tag/object-type parsing 'role r write attr:id ref:a'",
     ],
     [
-      'primitive d ocf::heartbeat:Dummy',
-      "syntax in primitive: Unknown resource type parsing 'primitive d ocf::heartbeat:Dummy'",
+      'primitive d ocf:heartbeat::Dummy',
+      "syntax in primitive: Unknown resource type parsing 'primitive d ocf:heartbeat::Dummy'",
     ],
     ['node 1: gamma', "Cannot create node with ID '1': Found existing node with same ID."],
     ['monitor a 10s 5s', "syntax in monitor: Unknown arguments: 5s near <5s> parsing 'monitor a 10s 5s'"],

@@ -57,7 +57,7 @@ it('leaves the deadline to the cluster, and confirms there', async () => {
 
 it('refuses a time that the cluster would not take', async () => {
   const refused = await crm(['configure'], 'primitive a Dummy\ncommit --confirm 30h\n');
-  expect(refused).toMatchObject({ code: 1, error: expect.stringContaining('up to a day') });
+  expect(refused).toMatchObject({ code: 1, error: expect.stringContaining('from 1s to 24h') });
   expect(within).toBeUndefined();
 });
 

@@ -29,5 +29,5 @@ it('wants what it needs, and takes nothing that it does not know', async () => {
   expect((await room.crm(['script', 'run', 'virtual-ip'])).error).toContain('ip= is missing');
   expect((await room.crm(['script', 'run', 'virtual-ip', 'ipp=1'])).error).toContain('does not know "ipp"');
   expect((await room.crm(['script', 'run', 'virtual-op'])).error).toContain('did you mean virtual-ip?');
-  expect((await room.crm(['script', 'show', 'fencing'])).out).toContain('the address of the board of beta');
+  expect((await room.crm(['script', 'show', 'fencing'])).out).toContain('address of the BMC of beta');
 });

@@ -1,0 +1,46 @@
+/**
+ * Keeps the commands of `crm configure` from deleting a running resource by accident.
+ *
+ * `delete`, `erase`, `edit` and `filter` first change the draft and then call `keepRunningResources`, which reverts
+ * the change if it deleted one. `load` is an explicit request for the file's contents, so it only warns.
+ */
+import { deletedRunningResources } from '../../../admin/deletion.ts';
+import type { RawElement } from '../../../core/cib/model.ts';
+import type { Remark } from '../configure/cursor.ts';
+import type { Draft } from '../configure/draft.ts';
+import type { LineError } from '../configure/session.ts';
+import type { ShellContext } from '../context/shell-context.ts';
+
+/**
+ * Restores the draft to `before` and returns an error if the change since then deleted a running resource. It does
+ * nothing if crm was started with --force.
+ */
+export async function keepRunningResources(
+  context: ShellContext,
+  draft: Draft,
+  before: RawElement,
+): Promise<LineError | undefined> {
+  if (context.options.force) return undefined;
+  const running = await describeDeleted(context, draft, before);
+  if (running.length === 0) return undefined;
+  draft.restore(before);
+  return {
+    message: `${running.join('; ')}, can't delete it`,
+    hint: 'Stop it first with "crm resource stop ID". To stop and delete it at once, use "crm --force".',
+  };
+}
+
+/** Returns a warning for each running resource that the change since `before` deleted. */
+export async function deletionWarnings(context: ShellContext, draft: Draft, before: RawElement): Promise<Remark[]> {
+  const running = await describeDeleted(context, draft, before);
+  return running.map((text) => ({ level: 'WARNING', text: `${text}; the commit will stop and delete it` }));
+}
+
+async function describeDeleted(context: ShellContext, draft: Draft, before: RawElement): Promise<readonly string[]> {
+  // The draft may be much older than the cluster's status, so the CIB is read again.
+  const current = await context.read();
+  if (!current.ok) return [];
+  return deletedRunningResources(current.value.cib, before, draft.root).map(
+    ({ id, nodes }) => `resource ${id} is running on ${nodes.join(' and ')}`,
+  );
+}
