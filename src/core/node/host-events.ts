@@ -65,7 +65,7 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
       if (renamed.has(group.key)) group.isNew = false;
       startProbe(state, group, entriesOf(group, event.hello));
     } else if (!wasGuarded(state, event.hello)) stopUnguarded(state, group);
-    if (isSticky) sendToGroup(state, group, { type: 'sticky' });
+    if (isSticky) sendToGroup(state, group, { type: 'restoreFailedStop' });
     if (group.ownership === 'running') {
       const fields = { group: group.configuration.key };
       state.effects.push({ type: 'log', level: 'notice', message: { code: 'group-adopted', fields } });

@@ -56,9 +56,10 @@ export function settleCarriers(state: NodeState, crm: CrmState): void {
 
 /** Returns, for the planner, the addresses that have no carrier on that node or avoid it. */
 export function noCarrierAt({ carriers = {} }: CrmState, node: NodeName): Pick<CrmNode, 'noCarrier'> {
-  const found = Object.entries(carriers).flatMap(([key, { avoids, lostOn }]) =>
-    avoids === node ? [[key, 'avoided']] : lostOn.includes(node) ? [[key, 'lost']] : [],
-  );
+  const found = Object.entries(carriers).flatMap(([key, { avoids, lostOn }]) => {
+    if (avoids === node) return [[key, 'avoided']];
+    return lostOn.includes(node) ? [[key, 'lost']] : [];
+  });
   return found.length === 0 ? {} : { noCarrier: Object.fromEntries(found) };
 }
 
@@ -77,13 +78,12 @@ function updateAddressCarrier(
   const there = updateCarrier(before?.there, statement?.served, state.nowUs);
   const own: Side = { node: self, carrier: here, runs: group.ownership === 'running' };
   const other: Side = { node: peer, carrier: there, runs: statement?.ownership === 'running' };
-  const isAvoided = ({ node, carrier }: Side): boolean =>
+  const isStillAvoided = ({ node, carrier }: Side): boolean =>
     before?.avoids === node && carrier !== undefined && !(carrier.isUp && hasLasted(carrier, carrierStableUs(state)));
-  const avoided = shouldAvoid(own, other, hasLasted)
-    ? own
-    : shouldAvoid(other, own, hasLasted)
-      ? other
-      : [own, other].find(isAvoided);
+  let avoided: Side | undefined;
+  if (shouldAvoid(own, other, hasLasted)) avoided = own;
+  else if (shouldAvoid(other, own, hasLasted)) avoided = other;
+  else avoided = [own, other].find(isStillAvoided);
   if (avoided === undefined && here?.isUp !== false && there?.isUp !== false) return undefined;
   const lost = [own, other].filter(({ carrier }) => carrier?.isUp === false && hasLasted(carrier, lostForUs));
   return { here, there, avoids: avoided?.node, lostOn: lost.map(({ node }) => node) };

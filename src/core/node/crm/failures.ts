@@ -22,6 +22,7 @@ const expiryTimer = 'crm failure';
 /** The OCF exit code that is recorded if the agent gave none. */
 const genericError = 1;
 
+/** Counts a failed operation. With `start-failure-is-fatal`, a failed start sets the count to INFINITY. */
 export function countFailure(
   state: NodeState,
   crm: CrmState,

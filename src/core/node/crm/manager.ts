@@ -9,7 +9,7 @@ import { setOf } from '../../base/derived.ts';
 import { arm, disarm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
 import { cleanup } from '../commands.ts';
-import type { CrmPlan } from '../crm-plan.ts';
+import type { CrmPlan, CrmQuestion } from '../crm-plan.ts';
 import { sendToGroup } from '../groups/group-driver.ts';
 import { isUnmanaged } from '../groups/maintenance.ts';
 import { needsRestart } from '../groups/reload-parameters.ts';
@@ -26,7 +26,7 @@ import { settleCarriers } from './carrier.ts';
 import { readCleanupRequest } from './cleanup.ts';
 import { settleConfigurationDifference } from './configuration-difference.ts';
 import { canCoordinate, peerCrmReport, settleCoordinator } from './coordinator.ts';
-import type { CrmState } from './crm-state.ts';
+import type { CrmState, RunningPlan } from './crm-state.ts';
 import {
   clearCrmFailures,
   countFailure,
@@ -169,15 +169,7 @@ function buildCrmReport(state: NodeState): CrmReport | undefined {
     coordinator: crm.coordinator ?? options.self,
     canCoordinate: canCoordinate(state),
     configuration: options.crm.digest.slice(0, digestDigits),
-    stops:
-      crm.coordinator === options.self
-        ? [...tasksAtPeer(state, crm.plan, 'stop').map(({ resource }) => resource), ...stopsForLeavingPeer(state, crm)]
-        : [],
-    starts: crm.coordinator === options.self ? startsAtPeer(state, crm.plan) : [],
-    moves:
-      crm.coordinator === options.self ? tasksAtPeer(state, crm.plan, 'migrate').map(({ resource }) => resource) : [],
-    ...(crm.coordinator === options.self ? notificationOrders(state, crm) : { calls: [], notices: {} }),
-    answered: crm.coordinator === options.self ? [] : finishedCalls(crm),
+    ...(crm.coordinator === options.self ? coordinatorFields(state, crm) : followerFields(crm)),
     failures: [...crm.failures, ...degradedResults(state)]
       .slice(0, failuresMax)
       .map(({ lastUs: _, ...failure }) => failure),
@@ -186,6 +178,26 @@ function buildCrmReport(state: NodeState): CrmReport | undefined {
     ...formerNamesHere(state),
     ...(requestsOwnFencing(state, crm) ? { requestsFencing: true } : {}),
   };
+}
+
+type OrderFields = Pick<CrmReport, 'stops' | 'starts' | 'moves' | 'calls' | 'notices' | 'answered'>;
+
+/** Returns the coordinator's orders to the peer. */
+function coordinatorFields(state: NodeState, crm: CrmState): OrderFields {
+  const resourcesOf = (task: 'stop' | 'migrate'): string[] =>
+    tasksAtPeer(state, crm.plan, task).map(({ resource }) => resource);
+  return {
+    stops: [...resourcesOf('stop'), ...stopsForLeavingPeer(state, crm)],
+    starts: startsAtPeer(state, crm.plan),
+    moves: resourcesOf('migrate'),
+    ...notificationOrders(state, crm),
+    answered: [],
+  };
+}
+
+/** The other node gives no orders, and reports only the notifications that it has finished. */
+function followerFields(crm: CrmState): OrderFields {
+  return { stops: [], starts: [], moves: [], calls: [], notices: {}, answered: finishedCalls(crm) };
 }
 
 function outdatedHere(state: NodeState): Pick<CrmReport, 'outdated'> {
@@ -212,14 +224,9 @@ function decisionSummary({ crm, fencing, groups }: NodeState): string {
   return `${suspendedMonitors.join()} ${fencing.mustFencePeer} ${crm.coordinator} ${crm.pendingQuestion?.id} ${crm.plan?.id} ${crm.plan?.begun.size} ${crm.plan?.done.size}`;
 }
 
+/** Aborts a plan that no longer fits, advances the current one, and asks for the next one when nothing is in progress. */
 function coordinate(state: NodeState, crm: CrmState): void {
-  const isPlanObsolete =
-    crm.plan !== undefined &&
-    (!hasSameConfiguration(state) ||
-      hasFailed(state, crm.plan) ||
-      isPlanOutdated(state, crm.plan) ||
-      situationOf(questionFor(state, crm, false)) !== crm.plan.situation);
-  if (isPlanObsolete) {
+  if (crm.plan !== undefined && mustAbort(state, crm, crm.plan)) {
     crm.abortedPlan = crm.plan;
     crm.plan = undefined;
     crm.settledBasis = '';
@@ -227,19 +234,28 @@ function coordinate(state: NodeState, crm: CrmState): void {
   settlePendingNotifications(state, crm);
   if (crm.plan !== undefined) executePlan(state, crm, crm.plan);
   withdrawOffers(state, crm.plan);
+
   const isReadyToPlan = crm.plan === undefined && hasSameConfiguration(state) && isQuiet(state);
-  const question =
-    isReadyToPlan || (crm.plan === undefined && (crm.suspendedMonitors?.length ?? 0) > 0)
-      ? questionFor(state, crm)
-      : undefined;
-  const basis = question === undefined ? undefined : basisOf(question);
+  const mayResumeMonitors = crm.plan === undefined && (crm.suspendedMonitors?.length ?? 0) > 0;
+  if (!isReadyToPlan && !mayResumeMonitors) return suspendMonitors(state, suspendedMonitorsOn(crm, state.options.self));
+  const question = questionFor(state, crm);
+  const basis = basisOf(question);
   // If no further answer will come, the monitors would otherwise stay suspended for good.
-  if (basis !== undefined && (!hasSameConfiguration(state) || crm.settledBasis === basis)) crm.suspendedMonitors = [];
+  if (!hasSameConfiguration(state) || crm.settledBasis === basis) crm.suspendedMonitors = [];
   suspendMonitors(state, suspendedMonitorsOn(crm, state.options.self));
-  if (!isReadyToPlan || question === undefined || basis === undefined) return;
-  const isDue = crm.recheckAtUs !== undefined && crm.recheckAtUs <= state.nowUs;
-  if (isDue) crm.recheckAtUs = undefined;
-  if (crm.pendingQuestion?.basis === basis || (crm.settledBasis === basis && !isDue)) return;
+  if (isReadyToPlan) askPlanner(state, crm, question, basis);
+}
+
+function mustAbort(state: NodeState, crm: CrmState, plan: RunningPlan): boolean {
+  if (!hasSameConfiguration(state) || hasFailed(state, plan) || isPlanOutdated(state, plan)) return true;
+  return situationOf(questionFor(state, crm, false)) !== plan.situation;
+}
+
+/** Sends the question, unless the same one is pending, or has been answered and no recheck is due. */
+function askPlanner(state: NodeState, crm: CrmState, question: Omit<CrmQuestion, 'id'>, basis: string): void {
+  const isRecheckDue = crm.recheckAtUs !== undefined && crm.recheckAtUs <= state.nowUs;
+  if (isRecheckDue) crm.recheckAtUs = undefined;
+  if (crm.pendingQuestion?.basis === basis || (crm.settledBasis === basis && !isRecheckDue)) return;
   notifyForAbortedPlan(state, crm);
   const id = crm.nextQuestionId++;
   crm.pendingQuestion = { id, basis, situation: situationOf(question) };

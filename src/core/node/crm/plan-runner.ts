@@ -24,21 +24,31 @@ import { clearCrmFailures } from './failures.ts';
 import { waitsForLostPeer } from './lost-peer.ts';
 import { beginCall, hasPendingNotifications, isCallOver } from './notifications.ts';
 
+/** Advances every task whose predecessors are done, and ends the plan once all tasks are. */
 export function executePlan(state: NodeState, crm: CrmState, plan: RunningPlan): void {
   for (const [at, task] of plan.tasks.entries()) {
     if (plan.done.has(at) || !task.after.every((before) => plan.done.has(before))) continue;
     if (hasPendingNotifications(state, crm, task.resource)) continue;
-    const isNotification = task.task === 'notify';
-    const wasBegun = plan.begun.has(at);
-    // A confirmed fencing changes the situation, and so leads to a new plan.
-    if (!isNotification && !wasBegun && waitsForLostPeer(state, task)) continue;
-    if (isNotification ? isCallOver(state, crm, plan, at) : isDone(state, task, wasBegun)) plan.done.add(at);
-    else if (isNotification && !wasBegun) {
-      plan.begun.add(at);
-      beginCall(state, crm, plan, at);
-    } else if (!isNotification && !isStepFull(state) && beginTask(state, task)) plan.begun.add(at);
+    if (task.task === 'notify') advanceNotification(state, crm, plan, at);
+    else advanceTask(state, plan, task, at);
   }
   if (plan.done.size === plan.tasks.length) crm.plan = undefined;
+}
+
+function advanceNotification(state: NodeState, crm: CrmState, plan: RunningPlan, at: number): void {
+  if (isCallOver(state, crm, plan, at)) plan.done.add(at);
+  else if (!plan.begun.has(at)) {
+    plan.begun.add(at);
+    beginCall(state, crm, plan, at);
+  }
+}
+
+function advanceTask(state: NodeState, plan: RunningPlan, task: CrmTask, at: number): void {
+  const wasBegun = plan.begun.has(at);
+  // A confirmed fencing changes the situation, and so leads to a new plan.
+  if (!wasBegun && waitsForLostPeer(state, task)) return;
+  if (isDone(state, task, wasBegun)) plan.done.add(at);
+  else if (!isStepFull(state) && beginTask(state, task)) plan.begun.add(at);
 }
 
 /** Returns whether a task that was begun has failed. */
@@ -64,11 +74,13 @@ export function isDone(state: NodeState, { task, resource, node }: CrmTask, wasB
 }
 
 /** Returns whether a migrating resource is starting or running on its target. */
-function hasArrived({ options, ...state }: NodeState, resource: string, source: string): boolean {
+function hasArrived(state: NodeState, resource: string, source: string): boolean {
+  const { options } = state;
   const target = source === options.self ? options.peer : options.self;
-  return ['starting', 'running'].includes(ownershipAt({ options, ...state }, resource, target) ?? 'stopped');
+  return ['starting', 'running'].includes(ownershipAt(state, resource, target) ?? 'stopped');
 }
 
+/** Begins a task, or repeats its order. Returns false if it cannot begin yet. */
 function beginTask(state: NodeState, { task, resource, node }: CrmTask): boolean {
   const group = findGroup(state, resource);
   if (group === undefined) return false;
@@ -100,6 +112,7 @@ function startHere(state: NodeState, group: GroupState): boolean {
   return startIfPermitted(state, group);
 }
 
+/** Starts a stopped group here if the ownership gate and the other preconditions permit it. Returns whether it did. */
 export function startIfPermitted(state: NodeState, group: GroupState): boolean {
   if (group.ownership !== 'stopped' || !isReadyToStart(state, group) || !hasItsInstance(state, group)) return false;
   const evidence = evidenceFor(factsFor(state, group));

@@ -185,18 +185,19 @@ function peerNode(state: NodeState, crm: CrmState, withResources: boolean): CrmN
     failures: peerReport === undefined ? [] : peerFailures(state, crm, peerReport.failures),
     attributes: isPeerUp ? Object.fromEntries(state.attributes.peer) : {},
     ...formerNamesField(isPeerUp ? peerReport?.formerNames : undefined),
-    ...(isPeerUp
-      ? unmanagedField(
-          state.peer.report?.stage,
-          state.peer.report?.groups.filter(({ unmanaged }) => unmanaged === true) ?? [],
-        )
-      : unmanagedField(
-          undefined,
-          state.groups.filter((group) => mayRunUnmanagedAtPeer(state, group)),
-        )),
+    ...unmanagedFieldOfPeer(state),
     ...awaitedAt(state, crm, state.options.peer),
     ...noCarrierAt(crm, state.options.peer),
   };
+}
+
+/** A peer that is up reports its unmanaged groups. For an absent one, they are the resources that it left running. */
+function unmanagedFieldOfPeer(state: NodeState): Pick<CrmNode, 'unmanaged'> {
+  const { presence, report } = state.peer;
+  if (presence === 'up')
+    return unmanagedField(report?.stage, report?.groups.filter(({ unmanaged }) => unmanaged === true) ?? []);
+  const leftRunning = state.groups.filter((group) => mayRunUnmanagedAtPeer(state, group));
+  return unmanagedField(undefined, leftRunning);
 }
 
 function awaitedAt({ nowUs }: NodeState, { shutdownLocks = [] }: CrmState, name: string): Pick<CrmNode, 'awaited'> {
@@ -220,7 +221,7 @@ function presenceOfPeer(state: NodeState): CrmNode['state'] {
   if (fencing.proof !== undefined) return 'gone';
   if (peer.presence === 'up') {
     const stage = peer.report?.stage;
-    return stage === 'member' ? 'member' : stage === 'leaving' ? 'leaving' : 'joining';
+    return stage === 'member' || stage === 'leaving' ? stage : 'joining';
   }
   if (peer.presence === 'left') return 'gone';
   if (peer.presence === 'never') return 'never';

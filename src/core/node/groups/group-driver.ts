@@ -93,6 +93,7 @@ export function changeGroup(
   sendToGroup(state, group, { type: 'change', size: resources.length, ...change });
 }
 
+/** Advances the group's state machine, updates its ownership state, and performs the resulting actions. */
 export function sendToGroup(state: NodeState, group: GroupState, event: GroupEvent): void {
   const { snapshot, actions } = advance(groupMachine, group.snapshot, event);
   const ran = group.ownership === 'running';
@@ -155,7 +156,7 @@ export function adoptInventory(state: NodeState, group: GroupState, inventory: r
   const complete = resources.every((resource) =>
     entries.some((entry) => entry.state === 'running' && !entry.found && sameResource(entry.resource, resource)),
   );
-  if (entries.some((entry) => entry.state === 'stop-failed')) sendToGroup(state, group, { type: 'sticky' });
+  if (entries.some((entry) => entry.state === 'stop-failed')) sendToGroup(state, group, { type: 'restoreFailedStop' });
   else if (complete && entries.length === resources.length) {
     sendToGroup(state, group, { type: 'adopt' });
     for (const { resource, statusSeenRunning } of entries) {
@@ -165,12 +166,15 @@ export function adoptInventory(state: NodeState, group: GroupState, inventory: r
   } else sendToGroup(state, group, { type: 'suspect' });
 }
 
+/** Builds an operation for one resource of the group, with a new ID and the timeout for that action. */
 export function operationFor(state: NodeState, group: GroupState, index: number, action: AgentAction): Operation {
   const resource = group.configuration.resources[index];
   assert(resource !== undefined, `group ${group.configuration.key} has a resource ${index}`);
   const { statusTimeoutMs } = state.options;
   const { startTimeoutMs, stopTimeoutMs } = crmResource(state.options.crm, group.key) ?? state.options;
-  const timeoutMs = action === 'start' ? startTimeoutMs : action === 'stop' ? stopTimeoutMs : statusTimeoutMs;
+  let timeoutMs = statusTimeoutMs;
+  if (action === 'start') timeoutMs = startTimeoutMs;
+  if (action === 'stop') timeoutMs = stopTimeoutMs;
   const variables = group.notifyVariables === undefined || action === 'status' ? {} : { told: group.notifyVariables };
   return {
     id: state.nextOperationId++,
@@ -286,6 +290,7 @@ export function postponeChecks({ groups, nowUs }: NodeState, instance: GroupKey)
   }
 }
 
+/** Returns the evidence for starting one resource, and whether to check first that no other machine has its address. */
 function startGrounds(
   state: NodeState,
   group: GroupState,

@@ -53,12 +53,13 @@ export type GroupEvent =
   /** The whole group already runs, for example under an agent host that outlived the previous daemon. */
   | { readonly type: 'adopt' }
   /** A probe begins (probe.ts). The group counts as held until that is decided. */
-  | { readonly type: 'look' }
+  | { readonly type: 'probe' }
   /** The probe found nothing running. */
   | { readonly type: 'absent' }
   /** Part of the group may run, so all of it has to be stopped before anything else happens. */
   | { readonly type: 'suspect' }
-  | { readonly type: 'sticky' }
+  /** A stop had failed before this daemon started. */
+  | { readonly type: 'restoreFailedStop' }
   /** This node will not start the group, and permits the peer to start it. */
   | { readonly type: 'offer' }
   | { readonly type: 'withdraw' }
@@ -71,6 +72,7 @@ export type GroupEvent =
   /** The running resource has migrated here from the peer. */
   | { readonly type: 'arrive' };
 
+/** The ownership state that is reported to the peer for each state of the machine. */
 export const ownershipOfMachineState: Readonly<Record<string, OwnershipState>> = {
   stopped: 'stopped',
   offered: 'offered',
@@ -213,8 +215,8 @@ export const groupMachine = machineSetup.createMachine({
         offer: 'offered',
         adopt: 'running',
         suspect: 'unknown',
-        sticky: 'stopFailed',
-        look: 'found',
+        restoreFailedStop: 'stopFailed',
+        probe: 'found',
         arrive: { target: 'arriving', actions: [rewind, 'runMigrateFrom'] },
       },
     },
@@ -252,7 +254,7 @@ export const groupMachine = machineSetup.createMachine({
           { guard: 'startsSomething', target: 'filling', actions: [beginStarts, runStart] },
         ],
         suspect: 'unknown',
-        look: 'found',
+        probe: 'found',
         migrate: 'migrating',
       },
     },
@@ -380,7 +382,7 @@ export const groupMachine = machineSetup.createMachine({
     stopFailed: {
       on: {
         cleanup: { target: 'stopping', actions: [fromEnd, thenStop, runStop] },
-        look: 'found',
+        probe: 'found',
         suspect: 'stopFailed',
       },
     },
@@ -388,9 +390,9 @@ export const groupMachine = machineSetup.createMachine({
     unknown: {
       on: {
         stop: { target: 'stopping', actions: [fromEnd, rememberAfter, runStop] },
-        sticky: 'stopFailed',
+        restoreFailedStop: 'stopFailed',
         adopt: 'running',
-        look: 'found',
+        probe: 'found',
       },
     },
     /** A probe is finding out which resources run, and whether they may stay (probe.ts). */
@@ -403,7 +405,7 @@ export const groupMachine = machineSetup.createMachine({
         start: { target: 'starting', actions: [rewindFound, runStart] },
         stop: { target: 'stopping', actions: [fromEnd, rememberAfter, runStop] },
         suspect: 'unknown',
-        sticky: 'stopFailed',
+        restoreFailedStop: 'stopFailed',
       },
     },
   },

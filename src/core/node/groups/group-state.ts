@@ -18,6 +18,7 @@ import { groupMachine } from './group-machine.ts';
 import type { Monitor } from './monitor-state.ts';
 import { createMonitor } from './monitor-state.ts';
 
+/** The state of a probe, which finds out whether resources already run (probe.ts). */
 export interface Probe {
   /** The status calls in flight. */
   pending: readonly { readonly id: number; readonly index: number; readonly isRetry: boolean }[];
@@ -139,6 +140,7 @@ export interface Handover {
   stableSinceUs?: Microseconds | undefined;
 }
 
+/** A takeover command that waits for the peer to hand the groups over (haresources/takeover.ts). */
 export interface PendingTakeover {
   readonly requestId: number;
   readonly keys: readonly string[];

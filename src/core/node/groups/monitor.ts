@@ -198,6 +198,7 @@ function staggeredDelayUs(group: GroupState, index: number, intervalMs: number):
   return Math.round((intervalMs * usPerMs * percent) / 100);
 }
 
+/** Records a result, schedules the next check, and acts if the resource has failed. */
 function applyCheckResult(
   state: NodeState,
   group: GroupState,
@@ -271,6 +272,7 @@ function noteDegraded(
   }
 }
 
+/** Counts a failure, and restarts the resource or, at the limit, gives the group to the peer. */
 function handleFailure(state: NodeState, group: GroupState, index: number, fields: Fields): void {
   // The group is being handed over, or both nodes may hold it. That is settled first, and the next check finds the
   // failure again.

@@ -41,7 +41,7 @@ import { isUnmanaged } from './maintenance.ts';
 import { hasStandardStatus } from './monitor-state.ts';
 import { isBeingRenamed, peerHoldOfSameResource } from './renaming/identity.ts';
 import { findHeldRole, stopRoleFirst } from './roles.ts';
-import { dependencyStatus } from './stop-order.ts';
+import { type DependencyStatus, dependencyStatus } from './stop-order.ts';
 
 const reprobeIntervalUs = 5 * usPerSecond;
 /**
@@ -59,7 +59,7 @@ export function startProbe(
 ): void {
   // The agent of a pending group would report a resource that still belongs to another group.
   if (group.isPending) return;
-  sendToGroup(state, group, { type: 'look' });
+  sendToGroup(state, group, { type: 'probe' });
   const { nowUs } = state;
   const unproven = entries.flatMap(({ resource, statusSeenRunning }) => {
     const index = group.configuration.resources.findIndex((other) => sameResource(other, resource));
@@ -82,7 +82,7 @@ export function startProbe(
 
 /** Probes a group whose stop failed, to find out whether another stop is needed. */
 export function probeAfterFailedStop(state: NodeState, group: GroupState): void {
-  sendToGroup(state, group, { type: 'look' });
+  sendToGroup(state, group, { type: 'probe' });
   const emptyProbe = { pending: [], running: [], unproven: [], isReported: false, recorded: false, keepsHere: false };
   group.probe = { ...emptyProbe, conflict: false, followsFailedStop: true, sinceUs: state.nowUs, nextProbeUs: 0 };
   requestStatus(state, group, group.configuration.resources.keys());
@@ -150,11 +150,17 @@ export function settleProbe(state: NodeState, group: GroupState, mayStop: boolea
   if (!probe.isReported) reportFound(state, group, probe);
   const verdict = decideVerdict(state, group, probe);
   const dependencies =
-    verdict === 'keep' && !isProbedAsUnmanaged(state, group) ? dependencyStatus(state, group) : 'there';
-  if (verdict === 'release' || typeof dependencies === 'object') {
+    verdict === 'keep' && !isProbedAsUnmanaged(state, group) ? dependencyStatus(state, group) : 'satisfied';
+  const lacksDependency = typeof dependencies === 'object';
+  if (verdict === 'release' || lacksDependency) {
     if (!stopDependentsFirst(state, group) && mayStop && !waitsForDependent(state, group))
       return release(state, group, dependencies);
-  } else if (verdict === 'keep' && dependencies === 'there' && tryKeep(state, group, probe)) return;
+  } else if (verdict === 'keep' && dependencies === 'satisfied' && tryKeep(state, group, probe)) return;
+  scheduleNextProbe(state, group, probe);
+}
+
+/** While the decision waits, the running resources are probed again at intervals, because they may exit meanwhile. */
+function scheduleNextProbe(state: NodeState, group: GroupState, probe: Probe): void {
   const { nowUs } = state;
   if (nowUs >= probe.nextProbeUs) {
     probe.nextProbeUs = nowUs + reprobeIntervalUs;
@@ -172,6 +178,7 @@ export function endProbe(state: NodeState, group: GroupState): void {
 
 type Verdict = 'wait' | 'keep' | 'release';
 
+/** Decides what becomes of a group that was found running, by the table at the top of this file. */
 function decideVerdict(state: NodeState, group: GroupState, probe: Probe): Verdict {
   const { peer } = state;
   if (stageOf(state) === 'leaving') return isUnmanaged(state, group) ? 'wait' : 'release';
@@ -330,11 +337,7 @@ function markForStop(state: NodeState, group: GroupState): void {
   else endProbe(state, group);
 }
 
-function release(
-  state: NodeState,
-  group: GroupState,
-  dependencies: ReturnType<typeof dependencyStatus> = 'there',
-): void {
+function release(state: NodeState, group: GroupState, dependencies: DependencyStatus = 'satisfied'): void {
   if (typeof dependencies === 'object') {
     const fields = { group: group.configuration.key, resource: dependencies.missing };
     state.effects.push({ type: 'log', level: 'warning', message: { code: 'found-without-its-base', fields } });

@@ -18,7 +18,7 @@
 import { isNonEmpty } from '../../base/non-empty.ts';
 import { arm, disarm } from '../../base/timers.ts';
 import { compareText } from '../../base/types.ts';
-import type { GroupConfiguration, ResourceConfiguration } from '../../config/configuration.ts';
+import type { GroupConfiguration, ResourceConfiguration, ResourceList } from '../../config/configuration.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import { ownConfigurationChanged } from '../membership/configuration-difference.ts';
 import { mayRunAtPeer } from '../ownership/facts.ts';
@@ -64,6 +64,7 @@ import {
 } from './reservations.ts';
 import { recordIdenticalResources } from './resource-lists.ts';
 
+/** Stores the new settings, and makes their groups the `wanted` ones. Nothing is started or stopped yet. */
 export function reconfigure(state: NodeState, settings: NodeSettings): void {
   const before = state.options;
   state.options = { ...before, ...traitsOf(state).completeSettings(state, settings) };
@@ -182,6 +183,7 @@ function dropGroup(state: NodeState, group: GroupState): false {
   return false;
 }
 
+/** Moves the group's active resource list as far towards `wanted` as is permitted now. */
 function settleList(context: ListContext, group: GroupState, wanted: GroupConfiguration): void {
   const { state } = context;
   // The scheduler decides when the resource restarts, and what stops before it.
@@ -209,7 +211,17 @@ function settleList(context: ListContext, group: GroupState, wanted: GroupConfig
   }
   // Only a running, idle group is changed in place, and not while an administrator has unmanaged it.
   if (ownership !== 'running' || group.inFlight !== undefined || group.unmanaged !== undefined) return;
-  if (!isNonEmpty(resources)) return stopWholeGroup(state, group);
+  if (isNonEmpty(resources)) changeRunningGroup(state, group, wanted, resources);
+  else stopWholeGroup(state, group);
+}
+
+/** Makes a running group consist of `resources`, with as few stops and starts as possible, once nothing forbids that. */
+function changeRunningGroup(
+  state: NodeState,
+  group: GroupState,
+  wanted: GroupConfiguration,
+  resources: ResourceList,
+): void {
   const plan = planChange(group.configuration.resources, resources);
   if (plan === undefined) {
     const reordered = !hasSameItems(group.configuration.resources, resources);

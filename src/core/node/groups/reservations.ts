@@ -124,6 +124,7 @@ export function isBlockedByPeer(state: NodeState, group: GroupState, resource: R
   return !place.reserved || compareText(place.key, group.configuration.key) < 0;
 }
 
+/** Returns the peer's other group that has or reserves the resource, if the peer is up. */
 export function otherGroupAtPeer(
   state: NodeState,
   group: GroupState,

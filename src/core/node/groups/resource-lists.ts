@@ -141,6 +141,9 @@ export function recordIdenticalResources(state: NodeState, configured: readonly 
 const textOfHolders = (holders: ReadonlyMap<string, ReadonlySet<string>>): string =>
   JSON.stringify([...holders].map(([id, keys]) => [id, ...keys]));
 
+/**
+ * Returns whether a recent configuration gave both groups this resource, so that they are two resources and not one.
+ */
 export const areIdenticalResources = (
   { twins: history = [] }: NodeState,
   id: string,

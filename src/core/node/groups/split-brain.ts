@@ -108,6 +108,7 @@ function mayBeOnBoth({ options }: NodeState, { isShared, takenUnfenced }: GroupS
   return isShared || (options.awaitsCib === true && !takenUnfenced);
 }
 
+/** Applies the rules at the top of this file to a group that both nodes hold. */
 function mustYield(state: NodeState, group: GroupState, peerStatement: GroupStatement): boolean {
   if (isHeartbeat3Peer(state)) return mustYieldToHeartbeat(state);
   // The peer's stop failed. An unfenced start is abandoned, but a running group stays if both nodes took it over

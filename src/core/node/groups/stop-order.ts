@@ -30,16 +30,13 @@ export function stopDependents(state: NodeState): void {
 }
 
 /**
- * Returns the state of the resources that a probed group depends on: `there` if they all run on this node, `open` while
+ * Returns the state of the resources that a probed group depends on: `satisfied` if they all run on this node, `undecided` while
  * one is being probed or started, or else the first missing one. Of two resources that depend on each other, neither
  * waits.
  */
-export function dependencyStatus(
-  state: NodeState,
-  { key }: GroupState,
-): 'there' | 'open' | { readonly missing: string } {
+export function dependencyStatus(state: NodeState, { key }: GroupState): DependencyStatus {
   const table = state.options.crm?.lettingGo;
-  let status: 'there' | 'open' = 'there';
+  let status: 'satisfied' | 'undecided' = 'satisfied';
   for (const name of table?.[key]?.restsOn ?? []) {
     const base = findGroup(state, name);
     if (
@@ -50,10 +47,12 @@ export function dependencyStatus(
       continue;
     const isUndecided = base.ownership === 'starting' || (base.ownership === 'unknown' && base.probe !== undefined);
     if (!isUndecided) return { missing: name };
-    status = 'open';
+    status = 'undecided';
   }
   return status;
 }
+
+export type DependencyStatus = 'satisfied' | 'undecided' | { readonly missing: string };
 
 const noGroups: ReadonlySet<string> = new Set();
 

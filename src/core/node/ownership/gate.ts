@@ -209,6 +209,7 @@ export function effectiveOwner(ownerByUs: string, ownerByPeer: string | undefine
   return ownerByPeer === undefined || ownerByUs < ownerByPeer ? ownerByUs : ownerByPeer;
 }
 
+/** Applies the three rules at the top of this file to the report of a peer that is up. */
 function fromReport(facts: OwnershipFacts): Result<StartEvidence> {
   const { peer } = facts;
   if (!peer.fresh) return failure('start-refused-no-fresh-report');

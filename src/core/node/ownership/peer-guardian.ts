@@ -7,8 +7,8 @@
  * start). A report that is not repeated within the deadtime no longer makes this node wait, and the rules for a silent
  * peer apply.
  *
- * A report is `certain` if it provably comes from the peer incarnation that we know. An uncertain one can only make
- * this node wait.
+ * A report is `certain` if it comes from the peer incarnation that we know, and is addressed to ours. Any other may be
+ * a replay, and can only make this node wait.
  */
 
 import { arm } from '../../base/timers.ts';

@@ -13,6 +13,7 @@ import type { OwnershipState } from './ownership-state.ts';
  */
 export type ProbeResult = 'probing' | 'address' | 'service' | 'nothing';
 
+/** A resource of a group, by its ID. A `reserved` one is configured but not active yet (groups/reservations.ts). */
 export interface ReportedResource {
   readonly id: string;
   readonly reserved: boolean;
@@ -20,6 +21,7 @@ export interface ReportedResource {
 
 export type ReportStage = 'joining' | 'member' | 'leaving' | 'left' | 'paused';
 
+/** What a report says about one group. */
 export interface GroupStatement {
   readonly key: string;
   readonly ownership: OwnershipState;

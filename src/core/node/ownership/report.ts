@@ -64,9 +64,7 @@ function encodeBody(report: Report): Field[] {
     fields.push({ name: 'pbunm', value: report.groups.map(({ staysRunning }) => (staysRunning ? 'y' : '.')).join('') });
   if (report.lists !== undefined) fields.push({ name: 'pbcfg', value: report.lists });
   if (report.crm !== undefined) fields.push(...encodeCrmReport(report.crm));
-  const served = report.groups
-    .map(({ served: isServed }) => (isServed === undefined ? '.' : isServed ? 'y' : 'n'))
-    .join('');
+  const served = report.groups.map(carrierSignOf).join('');
   if (/[yn]/.test(served)) fields.push({ name: 'pbcar', value: served });
   const lists = report.groups.flatMap(({ resources }) => (resources === undefined ? [] : [encodeResources(resources)]));
   if (lists.length > 0) fields.push({ name: 'pbres', value: lists.join(' ') });
@@ -144,6 +142,11 @@ function decodeGroups([body = '', lists = '', served = '', found = '', staying =
     groups.push(statement);
   }
   return groups;
+}
+
+function carrierSignOf({ served }: GroupStatement): string {
+  if (served === undefined) return '.';
+  return served ? 'y' : 'n';
 }
 
 function pingText({ live, disputed }: PingReport): string {

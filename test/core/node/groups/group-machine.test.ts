@@ -52,9 +52,9 @@ class ModelGroup {
     const isAnswer = event.type === 'done' || event.type === 'failed' || event.type === 'lost';
     if (isAnswer && this.flight === undefined) return false;
     if (event.type === 'stop' && this.state === 'unknown' && this.flight !== undefined) return false;
-    if ((event.type === 'adopt' || event.type === 'sticky') && this.flight !== undefined) return false;
+    if ((event.type === 'adopt' || event.type === 'restoreFailedStop') && this.flight !== undefined) return false;
     if (event.type === 'retry' && !this.retryArmed) return false;
-    if (event.type === 'look' && (this.flight !== undefined || this.retryArmed)) return false;
+    if (event.type === 'probe' && (this.flight !== undefined || this.retryArmed)) return false;
     if (event.type === 'absent' && this.state === 'found') this.mayRun.clear();
     const before = this.state;
     if (event.type === 'change' && before === 'running')
@@ -69,7 +69,7 @@ class ModelGroup {
     const anew = event.type !== 'failed' && event.type !== 'retry' && snapshot.context.attempts === 0;
     if (anew || before === 'cancelling') this.failedStops = 0;
     if (event.type === 'retry') this.retryArmed = false;
-    if (before !== this.state && ['adopt', 'suspect', 'sticky', 'look'].includes(event.type)) this.all();
+    if (before !== this.state && ['adopt', 'suspect', 'restoreFailedStop', 'probe'].includes(event.type)) this.all();
     if (event.type === 'start' && before !== 'starting' && this.state === 'starting')
       this.wasFound = before === 'found';
     this.log.push(`${event.type} -> ${this.state}`);
@@ -232,16 +232,16 @@ describe('a group', () => {
   });
 
   it('that is being probed counts as held, and no operation runs until that is decided', () => {
-    const group = run(3, ...plain('look'));
+    const group = run(3, ...plain('probe'));
     expect([group.state, group.flight]).toEqual(['found', undefined]);
-    expect(run(3, ...plain('look', 'absent')).state).toBe('stopped');
-    expect(run(3, ...plain('look'), stop('stopped')).flight).toEqual({ action: 'stop', at: 2 });
+    expect(run(3, ...plain('probe', 'absent')).state).toBe('stopped');
+    expect(run(3, ...plain('probe'), stop('stopped')).flight).toEqual({ action: 'stop', at: 2 });
   });
 
   it('that was found running and fails to start is stopped as a whole', () => {
-    const failed = run(3, ...plain('look', 'start', 'done', 'failed'));
+    const failed = run(3, ...plain('probe', 'start', 'done', 'failed'));
     expect(failed.flight).toEqual({ action: 'stop', at: 2 });
-    const cancelled = run(3, ...plain('look', 'start'), stop('offered'), ...plain('done'));
+    const cancelled = run(3, ...plain('probe', 'start'), stop('offered'), ...plain('done'));
     expect(cancelled.flight).toEqual({ action: 'stop', at: 2 });
   });
 
@@ -324,7 +324,7 @@ describe('a group', () => {
       {
         weight: 2,
         arbitrary: fc.constantFrom<GroupEvent>(
-          ...plain('lost', 'adopt', 'suspect', 'sticky', 'offer', 'withdraw', 'cleanup', 'look', 'absent'),
+          ...plain('lost', 'adopt', 'suspect', 'restoreFailedStop', 'offer', 'withdraw', 'cleanup', 'probe', 'absent'),
         ),
       },
       {

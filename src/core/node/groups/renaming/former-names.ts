@@ -126,6 +126,7 @@ function namesAtPeer(state: NodeState, group: GroupState): readonly string[] {
   ];
 }
 
+/** Returns the guardian's holds, with an added hold for each of our groups that it may hold under another name. */
 export function resolveGuardianHolds(state: NodeState, holds: readonly GuardianHold[]): readonly GuardianHold[] {
   if (holds.every(({ key }) => state.groups.some((group) => group.key === key && group.wanted !== undefined)))
     return holds;

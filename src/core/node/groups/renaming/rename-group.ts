@@ -120,6 +120,7 @@ const isActive = ({ ownership }: GroupStatement): boolean => ownership === 'runn
 const currentPeerStatement = (state: NodeState, group: GroupState): GroupStatement | undefined =>
   state.peer.presence === 'up' ? peerStatementOf(state, group) : undefined;
 
+/** Replaces the stopped successor by the running group, and moves its failures, probes and alarms to the new key. */
 function renameGroup(state: NodeState, former: GroupState, { key, wanted, owner }: GroupState): void {
   if (wanted === undefined) return;
   const { resources: running } = former.configuration;
@@ -137,9 +138,8 @@ function renameGroup(state: NodeState, former: GroupState, { key, wanted, owner 
     heldAtVersion: unpublished,
     withdrawnAtVersion: unpublished,
   };
-  state.groups = state.groups.flatMap((candidate) =>
-    candidate === former ? [] : candidate.key === key ? [group] : [candidate],
-  );
+  const others = state.groups.filter((candidate) => candidate !== former);
+  state.groups = others.map((candidate) => (candidate.key === key ? group : candidate));
   traitsOf(state).groupRenamed(state, former.key, key);
   const from = former.configuration.key;
   for (const [id, probedKey] of state.probes) if (probedKey === from) state.probes.set(id, key);
