@@ -9,7 +9,7 @@
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import type { HostHello } from '../agents.ts';
 import type { NodeEvent } from '../events.ts';
-import { livesUnbelieved } from '../ownership/facts.ts';
+import { isStalePeerAlive } from '../ownership/facts.ts';
 import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
 import { type NodeState, needsProof, waitsUntilUs } from '../state.ts';
 import { noContact, type PeerContact, type Predecessor, peerContactFile } from './predecessor-state.ts';
@@ -75,7 +75,7 @@ function contactOf(state: NodeState): PeerContact | undefined {
   const deadtimeMs = inherited?.deadtimeMs ?? peer.deadtimeMs;
   const incarnation = { writerUs: state.bootUs, generation: lastPeerGeneration(state), deadtimeMs };
   if (peer.presence === 'up') return isLeaving(state) ? undefined : { kind: 'known', ...incarnation };
-  if (isGuardianStoppingAll(state) || livesUnbelieved(state)) return undefined;
+  if (isGuardianStoppingAll(state) || isStalePeerAlive(state)) return undefined;
   const wasHeard = peer.presence === 'silent' || fencing.peerSeen || inherited !== undefined;
   if (!wasHeard) return undefined;
   if ((fencing.proof ?? fencing.unrecorded) !== undefined) return { kind: 'known', ...incarnation };

@@ -11,7 +11,7 @@ import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import { messageOf } from '../../transport/codec/message.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
-import { livesUnbelieved } from '../ownership/facts.ts';
+import { isStalePeerAlive } from '../ownership/facts.ts';
 import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
 import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { cancelAttempt, settleCancelledAttempt } from './cancelled-attempt.ts';
@@ -137,8 +137,8 @@ export function fenceRecordWritten(state: NodeState, recordId: number): void {
  * is not fenced (S6).
  */
 function isPeerGone(state: NodeState): boolean {
-  if (hasLeftResourcesRunning(state) && !livesUnbelieved(state)) return true;
-  if (isGuardianStoppingAll(state) || livesUnbelieved(state)) return false;
+  if (hasLeftResourcesRunning(state) && !isStalePeerAlive(state)) return true;
+  if (isGuardianStoppingAll(state) || isStalePeerAlive(state)) return false;
   return stageOf(state) !== 'paused' && (state.peer.presence === 'silent' || state.peer.presence === 'never');
 }
 

@@ -10,7 +10,7 @@ import { usPerMs } from '../../base/types.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import { resetFencing } from '../fencing/workflow.ts';
-import { forgetPeerReports, livesUnbelieved } from '../ownership/facts.ts';
+import { forgetPeerReports, isStalePeerAlive } from '../ownership/facts.ts';
 import { isInTransition } from '../ownership/ownership-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { sendToMembership, waitForPeer } from './stage.ts';
@@ -53,7 +53,7 @@ export const isRefusedHere = (state: NodeState): boolean => ownCodes.some((code)
 
 /** Called after every event: an alarm lasts as long as its cause. */
 export function settleRefusal(state: NodeState): void {
-  if (state.peer.refusedUntilUs !== undefined && !livesUnbelieved(state)) endRefusal(state);
+  if (state.peer.refusedUntilUs !== undefined && !isStalePeerAlive(state)) endRefusal(state);
 }
 
 /** Both believe each other again, or nobody is there any more. */

@@ -38,7 +38,7 @@ export function factsFor(state: NodeState, record: OwnershipRecord, isPromised =
       mayRunUnmanaged: mayRunUnmanagedAtPeer(state, record),
       guardian: guardianVerdict(state, record),
       guardianIncarnation: peer.guardian?.incarnation ?? '',
-      livesUnbelieved: livesUnbelieved(state),
+      isStalePeerAlive: isStalePeerAlive(state),
       silentSinceUs: peer.silentSinceUs,
       deadtimeMs: peer.deadtimeMs === 0 ? options.deadtimeMs : peer.deadtimeMs,
       linkViewVersion: peer.linkViewVersion,
@@ -74,7 +74,7 @@ export function peerStatementOf(
 const statementsIn = derived(byKey<GroupStatement>);
 
 /** Returns whether the peer is known to be alive although one node rejects the other's generation as outdated. */
-export function livesUnbelieved({ peer, nowUs }: NodeState): boolean {
+export function isStalePeerAlive({ peer, nowUs }: NodeState): boolean {
   return peer.refusedUntilUs !== undefined && nowUs < peer.refusedUntilUs;
 }
 

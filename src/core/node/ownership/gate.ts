@@ -60,7 +60,7 @@ export interface PeerFacts {
   readonly guardian: GuardianVerdict;
   readonly guardianIncarnation: string;
   /** Whether the peer is known to be alive although one node rejects the other's generation as outdated. */
-  readonly livesUnbelieved?: boolean;
+  readonly isStalePeerAlive?: boolean;
   readonly silentSinceUs: Microseconds;
   readonly deadtimeMs: number;
   readonly linkViewVersion: number;
@@ -84,7 +84,8 @@ export function evidenceFor(facts: OwnershipFacts): Result<StartEvidence> {
   if (facts.ownState !== 'stopped')
     return failure('start-refused-not-stopped-here', { letter: encodeOwnership(facts.ownState) });
   if (isSharedByBoth(facts)) return success({ kind: 'shared', configuration: facts.sharedBy! });
-  if (facts.peer.livesUnbelieved === true && facts.peer.presence !== 'up') return failure('start-refused-peer-refused');
+  if (facts.peer.isStalePeerAlive === true && facts.peer.presence !== 'up')
+    return failure('start-refused-peer-refused');
   if (facts.peer.mayRunUnmanaged === true) return fromProof(facts) ?? failure('start-refused-unmanaged-at-peer');
   switch (facts.peer.presence) {
     case 'up':

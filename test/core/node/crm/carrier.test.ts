@@ -155,7 +155,7 @@ it('a group with a lost carrier on each node stays where it is', () => {
 
 it('a loose plug moves the address once, and it returns to its preferred node when the carrier holds', () => {
   const cables = new Cables(cibOf(vip, {}, preferred));
-  for (let turn = 0; turn < 3; turn++) cables.set('node1', false).pass(2.5).set('node1', true).pass(1.5);
+  for (let batch = 0; batch < 3; batch++) cables.set('node1', false).pass(2.5).set('node1', true).pass(1.5);
   expect([cables.stops, cables.pair.held.node2]).toEqual([1, ['vip']]);
   expect(cables.pass(1).pair.held).toEqual({ node1: ['vip'], node2: [] });
 });

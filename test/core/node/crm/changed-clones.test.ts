@@ -8,10 +8,12 @@ import { type Name, Pair } from './pair.ts';
 const role = 'db#promoted';
 const state = '<instance_attributes id="p"><nvpair id="p1" name="state" value="other"/></instance_attributes>';
 /** `beside` has no parameters, like `db`, so only its name tells it apart. */
-const withBeside = (resources: string) => cibOf(`${resources}${dummy('beside')}`);
+const withOtherResource = (resources: string) => cibOf(`${resources}${dummy('beside')}`);
 function clone(meta: Record<string, string>, instance = dummy('db')) {
   const pairs = Object.entries(meta).map(([name, value]) => `<nvpair id="m-${name}" name="${name}" value="${value}"/>`);
-  return withBeside(`<clone id="all"><meta_attributes id="m">${pairs.join('')}</meta_attributes>${instance}</clone>`);
+  return withOtherResource(
+    `<clone id="all"><meta_attributes id="m">${pairs.join('')}</meta_attributes>${instance}</clone>`,
+  );
 }
 const promotable = { promotable: 'true' };
 
@@ -40,9 +42,9 @@ function refuseToStopPromoted(pair: Pair): string[] {
 }
 
 const later = {
-  'is removed': { cib: withBeside(''), count: 0 },
+  'is removed': { cib: withOtherResource(''), count: 0 },
   'becomes a plain clone': { cib: clone({}), count: 2 },
-  'becomes a single resource': { cib: withBeside(dummy('db')), count: 1 },
+  'becomes a single resource': { cib: withOtherResource(dummy('db')), count: 1 },
   'may run once': { cib: clone({ ...promotable, 'clone-max': '1' }), count: 1 },
   'has a resource with another name': { cib: clone(promotable, dummy('db2')), count: 0 },
   'has other parameters': { cib: clone(promotable, dummy('db', state)), count: 2 },
@@ -80,7 +82,7 @@ describe.each(['node1', 'node2'] as const)('a clone that is promoted on %s', (ho
     const pair = promotedOn(home);
     const node = pair.nodes[home].forget();
     node.command({ verb: 'unmanage', group, at: 'now' });
-    pair.rounds(14).reload('node1', withBeside('')).reload('node2', withBeside('')).rounds(60);
+    pair.rounds(14).reload('node1', withOtherResource('')).reload('node2', withOtherResource('')).rounds(60);
     expect(node.changes).toEqual([]);
     node.command({ verb: 'manage', group });
     pair.rounds(60);

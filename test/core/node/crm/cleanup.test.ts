@@ -78,7 +78,7 @@ describe('after a failed stop', () => {
     ...group,
     resources: nonEmpty([{ written: group.key, kind: 'call' as const, type: '', args: [group.key] }]),
   }));
-  const stuck = (status: Partial<OperationResult> & Pick<OperationResult, 'outcome'>): string => {
+  const failedStopCase = (status: Partial<OperationResult> & Pick<OperationResult, 'outcome'>): string => {
     const node = new LoneNode({ crm, groups: called })
       .boot({}, { stickyStopFailures: ['db'] })
       .heard()
@@ -101,7 +101,7 @@ describe('after a failed stop', () => {
     ['it does not run', { outcome: 'not-running', exitCode: 7 }],
     ['it is not installed', { outcome: 'failed', exitCode: 5 }],
   ] as const)('ends the failure if the probe says that %s', (_, status) => {
-    expect(stuck(status)).toBe('stopped no stop');
+    expect(failedStopCase(status)).toBe('stopped no stop');
   });
 
   it.each([
@@ -109,25 +109,26 @@ describe('after a failed stop', () => {
     ['it is broken', { outcome: 'failed', exitCode: 1 }],
     ['nothing in time', { outcome: 'timeout' }],
   ] as const)('stops it again if the probe says %s', (_, status) => {
-    expect(stuck(status)).toMatch(/^(stopping|stopFailed) stopped again$/);
+    expect(failedStopCase(status)).toMatch(/^(stopping|stopFailed) stopped again$/);
   });
 });
 
 it.each(['present', 'former', 'node2'])('finds a resource whose stop failed before it was renamed: %s', (how) => {
   const at = (name: string, node: string) => `<rsc_location id="l" rsc="${name}" node="${node}" score="100"/>`;
   const pair = new Pair(cibOf(dummy('former'), {}, at('former', 'node1')));
-  const { node1: stuck, node2: other } = pair.nodes;
-  stuck.answer = ({ action }) => (action === 'stop' ? 'failed' : action === 'status' ? 'running' : 'done');
+  const { node1: failedStopCase, node2: other } = pair.nodes;
+  failedStopCase.answer = ({ action }) => (action === 'stop' ? 'failed' : action === 'status' ? 'running' : 'done');
   for (const name of ['former', 'present']) {
     const cib = cibOf(dummy(name), {}, at(name, 'node2'));
     pair.reload('node1', cib).reload('node2', cib).rounds(30);
   }
   expect(pair.held).toEqual({ node1: ['former'], node2: [] });
-  stuck.answer = ({ action }) => (action === 'status' ? 'not-running' : 'done');
-  cleanup(how === 'node2' ? other : stuck, { group: how === 'node2' ? 'present' : how });
-  for (const { message } of other.ofType('send')) if (textOf(message, 't') === 'pbcleanup') stuck.message(message);
+  failedStopCase.answer = ({ action }) => (action === 'status' ? 'not-running' : 'done');
+  cleanup(how === 'node2' ? other : failedStopCase, { group: how === 'node2' ? 'present' : how });
+  for (const { message } of other.ofType('send'))
+    if (textOf(message, 't') === 'pbcleanup') failedStopCase.message(message);
   expect(pair.rounds(40).held).toEqual({ node1: [], node2: ['present'] });
-  expect(failed(stuck)).toEqual([]);
+  expect(failed(failedStopCase)).toEqual([]);
 });
 
 describe('on a node that has no configuration yet', () => {

@@ -32,7 +32,7 @@ function failToStop(home: Name, first: Name, isFenced: boolean, meta = ''): Pair
   return pair.rounds(20);
 }
 
-const struck = (pair: Pair, by: Name) => pair.nodes[by].ofType('fence');
+const fenced = (pair: Pair, by: Name) => pair.nodes[by].ofType('fence');
 
 describe.each<[Name, Name]>([
   ['node1', 'node1'],
@@ -42,12 +42,12 @@ describe.each<[Name, Name]>([
   it('makes the peer fence that node, and then start its resources', () => {
     const pair = failToStop(home, first, true);
     const survivor = other(home);
-    expect(struck(pair, home)).toEqual([]);
-    const [strike] = struck(pair, survivor);
-    expect(strike).toMatchObject({ device: 'board', target: home });
+    expect(fenced(pair, home)).toEqual([]);
+    const [fence] = fenced(pair, survivor);
+    expect(fence).toMatchObject({ device: 'board', target: home });
     expect(pair.held[survivor]).toEqual([]);
     const confirmed = { outcome: 'confirmed', verified: true, detail: '' } as const;
-    pair.nodes[survivor].give({ type: 'fenceResult', attempt: strike!.attempt, ...confirmed });
+    pair.nodes[survivor].give({ type: 'fenceResult', attempt: fence!.attempt, ...confirmed });
     expect(pair.held[survivor]).toEqual([]);
     pair.cutPower(home).rounds(60);
     expect(pair.held[survivor]).toEqual(['web']);
@@ -56,13 +56,13 @@ describe.each<[Name, Name]>([
   it('changes nothing without fencing', () => {
     const pair = failToStop(home, first, false);
     expect(pair.held).toEqual({ [home]: ['web'], [other(home)]: [] });
-    expect([...struck(pair, 'node1'), ...struck(pair, 'node2')]).toEqual([]);
+    expect([...fenced(pair, 'node1'), ...fenced(pair, 'node2')]).toEqual([]);
   });
 
   it('fences no node if the stop has on-fail=block', () => {
     const blocks = '<operations><op id="s" name="stop" interval="0" on-fail="block"/></operations>';
     const pair = failToStop(home, first, true, blocks);
-    expect([...struck(pair, 'node1'), ...struck(pair, 'node2')]).toEqual([]);
+    expect([...fenced(pair, 'node1'), ...fenced(pair, 'node2')]).toEqual([]);
   });
 });
 
@@ -73,14 +73,14 @@ describe('a node that was fenced while it was up', () => {
   function powerReturns(): { readonly pair: Pair; readonly survivor: Pair['nodes'][Name] } {
     const pair = failToStop('node2', 'node1', true);
     const survivor = pair.nodes.node1;
-    survivor.give({ type: 'fenceResult', attempt: struck(pair, 'node1')[0]!.attempt, ...confirmed });
+    survivor.give({ type: 'fenceResult', attempt: fenced(pair, 'node1')[0]!.attempt, ...confirmed });
     survivor.peerGeneration += 1;
     survivor.heard();
     return { pair, survivor };
   }
 
   it('is not fenced again when it is back', () => {
-    expect(struck(powerReturns().pair, 'node1')).toHaveLength(1);
+    expect(fenced(powerReturns().pair, 'node1')).toHaveLength(1);
   });
 
   it('is fenced again only for a failure of its new incarnation', () => {
@@ -89,7 +89,7 @@ describe('a node that was fenced while it was up', () => {
     const failures = [{ resource: 'web', task: 'start', intervalMs: 0, exitCode: 1, count: 1 }] as const;
     survivor.says({ web: 'stopped' }, { crm: { ...word, failures } });
     expect(survivor.state.peer.report?.crm?.failures).toHaveLength(1);
-    expect(struck(pair, 'node1')).toHaveLength(1);
+    expect(fenced(pair, 'node1')).toHaveLength(1);
   });
 });
 
@@ -108,7 +108,7 @@ it('a monitor with on-fail=fence has its node fenced', () => {
   countFailure(node2.state, node2.state.crm!, monitor, { exitCode: 7 });
   node2.heard();
   pair.rounds(10);
-  expect(struck(pair, 'node1')).toMatchObject([{ target: 'node2' }]);
+  expect(fenced(pair, 'node1')).toMatchObject([{ target: 'node2' }]);
 });
 
 it('a node that reports no failure is not fenced, whatever the plan says', () => {
@@ -116,7 +116,7 @@ it('a node that reports no failure is not fenced, whatever the plan says', () =>
   pair.nodes.node1.state.crm!.fence = ['node2'];
   pair.nodes.node1.heard();
   pair.rounds(2);
-  expect(struck(pair, 'node1')).toEqual([]);
+  expect(fenced(pair, 'node1')).toEqual([]);
 });
 
 it.each([
@@ -130,7 +130,7 @@ it.each([
     node1.state.crm!.fence = ['node2'];
     const failures = [{ resource: 'web', task: 'monitor', intervalMs: 10_000, exitCode, count }] as const;
     node1.says({}, { version: 1_000_000, crm: { ...crm.crmReport(node2.state)!, failures } });
-    expect(struck(pair, 'node1')).toMatchObject(strikes);
+    expect(fenced(pair, 'node1')).toMatchObject(strikes);
   },
 );
 
@@ -149,7 +149,7 @@ it.each(['node1', 'node2'] as const)(
     pair.off.clear();
     node1.heard(true);
     pair.rounds(10);
-    expect(struck(pair, 'node1')).toEqual([]);
+    expect(fenced(pair, 'node1')).toEqual([]);
     expect(node1.ofType('log').map(({ message }) => message.code)).not.toContain('fencing-failed-stop');
   },
 );
@@ -164,7 +164,7 @@ it.each(['node1', 'node2'] as const)(
       node1.state.attributes.peer = new Map([['terminate', value]]);
       node2.heard();
       pair.rounds(10);
-      return [struck(pair, 'node1').map(({ target }) => target), struck(pair, 'node2')];
+      return [fenced(pair, 'node1').map(({ target }) => target), fenced(pair, 'node2')];
     };
     expect(mark('true')).toEqual([['node2'], []]);
     expect(mark('0')).toEqual([[], []]);
@@ -193,6 +193,6 @@ it.each([false, true])(
     expect(pair.held.node1).toEqual([]);
     says(3);
     expect(pair.rounds(20).held.node1).toContain('web');
-    expect(struck(pair, 'node1')).toEqual([]);
+    expect(fenced(pair, 'node1')).toEqual([]);
   },
 );

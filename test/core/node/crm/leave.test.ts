@@ -21,28 +21,29 @@ function stopsAfter(change: (pair: Pair) => void): string[][] {
   change(pair);
   pair.rounds(5);
   node1.give({ type: 'stopRequested' });
-  const turns: string[][] = [];
+  const batches: string[][] = [];
   while (pair.rounds(8).nodes.node1.held.length > 0) {
-    turns.push(node1.held.map(({ group }) => group));
+    batches.push(node1.held.map(({ group }) => group));
     for (const operation of node1.held) node1.result(operation, 'done');
   }
   expect(node1.stage).toBe('left');
-  return turns;
+  return batches;
 }
 
 const reload = (cib: ReturnType<typeof cibOf>) => (pair: Pair) => void pair.reload('node1', cib).reload('node2', cib);
-const inHand = (group: string) => (pair: Pair) => void pair.nodes.node1.command({ verb: 'unmanage', group, at: 'now' });
+const unmanagedByCommand = (group: string) => (pair: Pair) =>
+  void pair.nodes.node1.command({ verb: 'unmanage', group, at: 'now' });
 const inMaintenance = reload(cibOf(chain(), { 'maintenance-mode': 'true' }, onNode1));
 
-const ofChain = (turns: readonly string[][]): string[][] =>
-  turns.map((turn) => turn.filter((key) => links.includes(key))).filter((turn) => turn.length > 0);
+const ofChain = (batches: readonly string[][]): string[][] =>
+  batches.map((batch) => batch.filter((key) => links.includes(key))).filter((batch) => batch.length > 0);
 
 it.each(links)('a chain whose %s is under pairbeat unmanage is stopped from its end', (link) => {
-  expect(ofChain(stopsAfter(inHand(link)))).toEqual([['website'], ['database'], ['disk']]);
+  expect(ofChain(stopsAfter(unmanagedByCommand(link)))).toEqual([['website'], ['database'], ['disk']]);
 });
 
 it('a resource outside the chain does not wait', () => {
-  expect(stopsAfter(inHand('disk'))[0]).toEqual(['website', 'beside']);
+  expect(stopsAfter(unmanagedByCommand('disk'))[0]).toEqual(['website', 'beside']);
 });
 
 it('nothing is stopped in maintenance mode', () => {
@@ -50,16 +51,16 @@ it('nothing is stopped in maintenance mode', () => {
 });
 
 it('an unmanaged end of a chain keeps running, and the managed rest is stopped in order', () => {
-  const turns = stopsAfter(reload(cibOf(chain(notManaged), {}, onNode1)));
-  expect(ofChain(turns)).toEqual([['database'], ['disk']]);
-  expect(turns.flat()).toContain('beside');
+  const batches = stopsAfter(reload(cibOf(chain(notManaged), {}, onNode1)));
+  expect(ofChain(batches)).toEqual([['database'], ['disk']]);
+  expect(batches.flat()).toContain('beside');
 });
 
 it('the plan stops a resource under pairbeat unmanage before the role that it depends on', () => {
   const pair = new Pair(simulatedCib(replicated(), false));
   const { node1 } = pair.nodes;
   expect(pair.rounds(20).held.node1).toEqual(['db', 'db#promoted', 'vip']);
-  inHand('vip')(pair);
+  unmanagedByCommand('vip')(pair);
   pair.rounds(5).nodes.node1.forget().give({ type: 'stopRequested' });
   expect(pair.rounds(40).held.node2).toEqual(['db', 'db#promoted', 'vip']);
   expect(node1.changes.filter((change) => change.startsWith('stop'))).toEqual([

@@ -36,17 +36,21 @@ function daemonDies(primary: Name, notify: boolean, constraints = '') {
   const survivor = pair.nodes[other(primary)].forget();
   const { generation } = survivor.state.peer;
   let number = 0;
-  const tell = (keys: readonly string[], ownership: 'stopping' | 'stopFailed' = 'stopping', certain = true): void => {
+  const guardianReports = (
+    keys: readonly string[],
+    ownership: 'stopping' | 'stopFailed' = 'stopping',
+    certain = true,
+  ): void => {
     const holds = keys.map((key) => holdOf(groupKey(key), ownership));
     const node = survivor.state.options.peer;
     survivor.give({ type: 'guardianSaid', node, generation, incarnation: 'a', number: ++number, certain, holds });
   };
   pair.off.add(primary);
-  tell(['db', role, 'slow']);
+  guardianReports(['db', role, 'slow']);
   survivor.silent();
   /** Returns the starts on the survivor after the guardian has reported that it still holds these. */
-  return (...report: Parameters<typeof tell>): string[] => {
-    tell(...report);
+  return (...report: Parameters<typeof guardianReports>): string[] => {
+    guardianReports(...report);
     pair.rounds(4);
     return survivor.changes.filter((words) => words.startsWith('start'));
   };

@@ -22,35 +22,35 @@ function pairWith(before: ReturnType<typeof cibOf>, after: ReturnType<typeof cib
   return pair.rounds(10).reload('node1', after).reload('node2', after).rounds(5);
 }
 
-function goodbyeOf(node: LoneNode): Message {
+function shutdoneOf(node: LoneNode): Message {
   const sent = node.ofType('send').map(({ message }) => message);
   return sent.find((message) => textOf(message, 't') === 'shutdone')!;
 }
 
 /** Node1 leaves in maintenance mode, and node2 receives only its `shutdone`. */
-function afterGoodbye(): Pair {
+function afterShutdone(): Pair {
   const pair = pairWith(cibOf(dummy('web'), {}, onNode1('web')), cibOf(dummy('web'), inMaintenance, onNode1('web')));
   pair.nodes.node1.give({ type: 'stopRequested' });
   pair.off.add('node1');
-  pair.nodes.node2.message(goodbyeOf(pair.nodes.node1));
+  pair.nodes.node2.message(shutdoneOf(pair.nodes.node1));
   return pair;
 }
 
 it('an older peer, which ignores the new field, reads a resource that was left running as a failed stop', () => {
-  const goodbye = goodbyeOf(afterGoodbye().nodes.node1);
+  const shutdone = shutdoneOf(afterShutdone().nodes.node1);
   const asRead = (message: Message) => decodeReport(message)?.groups.map(({ ownership }) => ownership);
-  expect(asRead({ fields: goodbye.fields.filter(({ name }) => name !== 'pbunm') })).toEqual(['stopFailed']);
-  expect(asRead(goodbye)).toEqual(['running']);
+  expect(asRead({ fields: shutdone.fields.filter(({ name }) => name !== 'pbunm') })).toEqual(['stopFailed']);
+  expect(asRead(shutdone)).toEqual(['running']);
 });
 
 it('a cleanup does not free a resource that the absent peer left running', () => {
-  const pair = afterGoodbye().reload('node2', cibOf(dummy('web')));
+  const pair = afterShutdone().reload('node2', cibOf(dummy('web')));
   pair.nodes.node2.command({ verb: 'cleanup' });
   expect(pair.rounds(10).held.node2).toEqual([]);
 });
 
 it('a resource is not started under a new name while the absent peer may run it under the old one', () => {
-  const pair = afterGoodbye().reload('node2', cibOf(dummy('site')));
+  const pair = afterShutdone().reload('node2', cibOf(dummy('site')));
   const { state } = pair.rounds(10).nodes.node2;
   const site = state.groups.find(({ key }) => key === 'site')!;
   expect(pair.held.node2).toEqual([]);
@@ -58,7 +58,7 @@ it('a resource is not started under a new name while the absent peer may run it 
 });
 
 it('a new resource is started while the absent peer runs another one', () => {
-  const pair = afterGoodbye().reload(
+  const pair = afterShutdone().reload(
     'node2',
     cibOf(
       dummy('web') +

@@ -128,12 +128,12 @@ describe('the coordinator', () => {
   it('raises an alarm for as long as such a difference lasts', () => {
     const other = word(node1, { configuration: 'fedcba9876543210' });
     const node = new LoneNode({ crm, groups }).boot().heard().says({}, other).says({}, other);
-    const isTold = (): boolean => node.state.alarms.has('crm-configurations-differ');
+    const isNotified = (): boolean => node.state.alarms.has('crm-configurations-differ');
     node.says({}, other);
-    expect(isTold()).toBe(false);
-    expect(node.pass(10_000) && isTold()).toBe(true);
+    expect(isNotified()).toBe(false);
+    expect(node.pass(10_000) && isNotified()).toBe(true);
     node.says({}, word(node1));
-    expect(isTold()).toBe(false);
+    expect(isNotified()).toBe(false);
   });
 
   it('aborts the plan when the peer applies another configuration', () => {

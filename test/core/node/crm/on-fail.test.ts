@@ -53,11 +53,11 @@ it('on-fail=fence: the peer fences the node, and starts the resource once that i
   const cib = cibOf(dummy('web', monitor('fence')), { 'stonith-enabled': 'true' }, prefers);
   const pair = new Pair(cib, 'node1', false, { fencing });
   expect(dies(pair, 'web')).toEqual([]);
-  const strike = pair.nodes.node2.ofType('fence').at(-1);
-  expect(strike).toMatchObject({ device: 'board', target: 'node1' });
+  const fence = pair.nodes.node2.ofType('fence').at(-1);
+  expect(fence).toMatchObject({ device: 'board', target: 'node1' });
   expect(pair.held.node2).toEqual([]);
   const confirmed = { outcome: 'confirmed', verified: true, detail: '' } as const;
-  pair.nodes.node2.give({ type: 'fenceResult', attempt: strike!.attempt, ...confirmed });
+  pair.nodes.node2.give({ type: 'fenceResult', attempt: fence!.attempt, ...confirmed });
   expect(pair.cutPower('node1').rounds(60).held.node2).toEqual(['web']);
 });
 

@@ -166,7 +166,7 @@ describe('a node that finds resources running at boot, and is asked to leave', (
 describe('a daemon that was killed while it stopped removed resources', () => {
   const all = running(chain).state.options;
   const inventory = all.groups.flatMap((group) => inventoryOf(group));
-  const lettingGo = all.crm?.lettingGo ?? {};
+  const stopOrder = all.crm?.lettingGo ?? {};
 
   it.each([
     ['the configuration', cibOf(dummy('beside'))],
@@ -175,7 +175,7 @@ describe('a daemon that was killed while it stopped removed resources', () => {
     const { crm, groups } = new Pair(cibOf(dummy('beside'))).nodes.node1.state.options;
     const node = new LoneNode(cib === undefined ? { groups: [], awaitsCib: true } : { crm: crm!, groups });
     node.answer = holdStops;
-    node.boot({ adopted: true, inventory, lettingGo, lastBeatUs: node.nowUs });
+    node.boot({ adopted: true, inventory, lettingGo: stopOrder, lastBeatUs: node.nowUs });
     if (cib === undefined)
       node.give({ type: 'reconfigure', settings: { ...node.state.options, crm: crm!, groups, awaitsCib: false } });
     node.heard().says();

@@ -66,8 +66,8 @@ class ModelGroup {
     const { snapshot, actions } = advance<GroupContext, typeof groupMachine>(groupMachine, this.snapshot, event);
     this.snapshot = snapshot;
     // A stop of the whole group resets the count of attempts.
-    const anew = event.type !== 'failed' && event.type !== 'retry' && snapshot.context.attempts === 0;
-    if (anew || before === 'cancelling') this.failedStops = 0;
+    const isReset = event.type !== 'failed' && event.type !== 'retry' && snapshot.context.attempts === 0;
+    if (isReset || before === 'cancelling') this.failedStops = 0;
     if (event.type === 'retry') this.retryArmed = false;
     if (before !== this.state && ['adopt', 'suspect', 'restoreFailedStop', 'probe'].includes(event.type)) this.all();
     if (event.type === 'start' && before !== 'starting' && this.state === 'starting')
@@ -298,8 +298,8 @@ describe('a group', () => {
     const begun = [...plain('start', 'done', 'done', 'done'), change(3, [1], [1])];
     const lost = run(3, ...begun, ...plain('done', 'failed'));
     expect([lost.state, lost.flight]).toEqual(['stopping', { action: 'stop', at: 2 }]);
-    const stuck = run(3, ...begun, ...plain('failed', 'retry', 'failed', 'retry', 'failed'));
-    expect(stuck.state).toBe('stopFailed');
+    const failedStopCase = run(3, ...begun, ...plain('failed', 'retry', 'failed', 'retry', 'failed'));
+    expect(failedStopCase.state).toBe('stopFailed');
   });
 
   it('that is asked to stop in the middle of a change stops as a whole', () => {

@@ -129,7 +129,7 @@ describe('a failed resource', () => {
       node.outcomes['stop vip#1'] = 'hold';
       node.pass(1500);
       expect(restartsOf(node)).toEqual(['stop vip#1']);
-      tell(node, { vip: ownership });
+      receiveReports(node, { vip: ownership });
       node.outcomes['stop vip#1'] = 'done';
       node.result(node.held[0]!, 'done');
       node.pass(5000);
@@ -159,12 +159,12 @@ describe('a failed resource', () => {
     const node = watched().pass(2000);
     node.outcomes['vip#1'] = 'not-running';
     node.pass(20_000);
-    tell(node, { vip: 'startFailed' });
+    receiveReports(node, { vip: 'startFailed' });
     expect(node.alarms).toContain('group-runs-nowhere vip');
     delete node.outcomes['vip#1'];
     node.command({ verb: 'cleanup', group: 'vip' });
     expect(node.alarms).toEqual([]);
-    tell(node);
+    receiveReports(node);
     expect(node.states).toBe('running stopped');
   });
 
@@ -181,7 +181,7 @@ describe('a failed resource', () => {
     expect(starts()).toBeGreaterThan(2);
     expect(starts()).toBeLessThanOrEqual(2 + 3 * 2);
     node.heard(true);
-    tell(node, { vip: 'stopped', web: 'stopped' });
+    receiveReports(node, { vip: 'stopped', web: 'stopped' });
     node.pass(60_000);
     expect(node.states.split(' ')[0]).toBe('startFailed');
   });
@@ -285,6 +285,6 @@ describe('a daemon that adopts a running group', () => {
 });
 
 /** The peer keeps sending keepalives, and has acknowledged everything. */
-function tell(node: LoneNode, states: Parameters<LoneNode['says']>[0] = {}): void {
+function receiveReports(node: LoneNode, states: Parameters<LoneNode['says']>[0] = {}): void {
   node.says(states).says();
 }

@@ -15,7 +15,7 @@ function finding(running: readonly string[], self: 'node1' | 'node2' = 'node1'):
 }
 
 /** The report fields of a peer whose own probe of vip has this result. */
-const foundThere = (result: ProbeResult | undefined): { readonly fields: Record<string, string> } => ({
+const peerProbeFields = (result: ProbeResult | undefined): { readonly fields: Record<string, string> } => ({
   fields: { pbfnd: result === undefined ? '.' : encodeProbeResult(result) },
 });
 
@@ -68,10 +68,10 @@ describe('a group that already runs when the daemon starts', () => {
 
 describe('a probed group that exits by itself', () => {
   /** While the peer has not reported, a daemon on its first start probes again after five seconds. */
-  const untilAskedAgain = (node: LoneNode): LoneNode => node.boot({}, firstStart).heard();
+  const bootUntilReprobe = (node: LoneNode): LoneNode => node.boot({}, firstStart).heard();
 
   it('is stopped anyway, because it would otherwise stay in the inventory of the guardian', () => {
-    const node = untilAskedAgain(finding(['vip#0']));
+    const node = bootUntilReprobe(finding(['vip#0']));
     expect(node.states).toBe('unknown');
     node.answer = answering({});
     node.pass(5000);
@@ -87,13 +87,13 @@ describe('a group that both nodes find running', () => {
     ['not the owner without the address', ['vip#1'], 'address', 'node1', false],
   ])('%s keeps it', (_, running, theirs, self, keeps) => {
     const node = finding(running, self).boot().heard();
-    node.says({ vip: 'unknown' }, foundThere('probing'));
+    node.says({ vip: 'unknown' }, peerProbeFields('probing'));
     expect(node.changes).toEqual([]);
-    node.says({ vip: 'unknown' }, foundThere(theirs));
+    node.says({ vip: 'unknown' }, peerProbeFields(theirs));
     expect(node.changes).toEqual(keeps ? [] : ['stop vip#1', 'stop vip#0']);
     if (!keeps) return;
     // The peer releases it, and nothing starts here until that is done.
-    node.says({ vip: 'stopping' }, foundThere(undefined));
+    node.says({ vip: 'stopping' }, peerProbeFields(undefined));
     expect(node.changes).toEqual([]);
     node.says({ vip: 'stopped' });
     expect(node.changes.slice(0, 2)).toEqual(['start vip#0', 'start vip#1']);
@@ -102,7 +102,7 @@ describe('a group that both nodes find running', () => {
 
 it('the owner keeps a group that its faster peer is already releasing', () => {
   const node = finding(['vip#1']).boot().heard();
-  node.says({ vip: 'stopping' }, foundThere('service'));
+  node.says({ vip: 'stopping' }, peerProbeFields('service'));
   expect([node.states, ...node.changes]).toEqual(['unknown']);
   node.says({ vip: 'stopped' });
   expect(node.changes.slice(0, 2)).toEqual(['start vip#0', 'start vip#1']);
@@ -111,7 +111,7 @@ it('the owner keeps a group that its faster peer is already releasing', () => {
 it('the probe result stays in the report until the group has stopped', () => {
   const node = finding(['vip#1'], 'node2').boot().heard();
   node.answer = () => 'hold';
-  node.says({ vip: 'unknown' }, foundThere('service'));
+  node.says({ vip: 'unknown' }, peerProbeFields('service'));
   expect(node.states).toBe('stopping');
   expect(node.ofType('advertise').at(-1)?.fields).toContainEqual({ name: 'pbfnd', value: 's' });
 });

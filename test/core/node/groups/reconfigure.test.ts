@@ -20,7 +20,7 @@ function reread(node: LoneNode, groups: readonly GroupConfiguration[]): LoneNode
 }
 
 /** Sends a peer report with these resource lists, for the groups of the node under test and in their order. */
-function saying(node: LoneNode, groups: readonly GroupConfiguration[], ack = node.state.reportVersion): LoneNode {
+function reportLists(node: LoneNode, groups: readonly GroupConfiguration[], ack = node.state.reportVersion): LoneNode {
   const said = groups.map((group) => ({ key: group.key, resources: toReportedResources(group.resources, []) }));
   const statements = said.map(({ key, resources }) => ({
     key,
@@ -44,26 +44,26 @@ describe('a resource that a reload adds', () => {
 
   it('is started once the peer has acknowledged the reservation', () => {
     const node = LoneNode.settled();
-    saying(node, [vip, web]).forget();
+    reportLists(node, [vip, web]).forget();
     reread(node, [withSecond, web]);
     expect(node.operations).toEqual([]);
-    saying(node, [vip, web], node.state.reportVersion - 1);
+    reportLists(node, [vip, web], node.state.reportVersion - 1);
     expect(node.operations).toEqual([]);
-    saying(node, [vip, web]);
+    reportLists(node, [vip, web]);
     expect(node.operations).toEqual(['start vip#1']);
   });
 
   it('is not started while the peer has it in another group, which is reported, and starts once the peer releases it', () => {
     const node = LoneNode.settled();
     const both = { ...web, resources: nonEmpty([...web.resources, second]) };
-    saying(node, [vip, both]);
+    reportLists(node, [vip, both]);
     reread(node.forget(), [withSecond, web]);
-    saying(node, [vip, both]);
+    reportLists(node, [vip, both]);
     expect(node.operations).toEqual([]);
     expect(node.alarms).toEqual(['resource-elsewhere vip 10.0.0.2']);
-    saying(node, [vip, web]);
+    reportLists(node, [vip, web]);
     expect(node.operations).toEqual([]);
-    saying(node, [vip, web]);
+    reportLists(node, [vip, web]);
     expect(node.operations).toEqual(['start vip#1']);
     expect(node.alarms).toEqual([]);
   });
@@ -85,9 +85,9 @@ it('is not started because of a digest that matches only in the middle of the ch
 it('the lists are reported while a resource is not active, even if both nodes have the same digest', () => {
   const node = LoneNode.settled();
   const both = { ...web, resources: nonEmpty([...web.resources, second]) };
-  saying(node, [vip, both]);
+  reportLists(node, [vip, both]);
   reread(node, [withSecond, web]);
-  saying(node, [vip, both]);
+  reportLists(node, [vip, both]);
   const { peer } = node.state;
   peer.report = { ...peer.report!, lists: reportedLists(node.state).digest };
   expect(reportedLists(node.state).lists).toBeDefined();
@@ -98,19 +98,19 @@ describe('a resource after one that may not be started here', () => {
   const nfsThere = { ...web, resources: nonEmpty([...web.resources, nfs]) };
 
   it('is not started either, because it would run without its dependency', () => {
-    const node = saying(LoneNode.settled(), [vip, nfsThere]);
+    const node = reportLists(LoneNode.settled(), [vip, nfsThere]);
     reread(node.forget(), [{ ...vip, resources: nonEmpty([...vip.resources, nfs, db]) }, web]);
-    for (const _ of [1, 2, 3]) saying(node, [vip, nfsThere]);
+    for (const _ of [1, 2, 3]) reportLists(node, [vip, nfsThere]);
     expect(node.operations).toEqual([]);
     expect(node.alarms).toEqual(['resource-elsewhere vip nfs']);
-    for (const _ of [1, 2, 3]) saying(node, [vip, web]);
+    for (const _ of [1, 2, 3]) reportLists(node, [vip, web]);
     expect(node.operations).toEqual(['start vip#2', 'start vip#3']);
   });
 
   it('keeps running if it already runs', () => {
-    const node = saying(LoneNode.settled(), [vip, nfsThere]);
+    const node = reportLists(LoneNode.settled(), [vip, nfsThere]);
     reread(node.forget(), [{ ...vip, resources: nonEmpty(vip.resources.toSpliced(1, 0, nfs)) }, web]);
-    for (const _ of [1, 2, 3]) saying(node, [vip, nfsThere]);
+    for (const _ of [1, 2, 3]) reportLists(node, [vip, nfsThere]);
     expect([node.operations, node.states]).toEqual([[], 'running stopped']);
   });
 });
@@ -124,7 +124,7 @@ describe('a running group that has to give up all its resources', () => {
       const node = LoneNode.settled({}, 'node1');
       // After a partition both run the same resource in different groups, and the group with the higher name gives it
       // up.
-      for (const _ of [1, 2, 3]) saying(node, [early]);
+      for (const _ of [1, 2, 3]) reportLists(node, [early]);
       expect(node.changes).toEqual(['stop vip#1', 'stop vip#0']);
       expect(node.state.groups[0]).toMatchObject({ ownership: 'stopped', isPending: true });
       node.forget();
@@ -149,72 +149,72 @@ describe('something that a reload removes', () => {
 
   describe('if it is a group that now has another name', () => {
     const renamed: GroupConfiguration = { ...vip, key: groupKey('10.0.0.1/24') };
-    const doneToIt = (node: LoneNode): string[] => node.changes.filter((words) => !/^announce|web/.test(words));
+    const actionsOnIt = (node: LoneNode): string[] => node.changes.filter((words) => !/^announce|web/.test(words));
 
     it('keeps running until the peer knows the new name, and then moves to it', () => {
-      const node = saying(LoneNode.settled(), [vip, web]).forget();
+      const node = reportLists(LoneNode.settled(), [vip, web]).forget();
       reread(node, [renamed, web]);
-      saying(node, [vip, web]);
+      reportLists(node, [vip, web]);
       expect(node.operations).toEqual([]);
-      saying(node, [renamed, web]);
+      reportLists(node, [renamed, web]);
       expect(node.operations).toEqual(['stop vip#1', 'stop vip#0', 'start 10.0.0.1/24#0', 'start 10.0.0.1/24#1']);
     });
 
     it('keeps running if the peer has a third name for it', () => {
       const third = { ...vip, key: groupKey('third') };
-      const node = saying(LoneNode.settled(), [third, web]).forget();
+      const node = reportLists(LoneNode.settled(), [third, web]).forget();
       reread(node, [renamed, web]);
-      saying(node, [third, web]);
+      reportLists(node, [third, web]);
       expect(node.operations).toEqual([]);
     });
 
     it('needs no stop if the old name is restored', () => {
-      const node = saying(LoneNode.settled(), [vip, web]).forget();
+      const node = reportLists(LoneNode.settled(), [vip, web]).forget();
       reread(node, [renamed, web]);
       reread(node, [vip, web]);
-      saying(node, [vip, web]);
+      reportLists(node, [vip, web]);
       expect(node.operations).toEqual([]);
       expect(node.states).toBe('running stopped');
     });
 
     it('keeps running while the peer restarts, falls silent or leaves, because the new group could not start', () => {
-      const node = saying(LoneNode.settled(), [vip, web]).forget();
+      const node = reportLists(LoneNode.settled(), [vip, web]).forget();
       reread(node, [renamed, web]);
       node.peerRestarts().heard();
-      saying(node, [vip, web]);
+      reportLists(node, [vip, web]);
       node.silent().heard(true);
-      saying(node, [vip, web]);
+      reportLists(node, [vip, web]);
       node.message(messageOf('shutdone', { st: 'dead' }));
-      expect(doneToIt(node)).toEqual([]);
+      expect(actionsOnIt(node)).toEqual([]);
       node.peerRestarts().heard().forget();
-      saying(node, [renamed, web]);
+      reportLists(node, [renamed, web]);
       expect(node.operations.slice(0, 2)).toEqual(['stop vip#1', 'stop vip#0']);
     });
 
     it('is handed over under the name that the peer knows, and restarts only after the peer acknowledges the end of the offer', () => {
-      const node = saying(LoneNode.settled(), [vip, web]).forget();
+      const node = reportLists(LoneNode.settled(), [vip, web]).forget();
       reread(node, [renamed, web]);
-      saying(node, [vip, web]);
+      reportLists(node, [vip, web]);
       node.command({ verb: 'standby', scope: 'all' }).asks('other', 'vip');
       const offered = () => node.state.groups.find(({ key }) => key === 'vip')?.ownership;
       expect(offered()).toBe('offered');
-      saying(node, [vip, web]);
+      reportLists(node, [vip, web]);
       expect(offered()).toBeUndefined();
       const before = node.state.reportVersion;
       reread(node.forget(), [vip, web]);
-      saying(node, [vip, web], before - 1);
-      expect(doneToIt(node)).toEqual([]);
-      for (const _ of [1, 2]) saying(node, [vip, web]);
-      expect(doneToIt(node)).toEqual(['start vip#0', 'start vip#1']);
+      reportLists(node, [vip, web], before - 1);
+      expect(actionsOnIt(node)).toEqual([]);
+      for (const _ of [1, 2]) reportLists(node, [vip, web]);
+      expect(actionsOnIt(node)).toEqual(['start vip#0', 'start vip#1']);
     });
 
     it('keeps running if the daemon restarts and the peer knows only the old name', () => {
       const node = new LoneNode({ groups: [renamed, web] });
       node.answer = ({ action, group }) => (action !== 'status' ? 'done' : group === 'web' ? 'not-running' : 'running');
       node.boot({ adopted: true, inventory: inventoryOf(vip), lastBeatUs: node.nowUs - ms(50) }).heard();
-      for (const _ of [1, 2]) saying(node, [vip, web]);
+      for (const _ of [1, 2]) reportLists(node, [vip, web]);
       expect(node.changes).toEqual([]);
-      for (const _ of [1, 2]) saying(node, [renamed, web]);
+      for (const _ of [1, 2]) reportLists(node, [renamed, web]);
       expect(node.changes).toEqual(['stop vip#1', 'stop vip#0', 'start 10.0.0.1/24#0', 'start 10.0.0.1/24#1']);
     });
 
@@ -222,11 +222,11 @@ describe('something that a reload removes', () => {
       const node = new LoneNode({ groups: [renamed, web] });
       node.boot({ adopted: true, inventory: inventoryOf(vip), lastBeatUs: node.nowUs - ms(50) });
       expect(node.changes).toEqual([]);
-      expect(doneToIt(node.pass(700)).slice(0, 3)).toEqual(['stop vip#1', 'stop vip#0', 'start 10.0.0.1/24#0']);
+      expect(actionsOnIt(node.pass(700)).slice(0, 3)).toEqual(['stop vip#1', 'stop vip#0', 'start 10.0.0.1/24#0']);
     });
 
     it('moves to the new name at once if there is no peer', () => {
-      const node = saying(LoneNode.settled(), [vip, web]).silent().forget();
+      const node = reportLists(LoneNode.settled(), [vip, web]).silent().forget();
       expect(reread(node, [renamed, web]).operations).toContain('stop vip#1');
     });
   });
@@ -240,7 +240,7 @@ describe('something that a reload removes', () => {
       resources: nonEmpty([resourceOf('postfix')]),
     };
     reread(node, [vip, web, mail]);
-    saying(node, [vip, web]);
+    reportLists(node, [vip, web]);
     expect(node.operations).toEqual([]);
     expect(node.states).toBe('running stopped stopped');
   });

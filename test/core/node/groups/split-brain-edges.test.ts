@@ -2,11 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { answering, LoneNode } from '../lone-node.ts';
 
-const tookWeb = (): LoneNode => LoneNode.settled().silent().forget().heard(true);
+const tookOverWeb = (): LoneNode => LoneNode.settled().silent().forget().heard(true);
 
 describe('a group whose stop failed on the peer', () => {
   it('keeps running here if both nodes took it over without fencing', () => {
-    expect(tookWeb().says({ web: 'stopFailed*' }).states).toBe('running running');
+    expect(tookOverWeb().says({ web: 'stopFailed*' }).states).toBe('running running');
   });
 
   it('is not started any further here, even if both nodes took it over without fencing', () => {
@@ -38,9 +38,9 @@ describe('a dispute', () => {
     const sinceUs = node.state.peer.silentSinceUs;
     node.pass(1000).heard(true).says({ vip: 'running' });
     expect(node.state.split?.sinceUs).toBe(sinceUs);
-    const deaf = LoneNode.settled().says({}, { fields: { pbsees: 'dead' } });
-    const deafUs = deaf.nowUs;
-    deaf.pass(100).says({ vip: 'running' }, { fields: { pbsees: 'dead' } });
-    expect(deaf.state.split?.sinceUs).toBe(deafUs);
+    const oneWay = LoneNode.settled().says({}, { fields: { pbsees: 'dead' } });
+    const oneWaySinceUs = oneWay.nowUs;
+    oneWay.pass(100).says({ vip: 'running' }, { fields: { pbsees: 'dead' } });
+    expect(oneWay.state.split?.sinceUs).toBe(oneWaySinceUs);
   });
 });

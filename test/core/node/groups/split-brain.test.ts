@@ -3,10 +3,10 @@ import { groupKey } from '../../../../src/core/base/types.ts';
 import type { GroupConfiguration } from '../../../../src/core/config/configuration.ts';
 import { answering, LoneNode, node1, resourceOf } from '../lone-node.ts';
 
-const deaf = { fields: { pbsees: 'dead' } };
+const oneWay = { fields: { pbsees: 'dead' } };
 
 /** Returns a node that took `web` over without fencing, and now receives its owner again, which never stopped it. */
-const tookWeb = (self: 'node1' | 'node2' = 'node1'): LoneNode => {
+const tookOverWeb = (self: 'node1' | 'node2' = 'node1'): LoneNode => {
   const node = LoneNode.settled({}, self).silent();
   expect(node.states).toBe('running running');
   return node.forget().heard(true);
@@ -38,12 +38,12 @@ describe('a group that both nodes hold', () => {
   it('is kept by the lower UUID if both or neither took it over without fencing', () => {
     expect(LoneNode.settled().says({ vip: 'running' }).states).toBe('running stopped');
     expect(LoneNode.settled({}, 'node2').says({ web: 'running' }).states).toBe('stopped stopped');
-    expect(tookWeb('node1').says({ web: 'running*' }).states).toBe('running running');
-    expect(tookWeb('node2').says({ vip: 'running*' }).states).toBe('stopped running');
+    expect(tookOverWeb('node1').says({ web: 'running*' }).states).toBe('running running');
+    expect(tookOverWeb('node2').says({ vip: 'running*' }).states).toBe('stopped running');
   });
 
   it('is not disputed because of a report from before the peer fell silent', () => {
-    const node = tookWeb();
+    const node = tookOverWeb();
     expect(node.states).toBe('running running');
     node.says({ web: 'running' }, { pbto: 99 });
     expect(node.states).toBe('running running');
@@ -61,7 +61,7 @@ describe('a group that both nodes hold', () => {
   });
 
   it('is given up after an unfenced takeover if its stop failed on the peer, where it may still run', () => {
-    expect(tookWeb().says({ web: 'stopFailed' }).states).toBe('running stopped');
+    expect(tookOverWeb().says({ web: 'stopFailed' }).states).toBe('running stopped');
     expect(LoneNode.settled().says({ vip: 'stopFailed' }).states).toBe('running stopped');
   });
 
@@ -89,19 +89,19 @@ describe('a group that both nodes hold', () => {
 });
 
 describe('the flag takenUnfenced', () => {
-  const marks = (node: LoneNode) => node.state.groups.map(({ takenUnfenced }) => takenUnfenced);
+  const unfencedFlags = (node: LoneNode) => node.state.groups.map(({ takenUnfenced }) => takenUnfenced);
 
   it('is set by a takeover without fencing, reported, and saved', () => {
     const node = LoneNode.settled().silent();
-    expect(marks(node)).toEqual([false, true]);
+    expect(unfencedFlags(node)).toEqual([false, true]);
     expect(node.persisted('taken-on-silence.json')).toEqual(['{"groups":["web"]}']);
   });
 
   it('outlasts a dispute that the peer has not acknowledged, because the peer may only be restarting the group', () => {
-    const node = tookWeb();
+    const node = tookOverWeb();
     const unread = { ack: node.state.groups[1]!.heldAtVersion - 1 };
     node.says({ web: 'running' }, unread).says({ web: 'stopping' }, unread).says({ web: 'stopped' }, unread);
-    expect(marks(node)).toEqual([false, true]);
+    expect(unfencedFlags(node)).toEqual([false, true]);
     expect(node.state.groups[1]!.disputedSinceUs, 'or it would not be repaired here').toBeUndefined();
     expect(node.says({ web: 'running' }).states).toBe('running stopped');
   });
@@ -110,62 +110,62 @@ describe('the flag takenUnfenced', () => {
     const node = LoneNode.settled().silent().peerRestarts().heard();
     const version = node.state.groups[1]!.heldAtVersion;
     node.says({}, { ack: version - 1 });
-    expect(marks(node)).toEqual([false, true]);
+    expect(unfencedFlags(node)).toEqual([false, true]);
     node.says({}, { ack: version, fields: { pbsees: 'dead' } });
-    expect(marks(node)).toEqual([false, true]);
+    expect(unfencedFlags(node)).toEqual([false, true]);
     node.says();
-    expect(marks(node)).toEqual([false, false]);
+    expect(unfencedFlags(node)).toEqual([false, false]);
     expect(node.persisted('taken-on-silence.json').at(-1)).toBe('{"groups":[]}');
   });
 });
 
 describe('a peer behind a one-way link', () => {
-  type Saying = Parameters<LoneNode['says']>;
+  type ReportArguments = Parameters<LoneNode['says']>;
 
   /** Repeats the report for `durationMs`. */
-  const insists = (node: LoneNode, durationMs: number, ...saying: Saying): LoneNode => {
+  const repeatReport = (node: LoneNode, durationMs: number, ...reportLists: ReportArguments): LoneNode => {
     const stepMs = 100;
-    node.says(...saying);
-    for (let passedMs = stepMs; passedMs <= durationMs; passedMs += stepMs) node.pass(stepMs).says(...saying);
+    node.says(...reportLists);
+    for (let passedMs = stepMs; passedMs <= durationMs; passedMs += stepMs) node.pass(stepMs).says(...reportLists);
     return node;
   };
 
   it('makes this node yield after a grace period, whichever had the group first', () => {
-    expect(insists(LoneNode.settled(), 200, { vip: 'running*' }, deaf).states).toBe('running stopped');
-    const node = insists(LoneNode.settled(), 300, { vip: 'running*' }, deaf);
+    expect(repeatReport(LoneNode.settled(), 200, { vip: 'running*' }, oneWay).states).toBe('running stopped');
+    const node = repeatReport(LoneNode.settled(), 300, { vip: 'running*' }, oneWay);
     expect(node.states).toBe('stopped stopped');
     expect(node.logged).toContain('split-yielded');
   });
 
   it('must keep reporting that, because after a single report the link may be down in both directions', () => {
-    expect(LoneNode.settled().says({ vip: 'running*' }, deaf).pass(5000).states).toBe('running stopped');
+    expect(LoneNode.settled().says({ vip: 'running*' }, oneWay).pass(5000).states).toBe('running stopped');
   });
 
   it('that receives us again in time changes nothing', () => {
-    const node = insists(LoneNode.settled(), 200, { vip: 'running*' }, deaf).says({ vip: 'running*' });
-    expect(insists(node.pass(100), 200, { vip: 'running*' }, deaf).states).toBe('running stopped');
+    const node = repeatReport(LoneNode.settled(), 200, { vip: 'running*' }, oneWay).says({ vip: 'running*' });
+    expect(repeatReport(node.pass(100), 200, { vip: 'running*' }, oneWay).states).toBe('running stopped');
   });
 
   describe('while a split brain is resolved', () => {
     const owner = (): LoneNode => LoneNode.settled({ deadtimeMs: 2000 });
 
     it('is not accepted on the first keepalive after its stall, which it sent before it read its sockets', () => {
-      const node = insists(owner(), 200, { vip: 'running*' }, deaf);
-      expect(node.pass(600).says({ vip: 'running*' }, deaf).states).toBe('running stopped');
-      expect(node.pass(100).says({ vip: 'running*' }, deaf).states).toBe('stopped stopped');
+      const node = repeatReport(owner(), 200, { vip: 'running*' }, oneWay);
+      expect(node.pass(600).says({ vip: 'running*' }, oneWay).states).toBe('running stopped');
+      expect(node.pass(100).says({ vip: 'running*' }, oneWay).states).toBe('stopped stopped');
     });
 
     it('is not accepted on the keepalives that queued up during a stall of this node', () => {
-      const node = owner().says({ vip: 'running*' }, deaf).pass(600);
-      for (let queued = 0; queued < 6; queued++) node.says({ vip: 'running*' }, deaf);
+      const node = owner().says({ vip: 'running*' }, oneWay).pass(600);
+      for (let queued = 0; queued < 6; queued++) node.says({ vip: 'running*' }, oneWay);
       expect(node.states).toBe('running stopped');
     });
 
     it('is accepted after the deadtime even if all its keepalives come with gaps', () => {
-      const node = owner().says({ vip: 'running*' }, deaf);
-      for (let count = 0; count < 4; count++) node.pass(500).says({ vip: 'running*' }, deaf);
+      const node = owner().says({ vip: 'running*' }, oneWay);
+      for (let count = 0; count < 4; count++) node.pass(500).says({ vip: 'running*' }, oneWay);
       expect(node.states).toBe('running stopped');
-      expect(node.pass(500).says({ vip: 'running*' }, deaf).states).toBe('stopped stopped');
+      expect(node.pass(500).says({ vip: 'running*' }, oneWay).states).toBe('stopped stopped');
     });
 
     it('may be about to yield itself, so this node yields only once the peer knows that it is received', () => {
@@ -178,34 +178,42 @@ describe('a peer behind a one-way link', () => {
 
   it('gets a longer grace period if keepalives are rare', () => {
     const rare = { keepaliveMs: 1000, deadtimeMs: 10_000 };
-    expect(insists(LoneNode.settled(rare), 2900, { vip: 'running*' }, deaf).states).toBe('running stopped');
-    expect(insists(LoneNode.settled(rare), 3000, { vip: 'running*' }, deaf).states).toBe('stopped stopped');
+    expect(repeatReport(LoneNode.settled(rare), 2900, { vip: 'running*' }, oneWay).states).toBe('running stopped');
+    expect(repeatReport(LoneNode.settled(rare), 3000, { vip: 'running*' }, oneWay).states).toBe('stopped stopped');
   });
 
   it('that was restarted sends unaddressed reports, which make this node yield but never permit a start', () => {
-    const aloud = { pbto: 0, ack: 0, ackGeneration: 0, fields: { pbsees: 'init' } };
+    const unaddressed = { pbto: 0, ack: 0, ackGeneration: 0, fields: { pbsees: 'init' } };
     const restarted = () => LoneNode.settled().peerRestarts().heard();
-    expect(insists(restarted(), 200, { vip: 'running', web: 'offered' }, aloud).states).toBe('running stopped');
-    expect(insists(restarted(), 3000, { vip: 'stopped', web: 'offered' }, aloud).states).toBe('running stopped');
-    const node = insists(restarted(), 300, { vip: 'running', web: 'offered' }, aloud);
+    expect(repeatReport(restarted(), 200, { vip: 'running', web: 'offered' }, unaddressed).states).toBe(
+      'running stopped',
+    );
+    expect(repeatReport(restarted(), 3000, { vip: 'stopped', web: 'offered' }, unaddressed).states).toBe(
+      'running stopped',
+    );
+    const node = repeatReport(restarted(), 300, { vip: 'running', web: 'offered' }, unaddressed);
     expect(node.states).toBe('stopped stopped');
-    expect(insists(node, 5000, { vip: 'offered', web: 'offered' }, aloud).states).toBe('stopped stopped');
+    expect(repeatReport(node, 5000, { vip: 'offered', web: 'offered' }, unaddressed).states).toBe('stopped stopped');
   });
 
   it('that believes us to be off counts by its unaddressed reports since then, not by earlier ones', () => {
     const { generation, peer } = LoneNode.settled().state;
     const last = peer.report!.version;
     for (const ackGeneration of [0, generation]) {
-      const aloud = (version: number) => ({ version, ack: 0, ackGeneration, fields: { pbsees: 'dead' } });
-      expect(insists(LoneNode.settled(), 3000, { vip: 'running*' }, aloud(last)).states).toBe('running stopped');
-      expect(insists(LoneNode.settled(), 300, { vip: 'running*' }, aloud(last + 1)).states).toBe('stopped stopped');
+      const unaddressed = (version: number) => ({ version, ack: 0, ackGeneration, fields: { pbsees: 'dead' } });
+      expect(repeatReport(LoneNode.settled(), 3000, { vip: 'running*' }, unaddressed(last)).states).toBe(
+        'running stopped',
+      );
+      expect(repeatReport(LoneNode.settled(), 300, { vip: 'running*' }, unaddressed(last + 1)).states).toBe(
+        'stopped stopped',
+      );
     }
   });
 });
 
 describe('after the owner has returned from a split brain', () => {
   it('a group that was given up stays with the keeper until that node goes', () => {
-    const node = tookWeb().says({ web: 'running' });
+    const node = tookOverWeb().says({ web: 'running' });
     node.says().pass(1000);
     expect(node.states).toBe('running stopped');
     expect(node.silent().states).toBe('running running');

@@ -6,6 +6,6 @@ it('a group may run on a peer that last reported it as held, or whose earlier in
   const answers = (node: LoneNode): boolean[] => node.state.groups.map((group) => mayRunAtPeer(node.state, group));
   expect(answers(LoneNode.settled())).toEqual([false, true]);
   expect(answers(LoneNode.settled().says({ web: 'offered' }))[1]).toBe(false);
-  const stuck = LoneNode.settled().says({ web: 'stopFailed' }).peerRestarts().heard();
-  expect(answers(stuck)).toEqual([false, true]);
+  const failedStopCase = LoneNode.settled().says({ web: 'stopFailed' }).peerRestarts().heard();
+  expect(answers(failedStopCase)).toEqual([false, true]);
 });

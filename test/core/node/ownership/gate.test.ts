@@ -93,10 +93,10 @@ describe('a peer that is gone', () => {
     expect(answer({ withdrawnAtVersion: 9 }, { ...peer, fresh: false, ack: 0 })).toBe(expected);
     expect(answer({ ownerByUs: node2 }, { ...peer, statement: { ownership: 'running', owner: node2 } })).toBe(expected);
     // S9 (a failed stop blocks every start).
-    const stuck = { ...peer, failedStop: true };
+    const failedStopCase = { ...peer, failedStop: true };
     const waits = expected === 'start-refused-peer-not-seen';
-    expect(answer({}, stuck)).toBe(waits ? expected : 'start-refused-failed-stop-at-peer');
-    expect(answer({ confirmedStoppedBy: 'root' }, stuck)).toBe(waits ? expected : 'operator root');
+    expect(answer({}, failedStopCase)).toBe(waits ? expected : 'start-refused-failed-stop-at-peer');
+    expect(answer({ confirmedStoppedBy: 'root' }, failedStopCase)).toBe(waits ? expected : 'operator root');
   });
 
   it('fenced: the evidence names the device, the incarnation and the time', () => {
@@ -129,7 +129,7 @@ describe('the gate', () => {
     let permitted = 0;
     for (const combination of everything()) {
       const said = answer(combination, combination.peer);
-      expect(said, JSON.stringify(combination)).toBe(byTheBook(combination));
+      expect(said, JSON.stringify(combination)).toBe(expectedAnswer(combination));
       if (!said.startsWith('start-refused')) permitted++;
     }
     expect(permitted).toBeGreaterThan(100);
@@ -226,13 +226,13 @@ describe('two nodes in contact', () => {
     fc.assert(
       fc.property(history, history, fc.nat(7), fc.nat(7), fc.nat(7), fc.nat(7), owner, (...drawn) => {
         const [before1, before2, readBy1, readBy2, ack1, ack2, ownerOf] = drawn;
-        const said1: OwnershipState[] = [...before1, 'stopped'];
-        const said2: OwnershipState[] = [...before2, 'stopped'];
+        const history1: OwnershipState[] = [...before1, 'stopped'];
+        const history2: OwnershipState[] = [...before2, 'stopped'];
         // Versions count from 1.
-        const version2 = Math.min(readBy1 + 1, said2.length);
-        const version1 = Math.min(readBy2 + 1, said1.length);
-        const here = view(node1, ownerOf, said1, said2, version2, Math.min(ack2, version1));
-        const there = view(node2, ownerOf, said2, said1, version1, Math.min(ack1, version2));
+        const version2 = Math.min(readBy1 + 1, history2.length);
+        const version1 = Math.min(readBy2 + 1, history1.length);
+        const here = view(node1, ownerOf, history1, history2, version2, Math.min(ack2, version1));
+        const there = view(node2, ownerOf, history2, history1, version1, Math.min(ack1, version2));
         if (here !== there) oneHadIt++;
         expect([here, there]).not.toEqual(['peerConfirmedStopped', 'peerConfirmedStopped']);
       }),
@@ -248,13 +248,13 @@ describe('two nodes in contact', () => {
 });
 
 describe('every order of reading, starting, offering, withdrawing and restarting', () => {
-  const real: Rules = { facts: (each) => each, believesEveryReport: false };
-  const oneLife: Limits = { versions: [4, 3], generations: [1, 1] };
+  const real: Rules = { facts: (each) => each, acceptsEveryReport: false };
+  const oneIncarnation: Limits = { versions: [4, 3], generations: [1, 1] };
   const ownerReturns: Limits = { versions: [2, 2], generations: [2, 1] };
   const otherReturns: Limits = { versions: [2, 2], generations: [1, 2] };
 
   it.each([
-    ['within one life', oneLife],
+    ['within one life', oneIncarnation],
     ['the owner comes back', ownerReturns],
     ['the other comes back', otherReturns],
   ])('never ends with the group on both nodes: %s', (_, limits) => {
@@ -277,7 +277,7 @@ describe('every order of reading, starting, offering, withdrawing and restarting
       ['the guardian speaks before it has stopped it', { speaksTooEarly: true }],
       ['an ended incarnation goes on', { startsAfterItsEnd: true }],
     ])('starts it twice if %s', (_, broken) => {
-      const limits = 'startsAfterItsEnd' in broken ? { ...oneLife, deaths: true } : deaths;
+      const limits = 'startsAfterItsEnd' in broken ? { ...oneIncarnation, deaths: true } : deaths;
       expect(explore({ ...real, ...broken }, limits).doubleStart).toBeDefined();
     });
   });
@@ -359,11 +359,11 @@ describe('every order of reading, starting, offering, withdrawing and restarting
       ...peer,
       statement: peer.statement && { ownership: peer.statement.ownership, owner: 'node9' },
     });
-    expectDouble(explore({ ...real, facts: anybody }, oneLife));
+    expectDouble(explore({ ...real, facts: anybody }, oneIncarnation));
   });
 
   it('starts it twice without rule 2, if a report for an earlier incarnation counts', () => {
-    expectDouble(explore({ ...real, believesEveryReport: true }, ownerReturns));
+    expectDouble(explore({ ...real, acceptsEveryReport: true }, ownerReturns));
     const nothingYet = { ownership: 'stopped', owner: node1 } as const;
     const alwaysFresh = ({ peer, ...each }: OwnershipFacts) => ({
       ...each,
@@ -374,7 +374,7 @@ describe('every order of reading, starting, offering, withdrawing and restarting
 
   it('starts it twice without rule 3, if a withdrawal need not be acknowledged', () => {
     const forgetful = (each: OwnershipFacts) => ({ ...each, withdrawnAtVersion: 0 });
-    expectDouble(explore({ ...real, facts: forgetful }, oneLife));
+    expectDouble(explore({ ...real, facts: forgetful }, oneIncarnation));
   });
 });
 
@@ -489,7 +489,7 @@ function deviceProof(peerGeneration: number): FenceProof {
 const operatorProof: FenceProof = { ...deviceProof(5), by: 'operator', name: 'admin', action: 'word', verified: false };
 
 /** A second implementation of the rules, as a list of objections in order of precedence. */
-function byTheBook({
+function expectedAnswer({
   mayAct,
   ownState,
   withdrawnAtVersion,

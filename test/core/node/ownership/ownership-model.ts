@@ -16,12 +16,12 @@ import { nodeName } from '../../../../src/core/base/types.ts';
 import { evidenceFor, evidenceForArrival, type OwnershipFacts } from '../../../../src/core/node/ownership/gate.ts';
 
 /** `starting` stands for every held state except those of a migration. */
-type ModelLetter = 'stopped' | 'offered' | 'starting' | 'migrating' | 'migrated';
+type ModelState = 'stopped' | 'offered' | 'starting' | 'migrating' | 'migrated';
 
 interface Report {
   readonly generation: number;
   readonly version: number;
-  readonly ownership: ModelLetter;
+  readonly ownership: ModelState;
   readonly owner: 0 | 1;
   readonly shares: boolean;
   readonly ack: number;
@@ -29,7 +29,7 @@ interface Report {
 }
 
 /** A report of the guardian of a dead daemon. */
-interface Word {
+interface GuardianReport {
   readonly generation: number;
   /** The generation of the receiver that the daemon knew. */
   readonly to: number;
@@ -38,13 +38,13 @@ interface Word {
 
 interface Side {
   /** `dying` means that the daemon is gone, but its group still runs. */
-  readonly life: 'up' | 'dying' | 'over';
-  readonly words: readonly Word[];
+  readonly daemon: 'up' | 'dying' | 'over';
+  readonly guardianReports: readonly GuardianReport[];
   /** The last report of the guardian of the peer's current incarnation. */
-  readonly heard: 'stopping' | 'stopped' | undefined;
+  readonly guardianState: 'stopping' | 'stopped' | undefined;
   readonly generation: number;
   readonly version: number;
-  readonly ownership: ModelLetter;
+  readonly ownership: ModelState;
   /** The owner of the group according to this node. */
   readonly owner: 0 | 1;
   /** Whether the configuration of this node lets the group run on both nodes. */
@@ -69,11 +69,11 @@ export interface Rules {
   /** Passes the gate's facts through, or falsifies them to show that a rule is needed. */
   readonly facts: (facts: OwnershipFacts) => OwnershipFacts;
   /** Whether a report counts that was written for an earlier incarnation of its reader. */
-  readonly believesEveryReport: boolean;
+  readonly acceptsEveryReport: boolean;
   /** Whether a guardian's report counts whatever incarnations it names. */
-  readonly believesEveryWord?: boolean;
+  readonly acceptsEveryGuardianReport?: boolean;
   /** Whether the guardian reports the group as stopped before it is. */
-  readonly speaksTooEarly?: boolean;
+  readonly reportsTooEarly?: boolean;
   /** Whether a daemon that only hung continues as the incarnation that its guardian has ended. */
   readonly startsAfterItsEnd?: boolean;
   /** Whether a change of owner does not count as a withdrawn offer. */
@@ -112,7 +112,7 @@ const names = [nodeName('node1'), nodeName('node2')] as const;
 
 /** Explores every state that can be reached within the limits. The first node owns the group. */
 export function explore(rules: Rules, limits: Limits): Exploration {
-  const first: World = [newborn(1), newborn(1)];
+  const first: World = [newSide(1), newSide(1)];
   const cameFrom = new Map<string, { readonly before: string; readonly step: string } | undefined>();
   cameFrom.set(keyOf(first), undefined);
   let frontier: World[] = [first];
@@ -140,11 +140,11 @@ function runsTwice(world: World, { migrations }: Limits): boolean {
   return world.every(({ ownership }) => ownership === 'starting') && world.some(({ open }) => !open);
 }
 
-function newborn(generation: number): Side {
+function newSide(generation: number): Side {
   const side: Side = {
-    life: 'up',
-    words: [],
-    heard: undefined,
+    daemon: 'up',
+    guardianReports: [],
+    guardianState: undefined,
     generation,
     version: 0,
     ownership: 'stopped',
@@ -167,28 +167,28 @@ function* successors(world: World, rules: Rules, limits: Limits): Generator<{ st
     const other = world[index === 0 ? 1 : 0];
     const name = names[index];
     const become = (changed: Side): World => (index === 0 ? [changed, other] : [other, changed]);
-    if (side.life === 'dying') {
-      const { generation, peerGeneration: to, words } = side;
+    if (side.daemon === 'dying') {
+      const { generation, peerGeneration: to, guardianReports: words } = side;
       const stopped: Side = {
         ...side,
-        life: 'over',
+        daemon: 'over',
         ownership: 'stopped',
         runs: false,
-        words: [...words, { generation, to, held: false }],
+        guardianReports: [...words, { generation, to, held: false }],
       };
       yield { step: `${name}'s guardian has stopped it`, after: become(stopped) };
     }
-    const mayGoOn = side.life === 'up' || (side.life === 'over' && rules.startsAfterItsEnd === true);
-    if (!mayGoOn) {
-      if (side.life === 'over' && side.generation < limits.generations[index])
-        yield { step: `${name} comes back`, after: become(reborn(side)) };
+    const mayContinue = side.daemon === 'up' || (side.daemon === 'over' && rules.startsAfterItsEnd === true);
+    if (!mayContinue) {
+      if (side.daemon === 'over' && side.generation < limits.generations[index])
+        yield { step: `${name} comes back`, after: become(restartDaemon(side)) };
       continue;
     }
-    if (limits.deaths === true && side.ownership === 'starting' && side.life === 'up')
+    if (limits.deaths === true && side.ownership === 'starting' && side.daemon === 'up')
       yield { step: `${name}'s daemon dies`, after: become(dies(side, rules)) };
-    for (const word of other.words) {
-      const after = hear(side, word, rules);
-      if (after !== side) yield { step: `${name} hears ${JSON.stringify(word)}`, after: become(after) };
+    for (const guardianReport of other.guardianReports) {
+      const after = receiveGuardianReport(side, guardianReport, rules);
+      if (after !== side) yield { step: `${name} hears ${JSON.stringify(guardianReport)}`, after: become(after) };
     }
     for (const report of other.sent) {
       const after = read(side, report, rules);
@@ -211,10 +211,10 @@ function* successors(world: World, rules: Rules, limits: Limits): Generator<{ st
     }
     const isHeld = side.ownership !== 'stopped' && side.ownership !== 'offered';
     if (!isHeld && side.generation < limits.generations[index])
-      yield { step: `${name} comes back`, after: become(reborn(side)) };
+      yield { step: `${name} comes back`, after: become(restartDaemon(side)) };
     // A power loss ends everything here, but a resource that was migrating is on the peer.
     if (isMigrating(side) && side.generation < limits.generations[index])
-      yield { step: `${name} loses its power in the middle`, after: become(reborn({ ...side, runs: false })) };
+      yield { step: `${name} loses its power in the middle`, after: become(restartDaemon({ ...side, runs: false })) };
   }
 }
 
@@ -245,10 +245,10 @@ function* migrations(side: Side, other: Side, index: 0 | 1, rules: Rules): Gener
 }
 
 /** Restarts the daemon. Its probe finds a guest, which is held until it is stopped. */
-function reborn(side: Side): Side {
-  const fresh = newborn(side.generation + 1);
-  const anew = side.runs === false ? fresh : publish({ ...fresh, runs: side.runs }, 'starting');
-  return { ...anew, sent: [...side.sent, ...anew.sent], words: side.words };
+function restartDaemon(side: Side): Side {
+  const fresh = newSide(side.generation + 1);
+  const isReset = side.runs === false ? fresh : publish({ ...fresh, runs: side.runs }, 'starting');
+  return { ...isReset, sent: [...side.sent, ...isReset.sent], guardianReports: side.guardianReports };
 }
 
 /**
@@ -269,22 +269,22 @@ function reconfigured(side: Side, rules: Rules): Side {
 }
 
 function dies(side: Side, rules: Rules): Side {
-  const word = { generation: side.generation, to: side.peerGeneration, held: rules.speaksTooEarly !== true };
-  return { ...side, life: 'dying', words: [...side.words, word] };
+  const guardianReport = { generation: side.generation, to: side.peerGeneration, held: rules.reportsTooEarly !== true };
+  return { ...side, daemon: 'dying', guardianReports: [...side.guardianReports, guardianReport] };
 }
 
 /**
  * Models guardian-report.ts of the transport: a report must come from the accepted incarnation, be addressed to this
  * one, and not be older than the last.
  */
-function hear(side: Side, word: Word, rules: Rules): Side {
-  const isMeant = word.generation === side.peerGeneration && word.to === side.generation;
-  if ((!isMeant && rules.believesEveryWord !== true) || side.heard === 'stopped') return side;
-  const heard = word.held ? 'stopping' : 'stopped';
-  return heard === side.heard ? side : { ...side, heard };
+function receiveGuardianReport(side: Side, guardianReport: GuardianReport, rules: Rules): Side {
+  const isAddressed = guardianReport.generation === side.peerGeneration && guardianReport.to === side.generation;
+  if ((!isAddressed && rules.acceptsEveryGuardianReport !== true) || side.guardianState === 'stopped') return side;
+  const heard = guardianReport.held ? 'stopping' : 'stopped';
+  return heard === side.guardianState ? side : { ...side, guardianState: heard };
 }
 
-function publish(side: Side, ownership: ModelLetter): Side {
+function publish(side: Side, ownership: ModelState): Side {
   const version = side.version + 1;
   const wasOffered = side.ownership === 'offered' || side.ownership === 'migrating' || side.ownership === 'migrated';
   const isOver = wasOffered && ownership !== 'offered' && ownership !== 'migrating' && ownership !== 'migrated';
@@ -303,24 +303,24 @@ function said(side: Side): Side {
 /** Models membership.ts: a new incarnation is noticed first, and its reports count once they are addressed to ours. */
 function read(side: Side, report: Report, rules: Rules): Side {
   // Late reports of an incarnation whose guardian has reported are ignored.
-  if (side.heard !== undefined && report.generation <= side.peerGeneration) return side;
+  if (side.guardianState !== undefined && report.generation <= side.peerGeneration) return side;
   if (report.generation < side.peerGeneration) return side;
   let after = side;
   const wasComing =
     (side.view?.ownership === 'migrating' || side.view?.ownership === 'migrated') && rules.forgetsGuests !== true;
   if (report.generation > side.peerGeneration) {
-    const anew: Side = { ...side, peerGeneration: report.generation, view: undefined, heard: undefined };
-    after = wasComing && side.ownership === 'stopped' ? publish(anew, 'starting') : said(anew);
+    const isReset: Side = { ...side, peerGeneration: report.generation, view: undefined, guardianState: undefined };
+    after = wasComing && side.ownership === 'stopped' ? publish(isReset, 'starting') : said(isReset);
   }
-  if (report.ackGeneration !== after.generation && !rules.believesEveryReport) return after;
+  if (report.ackGeneration !== after.generation && !rules.acceptsEveryReport) return after;
   const { view } = after;
   if (view !== undefined && (report.version < view.version || report.ack < view.ack)) return after;
   if (view?.version === report.version && view.ack === report.ack) return after;
-  const isNews = view?.version !== report.version;
+  const isNewer = view?.version !== report.version;
   const isComing = report.ownership === 'migrating' || report.ownership === 'migrated';
   if (wasComing && !isComing && after.ownership === 'stopped') return publish({ ...after, view: report }, 'starting');
 
-  return isNews ? said({ ...after, view: report }) : { ...after, view: report };
+  return isNewer ? said({ ...after, view: report }) : { ...after, view: report };
 }
 
 function factsOf(side: Side, index: 0 | 1): OwnershipFacts {
@@ -334,7 +334,7 @@ function factsOf(side: Side, index: 0 | 1): OwnershipFacts {
     confirmedStoppedBy: undefined,
     sharedBy: side.shares ? configurations[1] : undefined,
     peer: {
-      presence: side.heard !== undefined ? 'silent' : side.peerGeneration === 0 ? 'never' : 'up',
+      presence: side.guardianState !== undefined ? 'silent' : side.peerGeneration === 0 ? 'never' : 'up',
       generation: side.peerGeneration,
       fresh: view !== undefined,
       reportVersion: view?.version ?? 0,
@@ -342,14 +342,14 @@ function factsOf(side: Side, index: 0 | 1): OwnershipFacts {
       configuration: configurations[view?.shares === true ? 1 : 0],
       statement: view === undefined ? undefined : { ownership: view.ownership, owner: names[view.owner] },
       failedStop: false,
-      guardian: side.heard ?? 'unknown',
+      guardian: side.guardianState ?? 'unknown',
       guardianIncarnation: '',
       silentSinceUs: 0,
       deadtimeMs: 300,
       linkViewVersion: 1,
       initdeadPassed: false,
       // Silence alone permits nothing here.
-      fencingRequired: side.heard !== undefined,
+      fencingRequired: side.guardianState !== undefined,
       proof: undefined,
     },
   };

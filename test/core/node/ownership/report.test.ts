@@ -7,7 +7,7 @@ import { decodeReport, encodeReport, reportContent } from '../../../../src/core/
 import type { PingReport, Report } from '../../../../src/core/node/ownership/report-state.ts';
 import type { Field } from '../../../../src/core/transport/codec/message.ts';
 
-const word = fc.stringMatching(/^[A-Za-z0-9_./:-]{1,20}$/);
+const crmReport = fc.stringMatching(/^[A-Za-z0-9_./:-]{1,20}$/);
 const owner = fc.stringMatching(/^[a-z0-9.-]{1,12}$/);
 const counter = fc.nat(Number.MAX_SAFE_INTEGER).map((number) => number % 1e15);
 const reports: fc.Arbitrary<Report> = fc.record({
@@ -17,7 +17,7 @@ const reports: fc.Arbitrary<Report> = fc.record({
   stage: fc.constantFrom('joining', 'member', 'leaving', 'left', 'paused'),
   groups: fc.array(
     fc.record({
-      key: word,
+      key: crmReport,
       ownership: fc.constantFrom(...ownershipStates),
       takenUnfenced: fc.boolean(),
       owner,
@@ -179,21 +179,21 @@ describe('a malformed report', () => {
 
 it('carries the former names that agents receive', () => {
   const formerNames = { 'present:0': 'former:0', web: 'site' };
-  const word = { coordinator: nodeName('node1'), canCoordinate: true, configuration: 'c', formerNames };
+  const crmReport = { coordinator: nodeName('node1'), canCoordinate: true, configuration: 'c', formerNames };
   const empty = { stops: [], starts: [], moves: [], calls: [], answered: [], notices: {}, failures: [] };
-  const message = { fields: encodeReport({ ...example, crm: { ...word, ...empty } }) };
+  const message = { fields: encodeReport({ ...example, crm: { ...crmReport, ...empty } }) };
   expect(decodeReport(message)?.crm?.formerNames).toEqual(formerNames);
 });
 
 it('differs if the same name is listed for a start instead of a suspended monitor', () => {
-  const word = {
+  const crmReport = {
     coordinator: nodeName('node1'),
     canCoordinate: true,
     configuration: 'c',
     ...{ stops: [], starts: [], moves: [], calls: [], answered: [], notices: {}, failures: [] },
   };
-  const alone = { ...word, suspendedMonitors: ['db'] };
-  const start = { ...word, starts: ['db'] };
+  const alone = { ...crmReport, suspendedMonitors: ['db'] };
+  const start = { ...crmReport, starts: ['db'] };
   expect(isSameCrmReport(alone, start)).toBe(false);
   expect(reportContent({ ...example, crm: alone })).not.toBe(reportContent({ ...example, crm: start }));
 });

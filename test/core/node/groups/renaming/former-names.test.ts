@@ -5,7 +5,7 @@ import { holdOf } from '../../../../../src/core/transport/liveness/guardian-stat
 import { LoneNode, node2, web } from '../../lone-node.ts';
 
 /** Returns a node whose peer has the web server in a group with another name, in the given state. */
-function besideRenamed(ownership: 'stopFailed' | 'stopping'): LoneNode {
+function withRenamedGroupAtPeer(ownership: 'stopFailed' | 'stopping'): LoneNode {
   const node = LoneNode.settled();
   const resources = web.resources.map((resource) => ({ id: resourceId(resource), reserved: false }));
   const former = { key: groupKey('former'), ownership, takenUnfenced: false, owner: node2, resources };
@@ -14,12 +14,12 @@ function besideRenamed(ownership: 'stopFailed' | 'stopping'): LoneNode {
 
 describe('a resource that the peer has under a former name', () => {
   it('is not taken over from the silent peer after its stop has failed there (S9)', () => {
-    const node = besideRenamed('stopFailed').silent().pass(2000);
+    const node = withRenamedGroupAtPeer('stopFailed').silent().pass(2000);
     expect(node.operations.filter((each) => each.startsWith('start web'))).toEqual([]);
   });
 
   it.each(['stopping', 'stopFailed'] as const)('waits while the guardian of the peer reports it as %s', (ownership) => {
-    const node = besideRenamed('stopping');
+    const node = withRenamedGroupAtPeer('stopping');
     const said = { node: node2, generation: node.peerGeneration, incarnation: 'a', number: 1, certain: true };
     node.give({ type: 'guardianSaid', ...said, holds: [holdOf('former', ownership)] });
     node.silent();

@@ -295,15 +295,15 @@ it.each(['dead', 'init'])(
   (pbsees) => {
     const pair = new Pair(cibOf(service('former')));
     const home = homeOf(pair, 'former');
-    const [hears, deaf] = [pair.nodes[home], pair.nodes[other(home)]];
+    const [hears, oneWay] = [pair.nodes[home], pair.nodes[other(home)]];
     pair.off.add('neither' as Name);
-    for (const node of [hears, deaf]) node.pass(300).silent();
+    for (const node of [hears, oneWay]) node.pass(300).silent();
     pair.reload(other(home), cibOf(service('present'))).rounds(20);
     expect(pair.held).toEqual({ [home]: ['former'], [other(home)]: ['present'] });
     hears.heard(true);
     const pbto = pbsees === 'dead' ? (100).toString(16) : '0';
     const status = messageOf('status', { st: 'active', dt: '12c', pbver: '1', pbsees, pbto });
-    const fields = [...status.fields, ...deaf.ofType('advertise').at(-1)!.fields];
+    const fields = [...status.fields, ...oneWay.ofType('advertise').at(-1)!.fields];
     for (let count = 0; count < 10; count += 1) hears.pass(100).message({ fields });
     expect(pair.held).toEqual({ [home]: [], [other(home)]: ['present'] });
   },
@@ -313,11 +313,11 @@ it('yields over a one-way link to a peer whose daemon has never known the former
   const [former, present] = [new Pair(cibOf(service('former'))), new Pair(cibOf(service('present')))];
   const home = homeOf(former, 'former');
   const hears = former.cutPower(other(home)).nodes[home];
-  const deaf = present.cutPower(home).rounds(20).nodes[other(home)];
+  const oneWay = present.cutPower(home).rounds(20).nodes[other(home)];
   expect([former.held[home], present.held[other(home)]]).toEqual([['former'], ['present']]);
   hears.heard(true);
   const status = messageOf('status', { st: 'active', dt: '12c', pbver: '1', pbsees: 'init', pbto: '0' });
-  const fields = [...status.fields, ...deaf.ofType('advertise').at(-1)!.fields];
+  const fields = [...status.fields, ...oneWay.ofType('advertise').at(-1)!.fields];
   for (let count = 0; count < 10; count += 1) hears.pass(100).message({ fields });
   expect(former.held[home]).toEqual([]);
 });
