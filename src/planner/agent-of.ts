@@ -1,4 +1,8 @@
-/** Which agent a primitive of a CIB names, by itself or by its template. */
+/**
+ * Finds the resource agent of a primitive in the CIB. A primitive names its agent itself, or inherits it from a resource template.
+ * The planner uses this when it prepares agent calls and fence devices.
+ */
+
 import type { Cib, Primitive, Template } from '../core/cib/model.ts';
 
 export interface AgentName {
@@ -18,4 +22,9 @@ export function agentOf(primitive: Primitive, template: Template | undefined): A
 
 export function templateOf({ configuration }: Cib, primitive: Primitive): Template | undefined {
   return configuration.templates.find(({ id }) => id === primitive.template);
+}
+
+/** Returns a name such as `ocf:heartbeat:IPaddr2`. */
+export function agentText({ class: standard, provider, type }: AgentName): string {
+  return [standard, provider, type].filter((part) => part !== undefined).join(':');
 }

@@ -1,6 +1,7 @@
 /**
- * What agents ask in each of their monitors, answered where the configuration is: a program of its own takes a fifth of a second, and a
- * database that changes places asks some twenty times. The script (src/commands/quick.sh) writes a line into a FIFO and waits for a file.
+ * Answers the `crm_mon` and `cibadmin` calls of resource agents inside the planner, which already has the CIB. Starting
+ * the real command takes about 0.2 s, and a database agent calls it some twenty times during a switchover. The wrapper
+ * script (`src/commands/quick.sh`) writes the command line into a FIFO, and waits for a file with the output.
  */
 import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,7 +11,10 @@ import type { CibRead } from '../protocol/cib-messages.ts';
 
 export type ReadCib = () => Promise<Result<CibRead>>;
 
-/** What the command prints; `undefined` where it would fail, and has to say so itself. `file`: what `CIB_file` named. */
+/**
+ * Returns the command's output, or undefined if it would fail; the script then runs the real command. `file` is the
+ * copy of `CIB_file`.
+ */
 export type AnswerCommand = (
   words: readonly string[],
   read: ReadCib,
@@ -24,18 +28,18 @@ export interface AgentQueryOptions {
   readonly failed: (problem: Problem) => void;
 }
 
-/** Process id of the script, then the command as it was called. */
+/** A query consists of the script's process ID and the command line. */
 const queryPattern = /^(\d{1,10}) ((?:crm_mon|cibadmin)(?: [\w=-]+)*)$/;
 const lineMax = 512;
-/** By then a script has read its answer, or has given up and called the program. */
+/** After this time, the script has read the reply or has fallen back to the real command. */
 const replyLifetimeMs = 10_000;
 
-/** What it returns ends it. */
+/** Starts serving queries, and returns a function that stops it. */
 export function serveAgentQueries({ runDir, read, answer, failed }: AgentQueryOptions): () => void {
   const folder = join(runDir, 'asked');
   try {
     rmSync(folder, { recursive: true, force: true });
-    // What is answered has the passwords of the configuration in it.
+    // Replies can contain the configuration's passwords.
     mkdirSync(folder, { mode: 0o700 });
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
@@ -59,7 +63,7 @@ export function serveAgentQueries({ runDir, read, answer, failed }: AgentQueryOp
       rest = lines.pop()!.slice(-lineMax);
       for (const line of lines) {
         const [, id, command] = queryPattern.exec(line) ?? [];
-        // Whoever gets no answer calls the program, which says what is wrong.
+        // Without a reply, the script runs the real command, which reports the error.
         if (id !== undefined && command !== undefined) void writeReply(id, command.split(' ')).catch(() => undefined);
       }
     },

@@ -1,11 +1,15 @@
-/** The `<alerts>` of a CIB: agents that are told, each once for every recipient, of what they want to hear. */
+/**
+ * Reads the `<alerts>` section of a CIB into the list of alert agents that the daemon runs when a node, fencing,
+ * resource or attribute event occurs. An alert with several recipients gives one entry for each. The planner sends the
+ * list with every new configuration.
+ */
 import type { Cib, RawElement } from '../core/cib/model.ts';
 import { parseBoolean, parseDurationMs } from '../core/cib/values.ts';
 import type { AlertAgent } from '../core/config/configuration.ts';
 
-/** More would be a mistake, and each is a process at every event. */
+/** The limit on alert agents, each of which is a process at every event. More is probably a mistake. */
 const agentsMax = 64;
-/** Pacemaker's. */
+/** Pacemaker's default. */
 const defaultTimeoutMs = 30_000;
 
 export function prepareAlerts({ configuration }: Cib): readonly AlertAgent[] {
@@ -18,7 +22,10 @@ export function prepareAlerts({ configuration }: Cib): readonly AlertAgent[] {
     .slice(0, agentsMax);
 }
 
-/** What is said at the recipient goes before what is said at the alert. */
+/**
+ * Returns the agent for one recipient, whose settings override those of the alert. Returns undefined if it is disabled
+ * or has no path.
+ */
 function agentFor(alert: RawElement, recipient?: RawElement): AlertAgent | undefined {
   const file = alert.attributes['path'];
   const meta = { ...pairsIn(alert, 'meta_attributes'), ...pairsIn(recipient, 'meta_attributes') };

@@ -1,6 +1,8 @@
 /**
- * Commits the permanent attributes that scripts have handed to the daemon: all that are owed at a time in one commit, one commit after
- * the other. What is so already costs none, and what cannot be committed now is tried again.
+ * Commits permanent attributes that resource agents have set, for example with `crm_attribute`. The daemon accepts such
+ * a change at once and queues it, so that the agent need not wait. This class, in the planner, writes all queued
+ * changes in one commit, and runs one commit at a time. A change that alters nothing costs no commit, and a failed
+ * commit is retried.
  */
 
 import type { Problem, Result } from '../core/base/result.ts';
@@ -16,26 +18,26 @@ import { withNodes } from './cib-nodes.ts';
 import { committedText, readDocument } from './configuration-file.ts';
 
 export interface AttributeWriterOptions {
-  /** `undefined` until the store has been opened. */
+  /** Returns the store's state, or undefined until the store has been opened. */
   readonly state: () => Pick<StoreState, 'current' | 'unwritten'> | undefined;
   readonly commit: (candidate: Candidate) => Promise<Result<Committed>>;
   readonly nodes: readonly string[];
-  /** Wall clock, for people. */
+  /** Returns the wall-clock time, for the configuration history. */
   readonly now: () => string;
-  /** These are in force, or never will be. */
+  /** Reports the attributes that have been committed, or finally rejected. */
   readonly settled: (ids: readonly number[]) => void;
   readonly problem: (problem: Problem) => void;
   readonly retryAfterMs?: number;
 }
 
 const defaultRetryAfterMs = 1000;
-/** Somebody else may commit at the same time. */
+/** The limit on consecutive commits. A commit is repeated if another one came first. */
 const roundsMax = 20;
 
 export class AttributeWriter {
   readonly #options: AttributeWriterOptions;
   #pending: readonly PendingAttribute[] = [];
-  /** The daemon may not have heard of it when it sent its last list. */
+  /** The IDs already reported as settled. A list from the daemon may still contain them. */
   readonly #settled = new Set<number>();
   #currentRun: Promise<void> | undefined;
   #retryTimer: NodeJS.Timeout | undefined;
@@ -45,14 +47,17 @@ export class AttributeWriter {
     this.#options = options;
   }
 
-  /** All that is owed now. */
+  /** Replaces the list of queued attributes, and starts committing them. */
   setPending(pending: readonly PendingAttribute[]): void {
     this.#pending = pending;
     for (const id of this.#settled) if (!pending.some((attribute) => attribute.id === id)) this.#settled.delete(id);
     this.#startRun();
   }
 
-  /** What was owed is in force, or has to wait: whoever reads then reads what scripts have been told. */
+  /**
+   * Resolves when the queued attributes are committed, or must wait for a retry. Readers wait for this to see the
+   * agents' changes.
+   */
   async whenIdle(): Promise<void> {
     await this.#currentRun;
   }
@@ -60,7 +65,7 @@ export class AttributeWriter {
   #startRun(): void {
     if (this.#currentRun !== undefined) return;
     clearTimeout(this.#retryTimer);
-    // Not before this is known to be at work.
+    // The run is deferred, so that `#currentRun` is set before it begins.
     const run = Promise.resolve().then(() => this.#run());
     this.#currentRun = run.then((isDone) => {
       this.#currentRun = undefined;
@@ -82,7 +87,7 @@ export class AttributeWriter {
     return false;
   }
 
-  /** False: this has to wait. */
+  /** Returns false if the attributes must wait for a retry. */
   async #commit(pending: readonly PendingAttribute[]): Promise<boolean> {
     const { state, commit, nodes, now } = this.#options;
     const stored = state();
@@ -106,7 +111,8 @@ export class AttributeWriter {
     if (committed.ok) return this.#settle(pending);
     const { code } = committed.problem;
     if (code === 'configuration-stale') return true;
-    // Scripts wait, and only an administrator can mend it. Not at the first try: they have to see that it was taken.
+    // Only an administrator can fix a weak key, and agents are waiting, so the attributes are dropped. The first
+    // attempt keeps them, so that the agents see that they were accepted.
     if (code === 'configuration-weak-key' && code === this.#lastReportedCode) return this.#settle(pending);
     if (code !== this.#lastReportedCode) this.#options.problem(committed.problem);
     this.#lastReportedCode = code;
@@ -120,7 +126,7 @@ export class AttributeWriter {
     return true;
   }
 
-  /** One that makes no valid configuration does not keep the others from it. */
+  /** Commits the attributes one by one, so that one that makes the CIB invalid does not hold up the others. */
   async #commitSeparately(pending: readonly PendingAttribute[], problem: Problem): Promise<boolean> {
     if (pending.length === 1) {
       this.#options.problem(problem);
@@ -131,7 +137,10 @@ export class AttributeWriter {
   }
 }
 
-/** Whether there was anything to change. A node that is not configured any more has no attributes. */
+/**
+ * Sets one attribute, and returns whether that changed anything. An attribute of a node that is no longer configured is
+ * skipped.
+ */
 function applyAttribute(root: MutableElement, cib: Cib, { node, set, name, value }: PendingAttribute): boolean {
   const nodeId = node === undefined ? undefined : nodeIdOf(cib, node);
   if (node !== undefined && nodeId === undefined) return false;

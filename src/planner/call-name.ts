@@ -1,6 +1,7 @@
 /**
- * The name of a call: other parameters give another name, on both nodes the same. It stands in journals and goes over the wire,
- * so a short password must not be found by trying: what looks like a secret enters through a slow function.
+ * Computes the names of agent calls in the planner. A name is a digest of an agent and its parameters, so it changes
+ * when they do, and is the same on both nodes. Names appear in journals and in packets, where an attacker could try to
+ * guess a short password from them. So parameters that look like secrets first pass through scrypt, which is slow.
  */
 import { createHash, scryptSync } from 'node:crypto';
 import type { RawElement } from '../core/cib/model.ts';
@@ -12,13 +13,13 @@ const nameDigits = 24;
 export class CallNames {
   readonly #hashes = new Map<string, string>();
 
-  /** @param definition - JSON whose objects with `name` and `value` are parameters. */
+  /** @param definition - JSON in which each object with `name` and `value` is a parameter. */
   name(definition: string): string {
     const text = JSON.stringify(JSON.parse(definition), (_, part: unknown) => this.#withoutSecret(part));
     return createHash('sha256').update(text).digest('hex').slice(0, nameDigits);
   }
 
-  /** What a digest of the whole configuration may be made of. */
+  /** Returns the element with its secrets replaced by hashes, for the digest of a whole configuration. */
   withoutSecrets(element: RawElement): RawElement {
     const { name, value } = element.attributes;
     const isSecret = element.name === 'nvpair' && name !== undefined && value !== undefined && isSecretName(name);

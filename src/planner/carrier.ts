@@ -1,6 +1,7 @@
 /**
- * Decides which addresses really avoid a node without a carrier. The daemon knows the cables, but not whether the other node can take
- * an address with all that depends on it. So each ban is tried on the scheduler, and is dropped if it would stop or demote a resource.
+ * Decides, in the planner, which service addresses leave a node whose network device has lost its carrier. The daemon
+ * proposes a ban for each, but does not know whether the peer can take the address with everything that depends on it.
+ * So each ban is tried on the scheduler, and is dropped if it would stop or demote a resource.
  */
 import type { CrmNode, CrmQuestion } from '../core/node/crm-plan.ts';
 import { outcomeOf } from '../core/scheduler/explain/outcome.ts';
@@ -16,7 +17,7 @@ interface Ban {
 /** Each split costs two runs of the scheduler. */
 const splitsMax = 16;
 
-/** The question with only those bans that cost no service; the others are reduced to `lost`. */
+/** Returns the question with only the bans that stop nothing. The others become `lost`, which is only reported. */
 export function withHarmlessBans(question: CrmQuestion, decide: (question: CrmQuestion) => Decision): CrmQuestion {
   // Bans that keep an address where it is come first: a group with a lost carrier on each node has nothing to gain from a move.
   const bans = question.nodes.flatMap(bansOf).sort((one, other) => Number(one.runsThere) - Number(other.runsThere));
@@ -55,7 +56,7 @@ function withOnly(question: CrmQuestion, bans: readonly Ban[]): CrmQuestion {
   return { ...question, nodes };
 }
 
-/** How many instances of each resource, and of its Promoted role, run when the transition is over. */
+/** Returns how many instances of each resource, and of its promoted role, run after the transition. */
 function runningCounts(decision: Decision): ReadonlyMap<string, number> {
   const counts = new Map<string, number>();
   const count = (key: string): void => void counts.set(key, (counts.get(key) ?? 0) + 1);

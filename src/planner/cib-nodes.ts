@@ -1,6 +1,14 @@
+/**
+ * Aligns the `<nodes>` section of a CIB with the nodes of `ha.cf`, which defines the cluster's membership. The planner
+ * applies this to its own copies of the CIB, because a stored configuration may not list a node yet, or may still list
+ * a former one.
+ */
 import type { Cib, NodeDefinition } from '../core/cib/model.ts';
 
-/** As Pacemaker does: each member has its place in the configuration. Numbers go by name, as both nodes would give them. */
+/**
+ * Adds the missing nodes, as Pacemaker does when a node joins. IDs are assigned in name order, so both nodes choose the
+ * same.
+ */
 export function withNodes(cib: Cib, names: readonly string[]): Cib {
   const { nodes } = cib.configuration;
   const missing = names.toSorted().filter((name) => !nodes.some(({ uname }) => uname === name));
@@ -16,7 +24,7 @@ export function withNodes(cib: Cib, names: readonly string[]): Cib {
   return { ...cib, configuration: { ...cib.configuration, nodes: [...nodes, ...added] } };
 }
 
-/** Without the nodes that ha.cf no longer names, which would shift the numbers of clone instances. */
+/** Removes the nodes that `ha.cf` no longer names, which would shift the numbers of clone instances. */
 export function withoutFormerNodes(cib: Cib, names: readonly string[]): Cib {
   const nodes = cib.configuration.nodes.filter(({ uname, type }) => type === 'remote' || names.includes(uname));
   return { ...cib, configuration: { ...cib.configuration, nodes } };

@@ -1,6 +1,7 @@
 /**
- * The planner's socket for tools. The kernel says who asks; a question and its answer are one line each, and then the connection is
- * over. Whoever sends nonsense, too much, or nothing at all is cut off.
+ * Serves `cib.sock`, the planner's socket for `crm`, `cibadmin` and similar tools. Each connection carries one request
+ * and one reply, each a line of JSON. The kernel's peer credentials identify the user. A client that sends malformed
+ * data, too much data or nothing is disconnected. `cib-service.ts` handles the requests.
  */
 import { renameSync, rmSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
@@ -22,7 +23,7 @@ import type { CibUser } from './cib-service.ts';
 export type CibHandler = (request: CibQuestion, user: CibUser) => Promise<Result<unknown>>;
 
 const clientsMax = 32;
-/** For a whole question to arrive, and for an answer to be taken. */
+/** How long a client may be idle while it sends a request or reads the reply. */
 const idleTimeoutMs = 30_000;
 const newline = 0x0a;
 
@@ -37,7 +38,7 @@ export async function serveCib(runDir: string, access: ClientAccess, handle: Cib
     if (clients > clientsMax) return finish(client, failure('too-many-clients', { limit: clientsMax }));
     serve(client, access, handle);
   });
-  // In its place from one moment to the next: without it, tools would take the cluster for stopped.
+  // The socket replaces the old one atomically, because tools take a missing socket for a stopped cluster.
   const temporaryPath = `${path}.new`;
   rmSync(temporaryPath, { force: true });
   const listening = await listenAt(server, temporaryPath, cibSocket, groupIdOf(cibSocket.group));
@@ -58,7 +59,7 @@ function serve(client: Socket, access: ClientAccess, handle: CibHandler): void {
     if (bytes > cibFrameBytesMax) return finish(client, failure('frame-oversized', { limit: cibFrameBytesMax }));
     if (end < 0) return;
     client.removeAllListeners('data').resume();
-    // A commit may wait longer for the other node than anybody may keep silent.
+    // A commit may wait for the peer for longer than the idle timeout.
     client.setTimeout(0);
     const request = readCibQuestion(Buffer.concat(pieces).toString('utf8'));
     const admitted = request === undefined ? failure('frame-malformed', { bytes }) : admit(client, access, request);
@@ -68,7 +69,7 @@ function serve(client: Socket, access: ClientAccess, handle: CibHandler): void {
 }
 
 function admit(client: Socket, access: ClientAccess, request: CibQuestion): Result<CibUser> {
-  // net.Socket does not show its descriptor; its handle does.
+  // net.Socket exposes its file descriptor only through its handle.
   const handle = (client as unknown as { readonly _handle?: { readonly fd?: number } })._handle;
   const user = peerCredentials(handle?.fd ?? -1);
   const { client: name = anonymousClient, ask: verb } = request;

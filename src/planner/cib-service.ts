@@ -1,9 +1,10 @@
 /**
- * Answers tools that read or change the configuration of the cluster. What they read has a status section, made for each reader
- * from what the daemon knows; what they commit is checked before the store has it.
+ * Handles the requests of `crm`, `cibadmin` and similar tools in the planner: read the CIB, commit a new one, or
+ * confirm an unconfirmed commit. A read includes a status section built from the daemon's current state. A commit is
+ * validated before it goes to the configuration store.
  *
- * Whoever may write a configuration has root on both nodes: its agents run as root. So operators who are not root read it without
- * its passwords, and change only what starts nothing new (operator-change.ts).
+ * Agents run as root, so changing the configuration amounts to root access on both nodes. Operators other than root
+ * therefore read it without passwords, and may change only a few settings (`operator-change.ts`).
  */
 
 import { createHmac, randomBytes } from 'node:crypto';
@@ -22,34 +23,37 @@ import { withNodes } from './cib-nodes.ts';
 import { committedText, readDocument } from './configuration-file.ts';
 import { checkOperatorChange, maskSecrets } from './operator-change.ts';
 
-/** Somebody may commit at the same time. */
+/** A confirmation is retried if another commit comes first. */
 const confirmAttempts = 5;
 
 export interface CibUser {
-  /** For the history: `root`, `alice`. */
+  /** The user name for the configuration history. */
   readonly name: string;
-  /** Root, or the user who runs the cluster. */
+  /** Whether the user is root, or the user that the cluster runs as. */
   readonly isRoot: boolean;
 }
 
 export interface CibServiceOptions {
   readonly store: Pick<ConfigurationStore, 'state'>;
   readonly commit: (candidate: Candidate) => Promise<Result<Committed>>;
-  /** Of a configuration that is there for now: until it is taken back. */
+  /** Returns the time until an unconfirmed commit is rolled back. */
   readonly confirmationLeftMs: () => number;
-  /** What the daemon knows now; `undefined` where none runs. */
+  /** Returns the daemon's current view of both nodes, or undefined if no daemon runs. */
   readonly situation: () => Promise<CrmQuestion | undefined>;
-  /** The status section for that. */
+  /** Returns `cib` with the status section for that view. */
   readonly withStatus: (cib: Cib, situation: CrmQuestion) => Cib;
-  /** Names of the nodes, for a configuration that does not name them yet. */
+  /** The names of the nodes, which are added to a configuration that does not list them yet. */
   readonly nodes: readonly string[];
-  /** Wall clock, for people. */
+  /** Returns the wall-clock time, for the configuration history. */
   readonly now: () => string;
 }
 
 export class CibService {
   readonly #options: CibServiceOptions;
-  /** Of a document whose passwords somebody may not see he gets no digest either: he could try them out on it. */
+  /**
+   * Operators get a keyed hash instead of the document's digest, which they could use to test guesses of the masked
+   * passwords.
+   */
   readonly #key = randomBytes(32);
 
   constructor(options: CibServiceOptions) {
@@ -69,7 +73,7 @@ export class CibService {
     const document = this.#active?.document ?? state.rejected;
     const text = document === undefined ? emptyCibText : new TextDecoder().decode(document);
     const parsed = parseCib(text);
-    // Whoever mends it has to see it as it is.
+    // Root gets an unparsable document as it is, in order to repair it.
     if (!parsed.ok) return user.isRoot ? success({ text, ...fields }) : parsed;
     const named = withNodes(parsed.value.cib, this.#options.nodes);
     const cib = situation === undefined ? named : this.#options.withStatus(named, situation);
@@ -89,7 +93,7 @@ export class CibService {
     return { pending: { leftMs: this.#options.confirmationLeftMs(), ...versions, who, tool: tool ?? '' } };
   }
 
-  /** What is there stays, as a version that is not on trial any more. */
+  /** Confirms an unconfirmed commit, by committing the same document again without a deadline. */
   async #confirm({ tool }: CibQuestion & { readonly ask: 'confirm' }, user: CibUser): Promise<Result<CibCommit>> {
     for (let attempt = 1; ; attempt++) {
       const current = this.#active;
@@ -150,12 +154,15 @@ export class CibService {
     const done = commitOf(committed.value);
     const trial = this.#active?.entry.trial;
     if (trial === undefined || question.confirmWithinMs !== undefined) return success(done);
-    // Of all that there is to say of it this matters most.
+    // That a rollback is still pending matters more than any other notice.
     const fields = { who: trial.who, seconds: Math.ceil(this.#options.confirmationLeftMs() / 1000) };
     return success({ ...done, notice: { code: 'configuration-on-trial', fields } });
   }
 
-  /** What comes back if nobody confirms the first version of all: nothing, or a file that could not be taken up yet. */
+  /**
+   * Commits a version to roll back to, if the very first commit needs confirmation. That is an empty CIB, or a
+   * `cib.xml` that could not be imported yet.
+   */
   async #commitBaseline(
     { tool }: CibQuestion & { readonly ask: 'commit' },
     { name }: CibUser,

@@ -1,7 +1,11 @@
 /**
- * An address whose instances differ (`globally-unique=true`). For `IPaddr2` that once meant the kernel's CLUSTERIP: both nodes answer
- * one address, and each instance is a share of its clients. The own agent does that today; the first instance is also the one that is
- * asked for the address on the network. With `unique_clone_address` each instance has an address of its own.
+ * Translates a clone of an IP address with `globally-unique=true` into a resource for Pairbeat's built-in agents, while
+ * the planner prepares a configuration.
+ *
+ * With `IPaddr2`, such a clone used to mean the kernel's CLUSTERIP: both nodes answer one address, and each instance
+ * serves a share of the clients. The built-in cluster address agent does that now. Its first instance is also the
+ * director, which answers ARP requests for the address. With `unique_clone_address`, each instance gets an address of
+ * its own instead.
  */
 import { parseBoolean } from '../core/cib/values.ts';
 import { clusterAddressType } from '../core/config/resources/cluster-address.ts';
@@ -9,16 +13,16 @@ import { isIPv4Address } from '../core/config/syntax/values.ts';
 import type { AgentName } from './agent-of.ts';
 
 export interface ClonedAddress {
-  /** An address like any other: `ADDRESS/PREFIX/DEVICE`. */
+  /** An ordinary address: `ADDRESS/PREFIX/DEVICE`. */
   readonly address?: string;
-  /** What stands behind `CLUSTERIP::` in haresources, for one part. */
+  /** The arguments of one share, as they follow `CLUSTERIP::` in haresources. */
   readonly clusterAddress?: string;
 }
 
-/** How often neighbours are told, and by which program: the own agent needs no advice there. */
+/** Parameters that the built-in agent does not need, such as those that tune ARP announcements. */
 const ignoredParameters = /^(arp_\w+|send_arp_opts|run_arping|clusterip_mac_mangle|shares)$/;
 
-/** `undefined`: none, or more is wanted than the own agent can do. */
+/** Returns undefined if the resource is no such clone, or has parameters that the built-in agents do not support. */
 export function clonedAddress(
   { class: standard, provider, type }: AgentName,
   parameters: Readonly<Record<string, string>>,

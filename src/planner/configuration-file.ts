@@ -1,4 +1,8 @@
-/** A document as a configuration that can be run. What cannot be read is reported, and never counts as an empty one. */
+/**
+ * Converts between CIB documents and configurations that the planner can run. Every commit and every file from disk
+ * passes `readDocument`, which parses and validates it. An unreadable document is reported as a problem, and is never
+ * treated as an empty configuration, which would stop all resources.
+ */
 
 import { failure, type Result, success } from '../core/base/result.ts';
 import type { Cib } from '../core/cib/model.ts';
@@ -19,7 +23,9 @@ export function readDocument(document: Uint8Array | string): Result<Cib> {
   return failure('crm-configuration-invalid', { errors: errors.length, first: describe(errors[0]!).what });
 }
 
-/** Tried here, so that what cannot be carried out is refused as a whole, and never reaches the daemons. */
+/**
+ * Prepares the configuration once, so that one that cannot be run is rejected as a whole and never reaches the daemons.
+ */
 function checkRunnable(cib: Cib): Result<Cib> {
   try {
     const { resources } = prepareConfiguration(cib, '', '', {
@@ -27,15 +33,18 @@ function checkRunnable(cib: Cib): Result<Cib> {
       md5: () => '',
       nameCall: (definition) => definition,
     }).configuration;
-    // The nodes could not tell each other of more.
+    // The nodes' reports have no room for more resources.
     if (resources.length <= groupsMax) return success(cib);
     return failure('crm-configuration-too-many', { resources: resources.length, limit: groupsMax });
   } catch (error) {
-    return failure('crm-configuration-invalid', { errors: 1, first: `It cannot be carried out: ${String(error)}.` });
+    return failure('crm-configuration-invalid', {
+      errors: 1,
+      first: `The configuration cannot be applied: ${String(error)}.`,
+    });
   }
 }
 
-/** What the nodes say of themselves and who wrote it last: made anew for each reader. */
+/** Attributes of `<cib>` that are generated for each reader, and never stored. */
 const generatedAttributes: ReadonlySet<string> = new Set([
   'have-quorum',
   'dc-uuid',
@@ -46,7 +55,7 @@ const generatedAttributes: ReadonlySet<string> = new Set([
   'update-user',
 ]);
 
-/** As it is committed: what somebody decided, one element a line, and nothing of what the nodes report. */
+/** Returns the text to store: the configuration and the tickets, one element a line, without the nodes' status. */
 export function committedText(cib: Cib): string {
   const attributes = Object.fromEntries(
     Object.entries(cib.attributes).filter(([name]) => !generatedAttributes.has(name)),

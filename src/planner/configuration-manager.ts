@@ -1,7 +1,9 @@
 /**
- * The store of the configuration as the planner runs it: what is in force, and what becomes of a `cib.xml` that somebody has put
- * there. Such a file is taken up as a commit, at a start and when a reload is asked for, so that it can be gone back from; one that
- * cannot be run changes nothing, and is kept.
+ * Runs the configuration store (`core/cib/store`) inside the planner. It connects the store to the disk, the peer and
+ * the rollback timer, and reports each configuration that becomes active.
+ *
+ * It also imports a `cib.xml` that an administrator has placed in the directory, at startup and on a reload. The import
+ * is an ordinary commit, so it can be undone. An invalid file changes nothing, and is kept.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
@@ -19,25 +21,28 @@ import { PeerStore } from './peer-store.ts';
 import { RollbackTimer } from './rollback-timer.ts';
 
 export interface ConfigurationHooks {
-  /** This is in force from now on. */
+  /** Is called with each configuration that becomes active. */
   readonly changed: (cib: Cib) => void;
   readonly problem: (problem: Problem) => void;
-  /** To the store of the other node. */
+  /** Sends a message to the peer's store. */
   readonly send: (body: Uint8Array) => void;
 }
 
 export interface NodeNames {
   readonly node: string;
-  /** The other node's; absent where nobody knows it. */
+  /** The peer's name, if it is known. */
   readonly peer?: string;
 }
 
-/** Who the two nodes are, for tools that commit while no cluster runs: each node makes versions with numbers of its own. */
+/**
+ * Stores both node names for tools that commit while the cluster is stopped. The names decide which version numbers
+ * each node uses.
+ */
 const namesFile = 'nodes.json';
 
 const pollMs = 5;
 
-/** What the store says of a file that is about to be taken up. */
+/** The store's problems about a foreign file. They are not reported if the import succeeds. */
 const foreignFileCodes: ReadonlySet<string> = new Set(['configuration-foreign', 'configuration-file-changed']);
 
 const peerProblemCodes: ReadonlySet<string> = new Set([
@@ -61,12 +66,12 @@ export class ConfigurationManager {
     this.#hooks = hooks;
   }
 
-  /** `undefined` until it has been opened, or where the directory cannot be used. */
+  /** The store. Undefined until it has been opened, or if the directory cannot be used. */
   get store(): ConfigurationStore | undefined {
     return this.#store;
   }
 
-  /** Until the configuration is taken back, if nobody confirms it. */
+  /** The time until an unconfirmed commit is rolled back. */
   get confirmationLeftMs(): number {
     return this.#rollbackTimer?.leftMs ?? 0;
   }
@@ -105,7 +110,8 @@ export class ConfigurationManager {
     this.#rollbackTimer.update();
     const { condition, current, rejected } = opened.value.state;
     if (current !== undefined) await this.#activateOrFallBack(current.document);
-    // One that we wrote and that does not verify has rotted, or was edited in place: which of the two, nobody can say.
+    // A file that the store wrote and that fails its checksum is not imported, because corruption cannot be told from a
+    // manual edit.
     const isForeignFile = rejected !== undefined && (condition === 'foreign' || !hasEntry(rejected));
     const isImported = isForeignFile && (await this.#importFile(rejected));
     isOpening = false;
@@ -122,7 +128,7 @@ export class ConfigurationManager {
     return names;
   }
 
-  /** Somebody says that there is another cib.xml. */
+  /** Reads `cib.xml` again, and imports it if it is not a stored version. */
   async reload(): Promise<void> {
     const read = await this.#files.read(currentFile, fileBytesMax);
     if (!read.ok) return this.#hooks.problem(read.problem);
@@ -134,14 +140,14 @@ export class ConfigurationManager {
     const file = decodeVersionFile(read.value, nodeSha256);
     if (file !== undefined && file.entry.digest === current?.entry.digest) return;
     if (file !== undefined && this.#store?.versions().some(({ entry }) => entry.digest === file.entry.digest)) {
-      // The current version may have found no room there: that is no reason to go back to an older one.
+      // The file may be old because a full disk prevented writing the current version. That is no reason to roll back.
       const fields = { found: versionText(file.entry.version), used: versionText(current?.entry.version) };
       return this.#hooks.problem({ code: 'configuration-file-older', fields });
     }
     await this.#importFile(file?.document ?? read.value);
   }
 
-  /** How it stands between the nodes. */
+  /** Passes on the daemon's view of the peer. */
   setPeerStatus(status: PairState): void {
     this.#peer?.setPeerStatus(status);
   }
@@ -151,8 +157,9 @@ export class ConfigurationManager {
   }
 
   /**
-   * Where the other node is there and would not believe it, the two would go by different configurations and start nothing any more.
-   * The end of a trial is no change that somebody waits for on both.
+   * Commits a new version. It is refused if the peer is up and would reject it because of a weak key: the nodes would
+   * then have different configurations, and start nothing. Confirming or rolling back an unconfirmed commit is always
+   * allowed.
    */
   async commit(candidate: Candidate): Promise<Result<Committed>> {
     const isRefused = candidate.endsTrial !== true && this.#peer?.absence === 'weak-key';
@@ -173,12 +180,12 @@ export class ConfigurationManager {
     return success({ ...committed.value, notice: this.#withNodeNames({ ...notice, fields }) });
   }
 
-  /** The store does not know the name of its peer. */
+  /** Adds the node names to a problem, because the store does not know the peer's name. */
   #withNodeNames({ code, fields }: Problem): Problem {
     return { code, fields: peerProblemCodes.has(code) ? { ...this.#names, ...fields } : fields };
   }
 
-  /** When nothing is being written: a process that ended before would leave a repair undone. */
+  /** Waits until the store has finished writing, so that no repair is left undone, and stops the timers. */
   async close(): Promise<void> {
     while (this.#store?.state.job !== undefined) await delay(pollMs);
     clearTimeout(this.#timer);
@@ -203,7 +210,8 @@ export class ConfigurationManager {
     });
     if (committed.ok) return true;
     this.#hooks.problem(committed.problem);
-    // A full disk is no reason to run nothing.
+    // If there is no other configuration, the file is used even though it could not be stored, for example on a full
+    // disk.
     if (activeVersion(store.state) === undefined) this.#hooks.changed(read.value);
     return false;
   }
@@ -215,7 +223,7 @@ export class ConfigurationManager {
     return read.ok;
   }
 
-  /** The last good one holds as long as there is no other good one. */
+  /** Activates `document`, or if that is invalid, the latest valid earlier version. */
   async #activateOrFallBack(document: Uint8Array): Promise<void> {
     const store = this.#store;
     if (this.#activate(document) || store === undefined) return;
@@ -245,7 +253,7 @@ function parseNames(text: string): NodeNames | undefined {
 
 const nowUs = (): number => Math.round(performance.now() * 1000);
 
-/** Nothing that somebody has put in the place of cib.xml is overwritten before it lies somewhere else. */
+/** Wraps `files` so that a `cib.xml` that the store did not write is saved under another name before it is replaced. */
 function withForeignFileBackup(files: PlainFiles): PlainFiles {
   return {
     ...files,

@@ -1,6 +1,7 @@
 /**
- * Why an agent has failed, for tools on the other node. Keepalives carry exit codes alone: what an agent says is long, and may hold what
- * nobody on the network is to read. So it is asked for when somebody reads the status, over the encrypted way between the planners.
+ * Exchanges the exit reasons of failed agents between the two planners, so that status commands can show why a resource
+ * failed on the peer. Keepalives carry only exit codes, because an agent's message is long and may be confidential. The
+ * reasons are therefore requested when a tool reads the status, over the planners' encrypted channel.
  */
 import { type JsonValidator, jsonParser, jsonValidator } from '../core/base/json.ts';
 import { sanitizeText } from '../core/cib/store/version-file.ts';
@@ -10,7 +11,7 @@ import { decodeNetstring, encodeNetstringBody } from '../core/transport/codec/ne
 
 const requestType = 'pbwhyask';
 const replyType = 'pbwhy';
-/** The other planner answers at once or, in an earlier version, never. */
+/** The peer's planner replies at once. An older version never replies. */
 const replyTimeoutMs = 300;
 const reasonLengthMax = 300;
 const reasonsMax = 64;
@@ -18,13 +19,13 @@ const reasonsMax = 64;
 interface ExitReasonOptions {
   readonly node: string;
   readonly send: (body: Uint8Array) => void;
-  /** What this node knows now. */
+  /** Returns the local daemon's current view of both nodes. */
   readonly situation: () => Promise<CrmQuestion | undefined>;
 }
 
 export class ExitReasonExchange {
   readonly #options: ExitReasonOptions;
-  /** By failure; empty: the other node has nothing to say to it. */
+  /** The peer's reasons, by failure key. An empty string means that the peer has none. */
   #peerReasons: ReadonlyMap<string, string> = new Map();
   #waiting: (() => void)[] = [];
 
@@ -32,14 +33,14 @@ export class ExitReasonExchange {
     this.#options = options;
   }
 
-  /** The same, with the words of the other node's agents. */
+  /** Returns `situation` with the exit reasons of the peer's failures added. */
   async withPeerReasons(situation: CrmQuestion): Promise<CrmQuestion> {
     const peers = situation.nodes.filter(({ name, state }) => name !== this.#options.node && state === 'member');
     const peerFailures = peers.flatMap(({ failures }) => failures);
     const keys = peerFailures.filter(({ reason }) => reason === undefined).map(failureKey);
     if (keys.some((key) => !this.#peerReasons.has(key))) {
       await this.#request();
-      // Nobody is asked twice about the same failure.
+      // The peer is asked only once about each failure.
       this.#peerReasons = new Map(keys.map((key) => [key, this.#peerReasons.get(key) ?? '']));
     }
     const withReason = (failure: CrmFailure): CrmFailure => {
@@ -52,7 +53,7 @@ export class ExitReasonExchange {
     return { ...situation, nodes };
   }
 
-  /** @returns whether it was about this. */
+  /** Handles a message from the peer's planner. Returns false if the message is not about exit reasons. */
   receive(body: Uint8Array): boolean {
     const decoded = decodeNetstring(body, body.length);
     const type = decoded.ok ? textOf(decoded.value, 't') : undefined;
@@ -91,7 +92,7 @@ export class ExitReasonExchange {
   }
 }
 
-/** The same failure once more may have another reason. */
+/** The key includes the count, because a repeated failure can have another reason. */
 const failureKey = ({ resource, task, intervalMs, exitCode, count }: CrmFailure): string =>
   [resource, task, intervalMs, exitCode, count].join('/');
 

@@ -1,6 +1,8 @@
 /**
- * Fence devices of a CIB, as those of `ha.cf` are known: which of them this node can use against the other one, in which order, and
- * what the cluster's options say of fencing. They hold passwords: to the agent host, never into a log, a journal or a status.
+ * Translates the `stonith` primitives and the fencing topology of a CIB into the same form as the fence devices of
+ * `ha.cf`. The planner works out which devices this node can use against its peer, in which order, and with which
+ * delays and timeouts. The result contains passwords: it goes to the agent host, and never into a log, a journal or a
+ * status.
  */
 
 import { nodeName } from '../core/base/types.ts';
@@ -19,7 +21,7 @@ import { agentOf, templateOf } from './agent-of.ts';
 
 export interface PreparedFencing {
   readonly fencing: ConfiguredFencing;
-  /** Used by neither node. */
+  /** Devices that neither node uses, because their type is unknown or cannot confirm that a node is off. */
   readonly leftOut: readonly { readonly resource: string; readonly why: 'fence-no-proof' | 'fence-type' }[];
 }
 
@@ -28,14 +30,14 @@ interface Pair {
   readonly peer: string;
 }
 
-/** One primitive, or a level of several, as `self` would use it against `peer`. */
+/** One primitive, or a topology level of several, as `self` would use it against `peer`. */
 interface UsableDevice {
   readonly device: FenceDevice;
-  /** Before it strikes, whoever has more to lose. */
+  /** The fixed delay before fencing (`pcmk_delay_base`). */
   readonly delayMs: number;
-  /** How long a node that is to give way would wait at most. */
+  /** The longest delay for the node that should lose a fencing race (`pcmk_delay_max`). */
   readonly delayMaxMs: number;
-  /** How often it is asked whether it works; 0: not said. */
+  /** The interval at which the device is checked, or 0 if none is configured. */
   readonly monitorMs: number;
 }
 
@@ -77,14 +79,16 @@ function settingsOf(
   return {
     ...(action === undefined ? {} : { action: action === 'reboot' ? 'reset' : 'off' }),
     ...(timeoutMs === undefined ? {} : { timeoutMs }),
-    // The same on both sides does not say who strikes first.
+    // Equal delays on both nodes would not decide a fencing race.
     ...(own === other ? {} : { fixedDelayMs: own }),
     ...(loserDelayMs === 0 ? {} : { delayMs: loserDelayMs }),
     ...(monitorsMs.length === 0 ? {} : { probeIntervalMs: Math.min(...monitorsMs) }),
   };
 }
 
-/** Also those of groups and clones: a device can be used wherever it is said to run. */
+/**
+ * Returns all `stonith` primitives, including those in groups and clones. A device can be used wherever it is placed.
+ */
 function fencePrimitives(cib: Cib): Primitive[] {
   return cib.configuration.resources
     .flatMap((resource): readonly Primitive[] => {
@@ -95,7 +99,10 @@ function fencePrimitives(cib: Cib): Primitive[] {
     .filter((primitive) => agentOf(primitive, templateOf(cib, primitive)).class === 'stonith');
 }
 
-/** Where there are levels for that node only these count. Otherwise each device by itself, in their order. */
+/**
+ * Returns the topology levels for the peer if there are any, and otherwise each device by itself, in configuration
+ * order.
+ */
 function devicesFor(cibReader: CibReader, primitives: readonly Primitive[], pair: Pair): UsableDevice[] {
   const candidates = primitives.flatMap((primitive) => usableDeviceFor(cibReader, primitive, pair) ?? []);
   const levels = levelsFor(cibReader, pair.peer);
@@ -103,7 +110,7 @@ function devicesFor(cibReader: CibReader, primitives: readonly Primitive[], pair
   return levels.flatMap((level) => {
     const names = level.devices.split(',').map((name) => name.trim());
     const parts = names.flatMap((name) => candidates.find(({ device }) => device.name === name) ?? []);
-    // Without one of them the machine may keep its power.
+    // A level with a missing device is unusable, because the node might keep its power.
     return parts.length === names.length ? [combineLevel(parts)] : [];
   });
 }
@@ -171,14 +178,14 @@ function usableDeviceFor(cibReader: CibReader, primitive: Primitive, pair: Pair)
   };
 }
 
-/** A device that lists its nodes is for no other one. */
+/** Returns whether the device can fence `peer`. A device without a host list or map can fence any node. */
 function listsTarget(values: Readonly<Record<string, string>>, peer: string): boolean {
   const listed = [values['pcmk_host_list'], values['pcmk_host_map']].filter((text) => text !== undefined).join(' ');
   const names = listed.toLowerCase().split(/[\s,;]+/);
   return listed.trim() === '' || names.some((name) => name === peer || name.startsWith(`${peer}:`));
 }
 
-/** `5s`, or `node1:0;node2:5s`. */
+/** Parses `pcmk_delay_base`, which is a duration such as `5s`, or one for each target: `node1:0;node2:5s`. */
 function delayFor(text: string | undefined, target: string): number {
   if (text?.includes(':') !== true) return parseDurationMs(text) ?? 0;
   const entry = text.split(/[\s;]+/).find((entryText) => entryText.toLowerCase().startsWith(`${target}:`));

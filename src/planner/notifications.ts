@@ -1,10 +1,14 @@
-/** What the agents of a clone with notify=true are told: which of its instances are where, and what is about to happen to them. */
+/**
+ * Collects the data for the notifications of clones with `notify=true`, as part of a plan: which instances are active
+ * or promoted on which nodes, and which are about to start, stop, be promoted or be demoted. Agents receive it as
+ * `OCF_RESKEY_CRM_meta_notify_*`. Entries have the form `db:0@node1`.
+ */
 import type { CrmNotification, CrmNotify } from '../core/node/crm-plan.ts';
 import { type Action, type Clone, type Decision, type Primitive, promoted } from '../core/scheduler/model.ts';
 import { primitivesOf } from '../core/scheduler/resource-queries.ts';
 import { resourceKeyOf } from './resource-keys.ts';
 
-/** By the key of each instance, for all that a clone consists of. */
+/** Returns the notification data for each resource key in such a clone. */
 export function notificationsOf({ cluster, transition }: Decision): Record<string, CrmNotification> {
   const clones = cluster.resources.filter(
     (resource) => resource.kind === 'clone' && resource.notify,
@@ -64,7 +68,7 @@ const operationsByEvent: Readonly<Record<string, CrmNotify['operation']>> = {
   demoted: 'demote',
 };
 
-/** From the key of the step: `db:0_post_notify_running_0 node1`. */
+/** Returns the type and operation of a notify action, from its key, such as `db:0_post_notify_running_0 node1`. */
 export function notifyOf({ key }: Action): CrmNotify | undefined {
   const [, type, event = ''] = /_(pre|post)_notify_([a-z]+)_0 /.exec(key) ?? [];
   const operation = operationsByEvent[event];

@@ -1,4 +1,8 @@
-/** Where no cluster runs: one question about the configuration that this node has stored, on standard input, and the answer. */
+/**
+ * Handles one CIB request while the cluster is stopped. A tool such as `crm` then starts the planner program for a
+ * single request, which is read from standard input and applied to this node's configuration store. The reply, written
+ * to standard output, has no status section.
+ */
 import { createInterface } from 'node:readline';
 import { failure, type Result } from '../core/base/result.ts';
 import { lockDirectory } from '../io/files/directory-lock.ts';
@@ -9,7 +13,7 @@ import { readCibQuestion } from '../protocol/cib-messages.ts';
 import { CibService } from './cib-service.ts';
 import { ConfigurationManager } from './configuration-manager.ts';
 
-/** A cluster that is just ending, or another tool. */
+/** How long to wait for the store's lock, which a stopping cluster or another tool may hold. */
 const lockTimeoutMs = 5000;
 
 export async function answerFromDisk(directory: string, node: string): Promise<void> {
@@ -46,7 +50,7 @@ async function answerOne(directory: string, node: string, line: string): Promise
     now: () => new Date().toISOString(),
   });
   const uid = process.geteuid?.() ?? 0;
-  // Whoever can write into the directory may.
+  // Write access to the directory is already equivalent to root.
   const answer = await service.answer(request, { name: findUserName(uid) ?? `uid ${uid}`, isRoot: true });
   await manager.close();
   return answer;

@@ -1,4 +1,8 @@
-/** The operations of a primitive: their times for the daemon, and what an agent is told with each of them. */
+/**
+ * Extracts what the daemon and the agent host need from a primitive's `<op>` elements, while the planner prepares a
+ * configuration. The daemon gets the timeouts and the recurring monitors, which it runs by itself. The agent host gets
+ * the parameters that apply to a single operation.
+ */
 import type { Operation, Primitive, Template } from '../core/cib/model.ts';
 import { parseDurationMs } from '../core/cib/values.ts';
 import type { CrmMonitor, CrmResource } from '../core/config/crm-configuration.ts';
@@ -11,12 +15,12 @@ type Times = Pick<CrmResource, 'startTimeoutMs' | 'stopTimeoutMs' | 'monitors'>;
 
 export interface PreparedOperations {
   readonly times: Times;
-  /** Of the Promoted role: to promote, to demote, and the monitors that are for it alone. */
+  /** The times of the promoted role: promote as its start, demote as its stop, and the monitors of that role. */
   readonly promotedTimes: Times;
   readonly operations: NonNullable<AgentCall['operations']>;
 }
 
-/** Of an operation that nobody has configured. */
+/** Stands for an operation that is not configured, so that it gets the default timeout. */
 const implicitOperation = (name: string): Operation => ({ name, interval: '0', attributes: {}, meta: [], params: [] });
 
 export function prepareOperations(

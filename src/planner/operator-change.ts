@@ -1,6 +1,7 @@
 /**
- * What members of the operators' group see and may change. They start, stop, move and pause, and must not become root by it: so
- * agents, parameters, operations and options are the administrator's, and passwords are shown to nobody else.
+ * Limits what members of the operators' group can read and change in the CIB; `cib-service.ts` applies it to every user
+ * but root. Operators may start, stop, move and unmanage resources, but must not gain root access through an agent. So
+ * they can change only meta attributes, node attributes and location constraints, and see passwords masked.
  */
 import { canonicalText } from '../core/cib/digest.ts';
 import type { Cib, RawElement } from '../core/cib/model.ts';
@@ -16,7 +17,7 @@ export function maskSecrets(cib: Cib): Cib {
   return cibFromTree(mapTree(cibToTree(cib), hide), cib);
 }
 
-/** The configuration as it is to be, with its passwords; `undefined`: this takes root. */
+/** Returns the submitted configuration with its masked passwords restored, or undefined if the change needs root. */
 export function checkOperatorChange(current: Cib, submitted: Cib): Cib | undefined {
   const before = cibToTree(current);
   const secrets = new Map<string, string>();
@@ -41,7 +42,10 @@ function mapTree(element: RawElement, change: (element: RawElement) => RawElemen
   return change({ ...element, children: element.children.map((child) => mapTree(child, change)) });
 }
 
-/** Everything in `<configuration>` but meta attributes of resources, attributes of nodes, and where resources may run. */
+/**
+ * Returns a canonical text of everything that only root may change. That includes the node attribute that requests
+ * fencing.
+ */
 function rootOnlyText(root: RawElement): string {
   const configuration = root.children.find(({ name }) => name === 'configuration');
   const fixed = configuration?.children.map((section) => {
@@ -60,7 +64,7 @@ function fenceRequestsIn({ attributes, children }: RawElement, node: string | un
 }
 
 function without(element: RawElement, omittedName: string): RawElement {
-  // An operation says there what follows from its failure.
+  // The meta attributes of an operation can set `on-fail`, so they remain root's.
   const isOperation = element.name === 'op';
   const children = element.children.filter(({ name }) => (isOperation || name !== omittedName) && name !== '#comment');
   return { ...element, children: children.map((child) => without(child, omittedName)) };

@@ -1,6 +1,8 @@
 /**
- * The store of the other node, as this one meets it. The daemon says that the node is there; that there is a store on it too shows
- * when it answers. Until then this node has its configuration for itself.
+ * Connects the local configuration store to the peer's, inside the planner. The daemon reports that the peer is a
+ * member, but its planner may not be running yet. So this class sends a hello until the peer's store replies, and only
+ * then tells the local store that it has a peer. Until then, commits are stored on this node alone. Nothing is
+ * exchanged if the cluster's key is weak.
  */
 
 import { headOf } from '../core/cib/store/ancestry.ts';
@@ -10,27 +12,27 @@ import { decodeNetstring, encodeNetstringBody } from '../core/transport/codec/ne
 import type { ConfigurationStore } from '../io/files/configuration-store.ts';
 import type { PairState } from '../ports/planner.ts';
 
-/** Why the other node has no part in a commit. */
+/** Why the peer did not take part in a commit: it is not a member, the key is weak, or its store does not reply. */
 export type Absence = 'alone' | 'weak-key' | 'silent';
 
-/** Calls back after a while, unless it is told not to. */
+/** Calls `run` after a delay, and returns a function that cancels the call. */
 export type Schedule = (delayMs: number, run: () => void) => () => void;
 
 const helloIntervalMs = 500;
-/** A planner that has just been started answers within this. */
+/** A planner that has just been started replies within this time. */
 const handshakeTimeoutMs = 3000;
 
 export class PeerStore {
   readonly #store: Pick<ConfigurationStore, 'state' | 'handle'>;
   readonly #send: (body: Uint8Array) => void;
-  /** This node makes the versions while both are there. */
+  /** Whether this node numbers the versions while both are connected. */
   readonly #leads: boolean;
   #status: PairState = { peerLife: '', isStrong: true, hasFenced: false, held: 0 };
   #isConnected = false;
   #waiting: (() => void)[] = [];
   readonly #schedule: Schedule;
   #cancelHello: (() => void) | undefined;
-  /** There while the two stores have their time to meet. */
+  /** Set while the handshake is in progress. */
   #cancelHandshakeTimeout: (() => void) | undefined;
 
   constructor(
@@ -77,7 +79,7 @@ export class PeerStore {
     this.#send(encodeNetstringBody(toMessage(message)));
   }
 
-  /** When the two stores have met, or have had their time to. */
+  /** Calls `run` once the handshake has succeeded or timed out, or at once if none is in progress. */
   whenHandshakeEnds(run: () => void): void {
     if (this.#cancelHandshakeTimeout === undefined) run();
     else this.#waiting.push(run);
@@ -88,7 +90,7 @@ export class PeerStore {
     return this.#status.isStrong ? 'silent' : 'weak-key';
   }
 
-  /** Again and again: its planner may be started at any time. */
+  /** Repeats until the peer replies, because its planner may start at any time. */
   #sendHello(): void {
     this.send({ kind: 'head', head: headOf(this.#store.state), wantsAnswer: true });
     this.#cancelHello = this.#schedule(helloIntervalMs, () => this.#sendHello());

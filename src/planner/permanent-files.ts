@@ -1,6 +1,8 @@
 /**
- * Permanent attributes of nodes and options of the cluster as small files beside the passing ones (src/io/files/attribute-files.ts):
- * the monitors of stock agents ask for them every few seconds (src/commands/quick.sh).
+ * Writes the permanent node attributes and the cluster options into the run directory, one small file for each, next to
+ * the transient attributes (`src/io/files/attribute-files.ts`). The monitors of stock agents query them every few
+ * seconds, and `src/commands/quick.sh` answers from these files without starting Node.js. The planner rewrites them for
+ * each new configuration.
  */
 import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,13 +17,13 @@ export function writePermanentFiles(runDir: string, { configuration }: Cib): voi
   syncFolder(join(known, 'ids'), new Map(nodes.map(({ id, uname }) => [uname, id])));
 }
 
-/** What holds only now and then is for the policy. */
+/** Returns the first value for each name. Sets with a rule are left out, because only the scheduler evaluates rules. */
 function pairsOf(sets: readonly NvSet[]): ReadonlyMap<string, string> {
   const pairs = sets.filter(({ rule }) => rule === undefined).flatMap((set) => set.pairs);
   return new Map(pairs.toReversed().flatMap(({ name, value }) => (name === undefined ? [] : [[name, value ?? '']])));
 }
 
-/** Each file is old or new, never half. */
+/** Makes `folder` contain exactly these values. Each file is replaced atomically. */
 function syncFolder(folder: string, values: ReadonlyMap<string, string>): void {
   mkdirSync(folder, { recursive: true, mode: 0o755 });
   const files = new Map([...values].map(([name, value]) => [fileNameOf(name), value]));

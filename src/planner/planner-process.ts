@@ -1,6 +1,10 @@
 /**
- * The planner: has the configuration of the cluster, tells the daemon what of it concerns it, and answers questions of daemon and
- * tools. It ends with its daemon, whose end of the pipes is then closed.
+ * The main program of the planner, the daemon's child process in crm mode. It holds the cluster's configuration, sends
+ * the daemon the part that it needs, runs the scheduler on request, and serves `cib.sock` for tools. This work takes
+ * too long for the daemon, which must send keepalives on time.
+ *
+ * Daemon and planner exchange lines of JSON over standard input and output (`io/planner/messages.ts`). The planner
+ * exits when the daemon closes the pipe.
  */
 
 import { createHash } from 'node:crypto';
@@ -37,7 +41,7 @@ import { withStatus } from './status-section.ts';
 const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
 const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
 const nowS = (): number => Math.floor(Date.now() / 1000);
-/** For the daemon to say how things are: it is asked between two of its steps. */
+/** How long to wait for the daemon's view of the cluster. The daemon replies between two of its steps. */
 const situationTimeoutMs = 3000;
 
 export class PlannerProcess {
@@ -54,7 +58,7 @@ export class PlannerProcess {
   #runDir: string | undefined;
   #configured: Configured | undefined;
   #digest = '';
-  /** Absent: scripts call the programs. */
+  /** Answers the queries of agents inside this process. Without it, agents run the real commands. */
   readonly #answerCommand: AnswerCommand | undefined;
   #stopAgentQueries = (): void => undefined;
 
@@ -92,9 +96,11 @@ export class PlannerProcess {
     return this.#configuration.open(this.#names);
   }
 
-  /** First of all: the daemon begins with the first answer that it gets. */
+  /**
+   * Activates a configuration. The daemon gets it before any problem report, because it starts with the first message.
+   */
   #configure(cib: Cib): void {
-    // It stands in every keepalive.
+    // The digest is sent in every keepalive, so it must reveal no secret.
     const digest = configurationDigest(cibFromTree(this.#callNames.withoutSecrets(cibToTree(cib))), sha256);
     if (digest === this.#digest) return;
     const environment = { nowS: nowS(), md5, nameCall: (definition: string) => this.#callNames.name(definition) };
@@ -143,13 +149,19 @@ export class PlannerProcess {
     }
   }
 
-  /** A question about another configuration is not answered: the daemon will ask again when it has heard of this one. */
+  /**
+   * Sends a plan. A question about another configuration is ignored: the daemon asks again when it receives the current
+   * one.
+   */
   #answer(question: CrmQuestion): void {
     if (this.#planService === undefined || question.configuration !== this.#digest) return;
     this.#send({ type: 'planned', plan: this.#planService.answer(question, nowS()) });
   }
 
-  /** For scripts, which ask over the socket where they cannot read them, and for the next daemon. */
+  /**
+   * Writes the attribute files for agents, and the configuration for a restarted daemon. Agents fall back to the socket
+   * without them.
+   */
   #writeFiles(): void {
     if (this.#runDir === undefined || this.#cib === undefined || this.#configured === undefined) return;
     try {
@@ -173,7 +185,8 @@ export class PlannerProcess {
       confirmationLeftMs: () => this.#configuration.confirmationLeftMs,
       situation: async () => {
         const situation = await this.#requestSituation();
-        // The daemon has told before it answered what is owed: whoever reads sees what scripts were told.
+        // The daemon sends the queued attributes before its reply. Waiting for their commit lets the reader see what
+        // agents have set.
         await this.#attributeWriter.whenIdle();
         return situation === undefined ? undefined : this.#exitReasons.withPeerReasons(situation);
       },
@@ -207,12 +220,12 @@ export class PlannerProcess {
   }
 }
 
-/** The planner of a daemon that was killed may still be at its last answer. */
+/** The planner of a killed daemon may still be finishing its last request, and hold the lock. */
 const lockTimeoutMs = 8000;
 
 export async function runPlanner(directory: string, names: NodeNames, answerCommand?: AnswerCommand): Promise<void> {
   const noteActivity = shrinkWhenIdle();
-  // Whatever it does ends in a word to the daemon, or begins with a look at the situation.
+  // Every piece of work involves a message to the daemon, so sending one marks the process as active.
   const send = (message: FromPlanner): void => {
     process.stdout.write(`${JSON.stringify(message)}\n`);
     noteActivity();
@@ -230,11 +243,11 @@ export async function runPlanner(directory: string, names: NodeNames, answerComm
     if (!message.ok) throw new Error(`invalid message from the daemon: ${message.problem.reason}`);
     void planner.handle(message.value);
   }
-  // The socket goes with the daemon: tools must not take this for a running cluster.
+  // The socket must close with the daemon, or tools would assume that the cluster is running.
   process.exit(0);
 }
 
-/** The daemon starts another one, which may find things mended. */
+/** Reports the problem and exits. The daemon starts another planner, which tries again. */
 function exitWithProblem(send: (message: FromPlanner) => void, problem: Problem): never {
   send({ type: 'problem', problem });
   process.exit(1);

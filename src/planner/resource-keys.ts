@@ -1,7 +1,8 @@
 /**
- * What the daemon runs of a CIB, each thing under a key of its own, and how the policy calls it. An anonymous instance goes by
- * the name of its primitive on either node; a unique one by its number (`web:1`). The Promoted role is a thing beside the
- * instance that has it: it may exist once where the instances run everywhere.
+ * Maps the scheduler's primitives to the keys under which the daemon tracks resources. A plain primitive and an
+ * anonymous clone instance use the primitive's ID, on either node. A unique instance adds its number (`web:1`). The
+ * promoted role is a resource of its own for the daemon, with a suffix on the instance's key, because it may be limited
+ * to one node while the instances run on both.
  */
 
 import { promotedSuffix } from '../core/config/crm-configuration.ts';
@@ -16,75 +17,75 @@ export function resourceKeyOf(primitive: Primitive): string {
   return enclosingClone(primitive)?.unique === true ? primitive.id : primitive.name;
 }
 
+/** One instance of a clone, as the daemon sees it. */
 export interface CloneInstance {
+  /** Returns the key of this instance of a primitive. */
   readonly key: (primitive: string) => string;
-  /** It may run on both nodes at once. */
+  /** Whether the key may be active on both nodes at once. */
   readonly isShared: boolean;
-  /** Absent where there is no such role. */
+  /** The promoted role, if the instance can be promoted. */
   readonly role?: {
     readonly isShared: boolean;
-    /** Of the same primitive: while one of these has the role, this one cannot. */
-    readonly rivals?: (primitive: string) => readonly string[];
+    /** Returns the keys of the other instances' roles, if this instance cannot be promoted while one of them is. */
+    readonly exclusiveWith?: (primitive: string) => readonly string[];
   };
-  /** What agents are told of the clone, as `OCF_RESKEY_CRM_meta_*`. */
-  readonly told: Readonly<Record<string, string>>;
+  /** The clone's settings, which the agent receives as `OCF_RESKEY_CRM_meta_*`. */
+  readonly agentMeta: Readonly<Record<string, string>>;
 }
 
-/** Those that can run at all. `place`: that of the node in the order of names, which numbers anonymous instances. */
-export function cloneInstancesOf(clone: Clone, place: number): readonly CloneInstance[] {
-  const { max, nodeMax, unique, promotable, promotedMax, promotedNodeMax } = clone;
-  // How many nodes there are says nothing before both are known.
-  const isBounded = clone.options.meta.has('clone-max');
-  const several = !isBounded || max > 1;
-  if (nodeMax === 0 || (isBounded && max === 0)) return [];
-  const limits = {
-    clone_max: String(isBounded ? max : 2),
-    clone_node_max: String(nodeMax),
-    globally_unique: String(unique),
+/** Returns the instances that can run on a node. An anonymous clone has one, numbered by the node's position in name order. */
+export function cloneInstancesOf(clone: Clone, nodeIndex: number): readonly CloneInstance[] {
+  // The default of clone-max is the number of nodes, which is 2 even while the CIB lists fewer.
+  const instanceCount = clone.options.meta.has('clone-max') ? clone.max : 2;
+  if (clone.nodeMax === 0 || instanceCount === 0) return [];
+  const meta = cloneMetaOf(clone, instanceCount);
+  const canBePromoted = clone.promotable && clone.promotedMax > 0;
+
+  if (!clone.unique) {
+    const isShared = instanceCount > 1;
+    const role = canBePromoted ? { role: { isShared: isShared && clone.promotedMax > 1 } } : {};
+    return [{ key: (name) => name, isShared, ...role, agentMeta: { ...meta, clone: String(nodeIndex) } }];
+  }
+
+  const numbers = Array.from({ length: instanceCount }, (_, number) => number);
+  return numbers.map((number) => {
+    const exclusiveWith = (name: string): string[] =>
+      numbers.filter((other) => other !== number).map((other) => roleKey(`${name}:${other}`));
+    const role = clone.promotedMax < instanceCount ? { isShared: false, exclusiveWith } : { isShared: false };
+    return {
+      key: (name) => `${name}:${number}`,
+      isShared: false,
+      agentMeta: { ...meta, clone: String(number) },
+      ...(canBePromoted ? { role } : {}),
+    };
+  });
+}
+
+function cloneMetaOf(clone: Clone, instanceCount: number): Record<string, string> {
+  const meta = {
+    clone_max: String(instanceCount),
+    clone_node_max: String(clone.nodeMax),
+    globally_unique: String(clone.unique),
     notify: String(clone.notify),
     interleave: String(clone.interleave),
     ordered: String(clone.ordered),
-    promotable: String(promotable),
+    promotable: String(clone.promotable),
   };
-  const roles = {
-    promoted_max: String(promotedMax),
-    promoted_node_max: String(promotedNodeMax),
-    master_max: String(promotedMax),
-    master_node_max: String(promotedNodeMax),
+  if (!clone.promotable) return meta;
+  return {
+    ...meta,
+    promoted_max: String(clone.promotedMax),
+    promoted_node_max: String(clone.promotedNodeMax),
+    master_max: String(clone.promotedMax),
+    master_node_max: String(clone.promotedNodeMax),
   };
-  const told = promotable ? { ...limits, ...roles } : limits;
-  if (!unique) {
-    const role = promotable && promotedMax > 0 ? { role: { isShared: several && promotedMax > 1 } } : {};
-    return [{ key: (name) => name, isShared: several, ...role, told: { ...told, clone: String(place) } }];
-  }
-  const numbers = Array.from({ length: isBounded ? max : 2 }, (_, number) => number);
-  const keyOfNumber = (name: string, number: number): string => `${name}:${number}`;
-  const isOnly = promotedMax < numbers.length;
-  return numbers.map((number) => ({
-    key: (name) => keyOfNumber(name, number),
-    isShared: false,
-    told: { ...told, clone: String(number) },
-    ...(promotable && promotedMax > 0
-      ? {
-          role: {
-            isShared: false,
-            ...(isOnly
-              ? {
-                  rivals: (name: string) =>
-                    numbers.filter((other) => other !== number).map((other) => roleKey(keyOfNumber(name, other))),
-                }
-              : {}),
-          },
-        }
-      : {}),
-  }));
 }
 
-/** Some of several instances that differ may have the role: nobody could say which of them still can. */
+/** Returns whether several, but not all, unique instances may be promoted. The daemon cannot enforce such a limit. */
 export const isUnsupportedClone = ({ unique, promotable, max, promotedMax }: Clone): boolean =>
   unique && promotable && promotedMax > 1 && promotedMax < max;
 
-/** By the key of an instance, as the policy has it: any copy of an anonymous one will do. */
+/** Returns the scheduler's primitive for a key. For an anonymous clone, any instance will do. */
 export function primitiveFor(cluster: ClusterState, key: string): Primitive | undefined {
   const found = cluster.resourceById.get(key) ?? cluster.resourceById.get(`${key}:0`);
   return found?.kind === 'primitive' ? found : undefined;

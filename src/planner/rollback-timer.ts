@@ -1,7 +1,8 @@
 /**
- * A configuration that is there for now (`crm configure commit --confirm`) is taken back by the cluster itself, not by whoever typed the
- * command: each node counts from when it got the version, and whichever is left when the time is over commits what was there
- * before. The coordinator comes first; for the other one there is nothing left to do then.
+ * Rolls back a commit that is not confirmed in time (`crm configure commit --confirm`). The planners do this, not the
+ * command, so it works even if the administrator's connection is lost. Each node counts from when it received the
+ * version, and then commits the previous document. The leading node goes first, so normally its peer has nothing left
+ * to do. The store calls an unconfirmed commit a trial.
  */
 import type { Problem, Result } from '../core/base/result.ts';
 import { candidateFromVersion } from '../core/cib/store/history.ts';
@@ -14,12 +15,12 @@ export interface RollbackTimerOptions {
   readonly store: Pick<ConfigurationStore, 'state' | 'read'>;
   readonly commit: (candidate: Candidate) => Promise<Result<Committed>>;
   readonly problem: (problem: Problem) => void;
-  /** This node makes the versions while both are there. */
+  /** Whether this node numbers the versions while both are connected. */
   readonly leads: boolean;
   readonly now: () => string;
 }
 
-/** For the coordinator to have done it. */
+/** The extra delay on the other node, which gives the leading node time to roll back. */
 const followerDelayMs = 3000;
 const retryMs = 5000;
 
@@ -33,7 +34,7 @@ export class RollbackTimer {
     this.#options = options;
   }
 
-  /** Whenever another version is in force. */
+  /** Starts or stops the timer. Call this whenever another version becomes active. */
   update(): void {
     const trial = this.#entry?.trial;
     if (trial !== undefined && versionText(trial.version) === versionText(this.#trial?.version)) return;
@@ -64,7 +65,7 @@ export class RollbackTimer {
     const { store, commit, problem, now } = this.#options;
     const trial = this.#trial;
     if (trial === undefined) return;
-    // Until it has worked here or on the other node: a full disk may have room again.
+    // The rollback is retried until it succeeds on either node, because a full disk may have room again.
     this.#schedule(retryMs);
     const file = await store.read(trial.before);
     if (!file.ok) return problem(file.problem);
@@ -75,7 +76,8 @@ export class RollbackTimer {
     });
     if (candidate === undefined || this.#entry?.trial === undefined) return;
     const committed = await commit({ ...candidate, endsTrial: true });
-    // Somebody was quicker: the other node, or one more change, which is taken back as well.
+    // A stale base means that another commit came first: the peer's rollback, or a further change that the retry rolls
+    // back too.
     if (!committed.ok && committed.problem.code !== 'configuration-stale') problem(committed.problem);
   }
 }

@@ -1,13 +1,14 @@
 /**
- * What has to stop before what, for those who let go without a plan: the guardian of a daemon that is gone, and a node that leaves
- * alone. Only what mandatory orders and groups say; the things are named as the daemon knows them.
+ * Derives a fixed stop order from the groups and mandatory orders of a CIB. It is needed when resources must stop
+ * without a plan from the scheduler: by the guardian after the daemon has died, or by a node that leaves while it is
+ * alone. Resources are identified by the daemon's keys (`resource-keys.ts`).
  */
 import { infinity } from '../core/cib/values.ts';
 import type { ClusterState, Group, Primitive, Resource } from '../core/scheduler/model.ts';
 import { primitivesOf } from '../core/scheduler/resource-queries.ts';
 import { resourceKeyOf, roleKey } from './resource-keys.ts';
 
-/** By thing: those that stop before it. */
+/** Returns, for each key, the keys that must stop before it. Keys that are not in `known` are left out. */
 export function stopPrerequisites(
   cluster: ClusterState,
   known: ReadonlySet<string>,
@@ -24,13 +25,13 @@ export function stopPrerequisites(
     if (resource.kind === 'group') addGroup(resource, (later, earlier) => addAll([later], [earlier]));
   for (const { first, then, kind, reverse } of cluster.orders)
     if (reverse && kind === 'mandatory') addAll(primitivesOf(then), first.flatMap(primitivesOf));
-  // What rests on an instance is gone before that is demoted.
+  // Resources that depend on an instance stop before it is demoted, and it is demoted before it stops.
   for (const [key, earlier] of [...before]) for (const one of earlier) add(roleKey(key), one);
   for (const primitive of cluster.primitives) add(resourceKeyOf(primitive), roleKey(resourceKeyOf(primitive)));
   return new Map([...before].map(([key, earlier]) => [key, [...earlier]]));
 }
 
-/** By thing: those that it needs on its own node, and that start before it. */
+/** Returns, for each key, the keys that must run on the same node and start before it. */
 export function localPrerequisites(
   { resourceById, orders, colocations, primitives }: ClusterState,
   known: ReadonlySet<string>,
@@ -44,7 +45,7 @@ export function localPrerequisites(
     if (resource.kind === 'group')
       addGroup(resource, (prerequisite, dependent) => add(resourceKeyOf(dependent), resourceKeyOf(prerequisite)));
   for (const { first, firstAction, then, thenAction, kind, reverse, anyOf } of orders) {
-    // Any one of a single primitive is that primitive.
+    // With require-all=false and only one primitive, there is no alternative.
     const hasChoice = anyOf && (first.length > 1 || first[0]?.kind !== 'primitive');
     if (reverse || hasChoice || kind !== 'mandatory' || thenAction !== 'start') continue;
     const isColocatedWith = (primary: Resource): boolean =>

@@ -1,4 +1,8 @@
-/** What somebody works on with his own hands (`pairbeat unmanage`) is for the policy as if the configuration said is-managed=false. */
+/**
+ * Marks primitives as unmanaged in the planner's copy of the CIB, before the scheduler runs. The daemon can report a
+ * resource as unmanaged although the stored configuration does not say so, for example after `pairbeat unmanage`. The
+ * scheduler then sees it with `is-managed=false`.
+ */
 
 import type { Cib, NvSet, Primitive, ResourceDefinition } from '../core/cib/model.ts';
 import { instanceOf } from '../core/config/crm-configuration.ts';
@@ -7,7 +11,7 @@ import { primitiveIdOf, primitivesById } from './status-section.ts';
 
 const unmanagedMeta: NvSet = { id: 'by-hand', pairs: [{ id: 'by-hand-managed', name: 'is-managed', value: 'false' }] };
 
-/** The name in the configuration of an instance or its role. */
+/** Returns the ID of the configured primitive for the key of an instance or its promoted role. */
 export const primitiveIdOfKey = (key: string): string => primitiveIdOf(instanceOf(key));
 
 export function withUnmanaged(cib: Cib, names: ReadonlySet<string>): Cib {
@@ -25,7 +29,10 @@ export function withUnmanaged(cib: Cib, names: ReadonlySet<string>): Cib {
   };
 }
 
-/** What the configuration does not name any more cannot be marked, and would be stopped as left over: the policy is not told of it. */
+/**
+ * Hides unmanaged resources that are no longer configured. They cannot be marked, so the scheduler would stop them as
+ * orphans.
+ */
 export function withoutUnmanagedOrphans(question: CrmQuestion, cib: Cib, names: ReadonlySet<string>): CrmQuestion {
   if (names.size === 0) return question;
   const configured = primitivesById(cib);

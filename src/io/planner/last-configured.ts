@@ -1,6 +1,8 @@
 /**
- * What the planner told last, for a daemon that starts while resources run here: their guardian waits for a keepalive, and that must
- * not wait for a planner. It lies in the run directory, so it lasts no longer than what runs. With passwords.
+ * Keeps the planner's latest configuration in a file, for a daemon that restarts while resources are running. That
+ * daemon must send a keepalive before the guardian's deadline, so it cannot wait for a new planner. The planner writes
+ * the file and the daemon reads it. It is in the run directory, so it does not survive a reboot, and only root can read
+ * it, because it contains passwords.
  */
 
 import { rmSync } from 'node:fs';
@@ -12,7 +14,7 @@ import { readPlainFile, replacePlainFile } from '../files/plain-file.ts';
 import { configuredSchema } from './message-schemas.ts';
 
 const fileName = 'crm-configured.json';
-/** Another one for another meaning of what is in it: additions that may be absent need none. */
+/** Increase this if the meaning of a field changes. A new optional field needs no new format. */
 const format = 1;
 const bytesMax = 64 << 20;
 
@@ -27,13 +29,13 @@ export function saveLastConfigured(runDir: string, configured: Configured): void
   try {
     replacePlainFile(file, `${JSON.stringify({ format, configured })}\n`, 0o600);
   } catch (error) {
-    // By an earlier one the next daemon would stop what has come since; without any it stops nothing.
+    // With an outdated file, the next daemon would stop the resources added since. Without a file, it stops nothing.
     rmSync(file, { force: true });
     throw error;
   }
 }
 
-/** `undefined`: there is none that this version can read. */
+/** Returns the saved configuration, or undefined if there is none that this version can read. */
 export function lastConfigured(runDir: string): Configured | undefined {
   try {
     const text = readPlainFile(join(runDir, fileName), bytesMax)?.toString() ?? 'null';

@@ -1,4 +1,8 @@
-/** What daemon and planner say to each other: one JSON object a line over the planner's standard input and output. */
+/**
+ * The messages between the daemon and its planner process in crm mode. Each is one line of JSON on the planner's
+ * standard input or output. The daemon asks for plans and relays messages from the peer's planner. The planner sends
+ * configurations, plans and problems.
+ */
 
 import type { Problem } from '../../core/base/result.ts';
 import type { ClientAccess } from '../../core/config/runtime/client-access.ts';
@@ -9,21 +13,21 @@ export type ToPlanner =
   | { readonly type: 'ask'; readonly question: CrmQuestion }
   | { readonly type: 'reload' }
   | { readonly type: 'pair'; readonly pair: PairState }
-  /** Base64, as below. */
+  /** A message from the peer's planner. `body` is in Base64, as in `toPeer`. */
   | { readonly type: 'fromPeer'; readonly body: string }
-  /** Permanent attributes that scripts have handed over: all that are not committed yet. */
+  /** All permanent attributes that agents have set and that are not committed yet. */
   | { readonly type: 'owed'; readonly owed: readonly PendingAttribute[] }
-  /** The socket for tools may be opened there, for these. */
+  /** Tells the planner where to open `cib.sock`, and who may use it. */
   | { readonly type: 'serve'; readonly runDir: string; readonly access: ClientAccess }
-  /** What was to be looked at; absent before the node has booted. */
+  /** The reply to `look`. `situation` is absent until the node has booted. */
   | { readonly type: 'situation'; readonly id: number; readonly situation?: CrmQuestion };
 
 export type FromPlanner =
   | { readonly type: 'configured'; readonly configured: Configured }
   | { readonly type: 'planned'; readonly plan: CrmPlan }
-  /** How things are now, for a tool that reads the status. */
+  /** Requests the daemon's current view of both nodes, for a tool that reads the status. */
   | { readonly type: 'look'; readonly id: number }
-  /** Of what was owed: in force, or never will be. */
+  /** The attributes from `owed` that have been committed, or finally rejected. */
   | { readonly type: 'settled'; readonly ids: readonly number[] }
   | { readonly type: 'toPeer'; readonly body: string }
   | { readonly type: 'problem'; readonly problem: Problem };

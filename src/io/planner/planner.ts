@@ -1,6 +1,7 @@
 /**
- * The planner as a child process. It is started again when it ends or hangs, and waited for while it is only slow (hang-watch.ts).
- * Restarts back off: a configuration on which it breaks must not cost the machine its processor.
+ * The daemon's side of the planner: starts it as a child process, and exchanges the messages of `messages.ts` with it.
+ * The planner is restarted if it exits or hangs, but not while it is merely slow (`hang-watch.ts`). Restarts back off,
+ * so that a configuration that crashes it cannot use up the CPU.
  */
 
 import { type ChildProcess, spawn } from 'node:child_process';
@@ -15,11 +16,11 @@ import { parseFromPlanner } from './message-schemas.ts';
 import type { FromPlanner, ToPlanner } from './messages.ts';
 
 export interface PlannerOptions {
-  /** Where the configuration store is. */
+  /** The directory of the configuration store. */
   readonly directory: string;
   readonly node: string;
   readonly peer: string | undefined;
-  /** Where the socket for tools belongs, and who may use it. */
+  /** The directory for `cib.sock`, and who may use that socket. */
   readonly runDir: string;
   readonly access: ClientAccess;
   readonly entry?: string;
@@ -33,7 +34,7 @@ const shortRunMs = 10_000;
 const longestPauseMs = 16_000;
 /** A plan of the largest configuration has about 1 MB. */
 const lineBytesMax = 64 << 20;
-/** It answers now and then: what the optimizing compiler takes, in time and memory, it would hardly ever give back. */
+/** The planner works only occasionally, so the optimizing compiler would cost more time and memory than it saves. */
 const nodeFlags = [
   '--single-threaded',
   '--no-opt',
@@ -50,7 +51,7 @@ export function createPlanner(options: PlannerOptions): Planner {
   const entry = options.entry ?? productFile('dist/bin/planner.js');
   let handlers: PlannerHandlers | undefined;
   let child: ChildProcess | undefined;
-  /** Present while the planner owes an answer. */
+  /** Set while a plan is outstanding. */
   let hangWatch: HangWatch | undefined;
   const backoff = createBackoff({
     none: againAfterMs,
@@ -61,7 +62,7 @@ export function createPlanner(options: PlannerOptions): Planner {
   });
   let restartTimer: NodeJS.Timeout | undefined;
   let pair: PairState | undefined;
-  /** Asked while there was none to answer. */
+  /** A question that was asked while no planner was running. */
   let unsentQuestion: CrmQuestion | undefined;
   let pendingAttributes: readonly PendingAttribute[] = [];
   let startedAtMs = 0;
@@ -91,7 +92,7 @@ export function createPlanner(options: PlannerOptions): Planner {
       },
     );
     child = started;
-    // Also once it is up: a takeover waits for its answer.
+    // The priority stays raised after startup, because a takeover can wait for a plan.
     if (started.pid !== undefined) raiseStartPriority(started.pid);
     started.stdin.on('error', () => undefined);
     started.once('error', (error) => onChildGone(started, error.message));
@@ -100,7 +101,7 @@ export function createPlanner(options: PlannerOptions): Planner {
     started.stdout.setEncoding('utf8').on('data', (chunk: string) => {
       const lines = (rest + chunk).split('\n');
       rest = lines.pop() ?? '';
-      if (rest.length > lineBytesMax) return killChild(started, 'its answer has no end');
+      if (rest.length > lineBytesMax) return killChild(started, 'its message exceeds the size limit');
       for (const line of lines) if (child === started) parseLine(line, started);
     });
     send({ type: 'serve', runDir: options.runDir, access: options.access });
@@ -151,7 +152,7 @@ export function createPlanner(options: PlannerOptions): Planner {
     child = undefined;
     stopWaiting();
     if (handlers === undefined) return;
-    // One that has lived for a while has not ended by its configuration.
+    // A planner that has run for a while did not crash because of its configuration, so it is restarted at once.
     const wasShort = performance.now() - startedAtMs < shortRunMs;
     if (wasShort) backoff.recordFailure();
     restartTimer = setTimeout(startChild, wasShort ? backoff.value() : 0);

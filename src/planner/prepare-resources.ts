@@ -1,0 +1,199 @@
+/**
+ * Flattens the resources of a CIB into the list that the daemon manages on one node, for `prepare-configuration.ts`. The daemon
+ * knows no groups or clones. It gets one entry for each primitive or clone instance, and one more for each promoted role
+ * (`resource-keys.ts`). The entries have no parameters, because those can contain passwords. Each names an `AgentCall` instead,
+ * which only the agent host needs.
+ */
+
+import { compareText } from '../core/base/types.ts';
+import type { Clone, Group, NvSet, Primitive } from '../core/cib/model.ts';
+import { parseBoolean, parseDurationMs } from '../core/cib/values.ts';
+import type { CrmResource } from '../core/config/crm-configuration.ts';
+import type { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
+import type { ClusterState, Environment } from '../core/scheduler/model.ts';
+import type { AgentCall } from '../ports/planner.ts';
+import { type AgentName, agentOf, agentText, templateOf } from './agent-of.ts';
+import { prepareOperations } from './operations.ts';
+import { addressFieldsOf } from './resource-addresses.ts';
+import { type CloneInstance, cloneInstancesOf, isUnsupportedClone, primitiveFor, roleKey } from './resource-keys.ts';
+
+export interface PreparationEnvironment extends Environment {
+  /** Returns a digest of `definition` that is equal on both nodes, and reveals no secret. */
+  readonly nameCall: (definition: string) => string;
+}
+
+export interface PreparedResources {
+  readonly resources: CrmResource[];
+  /** The agent calls, by the name in `CrmResource.call`. */
+  readonly calls: Record<string, AgentCall>;
+  /** The keys of the resources that are managed, unless their node is in maintenance. */
+  readonly managedKeys: string[];
+  /** Resources that Pairbeat cannot run. */
+  readonly leftOut: { readonly resource: string; readonly why: 'clone' | 'bundle' }[];
+}
+
+export interface LocalNode {
+  readonly name: string;
+  readonly isInMaintenance: boolean;
+}
+
+interface Context {
+  readonly cibReader: CibReader;
+  readonly cluster: ClusterState;
+  readonly environment: PreparationEnvironment;
+  readonly node: LocalNode;
+  readonly nodeId: string;
+  /** The local node's attributes, for parameters that rules select. */
+  readonly nodeAttributes: ReadonlyMap<string, string>;
+}
+
+/** A primitive, with the group or clone around it. */
+interface Member {
+  readonly primitive: Primitive;
+  /** The IDs of the enclosing group and clone, innermost first. */
+  readonly parents: readonly string[];
+  readonly inheritedMeta: readonly NvSet[];
+  readonly instance?: CloneInstance;
+}
+
+export function prepareResources(
+  cibReader: CibReader,
+  cluster: ClusterState,
+  node: LocalNode,
+  environment: PreparationEnvironment,
+): PreparedResources {
+  const { configuration } = cibReader.cib;
+  const definition = configuration.nodes.find(({ uname }) => uname === node.name);
+  const nodeAttributes = cibReader.pairs(definition?.attributes ?? [], {}, new Map([['#uname', node.name]]));
+  const context: Context = {
+    cibReader,
+    cluster,
+    environment,
+    node,
+    nodeId: definition?.id ?? node.name,
+    nodeAttributes,
+  };
+  const nodeIndex = Math.max(
+    0,
+    cluster.nodes.findIndex(({ name }) => name === node.name),
+  );
+
+  const prepared: PreparedResources = { resources: [], calls: {}, managedKeys: [], leftOut: [] };
+  for (const resource of configuration.resources) {
+    if (resource.kind === 'bundle') prepared.leftOut.push({ resource: resource.id, why: 'bundle' });
+    else if (resource.kind !== 'clone') for (const member of membersOf(resource)) addMember(prepared, member, context);
+    else {
+      const clone = cluster.resourceById.get(resource.id);
+      if (clone?.kind !== 'clone') continue;
+      if (isUnsupportedClone(clone)) prepared.leftOut.push({ resource: resource.id, why: 'clone' });
+      else
+        for (const instance of cloneInstancesOf(clone, nodeIndex))
+          for (const member of membersOf(resource.child, resource))
+            addMember(prepared, { ...member, instance }, context);
+    }
+  }
+  return prepared;
+}
+
+function membersOf(resource: Primitive | Group, clone?: Clone): Member[] {
+  const parents = clone === undefined ? [] : [clone.id];
+  const inheritedMeta = clone?.meta ?? [];
+  if (resource.kind === 'primitive') return [{ primitive: resource, parents, inheritedMeta }];
+  return resource.members.map((primitive) => ({
+    primitive,
+    parents: [resource.id, ...parents],
+    inheritedMeta: [...resource.meta, ...inheritedMeta],
+  }));
+}
+
+/** Adds the agent call and the daemon's entries for one primitive or clone instance. */
+function addMember(
+  prepared: PreparedResources,
+  { primitive, parents, inheritedMeta, instance }: Member,
+  context: Context,
+): void {
+  const { cibReader, cluster, node } = context;
+  const { cib } = cibReader;
+  const id = instance?.key(primitive.id) ?? primitive.id;
+  const template = templateOf(cib, primitive);
+  const agent = agentOf(primitive, template);
+  if (agent.class === 'stonith') return;
+
+  const meta = cibReader.pairs([
+    ...primitive.meta,
+    ...(template?.meta ?? []),
+    ...inheritedMeta,
+    ...cib.configuration.resourceDefaults,
+  ]);
+  const isMonitored = !cibReader.options.maintenance && parseBoolean(meta.get('maintenance')) !== true;
+  const isManaged = isMonitored && parseBoolean(meta.get('is-managed')) !== false && !isUnmanagedByRule(cluster, id);
+  if (isManaged) prepared.managedKeys.push(id, ...(instance?.role === undefined ? [] : [roleKey(id)]));
+
+  const parameterSets = [...primitive.params, ...(template?.params ?? [])];
+  const parameters = Object.fromEntries(cibReader.pairs(parameterSets, { attributes: context.nodeAttributes }));
+  const { times, promotedTimes, operations } = prepareOperations(primitive, template, cibReader, isMonitored);
+  const call = callName(id, agent, parameterSets, context);
+  const agentMeta = { on_node: node.name, on_node_uuid: context.nodeId, ...instance?.agentMeta };
+  prepared.calls[call] = { resource: id, ...agent, parameters, told: agentMeta, operations };
+
+  const within = id === primitive.id ? parents : [primitive.id, ...parents];
+  const failureTimeoutMs = parseDurationMs(meta.get('failure-timeout')) || undefined;
+  const common = {
+    agent: agentText(agent),
+    call,
+    ...(within.length === 0 ? {} : { within }),
+    ...(failureTimeoutMs === undefined ? {} : { failureTimeoutMs }),
+    ...(!isManaged || node.isInMaintenance ? { isUnmanaged: true as const } : {}),
+  };
+  const targetRole = meta.get('target-role')?.toLowerCase() ?? '';
+  prepared.resources.push({
+    id,
+    ...common,
+    ...(targetRole === 'stopped' ? { isSwitchedOff: true } : {}),
+    ...addressFieldsOf(agent, parameters, instance),
+    ...(instance?.isShared === true ? { isShared: true } : {}),
+    ...times,
+  });
+
+  // The role comes after its instance, because the daemon stops resources in reverse order.
+  const role = instance?.role;
+  if (role === undefined) return;
+  prepared.resources.push({
+    id: roleKey(id),
+    roleOf: id,
+    ...common,
+    ...(['stopped', 'slave', 'unpromoted'].includes(targetRole) ? { isSwitchedOff: true } : {}),
+    ...(role.isShared ? { isShared: true } : {}),
+    ...(role.exclusiveWith === undefined ? {} : { rivals: role.exclusiveWith(primitive.id) }),
+    ...promotedTimes,
+  });
+}
+
+/** Returns `DEFINITION.ID` as digests. The first part covers agent and parameters, so the daemon can recognize a renamed resource. */
+function callName(
+  id: string,
+  agent: AgentName,
+  parameterSets: readonly NvSet[],
+  { cibReader, environment }: Context,
+): string {
+  const definitionDigest = environment.nameCall(JSON.stringify([agent, canonicalParameters(cibReader, parameterSets)]));
+  return `${definitionDigest}.${environment.nameCall(JSON.stringify(id)).slice(0, 8)}`;
+}
+
+/**
+ * Returns the parameters in a form that is the same on both nodes. IDs and order are left out, because tools generate new IDs when
+ * they rename a resource. If rules choose between values, the rules are included.
+ */
+function canonicalParameters(cibReader: CibReader, sets: readonly NvSet[]): unknown {
+  const resolved = sets.flatMap((set) =>
+    set.idRef === undefined ? [set] : (cibReader.references.get<NvSet>(set.idRef) ?? []),
+  );
+  const withoutIds = (name: string, value: unknown): unknown => (name === 'id' ? undefined : value);
+  if (resolved.some(({ rule }) => rule !== undefined)) return JSON.parse(JSON.stringify(resolved, withoutIds));
+  const pairs = [...cibReader.pairs(resolved)].map(([name, value]) => ({ name, value }));
+  return pairs.sort((left, right) => compareText(left.name, right.name));
+}
+
+/** The scheduler also evaluates defaults that a rule selects by agent. */
+const isUnmanagedByRule = (cluster: ClusterState, id: string): boolean =>
+  ['maintenance', 'is-managed'].includes(primitiveFor(cluster, id)?.options.unmanaged?.rule ?? '');
